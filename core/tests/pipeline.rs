@@ -3,10 +3,11 @@
 #![cfg(feature = "transactions")]
 
 use expect_test::expect;
-use kafka_lab::command::{Command, TransactionVersion};
-use kafka_lab::pipeline::{Pipeline, PipelineSearch, PipelineState, Promise};
+use kafka_lab::command::{Command, Script, TransactionVersion};
+use kafka_lab::pipeline::{Pipeline, PipelineSearch, PipelineState, Promise, soak};
 use kafka_lab::rules::fences::Fences;
 use kafka_lab::timeline::Run;
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 fn searched(fences: Fences, version: TransactionVersion) -> PipelineSearch {
@@ -69,6 +70,61 @@ fn each_run_that_was_found_plays() {
             assert!(state.broken().contains(&found.promise), "{name}");
             assert_eq!(state.world.hash(), run.end().hash(), "{name}: {:?}", found.promise);
             assert!(found.script.commands().any(|command| matches!(command, Command::Transaction { .. })));
+        }
+    }
+}
+
+/// A stored run for each fence: what gets through without it, and doesn't with it.
+#[test]
+fn a_stored_run_breaks_what_its_fence_guards() {
+    let stored = [
+        (include_str!("pipeline/without-sequence.lab"), Promise::NoDuplicate),
+        (include_str!("pipeline/without-producer-epoch.lab"), Promise::NoTornTransaction),
+        (include_str!("pipeline/without-generation.lab"), Promise::NoDuplicate),
+    ];
+    for (text, promise) in stored {
+        let script = Script::parse(text).script;
+        assert_eq!(PipelineState::played(&script).broken(), [promise], "{text}");
+        let mut guarded = Script::of(script.seed, Vec::new());
+        let others = script.commands().filter(|command| !matches!(command, Command::Fencing(_)));
+        others.cloned().for_each(|command| guarded.push(command));
+        assert_eq!(PipelineState::played(&guarded).broken(), [], "{text}");
+    }
+}
+
+/// Faults of all kinds, on one broker and on three. `./lab cli pipeline --seeds` plays as many as you like.
+#[test]
+fn random_runs_keep_every_promise_only_with_all_fences() {
+    let broken = |seeds: std::ops::Range<u64>, fences: Fences| {
+        seeds.into_iter().find_map(|seed| soak(seed, 60, fences).broken.first().copied())
+    };
+    assert_eq!(broken(0..100, Fences::default()), None);
+    assert_eq!(broken(0..10, without(|fences| fences.sequence = false)), Some(Promise::NoDuplicate));
+    assert_eq!(broken(60..70, without(|fences| fences.generation = false)), Some(Promise::NoDuplicate));
+    assert_eq!(broken(830..840, without(|fences| fences.producer_epoch = false)), Some(Promise::NoLoss));
+}
+
+/// Whoever meets a moment again does not look at it again. So what comes of it must not depend on how it came about.
+#[test]
+fn moments_with_the_same_fingerprint_go_on_alike() {
+    let fences = without(|fences| fences.producer_epoch = false);
+    for (fences, version) in [(Fences::default(), TransactionVersion::V2), (fences, TransactionVersion::V1)] {
+        let mut known: BTreeMap<u64, Vec<(bool, u64)>> = BTreeMap::new();
+        let mut frontier = vec![(PipelineState::begin(Pipeline { fences, version }), 0)];
+        while let Some((state, faults)) = frontier.pop() {
+            let nexts = state.enabled().into_iter().map(|action| (action.is_fault(), state.after(action).0));
+            let nexts: Vec<(bool, PipelineState)> = nexts.collect();
+            let mut goes_on: Vec<(bool, u64)> =
+                nexts.iter().map(|(is_fault, next)| (*is_fault, next.fingerprint())).collect();
+            goes_on.sort_unstable();
+            goes_on.dedup();
+            if let Some(before) = known.get(&state.fingerprint()) {
+                assert_eq!(*before, goes_on, "{version:?}");
+                continue;
+            }
+            known.insert(state.fingerprint(), goes_on);
+            let within = nexts.into_iter().map(|(is_fault, next)| (next, faults + u8::from(is_fault)));
+            frontier.extend(within.filter(|(_, faults)| *faults <= 1));
         }
     }
 }

@@ -13,6 +13,7 @@ mod folder;
 mod inspect;
 mod leader_epochs;
 mod names;
+mod pipeline;
 mod real_files;
 mod records;
 mod recovery;

@@ -1,5 +1,6 @@
 //! The core as the browser runs it, with no page around it. It is built beside the site and is no part of it.
 
+mod pipelines;
 mod questions;
 
 use kafka_lab::checker::Search;
@@ -33,6 +34,13 @@ pub fn checker_questions() -> u32 {
 #[must_use]
 pub fn checker_answer(number: u32) -> String {
     questions::answer(number)
+}
+
+/// What is found of transactional pipelines, as text.
+#[wasm_bindgen]
+#[must_use]
+pub fn pipeline_answers() -> String {
+    pipelines::answers()
 }
 
 /// Looks at every state of KIP-320 with three replicas, two records and three epochs, once each, or once for all that

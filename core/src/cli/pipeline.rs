@@ -24,8 +24,8 @@ pub struct PipelineArgs {
     /// Prints the scripts, too.
     #[arg(long)]
     scripts: bool,
-    /// Instead of the search, plays long random runs on three brokers: those of these seeds, as in 0..1000.
-    #[arg(long, value_name = "A..B", value_parser = super::soak::seeds, conflicts_with_all = ["without", "faults"])]
+    /// Instead of the search, plays long random runs: those of these seeds, as in 0..1000.
+    #[arg(long, value_name = "A..B", value_parser = super::soak::seeds, conflicts_with = "faults")]
     seeds: Option<Range<u64>>,
 }
 
@@ -37,15 +37,15 @@ enum Fence {
 }
 
 pub(super) fn run(args: &PipelineArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
-    if let Some(seeds) = args.seeds.clone() {
-        return play(seeds, streams);
-    }
     let looks = |fence| !args.without.contains(&fence);
     let fences = Fences {
         sequence: looks(Fence::Sequence),
         producer_epoch: looks(Fence::ProducerEpoch),
         generation: looks(Fence::Generation),
     };
+    if let Some(seeds) = args.seeds.clone() {
+        return play(seeds, fences, streams);
+    }
     let pipeline = Pipeline { fences, version: TransactionVersion::of_level(args.transaction_version) };
     let mut search = PipelineSearch::new(pipeline, args.faults);
     while search.work(1_000) {}
@@ -68,10 +68,10 @@ pub(super) fn run(args: &PipelineArgs, streams: &mut Streams<'_>) -> io::Result<
 /// So many things happen in a run before everything is made right again.
 const COMMANDS: u32 = 60;
 
-fn play(seeds: Range<u64>, streams: &mut Streams<'_>) -> io::Result<Exit> {
+fn play(seeds: Range<u64>, fences: Fences, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let (mut runs, mut faults, mut results, mut unfinished) = (0_u64, 0_u64, 0, 0_u64);
     for seed in seeds.clone() {
-        let soaked = soak(seed, COMMANDS);
+        let soaked = soak(seed, COMMANDS, fences);
         (runs, faults, results) = (runs + 1, faults + u64::from(soaked.faults), results + soaked.results);
         unfinished += u64::from(!soaked.is_over);
         if let Some(promise) = soaked.broken.first() {

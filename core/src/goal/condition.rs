@@ -1,6 +1,6 @@
 //! Goals: conditions over numbers of a run, all of which must hold.
 
-use super::{Quantity, Sight};
+use super::{OfGroup, Quantity, Sight};
 use crate::ids::ConsumerIndex;
 use crate::rules::fold::Program;
 use std::fmt;
@@ -86,6 +86,10 @@ impl Condition {
                 | Quantity::MarkStood
                 | Quantity::WrongRules
                 | Quantity::Read(_)
+                | Quantity::Acknowledged
+                | Quantity::Requests(_)
+                | Quantity::Vanished
+                | Quantity::OfGroup(OfGroup::Generation | OfGroup::Starts(_) | OfGroup::Refused | OfGroup::DoneTwice)
         );
         !(is_upper && only_grows)
     }

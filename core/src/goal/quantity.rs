@@ -119,7 +119,9 @@ pub enum Quantity {
     Directed,
     /// How many records of a partition a reader of committed records can get.
     Visible(PartitionId),
-    /// How many of them say the same as an earlier one.
+    /// How many records a consumer has read that were aborted, before or since.
+    ReadAborted(ConsumerIndex),
+    /// How many of the records that a reader of committed ones can get say the same as an earlier one.
     Duplicates,
     /// How many offsets below the high watermark it can't get to yet, since a transaction is open.
     Undecided,
@@ -181,6 +183,7 @@ impl Quantity {
             "end" => crate::command::read_partition(whose).map(Quantity::End),
             "newest" => crate::command::read_partition(whose).map(Quantity::Newest),
             "visible" => crate::command::read_partition(whose).map(Quantity::Visible),
+            "read-aborted" => consumer().map(Quantity::ReadAborted),
             "lag" => consumer().map(Quantity::Lag),
             "homes" => Some(Quantity::Homes(whose.to_owned())),
             "agree-to" => two_brokers().map(|(left, right)| Quantity::AgreeTo(left, right)),
@@ -260,6 +263,7 @@ impl Quantity {
             Quantity::Partitions => Some(counted(world.partitions_of_users().len())),
             Quantity::Directed => Some(counted(partitions::directed(sight))),
             Quantity::Visible(id) => Some(counted(transactions::how_many_visible(world, *id))),
+            Quantity::ReadAborted(id) => Some(counted(transactions::read_aborted(sight, *id))),
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => transactions::undecided(world),
             Quantity::OfGroup(of) => of.read(sight),
@@ -276,7 +280,9 @@ impl Quantity {
             Quantity::Position(id) | Quantity::Read(id) | Quantity::Got(id) | Quantity::Lag(id) => {
                 Some(Subject::Position(*id))
             }
-            Quantity::Repeated(id) | Quantity::InHand(id) | Quantity::Skipped(id) => Some(Subject::Position(*id)),
+            Quantity::Repeated(id) | Quantity::InHand(id) | Quantity::Skipped(id) | Quantity::ReadAborted(id) => {
+                Some(Subject::Position(*id))
+            }
             Quantity::Committed(id) => Some(Subject::CommittedOffset(*id)),
             Quantity::Row(id, _) | Quantity::Rows(id) | Quantity::WrongRows(id) | Quantity::Miscounted(id) => {
                 Some(Subject::Table(*id))
@@ -414,6 +420,7 @@ impl fmt::Display for Quantity {
             Quantity::End(id) => write!(f, "end {id}"),
             Quantity::Newest(id) => write!(f, "newest {id}"),
             Quantity::Visible(id) => write!(f, "visible {id}"),
+            Quantity::ReadAborted(id) => write!(f, "read-aborted {id}"),
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),

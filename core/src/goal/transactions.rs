@@ -1,37 +1,47 @@
 //! What a reader of committed records gets to see.
 
-use crate::ids::{Offset, PartitionId};
+use super::Sight;
+use crate::bytes::Record;
+use crate::event::EventKind;
+use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::world::World;
-use bytes::Bytes;
 
-/// A record's key and value.
-type Content = (Option<Bytes>, Option<Bytes>);
-
-/// Everything of a partition that is decided, and not aborted.
-fn visible(world: &World, partition: PartitionId) -> Vec<Content> {
-    let world = world.showing(partition);
-    let Some((leader, _)) = world.leader() else { return Vec::new() };
-    let end = leader.last_stable_offset();
-    let aborted = leader.aborted(Offset::ZERO, end);
-    let batches = leader.log.batches().filter(|batch| batch.next_offset() <= end && batch.is_for_reader(&aborted));
-    let records = batches.flat_map(|batch| &batch.batch.records);
-    records.map(|record| (record.key.clone(), record.value.clone())).collect()
+fn visible(world: &World, partition: PartitionId) -> impl Iterator<Item = &Record> {
+    let log = world.leader_of(partition).map(|(_, log)| log);
+    log.into_iter().flat_map(|log| log.committed_records().map(|(record, _)| record))
 }
 
-pub(crate) fn how_many_visible(world: &World, partition: PartitionId) -> usize {
-    visible(world, partition).len()
+pub(super) fn how_many_visible(world: &World, partition: PartitionId) -> usize {
+    visible(world, partition).count()
 }
 
 /// How many visible records say the same as an earlier one.
 pub(super) fn duplicates(world: &World) -> usize {
     let in_partition = |partition| {
-        let seen = visible(world, partition);
-        seen.iter()
-            .enumerate()
-            .filter(|(place, content)| seen.iter().take(*place).any(|other| other == *content))
-            .count()
+        let said: Vec<_> = visible(world, partition).map(|record| (&record.key, &record.value)).collect();
+        said.iter().enumerate().filter(|(place, one)| said.iter().take(*place).any(|other| other == *one)).count()
     };
     world.partitions_of_users().into_iter().map(in_partition).sum()
+}
+
+/// How many records that polls have returned to a consumer are in transactions that were aborted.
+pub(super) fn read_aborted(sight: &Sight, of: ConsumerIndex) -> usize {
+    let read = sight.happened().iter().filter_map(|event| match &event.kind {
+        EventKind::RecordsRead { consumer, records, .. } if *consumer == of => {
+            Some((event.partition.unwrap_or(PartitionId::FIRST), records))
+        }
+        _ => None,
+    });
+    let is_aborted = |partition: PartitionId, offset: Offset| {
+        let log = sight.world.leader_of(partition).map(|(_, log)| log);
+        log.is_some_and(|log| {
+            let aborted = log.aborted(offset, offset.plus(1));
+            let batch = log.log.batches_from(offset).next().filter(|batch| batch.base_offset() <= offset);
+            batch.is_some_and(|batch| !batch.is_for_reader(&aborted))
+        })
+    };
+    let offsets = read.flat_map(|(partition, records)| records.iter().map(move |(offset, _)| (partition, *offset)));
+    offsets.filter(|(partition, offset)| is_aborted(*partition, *offset)).count()
 }
 
 /// How many offsets are committed, and closed to readers of committed records: a transaction before them is open.

@@ -7,7 +7,8 @@ use crate::fingerprint::{Fingerprint, Fingerprinted};
 use crate::ids::{Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, TopicName};
 use crate::records::OffsetCommit;
 use crate::state::{Asking, Body, StoredBatch, TransactionAsk};
-use crate::world::World;
+use crate::world::{Replica, World};
+use std::collections::BTreeMap;
 
 const OFFSETS: PartitionId = PartitionId { topic: TopicName::OFFSETS, index: 0 };
 
@@ -16,7 +17,9 @@ pub(super) fn key(state: &PipelineState) -> u64 {
     let mut into = Fingerprint::default();
     let world = &state.world;
     for partition in [results(), OFFSETS] {
-        feed_log(&world.showing(partition), &mut into);
+        if let Some((_, leader)) = world.leader_of(partition) {
+            feed_log(leader, partition == OFFSETS, &mut into);
+        }
     }
     for (id, known) in world.brokers.values().flat_map(|broker| &broker.transactions) {
         let metadata = known.transaction.metadata();
@@ -24,7 +27,10 @@ pub(super) fn key(state: &PipelineState) -> u64 {
         into.bytes(metadata.state.name().as_bytes());
         metadata.producer.feed(&mut into);
         into.number(metadata.last_epoch.0);
+        into.count(metadata.partitions.len());
+        metadata.partitions.iter().for_each(|partition| partition.feed(&mut into));
         into.count(known.markers.len());
+        known.markers.keys().for_each(|partition| partition.feed(&mut into));
     }
     let mut under_way: Vec<u64> = Vec::new();
     for travel in world.network.on_the_way.values().filter(|travel| state.under_way().any(|id| id == travel.message.id))
@@ -52,37 +58,37 @@ fn feed_sorted(mut all: Vec<u64>, into: &mut Fingerprint) {
 }
 
 /// What a log has, in whatever order, and what becomes of it; and what it knows of its producers.
-fn feed_log(world: &World, into: &mut Fingerprint) {
-    let Some((leader, _)) = world.leader() else { return };
+fn feed_log(leader: &Replica, is_offsets: bool, into: &mut Fingerprint) {
     let aborted = leader.aborted(leader.log.log_start, leader.log.log_end());
     let is_open = |batch: &StoredBatch| {
         let entry = leader.producers.producers.get(&batch.batch.producer_id);
         entry.and_then(|entry| entry.txn_first_offset).is_some_and(|first| first <= batch.base_offset())
     };
     let mut held = Vec::new();
+    // Of what one transaction commits for a group the last one counts. What is committed the programs know.
+    let mut offsets = BTreeMap::new();
     for batch in leader.log.batches().filter(|batch| batch.is_for_reader(&aborted)) {
         let open = batch.batch.attributes.is_transactional() && is_open(batch);
-        let is_offsets = world.shown() == OFFSETS;
-        // Of committed offsets the last one counts, and the programs know it.
-        if is_offsets && !open {
-            continue;
-        }
         for (record, name) in batch.batch.records.iter().zip(&batch.names) {
+            if is_offsets {
+                let key = record.key.as_deref().filter(|_| open);
+                let commit = key.zip(record.value.as_deref()).and_then(|(key, value)| OffsetCommit::read(key, value));
+                offsets
+                    .extend(key.map(|key| ((batch.batch.producer_id, key), commit.map_or(-1, |commit| commit.offset))));
+                continue;
+            }
             let mut into = Fingerprint::default();
             into.flag(open);
             into.number(batch.batch.producer_id.0);
-            match record.key.as_deref().zip(record.value.as_deref()).filter(|_| is_offsets) {
-                Some((key, value)) => {
-                    into.bytes(key);
-                    into.number(OffsetCommit::read(key, value).map_or(-1, |commit| commit.offset));
-                }
-                None => {
-                    into.optional_bytes(record.key.as_deref());
-                    name.feed(&mut into);
-                }
-            }
+            into.optional_bytes(record.key.as_deref());
+            name.feed(&mut into);
             held.push(into.finish());
         }
+    }
+    for ((producer, key), offset) in offsets {
+        into.number(producer.0);
+        into.bytes(key);
+        into.number(offset);
     }
     feed_sorted(held, into);
     for (id, entry) in &leader.producers.producers {

@@ -2,10 +2,9 @@
 //! an error that can be aborted it begins again where its group has committed.
 
 use crate::command::{Command, TransactionStep};
-use crate::goal::transactions::how_many_visible;
-use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, TopicName};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::transactions::ProducerStep;
-use crate::world::World;
+use crate::world::{Replica, World};
 
 /// One instance of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,9 +28,12 @@ pub(super) fn results() -> PartitionId {
     PartitionId { topic: TopicName::read("results").unwrap_or(TopicName::FIRST), index: 0 }
 }
 
-/// How many results count.
-pub(super) fn results_of(world: &World) -> usize {
-    how_many_visible(world, results())
+/// The results that count, for those who read committed records: each with the order that it is about.
+pub(super) fn results_of(world: &World) -> Vec<(i64, RecordId)> {
+    let order = |key: &[u8]| std::str::from_utf8(key).ok()?.parse().ok();
+    let log = world.leader_of(results()).map(|(_, log)| log);
+    let seen = log.into_iter().flat_map(Replica::committed_records);
+    seen.filter_map(|(record, name)| Some((order(record.key.as_deref()?)?, name))).collect()
 }
 
 impl Program {

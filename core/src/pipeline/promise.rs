@@ -1,10 +1,9 @@
 //! What exactly-once promises, read off a moment.
 
-use super::program::{ORDERS, results};
+use super::program::results_of;
 use super::state::PipelineState;
-use crate::ids::{Offset, RecordId};
+use crate::ids::Offset;
 use crate::transactions::TransactionState;
-use crate::world::World;
 
 /// What must hold for somebody who reads committed results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,18 +23,6 @@ impl Promise {
         [Promise::NoDuplicate, Promise::NoLoss, Promise::NoTornTransaction, Promise::NoDirtyRead];
 }
 
-/// The results that a reader of committed records can see: each with the order that it is about.
-fn seen(world: &World) -> Vec<(i64, RecordId)> {
-    let world = world.showing(results());
-    let Some((leader, _)) = world.leader() else { return Vec::new() };
-    let end = leader.last_stable_offset();
-    let aborted = leader.aborted(Offset::ZERO, end);
-    let batches = leader.log.batches().filter(|batch| batch.next_offset() <= end && batch.is_for_reader(&aborted));
-    let order = |key: &[u8]| std::str::from_utf8(key).ok()?.parse().ok();
-    let results = batches.flat_map(|batch| batch.batch.records.iter().zip(&batch.names));
-    results.filter_map(|(record, name)| Some((order(record.key.as_deref()?)?, *name))).collect()
-}
-
 /// Nothing is under way, and no transaction is open: what is there is all that comes of it.
 pub(super) fn is_quiet(state: &PipelineState) -> bool {
     let world = &state.world;
@@ -46,8 +33,8 @@ pub(super) fn is_quiet(state: &PipelineState) -> bool {
 
 /// The promises that do not hold.
 pub(super) fn broken(state: &PipelineState) -> Vec<Promise> {
-    let seen = seen(&state.world);
-    let committed = state.programs.iter().find_map(|program| state.world.showing(ORDERS).committed(program.consumer));
+    let seen = results_of(&state.world);
+    let committed = state.programs.iter().find_map(|program| state.world.committed(program.consumer));
     let committed = committed.unwrap_or(Offset::ZERO).0;
     let has_result = |order: i64| seen.iter().any(|(of, _)| *of == order);
     let does_break = |promise: &Promise| match promise {

@@ -5,26 +5,36 @@ use super::program::Program;
 use super::state::PipelineState;
 use super::{Promise, program};
 use crate::command::{Command, Link, Script};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageKind, ProducerIndex, RecordId};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageKind, ProducerIndex};
+use crate::rules::fences::Fences;
 use crate::sample::Draws;
 use crate::transactions::ProducerStep;
 use crate::world::{Process, Recording, World};
 
-const BROKERS: u8 = 3;
 const ORDERS: i64 = 3;
 
+/// One run in so many has three brokers, whose partitions get new leaders and coordinators when one fails. The others
+/// have one broker, which is all that retries and zombies need, and are played four times as fast.
+const REPLICATED_EVERY: u64 = 8;
+
 /// Two instances share the orders. Transactions time out soon, so that what hangs is over before the run is.
-const SET_UP: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2 offsets.topic.num.partitions=1 \
-    transaction.state.log.num.partitions=1\n\
-    network latency.ms=5 jitter.ms=10\n\
-    topic results partitions=1\n\
-    producer p9 linger.ms=0\n\
-    send p9 key=0 value=order\nsend p9 key=1 value=order\nsend p9 key=2 value=order\n\
-    consumer c1 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000\n\
-    consumer c2 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000\n\
-    producer p1 transactional.id=x1 linger.ms=0 transaction.timeout.ms=5000 request.timeout.ms=2000\n\
-    producer p2 transactional.id=x2 linger.ms=0 transaction.timeout.ms=5000 request.timeout.ms=2000\n\
-    wait 5000\n";
+fn set_up(brokers: u8) -> Script {
+    let min_in_sync = brokers.min(2);
+    Script::parse(&format!(
+        "cluster brokers={brokers} controllers=1 min.insync.replicas={min_in_sync} offsets.topic.num.partitions=1 \
+         transaction.state.log.num.partitions=1\n\
+         network latency.ms=5 jitter.ms=10\n\
+         topic results partitions=1\n\
+         producer p9 linger.ms=0\n\
+         send p9 key=0 value=order\nsend p9 key=1 value=order\nsend p9 key=2 value=order\n\
+         consumer c1 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=2000\n\
+         consumer c2 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=2000\n\
+         producer p1 transactional.id=x1 linger.ms=0 transaction.timeout.ms=5000 request.timeout.ms=2000\n\
+         producer p2 transactional.id=x2 linger.ms=0 transaction.timeout.ms=5000 request.timeout.ms=2000\n\
+         wait 5000\n"
+    ))
+    .script
+}
 
 /// After so many commands it is looked at what readers see.
 const LOOKS_EVERY: u32 = 20;
@@ -52,16 +62,20 @@ struct Running {
     recording: Recording,
 }
 
-/// Makes up the run of this seed: so many things happen, then everything is made right again.
+/// Makes up the run of this seed, with brokers that look at these fences: so many things happen, then everything is made
+/// right again.
 #[must_use]
-pub fn soak(seed: u64, commands: u32) -> Soaked {
+pub fn soak(seed: u64, commands: u32, fences: Fences) -> Soaked {
     let mut draws = Draws::new(seed);
-    let set_up = Script::parse(SET_UP).script;
+    let brokers = if seed.is_multiple_of(REPLICATED_EVERY) { 3 } else { 1 };
     let programs = vec![Program::new(1, ORDERS), Program::new(2, ORDERS)];
-    let state = PipelineState { world: World::new(seed), programs, aborted: Vec::new() };
+    let state = PipelineState::new(seed, programs);
     let script = Script::of(seed, Vec::new());
     let mut running = Running { state, script, recording: Recording::at_most(usize::MAX) };
-    set_up.commands().cloned().for_each(|command| running.perform(command));
+    set_up(brokers).commands().cloned().for_each(|command| running.perform(command));
+    if fences != Fences::default() {
+        running.perform(Command::Fencing(fences));
+    }
     let (mut faults, mut broken) = (0, Vec::new());
     for number in 0..commands {
         match draws.below(16) {
@@ -92,14 +106,13 @@ pub fn soak(seed: u64, commands: u32) -> Soaked {
     if broken.is_empty() && running.state.is_quiet() {
         broken = running.state.broken();
     }
-    let results = program::results_of(&running.state.world);
+    let results = program::results_of(&running.state.world).len();
     Soaked { is_over: running.is_over(), script: running.script, results, faults, broken }
 }
 
 impl Running {
     fn perform(&mut self, command: Command) {
-        self.recording.forget();
-        self.state.world.perform(&command, &mut self.recording);
+        self.state.carry_out(&command, &mut self.recording);
         self.script.push(command);
     }
 
@@ -125,22 +138,19 @@ impl Running {
             return;
         }
         let Some((commands, next)) = program.works(&self.state.world, fails) else { return };
-        if fails {
-            let given = self.state.world.producers.get(&producer).map_or(0, |at| at.given);
-            self.state.aborted.push(RecordId { producer, count: given + 1 });
-        }
         self.state.programs.iter_mut().skip(number).take(1).for_each(|at| *at = next);
         commands.into_iter().for_each(|command| self.perform(command));
     }
 
     fn is_over(&self) -> bool {
-        i64::try_from(program::results_of(&self.state.world)) == Ok(ORDERS) && self.state.is_quiet()
+        i64::try_from(program::results_of(&self.state.world).len()) == Ok(ORDERS) && self.state.is_quiet()
     }
 }
 
-/// One broker at a time: with two replicas in sync, the others still write.
+/// Brokers fail one at a time: if there are three, the other two still write.
 fn fault(draws: &mut Draws, world: &World) -> Command {
-    let broker = BrokerId(1 + draws.small(BROKERS));
+    let brokers = u8::try_from(world.brokers.len()).unwrap_or(u8::MAX);
+    let broker = BrokerId(1 + draws.small(brokers));
     let number = 1 + draws.small(2);
     let (producer, consumer) = (ProducerIndex(number), ConsumerIndex(number));
     let link = Link { from: producer.into(), to: broker.into() };
@@ -165,7 +175,7 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
             let kinds = [MessageKind::ProduceResponse, MessageKind::EndTxnResponse, MessageKind::WriteTxnMarkers];
             let kind = kinds[usize::from(draws.small(3))];
             let from =
-                if kind == MessageKind::WriteTxnMarkers { BrokerId(1 + draws.small(BROKERS)).into() } else { link.to };
+                if kind == MessageKind::WriteTxnMarkers { BrokerId(1 + draws.small(brokers)).into() } else { link.to };
             let to = if kind == MessageKind::WriteTxnMarkers { Endpoint::Broker(broker) } else { link.from };
             Command::DropNext { kind, link: Link { from, to } }
         }

@@ -2,10 +2,11 @@
 
 use super::program::Program;
 use super::{ORDERS, Pipeline, Promise, promise};
-use crate::command::{Command, Link, Schedule, Script};
-use crate::ids::{BrokerId, Endpoint, MessageId, RecordId};
+use crate::command::{Command, Link, Schedule, Script, TransactionStep};
+use crate::ids::{BrokerId, Endpoint, MessageId, ProducerIndex, RecordId};
 use crate::transactions::ProducerStep;
 use crate::world::{Recording, World};
+use std::collections::BTreeMap;
 
 /// The broker that everybody talks to.
 const BROKER: Endpoint = Endpoint::Broker(BrokerId(1));
@@ -40,19 +41,30 @@ pub struct PipelineState {
     pub(super) programs: Vec<Program>,
     /// What programs have aborted.
     pub(super) aborted: Vec<RecordId>,
+    /// Producers in a transaction, and how many records each had been given when it began.
+    began: BTreeMap<ProducerIndex, u32>,
 }
 
 impl PipelineState {
     #[must_use]
     pub fn begin(pipeline: Pipeline) -> PipelineState {
         let script = pipeline.set_up();
-        let mut state = PipelineState {
-            world: World::new(script.seed),
-            programs: vec![Program::new(1, ORDERS)],
-            aborted: Vec::new(),
-        };
+        let mut state = PipelineState::new(script.seed, vec![Program::new(1, ORDERS)]);
         let commands: Vec<Command> = script.commands().cloned().collect();
         state.perform(&commands);
+        state
+    }
+
+    pub(super) fn new(seed: u64, programs: Vec<Program>) -> PipelineState {
+        PipelineState { world: World::new(seed), programs, aborted: Vec::new(), began: BTreeMap::new() }
+    }
+
+    /// The end of a script whose consumer c1 and producer p1 are an instance of the program, as c2 and p2 are.
+    #[must_use]
+    pub fn played(script: &Script) -> PipelineState {
+        let mut state = PipelineState::new(script.seed, vec![Program::new(1, ORDERS), Program::new(2, ORDERS)]);
+        let mut recording = Recording::at_most(usize::MAX);
+        script.commands().for_each(|command| state.carry_out(command, &mut recording));
         state
     }
 
@@ -92,10 +104,6 @@ impl PipelineState {
                 let fails = matches!(action, Action::Fails(_));
                 let works = self.programs.get(number).and_then(|program| program.works(&self.world, fails));
                 let Some((commands, program)) = works else { return (next, Vec::new()) };
-                if fails {
-                    let given = self.world.producers.get(&program.producer).map_or(0, |at| at.given);
-                    next.aborted.push(RecordId { producer: program.producer, count: given + 1 });
-                }
                 next.programs.iter_mut().skip(number).take(1).for_each(|at| *at = program);
                 commands
             }
@@ -118,17 +126,32 @@ impl PipelineState {
         let mut recording = Recording::at_most(usize::MAX);
         let mut performed = Vec::new();
         for command in commands {
-            recording.forget();
-            self.world.perform(command, &mut recording);
+            self.carry_out(command, &mut recording);
             performed.push(command.clone());
             while let Some(message) = self.arrives_at_once() {
                 let command = Command::Deliver { message };
-                recording.forget();
-                self.world.perform(&command, &mut recording);
+                self.carry_out(&command, &mut recording);
                 performed.push(command);
             }
         }
         performed
+    }
+
+    /// Notes what a program gives up with its transaction.
+    pub(super) fn carry_out(&mut self, command: &Command, recording: &mut Recording) {
+        if let Command::Transaction { producer, step } = command {
+            let (producer, given) = (*producer, self.world.producers.get(producer).map_or(0, |at| at.given));
+            match step {
+                TransactionStep::Begin => drop(self.began.insert(producer, given)),
+                TransactionStep::Commit => drop(self.began.remove(&producer)),
+                TransactionStep::Abort => {
+                    let began = self.began.remove(&producer).unwrap_or(given);
+                    self.aborted.extend((began + 1..=given).map(|count| RecordId { producer, count }));
+                }
+            }
+        }
+        recording.forget();
+        self.world.perform(command, recording);
     }
 
     fn arrives_at_once(&self) -> Option<MessageId> {

@@ -2,7 +2,7 @@
 //! the markers that end them, and knows how far committed reads may go.
 
 use super::{Acting, Body, ErrorCode, Replica, StoredBatch, Wants, World};
-use crate::bytes::{ControlRecord, RecordBatch};
+use crate::bytes::{ControlRecord, Record, RecordBatch};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{
@@ -58,6 +58,15 @@ impl Replica {
         let logged = self.log.batches().filter_map(|batch| batch.logged());
         let rows = logged.filter_map(|batch| state.update(&batch));
         rows.filter(|row| row.last_offset >= from && row.first_offset < end).collect()
+    }
+
+    /// What a reader of committed records gets to see: all that is decided, and not aborted.
+    pub(crate) fn committed_records(&self) -> impl Iterator<Item = (&Record, RecordId)> {
+        let end = self.last_stable_offset();
+        let aborted = self.aborted(Offset::ZERO, end);
+        let is_seen = move |batch: &&Arc<StoredBatch>| batch.next_offset() <= end && batch.is_for_reader(&aborted);
+        let batches = self.log.batches().filter(is_seen);
+        batches.flat_map(|batch| batch.batch.records.iter().zip(batch.names.iter().copied()))
     }
 }
 

@@ -6,10 +6,11 @@ use super::{
     Broker, Consumer, Controller, Image, LeaderKnown, Leading, MetadataRecord, Producer, Queue, Replica, Role, World,
 };
 use crate::command::TopicSettings;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::producer_sequences::Sequences;
 use crate::state::{Asking, Known, Ledger, PartitionState, Place};
+use crate::transactions::IN_WORLDS;
 use litemap::LiteMap;
 use std::mem::swap;
 use std::sync::Arc;
@@ -49,6 +50,19 @@ impl World {
             return self.brokers.get(&id).map(|broker| &broker.replica);
         }
         self.others.get(&partition)?.replicas.get(&id)
+    }
+
+    /// The log of a partition as its leader has it: of those that think they lead, the one with the latest epoch.
+    pub(crate) fn leader_of(&self, partition: PartitionId) -> Option<(BrokerId, &Replica)> {
+        let led = self.brokers.keys().filter_map(|id| Some((*id, self.leads(*id, partition)?.epoch)));
+        let (id, _) = led.max_by_key(|(_, epoch)| *epoch)?;
+        Some((id, self.replica(id, partition)?))
+    }
+
+    /// Whether somebody has ever asked for a transaction here.
+    #[must_use]
+    pub fn has_transactions(&self) -> bool {
+        IN_WORLDS && self.partitions().iter().any(|partition| partition.topic == TopicName::TRANSACTIONS)
     }
 
     /// How a broker leads a partition, if it does.
