@@ -29,9 +29,22 @@ pub(super) const REPEATED: &str = "Records read twice";
 pub(super) const WATCH: &str = "Watch";
 pub(super) const NOTE: &str = "Each row of a picture is a partition, and its colours are the consumers that read it. \
     Where it is red, nobody does. The time without a reader is added up over all partitions.";
-pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records. So the longer its \
-    work, the longer partitions wait, with each of the three. Consumers commit every 5 s and when they are stopped \
-    cleanly.";
+pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records, so the longer its \
+    work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only hears what \
+    to read in the reply to its next heartbeat, every 5 s. So with short work, the old protocols can be quicker. \
+    Consumers commit every 5 s and when they are stopped cleanly.";
+
+/// Under the numbers of a way in which members could not come back.
+pub(super) fn refused(members: usize) -> String {
+    let who = if members == 1 {
+        "1 restarted consumer was".to_owned()
+    } else {
+        format!("{members} restarted consumers were")
+    };
+    format!(
+        "{who} refused (UNRELEASED_INSTANCE_ID), because the group still had the name. Somebody has to start it again."
+    )
+}
 
 /// Before the least and the most that a number can be.
 pub(super) const BETWEEN: (&str, &str) = ("Choose a number from ", " to ");

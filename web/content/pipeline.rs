@@ -14,8 +14,12 @@ pub(super) const DUPLICATE: &str = "No duplicates";
 pub(super) const LOSS: &str = "Nothing lost";
 pub(super) const TORN: &str = "All or nothing";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
+pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
+pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
+pub(super) const IS_TORN: &str = "a result counts, but the offset of its order was never committed.";
+pub(super) const IS_DIRTY: &str = "a reader of committed records has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
-pub(super) const LIST: &str = "What becomes of each promise";
+pub(super) const LIST: &str = "What happens to each promise";
 
 pub(super) const KEPT: &str = "kept";
 pub(super) const OPEN: &str = "…";

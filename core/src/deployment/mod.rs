@@ -317,6 +317,13 @@ impl Deployment {
         self.repeated_ms
     }
 
+    /// Members that run and were refused for good: their processes have nothing to do any more.
+    #[must_use]
+    pub fn refused(&self) -> usize {
+        let is_refused = |process: &&Process| process.state == Running::Up && process.member.step == Step::Ended;
+        self.members.iter().filter(is_refused).count()
+    }
+
     /// How often the group has agreed on who gets what: its generation, or its epoch.
     #[must_use]
     pub fn epoch(&self) -> i32 {

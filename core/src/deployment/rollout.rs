@@ -42,6 +42,8 @@ pub struct RolledOut {
     pub repeated_ms: i64,
     /// How often the group agreed on who gets what.
     pub rebalances: i32,
+    /// Members that the group would not take back: it still had their names.
+    pub refused: usize,
 }
 
 /// A group that has not settled by then never will.
@@ -75,7 +77,8 @@ impl Rollout {
         let over = group.now;
         let stopped_ms = group.lanes().stopped_ms(began, over);
         let (rebalances, repeated_ms) = (group.epoch() - before, group.repeated_ms());
-        RolledOut { stopped_ms, repeated_ms, began, over, rebalances, lanes: group.lanes().clone() }
+        let refused = group.refused();
+        RolledOut { stopped_ms, repeated_ms, began, over, rebalances, refused, lanes: group.lanes().clone() }
     }
 
     fn end(&self, group: &mut Deployment, member: usize) {

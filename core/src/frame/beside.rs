@@ -3,8 +3,8 @@
 //! A pure function of two frames, be they of a fork and its parent or of two worlds that differ by a rule. Whether a
 //! record is committed is not said cell by cell: the high watermark that decides it is a mark that differs.
 
-use super::{Cell, CellKind, CellState, Frame, ReaderMarkKind, ReplicaRole, Tape, TapeId};
-use crate::ids::{ConsumerIndex, ControllerId, Endpoint, MessageId, Offset};
+use super::{Cell, CellKind, CellState, Frame, GroupLane, ReaderMarkKind, ReplicaRole, Tape, TapeId};
+use crate::ids::{ConsumerIndex, ControllerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::timeline::Side;
 use crate::words::Sentence;
 
@@ -53,6 +53,12 @@ pub enum FrameDifference {
         left: Option<Sentence>,
         right: Option<Sentence>,
     },
+    /// Another member reads a partition of its group, or nobody does.
+    Reader {
+        partition: PartitionId,
+        left: Option<ConsumerIndex>,
+        right: Option<ConsumerIndex>,
+    },
     /// A message that is on its way on one side only.
     Message {
         message: MessageId,
@@ -71,7 +77,10 @@ impl FrameDifference {
             | FrameDifference::InSync { tape, .. }
             | FrameDifference::Cell { tape, .. }
             | FrameDifference::Mark { tape, .. } => Some(tape),
-            FrameDifference::Row { .. } | FrameDifference::Controller { .. } | FrameDifference::Message { .. } => None,
+            FrameDifference::Row { .. }
+            | FrameDifference::Controller { .. }
+            | FrameDifference::Reader { .. }
+            | FrameDifference::Message { .. } => None,
         }
     }
 }
@@ -87,7 +96,7 @@ pub enum TapeMark {
 }
 
 /// What two frames show otherwise: logs in the order of the left frame, then those that only the right one has; in a
-/// log roles, cells by offset, marks; then tables, controllers, and messages that are no routine.
+/// log roles, cells by offset, marks; then tables, controllers, readers of groups, and messages that are no routine.
 #[must_use]
 pub fn frame_differences(left: &Frame, right: &Frame) -> Vec<FrameDifference> {
     let mut found = Vec::new();
@@ -102,6 +111,7 @@ pub fn frame_differences(left: &Frame, right: &Frame) -> Vec<FrameDifference> {
     found.extend(alone.map(|tape| FrameDifference::Tape { tape: tape.id.clone(), on: Side::Right }));
     in_tables(left, right, &mut found);
     in_controllers(left, right, &mut found);
+    in_groups(left, right, &mut found);
     for (side, here, there) in [(Side::Left, left, right), (Side::Right, right, left)] {
         let told = here.messages.iter().filter(|message| !message.routine);
         let alone = told.filter(|message| there.messages.iter().all(|other| other.id != message.id));
@@ -204,6 +214,19 @@ fn in_controllers(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>)
     }
 }
 
+fn in_groups(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>) {
+    for group in &left.groups {
+        let Some(other) = right.groups.iter().find(|other| other.group == group.group) else { continue };
+        for lane in &group.lanes {
+            let there = other.lanes.iter().find(|there| there.partition == lane.partition);
+            let (left, right) = (lane.reader(), there.and_then(GroupLane::reader));
+            if left != right {
+                found.push(FrameDifference::Reader { partition: lane.partition, left, right });
+            }
+        }
+    }
+}
+
 fn in_tables(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>) {
     let mut rows: Vec<(ConsumerIndex, String)> = Vec::new();
     let tables = |frame: &Frame| -> Vec<(ConsumerIndex, Vec<(String, i64)>)> {
@@ -298,6 +321,15 @@ mod tests {
         assert!(found.contains(&mark), "{found:?}");
         let flies = |found: &FrameDifference| matches!(found, FrameDifference::Message { on: Side::Right, .. });
         assert!(found.iter().any(flies), "{found:?}");
+    }
+
+    #[cfg(feature = "groups")]
+    #[test]
+    fn who_reads_for_a_group_differs_too() {
+        let group =
+            |more: &str| format!("cluster brokers=1 partitions=2\nconsumer c1 group=g1\nwait 8000\n{more}wait 8000\n");
+        let said = said(&group(""), &group("consumer c2 group=g1\n"));
+        assert!(said.iter().any(|line| line == "reader of partition 1: consumer c1 | consumer c2"), "{said:?}");
     }
 
     #[test]

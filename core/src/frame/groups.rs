@@ -2,7 +2,7 @@
 
 use super::{Actor, FlyingMessage, Frame, metadata, of_world};
 use crate::groups::Lane;
-use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
 use crate::words;
 use crate::world::{Body, OnTheWay, Turn, World};
 
@@ -46,8 +46,7 @@ impl GroupLane {
 /// Whether a stage shows who reads what over time, in the place of logs. With transactions it is the logs that matter.
 #[must_use]
 pub fn shows_groups(world: &World) -> bool {
-    let has_transactions = world.partitions().iter().any(|partition| partition.topic == TopicName::TRANSACTIONS);
-    !has_transactions && !world.groups().is_empty()
+    !world.has_transactions() && !world.groups().is_empty()
 }
 
 /// A world with groups, as a stage shows it: lanes over time, the coordinators and the members. None if it has none.

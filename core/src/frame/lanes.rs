@@ -12,7 +12,7 @@ pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
     // Kafka's own topics stand below those that it is all about.
     let mut partitions = world.partitions();
     partitions.sort_by_key(|partition| (partition.topic.is_internal(), partition.topic != TopicName::FIRST));
-    let has_transactions = partitions.iter().any(|partition| partition.topic == TopicName::TRANSACTIONS);
+    let has_transactions = world.has_transactions();
     let has_room = world.partitions_of_users().len() == 1;
     let lanes = partitions.into_iter().filter_map(|partition| {
         let world = world.showing(partition);

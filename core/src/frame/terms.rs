@@ -264,6 +264,7 @@ impl FrameDifference {
             FrameDifference::Tape { .. }
             | FrameDifference::Cell { .. }
             | FrameDifference::Row { .. }
+            | FrameDifference::Reader { .. }
             | FrameDifference::Message { .. } => None,
         }
     }

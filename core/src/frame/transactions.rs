@@ -1,7 +1,7 @@
 //! Transactions on a tape: markers, what was aborted, and how far committed reads go.
 
 use super::{Cell, CellKind};
-use crate::ids::{Offset, TopicName};
+use crate::ids::Offset;
 use crate::rules::last_stable_offset::AbortedTxn;
 use crate::transactions::{IN_WORLDS, TransactionMetadata};
 use crate::world::{Broker, StoredBatch, World};
@@ -14,7 +14,7 @@ pub(super) struct Seen {
 
 impl Seen {
     pub(super) fn of(world: &World, broker: &Broker) -> Seen {
-        let is_there = IN_WORLDS && world.partitions().iter().any(|of| of.topic == TopicName::TRANSACTIONS);
+        let is_there = world.has_transactions();
         let aborted = if is_there { broker.aborted(broker.log.log_start, broker.log.log_end()) } else { Vec::new() };
         Seen { is_there, aborted }
     }

@@ -5,14 +5,14 @@ use kafka_lab::worst_case::{Asked, Knob};
 
 use super::words;
 
-/// "1 fault", "2 faults".
+/// "1 failure", "2 failures".
 pub(super) fn count(of: u64, thing: &str) -> String {
     format!("{} {thing}{}", counted(of), if of == 1 { "" } else { "s" })
 }
 
-/// "2 faults, 7 steps".
+/// "2 failures, 7 steps".
 pub(super) fn cost(faults: u8, steps: u8) -> String {
-    format!("{}, {}", count(faults.into(), "fault"), count(steps.into(), "step"))
+    format!("{}, {}", count(faults.into(), "failure"), count(steps.into(), "step"))
 }
 
 /// How far a question looks.
@@ -21,7 +21,7 @@ pub(super) fn bounds(asked: &Asked) -> String {
     let (faults, records, epochs) = (bounds.faults.into(), bounds.records.into(), bounds.epochs.into());
     let left_out = asked.without.iter().map(|fault| words::of_value(Knob::Without, fault.word()));
     let left_out: String = left_out.map(|faults| format!(", no {faults}")).collect();
-    format!("{}, {}, {}{left_out}", count(faults, "fault"), count(records, "record"), count(epochs, "leader epoch"))
+    format!("{}, {}, {}{left_out}", count(faults, "failure"), count(records, "record"), count(epochs, "leader epoch"))
 }
 
 /// "0.4 s".

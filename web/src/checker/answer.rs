@@ -93,12 +93,12 @@ fn rests_on(verdict: &Verdict, asked: &Asked) -> String {
 fn Stops(lab: Lab, stop: Option<Arc<StopTold>>, asked: Asked) -> impl IntoView {
     let said = match &stop {
         None => {
-            let within = count(asked.knobs.bounds.faults.into(), "fault");
+            let within = count(asked.knobs.bounds.faults.into(), "failure");
             format!("{}{within}. {}", words::NOT_WITHIN, words::GOES_ON)
         }
         Some(stop) => {
             let how = if stop.is_leaderless { words::LEADERLESS } else { words::NOBODY_ACKNOWLEDGES };
-            format!("{}{}{how}", words::STOPS_AFTER, count(stop.faults.into(), "fault"))
+            format!("{}{}{how}", words::STOPS_AFTER, count(stop.faults.into(), "failure"))
         }
     };
     let run = stop.map(|stop| {
@@ -115,7 +115,7 @@ fn Stops(lab: Lab, stop: Option<Arc<StopTold>>, asked: Asked) -> impl IntoView {
 fn states(verdict: &Verdict) -> AnyView {
     let rows = verdict.levels.iter().enumerate().map(|(faults, steps)| {
         let numbers: Vec<String> = steps.iter().map(|states| counted(*states)).collect();
-        view! { <tr><th scope="row">{count(faults as u64, "fault")}</th><td>{numbers.join(" \u{b7} ")}</td></tr> }
+        view! { <tr><th scope="row">{count(faults as u64, "failure")}</th><td>{numbers.join(" \u{b7} ")}</td></tr> }
     });
     let met = verdict.met.iter().map(|met| {
         view! { <p class="note">{format!("{}{}, {}.", words::MET, met.harm, cost(met.faults, met.steps))}</p> }

@@ -80,7 +80,7 @@ fn Line(search: Search, turned: Turned, harm: Harm) -> impl IntoView {
         Outcome::NotFound => {
             let what = words::SAVES[usize::from(harm == Harm::Diverged)];
             let states = counted(turned.states);
-            ("saved", format!("{what}{}, {states} states", count(faults.into(), "fault")))
+            ("saved", format!("{what}{}, {states} states", count(faults.into(), "failure")))
         }
         Outcome::Cancelled | Outcome::MemoryFull { .. } => ("", words::NOT_KNOWN.to_owned()),
     };

@@ -74,7 +74,9 @@ impl fmt::Display for Problem {
             Wrong::Value { found, expected } => write!(f, "found `{found}`; expected {expected}"),
             Wrong::Line(problem) => problem.fmt(f),
             Wrong::Link(said) => f.write_str(said),
-            Wrong::NotOurs => f.write_str("a message without ns: \"kafka-lab\"; it was left alone, as others like it"),
+            Wrong::NotOurs => {
+                f.write_str("a message without ns: \"kafka-lab\"; it was ignored, and so are others like it")
+            }
         }
     }
 }
@@ -84,10 +86,10 @@ impl fmt::Display for Expected {
         match self {
             Expected::OneOf(words) => write!(f, "one of {}", words.join(", ")),
             Expected::Either(words) => write!(f, "one of {}", words.join(", ")),
-            Expected::Text => f.write_str("a text"),
+            Expected::Text => f.write_str("a string"),
             Expected::Count { most } => write!(f, "a whole number from 0 to {most}"),
             Expected::Size { least, most } => write!(f, "a number from {least} to {most}"),
-            Expected::Origin => f.write_str("an origin, as https://course.example"),
+            Expected::Origin => f.write_str("an origin, such as https://course.example"),
             Expected::OneField(one, other) => write!(f, "either {one} or {other}"),
         }
     }

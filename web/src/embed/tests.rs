@@ -52,7 +52,7 @@ fn what_an_address_does_not_mean_is_a_problem_and_the_rest_holds() {
             "?panels: found `prose,ads`; expected one of prose, drawer",
             "?controls: found `yes`; expected one of 0, 1",
             "?text: found `huge`; expected a number from 0.8 to 1.6",
-            "?origin: found `javascript:1`; expected an origin, as https://course.example",
+            "?origin: found `javascript:1`; expected an origin, such as https://course.example",
             "?at: found `x`; expected a whole number from 0 to 4294967295",
             "?colour: no such name; \
              expected one of beat, theme, panels, controls, autoplay, lang, text, origin, run, at",

@@ -4,7 +4,7 @@ use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::shows_groups;
 use kafka_lab::groups::GroupTurn;
 use kafka_lab::groups::member::MemberTurn;
-use kafka_lab::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick, TopicName};
+use kafka_lab::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick};
 use kafka_lab::timeline::{Run, Sides};
 use kafka_lab::world::Body;
 
@@ -84,8 +84,7 @@ impl Beat {
     pub fn all(run: &Run) -> Vec<Self> {
         let mut tried = Vec::new();
         let has_groups = shows_groups(run.end());
-        let has_transactions =
-            run.end().partitions().iter().any(|partition| partition.topic == TopicName::TRANSACTIONS);
+        let has_transactions = run.end().has_transactions();
         let mut before = None;
         let beats = run.events().iter().map(|event| {
             let beat = Beat::of(event, event.tick, Sides::Left);

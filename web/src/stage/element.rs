@@ -28,7 +28,7 @@ pub fn inside(shape: &Shape, hatch_id: &str) -> Vec<Element> {
 pub fn spoken(shape: &Shape, label: &str) -> String {
     let texts =
         shape.inks.iter().filter_map(|ink| if let Ink::Text(line) = ink { Some(line.text.as_str()) } else { None });
-    let written: String = texts.collect();
+    let written = texts.collect::<Vec<_>>().join(" ");
     if written.is_empty() { label.to_owned() } else { format!("{written}: {label}") }
 }
 

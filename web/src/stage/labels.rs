@@ -151,7 +151,7 @@ pub fn answer(answer: &Answer) -> String {
                 Asks::LogEnd => "log end",
                 Asks::Border => "an offset",
             };
-            format!("your answer: {what} of {}", tape(id))
+            format!("your answer: {what} on {}", tape(id))
         }
         Place::InTable { consumer, key } => {
             format!("your answer: {key}'s row in consumer {consumer}'s table")

@@ -316,6 +316,10 @@ fn fill(document: &Document, group: &SvgElement, shape: &Shape, hatch_id: &str) 
             element.set_text_content(Some(text));
         }
         group.append_child(&element)?;
+        // As in `svg_text`: two texts are two words.
+        if part.tag == "text" {
+            group.append_child(&document.create_text_node(" "))?;
+        }
     }
     Ok(())
 }

@@ -73,7 +73,8 @@ fn write(svg: &mut String, element: &Element) {
         svg.push_str(&format!(" {name}=\"{}\"", escape(value)));
     }
     match &element.text {
-        Some(text) => svg.push_str(&format!(">{}</{}>", escape(text), element.tag)),
+        // Two texts are two words, also for who reads them without seeing where they stand.
+        Some(text) => svg.push_str(&format!(">{}</{}> ", escape(text), element.tag)),
         None => svg.push_str("/>"),
     }
 }

@@ -166,18 +166,21 @@ pub(super) fn lanes(geometry: &Geometry) -> AnyView {
 
 /// When virtual time goes on, and how much of it passes where it is much.
 pub(super) fn times(window: &SpaceTimeWindow, geometry: &Geometry) -> AnyView {
-    let mut free_from = f64::MIN;
     let size = geometry.size();
-    let times = window.passed.iter().filter_map(|passed| {
-        let along = geometry.of_event(passed.event);
-        let is_long = passed.passed_ms >= SAID_IDLE_MS;
-        let room = if geometry.time == Time::Across { TIME_PX } else { TIME_PX / 3.0 };
-        if along < free_from && !is_long {
-            return None;
+    let room = if geometry.time == Time::Across { TIME_PX } else { TIME_PX / 3.0 };
+    let mut said: Vec<(&Passed, f64, bool)> = Vec::new();
+    for passed in &window.passed {
+        let (along, is_long) = (geometry.of_event(passed.event), passed.passed_ms >= SAID_IDLE_MS);
+        let before = said.last().filter(|(_, before, _)| along < before + room);
+        match before {
+            // Where there is room for one of them, the one after much time is said.
+            Some((.., false)) if is_long => drop(said.pop()),
+            Some(_) => continue,
+            None => {}
         }
-        free_from = along + room;
-        Some(time(passed, along, is_long, size.across, geometry))
-    });
+        said.push((passed, along, is_long));
+    }
+    let times = said.into_iter().map(|(passed, along, is_long)| time(passed, along, is_long, size.across, geometry));
     let times: Vec<AnyView> = times.collect();
     view! { <g aria-hidden="true">{times}</g> }.into_any()
 }
@@ -191,6 +194,8 @@ fn time(passed: &Passed, along: f64, is_long: bool, to: f64, geometry: &Geometry
     let edge = |across| geometry.point(At { along, across });
     let (x, y) = geometry.xy(At { along, across: first });
     let y = if geometry.time == Time::Down { y + 4.0 } else { y - 4.0 };
+    // The first one stands whole, too.
+    let x = if geometry.time == Time::Across { x.max(TIME_PX / 2.0 - 4.0) } else { x };
     // The time before it was skipped: a gap in all lines.
     let skipped = is_long.then(|| {
         let gap = geometry.point(At { along: along - 16.0, across: head });

@@ -64,9 +64,15 @@ fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
     acts
 }
 
-/// What the log got last, to be sent once more.
+/// What the log got last from this producer, to be sent once more.
 fn again_of(frame: &Frame, producer: ProducerIndex) -> Option<(String, Command)> {
-    let last = frame.tapes.first()?.cells.iter().rev().find(|cell| cell.record.is_some())?;
+    let last = frame
+        .tapes
+        .first()?
+        .cells
+        .iter()
+        .rev()
+        .find(|cell| cell.record.is_some_and(|record| record.producer == producer))?;
     let send = Command::Send { producer, key: last.key.clone(), value: last.value.clone() };
     let said = [last.key.as_deref(), last.value.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" ");
     Some((format!("{} {said} {}", words::SEND.1, words::ONCE_MORE), send))

@@ -143,6 +143,7 @@ fn shown(lab: Lab, outcomes: &[Outcome]) -> AnyView {
                 <p class="deployment-way"><strong>{name}</strong> {watch}</p>
                 {picture(&rolled, lasts_ms)}
                 <dl>{numbers.into_iter().collect_view()}</dl>
+                {(rolled.refused > 0).then(|| view! { <p class="note">{words::refused(rolled.refused)}</p> })}
             </li>
         }
     });

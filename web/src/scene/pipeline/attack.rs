@@ -50,6 +50,16 @@ pub(super) fn name_of(promise: Promise) -> &'static str {
     }
 }
 
+/// What has happened where it was broken.
+pub(super) fn broken(promise: Promise) -> &'static str {
+    match promise {
+        Promise::NoDuplicate => words::HAS_DUPLICATE,
+        Promise::NoLoss => words::HAS_LOSS,
+        Promise::NoTornTransaction => words::IS_TORN,
+        Promise::NoDirtyRead => words::IS_DIRTY,
+    }
+}
+
 /// What is known of a pipeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Answer {

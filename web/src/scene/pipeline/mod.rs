@@ -20,25 +20,28 @@ const STATES_AT_ONCE: usize = 12;
 /// The most failures that a run can be given. With three, the answer takes minutes.
 const FAULTS_MOST: u8 = 2;
 
-/// What is known so far, and which search may add to it.
-#[derive(Clone, Copy)]
+/// What is known so far, and which search may add to it. Whoever reads on while it searches finds it here again.
+#[derive(Clone, Default)]
 struct Answers {
-    rows: RwSignal<Vec<Answer>>,
+    rows: ArcRwSignal<Vec<Answer>>,
     /// The number of the search that was begun last. An older one stops.
-    latest: RwSignal<u32>,
+    latest: ArcRwSignal<u32>,
 }
+
+thread_local!(static ANSWERS: Answers = Answers::default());
 
 #[component]
 pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
     let faults = RwSignal::new(1);
-    let answers = Answers { rows: RwSignal::new(Vec::new()), latest: RwSignal::new(0) };
-    let is_searching = move || answers.rows.with(|rows| rows.iter().any(|row| !row.is_complete));
+    let answers = ANSWERS.with(Answers::clone);
+    let known = answers.rows.clone();
+    let is_searching = Signal::derive(move || known.with(|rows| rows.iter().any(|row| !row.is_complete)));
+    let rows = answers.rows.clone();
     let search = move |_| {
         answers.rows.set(Attack::ALL.map(Answer::to).to_vec());
         answers.latest.update(|latest| *latest += 1);
-        answers.go_on(answers.latest.get_untracked(), 0, Attack::ALL[0].search(faults.get_untracked()));
+        answers.clone().go_on(answers.latest.get_untracked(), 0, Attack::ALL[0].search(faults.get_untracked()));
     };
-    on_cleanup(move || _ = answers.latest.try_update(|latest| *latest += 1));
     let choices = (1..=FAULTS_MOST).map(|count| {
         let is_chosen = move || faults.get() == count;
         view! {
@@ -55,10 +58,10 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
                 {choices.collect_view()}
             </div>
             <button class="button primary" type="button" on:click=search>
-                {move || if is_searching() { words::SEARCHING } else { words::SEARCH }}
+                {move || if is_searching.get() { words::SEARCHING } else { words::SEARCH }}
             </button>
-            <div role="status" aria-busy=move || is_searching().to_string()>
-                {move || answers.rows.with(|rows| matrix(lab, rows))}
+            <div role="status" aria-busy=move || is_searching.get().to_string()>
+                {move || rows.with(|rows| matrix(lab, rows))}
             </div>
             <p class="note">{words::NOTE} " " {words::NOT_MODELLED}</p>
         </div>
@@ -69,7 +72,7 @@ impl Answers {
     /// Looks at some more states, shows what is known, and lets the page breathe.
     fn go_on(self, number: u32, row: usize, mut search: PipelineSearch) {
         let slice = Timeout::new(0, move || {
-            if self.latest.try_get_untracked() != Some(number) {
+            if self.latest.get_untracked() != number {
                 return;
             }
             let has_more = search.work(STATES_AT_ONCE);
@@ -111,13 +114,21 @@ fn matrix(lab: Lab, rows: &[Answer]) -> Option<AnyView> {
     (!rows.is_empty()).then(list)
 }
 
+/// What the run has come to, once it was shown to its end.
+fn verdict(lab: Lab, attack: Attack, promise: Promise) -> Option<AnyView> {
+    let is_over = lab.playback.moment().get() >= lab.playback.end().get();
+    let said = format!("{}: {}", attack.name(), attack::broken(promise));
+    is_over.then(|| view! { <p class="outcome-first broken">{kafka_lab::words::sentence_case(said)}</p> }.into_any())
+}
+
 /// What has become of a promise: a run that breaks it can be watched.
 fn cell(lab: Lab, answer: &Answer, promise: Promise) -> AnyView {
     match answer.broken.iter().find(|(broken, ..)| *broken == promise) {
         Some((_, steps, script)) => {
-            let script = script.clone();
+            let (script, attack) = (script.clone(), answer.attack);
             let play = move |_| {
                 lab.open(&script, true);
+                lab.set_outcome(Callback::new(move |()| verdict(lab, attack, promise)));
             };
             let label = format!("{}: {}, {}", words::WATCH, answer.attack.name(), attack::name_of(promise));
             let title = format!("{} {steps} {}", words::WATCH, words::STEPS);

@@ -40,7 +40,6 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
         picked.trouble.set(place);
         play.run(());
     });
-    let name = text.rule.clone();
     let choose = Callback::new(move |place| {
         picked.choice.set(Some(place));
         play.run(());
@@ -54,24 +53,25 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
             {blocks(&text.text, &sight)}
             {troubles}
             <Group label=words::CHOOSE names chosen=picked.choice pick=choose/>
-            <p class="note">
-                {words::RULE}
-                <button class="event-link" type="button" on:click=move |_| show_rule(lab, &text.rule)>
-                    <code>{name}</code>
-                </button>
-                "."
-            </p>
+            {move || rule_note(lab, &text.rule)}
         </div>
     }
 }
 
-/// Its source, where it decided last in the run.
-fn show_rule(lab: Lab, rule: &str) {
-    let run = untrack(|| lab.run());
+/// The name of the rule, which leads to its source; nothing if something else has decided this run.
+fn rule_note(lab: Lab, rule: &str) -> Option<AnyView> {
+    let run = lab.run();
     let decides = |event: &&Arc<Event>| decided(&run, event.id).is_some_and(|decided| decided.rule == rule);
-    if let Some(event) = run.events().iter().rev().find(decides) {
-        lab.show_code(event.id);
-    }
+    let event = run.events().iter().rev().find(decides)?.id;
+    let name = rule.to_owned();
+    let note = view! {
+        <p class="note">
+            {words::RULE}
+            <button class="event-link" type="button" on:click=move |_| lab.show_code(event)><code>{name}</code></button>
+            "."
+        </p>
+    };
+    Some(note.into_any())
 }
 
 /// Buttons of which one is pressed.

@@ -1,7 +1,7 @@
 //! Cells: one an offset. The kind is told by shape, the key by colour and text, the state by filling.
 
-use kafka_lab::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape};
-use kafka_lab::ids::Offset;
+use kafka_lab::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
+use kafka_lab::ids::{Offset, PartitionId, TopicName};
 
 use super::{n, tape_key};
 use crate::stage::key_fill;
@@ -51,11 +51,11 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         return lost(shape, area);
     }
     match cell.kind {
-        CellKind::Record => record(shape, cell, area, layout),
+        CellKind::Record => record(shape, tape, cell, area, layout),
         CellKind::Tombstone => tombstone(shape, cell, area, layout),
         CellKind::Aborted => {
             let strike = format!("M4 {}H{}", n(area.height / 2.0 + 1.0), n(area.width - 4.0));
-            record(shape, cell, area, layout).path(strike, "aborted-strike")
+            record(shape, tape, cell, area, layout).path(strike, "aborted-strike")
         }
         CellKind::CommitMarker => marker(shape, "C", area),
         CellKind::AbortMarker => marker(shape, "A", area),
@@ -91,12 +91,12 @@ fn inside(area: Bounds) -> Bounds {
     Bounds { x: 1.0, y: 1.0, width: area.width - 2.0, height: area.height - 2.0 }
 }
 
-fn record(shape: Shape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
+fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
     let mut shape = shape.rect(inset(area), RADIUS, key_fill::class(cell.key.as_deref()));
     if cell.state == CellState::NotCommitted {
         shape = shape.ink(Ink::Hatch { bounds: inside(area), radius: RADIUS - 0.5 });
     }
-    let value = cell.value.as_deref().unwrap_or("null");
+    let value = cell.value.as_deref().map_or("null", |value| short_state(tape, value));
     key_text(shape, cell, area, layout).text(Line {
         at: point(area.width - padding(layout), area.height - 9.0),
         anchor: Anchor::End,
@@ -104,6 +104,21 @@ fn record(shape: Shape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
         class: "cell-value",
         text: text::elide(value, TextStyle::Bold, area.width - 2.0 * padding(layout)),
     })
+}
+
+/// Kafka's names of a transaction's states are too long for a cell, and begin alike.
+fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
+    match (&tape.id, value) {
+        (TapeId::Partition(PartitionId { topic: TopicName::TRANSACTIONS, .. }), value) => match value {
+            "Empty" => "empty",
+            "Ongoing" => "open",
+            "PrepareCommit" => "commit",
+            "PrepareAbort" => "abort",
+            "CompleteCommit" | "CompleteAbort" => "done",
+            other => other,
+        },
+        _ => value,
+    }
 }
 
 fn key_text(shape: Shape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {

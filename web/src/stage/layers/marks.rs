@@ -120,19 +120,24 @@ pub(crate) fn last_stable(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option
     let words = format!("last stable {last_stable}");
     let width = text::width_px(&words, TextStyle::Small);
     let at = point(layout.border_x(last_stable), row.cell_top);
+    // At the beginning of a log there is no room before it.
+    let is_first = at.x - width < layout.metrics.tape_x;
+    let (words_x, anchor) = if is_first { (5.0, Anchor::Start) } else { (-5.0, Anchor::End) };
+    let has_room = !is_first || layout.border_x(tape.high_watermark) - at.x > width + 10.0;
+    let shown = if has_room { words.clone() } else { String::new() };
     let shape = Shape::new(format!("last-stable/{}", tape_key(&tape.id)), at, "last-stable")
         .path(format!("M0 -{}V{}", n(FLAG_HEIGHT), n(layout.metrics.cell_height + 2.0)), "last-stable-bar")
         .text(Line {
-            at: point(-5.0, -FLAG_BASELINE - 2.0),
-            anchor: Anchor::End,
+            at: point(words_x, -FLAG_BASELINE - 2.0),
+            anchor,
             style: TextStyle::Small,
             class: "last-stable-words",
-            text: words.clone(),
+            text: shown,
         });
     Some(shape.target(
         Subject::Mark { tape: tape.id.clone(), mark: MarkName::LastStable },
         format!("{words} of {}", labels::tape(&tape.id)),
-        Bounds { x: -width - 5.0, y: -24.0, width: width + 7.0, height: 24.0 },
+        Bounds { x: if is_first { -2.0 } else { -width - 5.0 }, y: -24.0, width: width + 7.0, height: 24.0 },
     ))
 }
 

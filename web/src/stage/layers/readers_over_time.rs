@@ -24,7 +24,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         shapes.push(seconds(group, place, &axis));
         shapes.extend(turns(group, place, &axis, layout));
         for (lane, (_, top)) in group.lanes.iter().zip(&place.lanes) {
-            shapes.push(name(lane, *top, layout));
+            shapes.push(name(group, lane, *top, layout));
             shapes.push(reads(group, lane, *top, &axis, frame.tick));
         }
         let is_seen = stops_in_view(group, &axis, frame.tick);
@@ -43,10 +43,12 @@ fn line(at: Point, anchor: Anchor, style: TextStyle, class: &'static str, text: 
 }
 
 /// On a phone, the number alone: there is no room for more.
-fn name(lane: &GroupLane, top: f64, layout: &Layout) -> Shape {
+fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape {
     let id = TapeId::Partition(lane.partition);
+    let has_others = group.lanes.iter().any(|other| other.partition.topic != lane.partition.topic);
     let words = match layout.size {
         SizeClass::Phone => lane.partition.index.to_string(),
+        _ if has_others => lane.partition.to_string(),
         _ => labels::tape(&id),
     };
     let at = point(layout.metrics.name_x, top + 15.0);
