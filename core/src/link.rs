@@ -344,7 +344,7 @@ impl fmt::Display for LinkProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             LinkProblem::NotALink { found } => {
-                write!(f, "`{found}` is not a link of the lab: expected `{LINK_VERSION}.checksum.text`")
+                write!(f, "`{found}` is not a link from the lab: expected `{LINK_VERSION}.checksum.text`")
             }
             LinkProblem::LaterVersion { version } => write!(
                 f,
@@ -354,7 +354,9 @@ impl fmt::Display for LinkProblem {
             LinkProblem::Character { at, found } => {
                 write!(f, "character {at} is `{found}`; expected a letter, a digit, - or _")
             }
-            LinkProblem::Torn { after_bytes } => write!(f, "the link is torn: its text ends after {after_bytes} bytes"),
+            LinkProblem::Torn { after_bytes } => {
+                write!(f, "the link is cut off: its text ends after {after_bytes} bytes")
+            }
             LinkProblem::Checksum { expected, found } => {
                 write!(f, "the link is damaged: its checksum is {found:08x}, expected {expected:08x}")
             }
@@ -365,7 +367,7 @@ impl fmt::Display for LinkProblem {
             LinkProblem::Line(problem) => problem.fmt(f),
             LinkProblem::LineBeside(problem) => write!(f, "in the run beside it, {problem}"),
             LinkProblem::BesideLeftOut => {
-                write!(f, "the run that it is compared with is not whole in the link, and is left out")
+                write!(f, "the run that it is compared with is damaged, so it is left out")
             }
         }
     }

@@ -32,7 +32,7 @@ pub struct OtherEncoding {
 
 impl fmt::Display for OtherEncoding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let found = self.looks_like.unwrap_or("bytes that are no text");
+        let found = self.looks_like.unwrap_or("bytes that aren't text");
         write!(f, "line {}: found {found}, expected text in UTF-8 or UTF-16; save the file as UTF-8", self.line)
     }
 }
@@ -183,8 +183,8 @@ mod tests {
             (b"\x93a\x94", "line 1: found text in a Windows code page, such as Windows-1252"),
             (b"\xff\xfe\0\0a\0\0\0", "line 1: found text in UTF-32"),
             (b"\xff\xfea\0\n\0b", "line 2: found broken UTF-16"),
-            (&[0; 9], "line 1: found bytes that are no text"),
-            (b"\x01\xff\x02", "line 1: found bytes that are no text"),
+            (&[0; 9], "line 1: found bytes that aren't text"),
+            (b"\x01\xff\x02", "line 1: found bytes that aren't text"),
         ] {
             assert_eq!(read(bytes), Err(format!("{found}, {expected}")), "{bytes:?}");
         }

@@ -35,7 +35,7 @@ test("the question that the page begins with is answered with a run that plays",
   await search(page);
   const said = await headline(page);
   const [, record, faults, steps] =
-    said.match(/^Record (m\d) was acknowledged and then lost: (\d+) faults?, (\d+) steps/) ?? [];
+    said.match(/^Record (m\d) was acknowledged and then lost: (\d+) failures?, (\d+) steps/) ?? [];
   assert.ok(record, said);
   assert.match(await answer(page).innerText(), /Nothing simpler among [\d,]+ states/);
   const run = page.locator(".checker-part .checker-run, .checker-answer > .checker-run").first();
@@ -87,12 +87,12 @@ test("what would have saved it is the answer to the turned question", async () =
     assert.ok(step >= 1 && step <= steps, said);
   }
   assert.equal(await kept.count(), await page.locator(".checker-turns").first().locator(".saved").count());
-  const faults = (await saved.innerText()).match(/no loss within (\d+) fault/)[1];
+  const faults = (await saved.innerText()).match(/no loss within (\d+) failure/)[1];
   await saved.getByRole("button", { name: /Ask this/ }).click();
   await answer(page).waitFor({ state: "detached" }).catch(() => {});
   await headline(page);
   const said = await headline(page);
-  const cost = said.match(/: (\d+) fault/)?.[1] ?? Infinity;
+  const cost = said.match(/: (\d+) failure/)?.[1] ?? Infinity;
   assert.ok(Number(cost) > Number(faults), said);
   await closeClean(page);
 });
@@ -105,7 +105,7 @@ test("without one of its faults the same question is put again, and can be asked
   await isDone(page);
   const without = page.locator(".checker-turns").last().locator("li");
   const said = await without.first().innerText();
-  const told = /^without a working broker being declared dead\s+it still happens: (1 fault, \d+ steps)/;
+  const told = /^without a working broker being declared dead\s+it still happens: (1 failure, \d+ steps)/;
   const [, cost] = said.match(told) ?? [];
   assert.ok(cost, said);
   await without.first().getByRole("button", { name: /Ask this/ }).click();
@@ -128,14 +128,14 @@ test("without a run the answer is the number of states that were seen", async ()
   await search(page);
   assert.equal(await headline(page), "No acknowledged record is lost within these limits.");
   const text = await answer(page).innerText();
-  const [, seen] = text.match(/All ([\d,]+) states were checked\. Limits: 3 faults, 1 record, 4 leader epochs/);
+  const [, seen] = text.match(/All ([\d,]+) states were checked\. Limits: 3 failures, 1 record, 4 leader epochs/);
   await answer(page).locator("summary", { hasText: "States checked" }).click();
   const rows = await page.locator(".checker-levels td").allInnerTexts();
   const numbers = rows.flatMap((row) => row.split("\u00b7").map((number) => Number(number.replaceAll(",", ""))));
   assert.equal(numbers.reduce((sum, number) => sum + number), Number(seen.replaceAll(",", "")));
   assert.doesNotMatch(text, /prove/i);
   await isDone(page);
-  assert.match(await answer(page).innerText(), /Writes stop after 1 fault/);
+  assert.match(await answer(page).innerText(), /Writes stop after 1 failure/);
   await page.getByRole("button", { name: "Play this in the picture" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await closeClean(page);
@@ -225,12 +225,12 @@ test("the matrix fills in on the page, and a cell leads to the run that decides 
   const cell = (world, name) =>
     matrix.locator("details", { hasText: world }).first().getByRole("button", { name }).first();
   const world = "power loss · eligible leader replicas · clean elections";
-  const loses = cell(world, /^acks=1, 2 faults: an acknowledged record is lost/);
+  const loses = cell(world, /^acks=1, 2 failures: an acknowledged record is lost/);
   await loses.waitFor({ timeout: 120_000 });
   const said = await loses.getAttribute("aria-label");
   assert.match(await loses.innerText(), /loses/);
-  const [, cost] = said.match(/is lost: (\d faults?, \d+ steps)/);
-  const keeps = cell(`no ${world}`, /^acks=all, min 1, 0 faults: no loss/);
+  const [, cost] = said.match(/is lost: (\d failures?, \d+ steps)/);
+  const keeps = cell(`no ${world}`, /^acks=all, min 1, 0 failures: no loss/);
   const [, states] = (await keeps.getAttribute("aria-label")).match(/, ([\d,]+) states/);
   await matrix.getByRole("button", { name: "Cancel" }).click();
   await matrix.getByRole("button", { name: "Resume", exact: true }).waitFor();
@@ -249,7 +249,7 @@ test("scene 06 has the question for each rule of truncation", async () => {
   assert.deepEqual(await page.locator(".practice fieldset.knob:visible legend").allInnerTexts(), ["truncation"],
     "the bounds are folded away");
   await search(page);
-  assert.match(await headline(page), /^Record m0 was acknowledged and then lost: 2 faults/);
+  assert.match(await headline(page), /^Record m0 was acknowledged and then lost: 2 failures/);
   await page.getByRole("button", { name: "Play it in the picture" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await knob(page, "truncation", "kip-320").check();

@@ -1,8 +1,8 @@
 # makes the static site in dist/ and prints the sizes of its parts
 # usage: ./lab build
 #
-# dist/ runs under any path of any static host. Beside each file lie a .br and a .gz of it, for hosts that can send
-# them; a host that can't may leave them out. The headers to set are in web/site/policy.txt (README: Hosting).
+# dist/ runs under any path of any static host. Next to each file are its .br and .gz copies, for hosts that can
+# send them; a host that can't may leave them out. The headers to set are in web/site/policy.txt (README: Hosting).
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

@@ -1,7 +1,7 @@
 # runs the command-line program: dump, verify, run and what its own help lists
 # usage: ./lab cli ARGUMENT…
 #
-# File names mean the folder that you stand in. './lab cli help' prints the program's own help.
+# File names are relative to your current folder. './lab cli help' prints the program's own help.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 

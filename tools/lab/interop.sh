@@ -16,7 +16,7 @@
 #                minutes. --write keeps what the site's conformance page shows; what it has of other stories stays
 #
 # It needs a JDK 17 or newer and Maven, which gets Kafka's jars (54 MB, once). Without them it names what is missing and
-# exits with 3. Everything listens on 127.0.0.1 alone. If something is wrong the folder it worked in is kept and named.
+# exits with 3. Everything only listens on 127.0.0.1. If something is wrong the folder it worked in is kept and named.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

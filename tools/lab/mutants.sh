@@ -3,7 +3,7 @@
 #
 #   FILE          only this file's mutants; without one, those of all files that .cargo/mutants.toml names
 #   --shard K/N   every N-th mutant, from the K-th on (0/4, 1/4, 2/4, 3/4 are all of them)
-#   --resume      goes on where a run broke off: a mutant that has been judged is not judged again
+#   --resume      continues an interrupted run: a mutant that has been judged is not judged again
 #   --list        names the mutants, and tries none
 #
 # A mutant lives on if every test still passes: first the quick ones of its file, then, for what those miss, all that

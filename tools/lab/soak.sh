@@ -1,11 +1,11 @@
 # plays random runs full of faults and checks every promise after every step
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS]
 #
-#   --seeds A..B      a run for each seed, B not among them
+#   --seeds A..B      a run for each seed, not including B
 #   --steps N         steps of each run; 200 if it is not given
 #   --progress RUNS   says how far it is each time so many runs are done
 #
-# One core, some hundred thousand steps a second. Interrupted, it says the seed to go on from.
+# One core, some hundred thousand steps a second. Interrupted, it prints the seed to continue from.
 # Exit code 1: a promise was broken although its premises were kept; the script that does it is printed.
 source tools/lib/common.sh
 source tools/lib/tools.sh

@@ -36,10 +36,10 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::Truncation => ("truncation", "What a replica does first when the leader changes."),
         Knob::PowerLoss => ("power loss", "Can a crash lose records that weren\u{2019}t flushed to disk?"),
         Knob::InSync => ("in sync at the start", "The others were declared dead, and haven\u{2019}t fetched since."),
-        Knob::Faults => ("faults", "How many things go wrong, at most."),
+        Knob::Faults => ("failures", "How many things go wrong, at most."),
         Knob::Records => ("records", "At most this many are written."),
         Knob::Epochs => ("leader epochs", "At most this many, including the first."),
-        Knob::Without => ("faults left out", "These never happen. Power loss has its own setting above."),
+        Knob::Without => ("failures left out", "These never happen. Power loss has its own setting above."),
         Knob::Harm => ("what counts", "What counts as harm."),
     }
 }
@@ -70,7 +70,7 @@ pub(super) const PLAY_STOP: &str = "Play this in the picture";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
 pub(super) const NOT_PLAYED: &str = "The lab can't play this run in the picture. It only exists in the checker.";
 pub(super) const RUN: &str = "The run";
-pub(super) const FAULT: &str = "fault";
+pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "promised";
 pub(super) const NO_RETURN: (&str, &str) =
     ("The point of no return. After this, no leader will have ", " again unless something else fails.");

@@ -23,7 +23,7 @@ pub(super) const NEW_LEADER: &str = "New leader after";
 pub(super) const IN_LAB: &str = " in Kafka, ";
 pub(super) const SECONDS_IN_LAB: &str = " in the lab";
 pub(super) const CLOCKS: &str = "Brokers send their heartbeats two seconds apart, so electing a new leader can take \
-    two seconds more or less. Within three seconds, times count as the same. If the controllers have to elect one of \
+    two seconds more or less. Times less than three seconds apart count as the same. If the controllers have to elect one of \
     them first, the limit is nine.";
 pub(super) const DIFFERENT: &str = "Known differences";
 pub(super) const NO_DIFFERENCE: &str = "There are none.";
@@ -34,7 +34,7 @@ pub(super) const AGAIN: &str = "To repeat this:";
 pub(super) const KINDS: [(&str, &str, &str, &str); 3] = [
     (
         "answers",
-        "Answers of Kafka\u{2019}s own code",
+        "Answers from Kafka\u{2019}s own code",
         "Kafka\u{2019}s classes were given thousands of inputs, most of them random. The lab\u{2019}s rules must give \
             the same answers.",
         "File",
@@ -49,7 +49,7 @@ pub(super) const KINDS: [(&str, &str, &str, &str); 3] = [
         "states",
         "Replication protocols",
         "TLC, the model checker of TLA+, counted the states of five published models of Kafka\u{2019}s replication. \
-            The lab\u{2019}s checker must count the same.",
+            The lab\u{2019}s checker must get the same numbers.",
         "Counted",
     ),
 ];

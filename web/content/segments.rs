@@ -40,7 +40,7 @@ pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
     (
         "transactions",
         "Transactions",
-        "An example: transactions of three producers: committed, aborted, and one that never ended.",
+        "An example: committed and aborted transactions from three producers, and one that never ended.",
         &["04-transactions/txn-0"],
     ),
     (
@@ -154,7 +154,7 @@ pub(super) const PROBLEM: &str = "The decoder stopped: ";
 pub(super) const TOTALS: [&str; 3] = ["batches", "records", "read on this machine, sent nowhere"];
 
 pub(super) const RECORDS: &str = "Records";
-pub(super) const RECORDS_NOTE: &str = "All matching records of the log, a hundred at a time.";
+pub(super) const RECORDS_NOTE: &str = "All matching records in the log, a hundred at a time.";
 pub(super) const KIND: &str = "Kind";
 /// A kind of record in the filter, in the order of `records.rs`.
 pub(super) const RECORD_KINDS: [&str; 6] = ["any", "record", "tombstone", "aborted", "commit marker", "abort marker"];

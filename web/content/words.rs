@@ -225,7 +225,7 @@ pub(crate) mod terminal {
     pub(crate) const SHORT: &str = "or type a command, such as: wait 1000";
     pub(crate) const LOG: &str = "Commands so far";
     pub(crate) const HELP: &str = "Enter runs the command and Tab completes it. The up and down arrow keys bring \
-        back earlier ones, and Esc clears the line. On an empty line, Tab moves on. \
+        back earlier ones, and Esc clears the line. On an empty line, Tab moves to the next control. \
         Point at a button to see its command.";
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
@@ -265,7 +265,7 @@ pub(crate) mod compare {
     pub(crate) const CHOICE: &str = "Which run is shown";
     pub(crate) const DIFFERENCE: &str = "Difference";
     pub(crate) const NOW: &str = "What is different now";
-    pub(crate) const NOW_SAME: &str = "At this moment, the logs and their readers are the same in both runs.";
+    pub(crate) const NOW_SAME: &str = "At this moment, both runs look the same.";
     pub(crate) const ABOUT: &str = "Where";
     pub(crate) const LIST: &str = "Where each thing first differed";
     pub(crate) const IN_STEP: &str =
@@ -316,7 +316,7 @@ pub(crate) mod drawer {
 
 pub(crate) mod space_time {
     pub(crate) const LABEL: &str =
-        "Space-time diagram. Arrow keys move between events, Enter goes to one, Escape leaves";
+        "Space-time diagram. Arrow keys move between events, Enter jumps to the event, Escape leaves";
     pub(crate) const WHY: &str = "Why?";
     pub(crate) const EARLIER: &str = "Earlier";
     pub(crate) const LATER: &str = "Later";
@@ -354,7 +354,7 @@ pub(crate) mod acting {
     pub(crate) const BEGIN: &str = "begin a transaction";
     pub(crate) const ONCE_MORE: &str = "again";
     pub(crate) const ABORT: &str = "abort";
-    pub(crate) const LOSE_REPLY: &str = "lose its next reply";
+    pub(crate) const LOSE_REPLY: &str = "drop its next reply";
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";
@@ -375,7 +375,7 @@ pub(crate) mod acting {
     pub(crate) const ONE_MORE: &str = "add a partition";
     pub(crate) const UNDO: &str = "Undo";
     pub(crate) const DELIVER: (&str, &str) = ("Deliver", "deliver");
-    pub(crate) const DROP: (&str, &str) = ("Lose", "lose");
+    pub(crate) const DROP: (&str, &str) = ("Drop", "drop");
     pub(crate) const UPON: &str = "more controls";
     pub(crate) const NOTHING: &str = "Nothing can be changed here right now.";
     pub(crate) const LINK: &str = "link";
@@ -404,8 +404,8 @@ pub(crate) mod acting {
     pub(crate) const HEAL: &str = "restore";
     pub(crate) const CUT_BOTH: &str = "cut both ways";
     pub(crate) const HEAL_BOTH: &str = "restore both ways";
-    pub(crate) const LOSE_NEXT: &str = "lose the next";
-    pub(crate) const LOSE_NEXT_TOO: &str = "lose the next one of its kind";
+    pub(crate) const LOSE_NEXT: &str = "drop the next";
+    pub(crate) const LOSE_NEXT_TOO: &str = "drop the next one of its kind";
     pub(crate) const ADD_REPLICA: &str = "add a replica";
     pub(crate) const REMOVE_REPLICA: &str = "remove its replica";
     pub(crate) const ELECT_PREFERRED: &str = "elect the preferred leader";
@@ -415,7 +415,7 @@ pub(crate) mod acting {
     pub(crate) const SAME: &str = "Nothing is different yet.";
     pub(crate) const DIFFERS: &str = "First difference in your run: ";
     /// Where the same happens at another time.
-    pub(crate) const YOURS_AT: &str = "In your run, that is at";
+    pub(crate) const YOURS_AT: &str = "In your run, that happens at";
     pub(crate) const BEFORE_AT: &str = "and without your change at";
     pub(crate) const BEFORE: &str = "Without your change: ";
     pub(crate) const NOT_BEFORE: &str = "Without your change, that doesn't happen.";

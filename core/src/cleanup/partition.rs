@@ -51,11 +51,11 @@ impl Partition {
         };
         let (bases, snapshots) = (offsets(Kind::Log), offsets(Kind::Snapshot));
         if bases.is_empty() {
-            return Err(Stop::usage("found no segment, expected a partition's folder, as orders-0"));
+            return Err(Stop::usage("found no segment, expected a partition's folder, such as orders-0"));
         }
         if topic == METADATA_TOPIC {
             return Err(Stop::usage(
-                "found the metadata log, expected a compacted topic: of this one Kafka keeps snapshots",
+                "found the metadata log, expected a compacted topic: Kafka keeps snapshots of this one instead",
             ));
         }
         if let Some(base) = bases.iter().find(|base| !names.contains(&segment_file(**base, "index"))) {

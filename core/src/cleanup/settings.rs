@@ -61,10 +61,9 @@ struct Given<'a> {
 
 impl<'a> Given<'a> {
     fn take(&mut self, pair: &'a str) -> Outcome<()> {
-        let (name, value) = pair
-            .split_once('=')
-            .map(|(name, value)| (name.trim(), value.trim()))
-            .ok_or_else(|| Stop::usage(format!("found {pair:?}, expected NAME=VALUE, as delete.retention.ms=4000")))?;
+        let (name, value) = pair.split_once('=').map(|(name, value)| (name.trim(), value.trim())).ok_or_else(|| {
+            Stop::usage(format!("found {pair:?}, expected NAME=VALUE, such as delete.retention.ms=4000"))
+        })?;
         if name == INTERNAL_SEGMENT_BYTES {
             self.internal_segment_bytes = Some(number(&judged(name, Kind::Int(Limit::AtLeast(1)), value)?));
             return Ok(());
@@ -181,7 +180,7 @@ fn expected(kind: Kind) -> String {
         Kind::Short(of) => limit(i16::MAX.into(), of),
         Kind::Int(of) => limit(i32::MAX.into(), of),
         Kind::Long(of) => limit(i64::MAX, of),
-        Kind::Ratio => "a number from 0 to 1, as 0.5".to_owned(),
+        Kind::Ratio => "a number from 0 to 1, such as 0.5".to_owned(),
         Kind::List(known) | Kind::FilledList(known) if !known.is_empty() => {
             format!("{}, with commas between them", known.join(" or "))
         }

@@ -102,7 +102,7 @@ impl FileFault {
             FileFault::Crc { stored, .. } => format!("{stored:08x}"),
             FileFault::NotZero { found } => format!("{found:02x}"),
             FileFault::Count { found, .. } => format!("{found} entries"),
-            FileFault::NotUtf8 => "bytes that are no UTF-8".to_owned(),
+            FileFault::NotUtf8 => "bytes that aren't UTF-8".to_owned(),
             FileFault::Encoding { found } => (*found).to_owned(),
             FileFault::ByteOrderMark => "a byte-order mark".to_owned(),
             FileFault::Text { found: Some(found), .. } => format!("{found:?}"),

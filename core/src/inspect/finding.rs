@@ -316,7 +316,7 @@ impl Wrong {
                 Relation::Each { .. } => "different records",
             },
             Wrong::Unindexable { .. } => "index can't be built",
-            Wrong::ReadableBehind { .. } => "readable behind",
+            Wrong::ReadableBehind { .. } => "readable after it",
             Wrong::BadFile { .. } => "unreadable file",
             Wrong::NoSegments { .. } => "no log",
             Wrong::NoTopicId => "no topic id",

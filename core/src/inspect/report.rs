@@ -182,7 +182,9 @@ impl Compaction {
                 format!("offset {first}, where producer {producer} has a transaction open")
             }
             CleanerStop::Broken { file, position } => {
-                format!("{file}, byte {position}, which it can't read: it gives up the partition, which only grows")
+                format!(
+                    "{file}, byte {position}, which it can't read: it gives up on the partition, so the partition only grows"
+                )
             }
         };
         let mut lines = vec![

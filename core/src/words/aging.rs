@@ -35,7 +35,9 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
                 Roll::Stay | Roll::Size => ": the last one is full.",
                 Roll::Time => ": segment.ms has passed since the last one began.",
                 Roll::IndexFull => ": an index of the last one is full.",
-                Roll::OffsetsTooFar => ": an index can't name offsets that far from the last one's first.",
+                Roll::OffsetsTooFar => {
+                    ": its offset is too far from the last segment's first offset for an index entry."
+                }
             })
         }
         EventKind::SegmentsDeleted { broker: id, files, to, why } => at(id)

@@ -12,7 +12,7 @@ pub(super) fn what_around(wrong: &Wrong) -> String {
     match wrong {
         Wrong::BadFile { problem, .. } => format!("A broker can't read the file: {problem}."),
         Wrong::NoSegments { .. } => "The folder has no .log file.".to_owned(),
-        Wrong::NoTopicId => "The folder has no partition.metadata, which says the topic's id.".to_owned(),
+        Wrong::NoTopicId => "The folder has no partition.metadata, which contains the topic's id.".to_owned(),
         Wrong::NoEpochs => "The folder has no leader-epoch-checkpoint, but its batches have leader epochs.".to_owned(),
         Wrong::NoOffsetInName => "The file ends in .log, but its name isn't an offset.".to_owned(),
         Wrong::NoMetadataSnapshot { log_start } => {

@@ -3,7 +3,7 @@
 use super::names::{broker, endpoint, high_watermark, key_and_value, offset, partition_name};
 use super::{Noun, Sentence, Span, describe_cell};
 use crate::frame::{Cell, CellKind, CellState, FrameDifference, ReaderMarkKind, ReplicaRole, TapeId, TapeMark};
-use crate::ids::{Endpoint, Offset};
+use crate::ids::{ConsumerIndex, Endpoint, Offset};
 use crate::timeline::Side;
 use std::fmt;
 
@@ -48,6 +48,14 @@ pub fn frame_difference(difference: &FrameDifference) -> DifferenceRow {
         FrameDifference::Controller { id, left, right } => {
             let said = |is: &Option<Sentence>| is.clone().unwrap_or_else(|| Sentence::new().say("not there"));
             row(Sentence::new().span(endpoint(Endpoint::Controller(*id))), said(left), said(right))
+        }
+        FrameDifference::Reader { partition, left, right } => {
+            let said = |reader: &Option<ConsumerIndex>| match reader {
+                Some(reader) => Sentence::new().span(endpoint(Endpoint::Consumer(*reader))),
+                None => Sentence::new().say("nobody"),
+            };
+            let about = Sentence::new().say("reader of ").noun(Noun::Data, partition_name(*partition));
+            row(about, said(left), said(right))
         }
         FrameDifference::Message { message, label, on } => {
             let about = Sentence::new().noun(Noun::Data, label).say(", from ").span(endpoint(message.from));

@@ -287,6 +287,8 @@ pub fn consumer_lines(world: &World, consumer: &Consumer) -> Vec<Sentence> {
     lines.push(Sentence::new().say(POSITION).span(offset(consumer.position)));
     lines.push(match world.committed(consumer.id) {
         Some(offset) => Sentence::new().say(COMMITTED).noun(Noun::Data, offset.to_string()),
+        // Beside transactions, it could be taken for theirs.
+        None if world.has_transactions() => Sentence::new().say(NO_OFFSET),
         None => Sentence::new().say(NO_COMMIT),
     });
     lines
@@ -314,6 +316,7 @@ const ACKS: &str = "acks=";
 const POSITION: &str = "position ";
 const COMMITTED: &str = "committed ";
 const NO_COMMIT: &str = "no commit yet";
+const NO_OFFSET: &str = "no offset committed";
 const OLD_EPOCH: &str = "still in epoch ";
 const CONTROLLER_EPOCH: &str = "epoch ";
 const UNCLEAN: &str = "unclean elections ";
@@ -331,6 +334,7 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
         (POSITION, Term::Position),
         (COMMITTED, Term::CommittedOffset),
         (NO_COMMIT, Term::CommittedOffset),
+        (NO_OFFSET, Term::CommittedOffset),
         (OLD_EPOCH, Term::LeaderEpoch),
         (CONTROLLER_EPOCH, Term::MetadataLog),
         (UNCLEAN, Term::UncleanElections),

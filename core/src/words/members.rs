@@ -100,8 +100,8 @@ pub(crate) fn caption_of_groups(groups: &[GroupView]) -> Sentence {
     let two = lanes().find_map(|lane| Some((lane.partition, lane.left_behind().next()?, lane.reader()?)));
     if let Some((partition, behind, reader)) = two {
         let behind = super::names::capital(say.span(endpoint(behind.into())));
-        let partition = behind.say(" doesn't know yet that ").noun(Noun::Data, partition_name(partition));
-        return partition.say(" is ").span(endpoint(reader.into())).say("'s now.");
+        let partition = behind.say(" still has ").noun(Noun::Data, partition_name(partition));
+        return partition.say(", which is ").span(endpoint(reader.into())).say("'s now.");
     }
     let alone: Vec<&GroupLane> = lanes().filter(|lane| lane.reader().is_none()).collect();
     match alone.as_slice() {

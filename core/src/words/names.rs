@@ -4,7 +4,8 @@ use super::{Noun, Sentence, Span};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, RecordId, TopicName};
 use crate::rules::alter_partition_check::AlterCheck;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
-use crate::world::{Body, ControllerError, ErrorCode, HeartbeatAnswer, Message, Part};
+use crate::world::{Body, ControllerError, ErrorCode, HeartbeatAnswer, Message, Part, StoredBatch};
+use std::sync::Arc;
 
 /// "broker 2". Who knows its role gives it that role's colour (`Sentence::with_roles`).
 pub(super) fn broker(id: BrokerId) -> Span {
@@ -46,6 +47,15 @@ pub(super) fn offsets(first: Offset, last: Offset) -> String {
 /// "1 record", "3 records".
 pub(super) fn records(count: usize) -> String {
     if count == 1 { String::from("1 record") } else { format!("{count} records") }
+}
+
+/// "1 metadata record", "3 metadata records".
+pub(super) fn metadata_records(count: usize) -> String {
+    match count {
+        0 => "no new metadata".to_owned(),
+        1 => "1 metadata record".to_owned(),
+        _ => format!("{count} metadata records"),
+    }
 }
 
 /// "record p1.1", "records p1.1 to p1.3".
@@ -155,7 +165,27 @@ pub(crate) fn says_nothing_new(body: &Body) -> bool {
 /// What a message says, short enough to stand on it: "fetch from 8".
 #[must_use]
 pub fn message_label(message: &Message) -> String {
-    label(&message.body)
+    let mut said = label(&message.body);
+    // A consumer is told the high watermark, too, but goes by the records.
+    if matches!(message.id.to, Endpoint::Consumer(_)) {
+        without_high_watermark(&mut said);
+    }
+    said
+}
+
+/// "2 records", "2 records, 1 marker".
+fn carried(batches: &[Arc<StoredBatch>]) -> String {
+    let count = |control: bool| {
+        let of_kind = batches.iter().filter(|batch| batch.batch.attributes.is_control() == control);
+        of_kind.map(|batch| batch.names.len()).sum::<usize>()
+    };
+    match (count(false), count(true)) {
+        (data, 0) => records(data),
+        (0, 1) => String::from("1 marker"),
+        (0, markers) => format!("{markers} markers"),
+        (data, 1) => format!("{}, 1 marker", records(data)),
+        (data, markers) => format!("{}, {markers} markers", records(data)),
+    }
 }
 
 /// The same of what it says of one partition.
@@ -183,10 +213,7 @@ pub(crate) fn label(body: &Body) -> String {
             // Which mark it tells is seen when it lands: a question about the mark is often asked while it flies.
             [] if fetched.diverging.is_some() => "the logs differ".to_owned(),
             [] => MARK_ONLY.to_owned(),
-            batches => {
-                let count: usize = batches.iter().map(|batch| batch.names.len()).sum();
-                format!("{}{AND_MARK}", records(count))
-            }
+            batches => format!("{}{AND_MARK}", carried(batches)),
         },
         Body::ProduceResponse { answer: Err(error), .. }
         | Body::FetchResponse { answer: Err(error), .. }
@@ -217,9 +244,7 @@ pub(crate) fn label(body: &Body) -> String {
             HeartbeatAnswer { .. } => "heartbeat received".to_owned(),
         },
         Body::FetchMetadata { offset } => format!("metadata from {offset}"),
-        Body::FetchMetadataResponse { answer: Ok(fetched), .. } => {
-            format!("{} of metadata", records(fetched.records.len()))
-        }
+        Body::FetchMetadataResponse { answer: Ok(fetched), .. } => metadata_records(fetched.records.len()),
         Body::BrokerRegistrationResponse { answer: Err(error), .. }
         | Body::BrokerHeartbeatResponse { answer: Err(error), .. }
         | Body::FetchMetadataResponse { answer: Err(error), .. } => controller_error(*error).to_owned(),

@@ -1,6 +1,6 @@
 //! What controllers do among themselves, as sentences and as labels of their messages.
 
-use super::names::{endpoint, offset, records};
+use super::names::{endpoint, metadata_records, offset, records};
 use super::{Noun, Sentence};
 use crate::event::EventKind;
 use crate::ids::ControllerId;
@@ -28,12 +28,12 @@ pub(super) fn in_quorum(kind: &EventKind) -> Option<Sentence> {
             .say(records(usize::try_from(from.0 - to.0).unwrap_or(0)))
             .say(", starting at offset ")
             .span(offset(*to))
-            .say(". The active controller has others there, and these were never committed."),
+            .say(". The active controller has different records there, and the dropped ones were never committed."),
         EventKind::MetadataMarkLearned { controller, to } => {
             of(*controller).say(" learns that the metadata before offset ").span(offset(*to)).say(" is committed.")
         }
         EventKind::ControllerActivated { controller } => of(*controller)
-            .say(" is now the active controller, because a majority has a record of its epoch. ")
+            .say(" is now the active controller, because a majority has a record from its epoch. ")
             .say("Every broker gets a full session timeout to send a heartbeat."),
         _ => return None,
     })
@@ -92,10 +92,10 @@ pub(super) fn said(message: &QuorumMessage) -> String {
     }
 }
 
-/// "3 records of metadata", or why not.
+/// "3 metadata records", or why not.
 pub(super) fn fetched(answer: &Result<QuorumFetched, QuorumRefusal>) -> String {
     match answer {
-        Ok(fetched) => format!("{} of metadata", records(fetched.records.len())),
+        Ok(fetched) => metadata_records(fetched.records.len()),
         Err(refusal) => match refusal.check {
             QuorumFetchCheck::FencedLeaderEpoch => "fenced leader epoch".to_owned(),
             QuorumFetchCheck::UnknownLeaderEpoch => "unknown leader epoch".to_owned(),

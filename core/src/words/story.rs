@@ -328,7 +328,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(named_records(names))
             .say(", at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
-            .say(", so it writes nothing."),
+            .say(". It recognises their sequence numbers, so it writes nothing."),
         EventKind::BatchCopied { broker: id, batch } => at(id)
             .say(" adds ")
             .say(records(batch.names.len()))
@@ -361,9 +361,10 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .span(offset(*to))
             .say("."),
         EventKind::RequestParked { broker: id, waiting } => parked(*id, waiting),
-        EventKind::PartAnswered { broker: id, request, .. } => {
-            at(id).say(" is done with this part of ").noun(Noun::Data, request).say(". Others still have to wait.")
-        }
+        EventKind::PartAnswered { broker: id, request, .. } => at(id)
+            .say(" is done with this part of ")
+            .noun(Noun::Data, request)
+            .say(". The other parts aren't done yet."),
         EventKind::OffsetCommitted { broker: id, consumer, offset: to } => at(id)
             .say(" saves ")
             .span(offset(*to))
@@ -517,7 +518,7 @@ pub fn refused(refusal: Refusal) -> String {
     match refusal {
         Refusal::NoCluster => String::from("there is no cluster yet; start one with `cluster brokers=2`"),
         Refusal::ClusterExists => String::from("there is already a cluster; a script can only have one"),
-        Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` makes 1 to 3"),
+        Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` creates brokers 1 to 3"),
         Refusal::NoSuchProducer(id) => format!("there is no producer {id}; add it with `producer {id}`"),
         Refusal::NoSuchConsumer(id) => format!("there is no consumer {id}; add it with `consumer {id}`"),
         Refusal::NoSuchPartition(id) => {
@@ -525,7 +526,9 @@ pub fn refused(refusal: Refusal) -> String {
         }
         Refusal::NoSuchTopic(name) => format!("there is no topic {name}; `topic {name} partitions=3` creates it"),
         Refusal::TooFewBrokers(there) => {
-            format!("a broker has at most one replica of a partition, and there are {there} brokers; ask for fewer")
+            format!(
+                "a broker has at most one replica of a partition, and there are {there} brokers; ask for fewer replicas"
+            )
         }
         Refusal::AllFenced => {
             String::from("all brokers are fenced, so none could lead the new partitions; bring one back first")
@@ -561,7 +564,9 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::NoController => String::from(
             "no controller is active; start one that is down, or begin the script with `cluster controllers=1`",
         ),
-        Refusal::NoSuchController(id) => format!("there is no controller {id}; `cluster controllers=3` makes k1 to k3"),
+        Refusal::NoSuchController(id) => {
+            format!("there is no controller {id}; `cluster controllers=3` creates controllers k1 to k3")
+        }
         Refusal::NotRunning(end) => {
             format!("{end} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
         }
@@ -575,7 +580,7 @@ pub fn refused(refusal: Refusal) -> String {
         }
         Refusal::IsRegistered(id) => format!("broker {id} is already registered; it only registers when it starts"),
         Refusal::NothingToElect => String::from(
-            "the election would change nothing: the right broker already leads, or none that may lead is up",
+            "the election would change nothing: the right broker already leads, or no broker that may lead is running",
         ),
         Refusal::NothingToReassign => {
             String::from("the partition is already on these brokers, in this order; name others, or another order")

@@ -77,7 +77,7 @@ fn turned(who: Sentence, is: &Transacting) -> Sentence {
             who.say(" can only abort its transaction now: ").noun(Noun::Danger, why.name()).say(".")
         }
         ProducerStep::FatalError(why) => {
-            who.say(" can't go on: ").noun(Noun::Danger, why.name()).say(". Its program has to end.")
+            who.say(" can't continue: ").noun(Noun::Danger, why.name()).say(". Its program has to end.")
         }
     }
 }
@@ -91,13 +91,14 @@ fn coordinated_turned(at: Sentence, id: &str, is: &CoordinatedTransaction) -> Se
             of_id(at.say(" gives ")).say(" ").noun(Noun::Data, identity(metadata.producer)).say(".")
         }
         TransactionState::Ongoing => of_id(at.say(" notes that ")).say(" has a transaction open."),
-        TransactionState::PrepareCommit => of_id(at.say(" has decided: the transaction of "))
-            .say(" is committed. Each of its partitions gets a marker."),
+        TransactionState::PrepareCommit => {
+            of_id(at.say(" has decided: ")).say("'s transaction is committed. Each of its partitions gets a marker.")
+        }
         TransactionState::PrepareAbort => {
-            of_id(at.say(" has decided: the transaction of ")).say(" is aborted. Each of its partitions gets a marker.")
+            of_id(at.say(" has decided: ")).say("'s transaction is aborted. Each of its partitions gets a marker.")
         }
         TransactionState::CompleteCommit | TransactionState::CompleteAbort => {
-            of_id(at.say(" notes that the transaction of ")).say(" is over. Every partition has its marker.")
+            of_id(at.say(" notes that ")).say("'s transaction is over. Every partition has its marker.")
         }
     }
 }
@@ -163,7 +164,7 @@ fn not_now(id: ProducerIndex, step: ProducerStep) -> String {
             format!("producer {id} can only abort its transaction now ({}); use `transaction {id} abort`", why.name())
         }
         ProducerStep::FatalError(why) => {
-            format!("producer {id} can't go on ({}); use `crash {id}`, and start it again", why.name())
+            format!("producer {id} can't continue ({}); use `crash {id}`, and start it again", why.name())
         }
     }
 }
@@ -192,7 +193,7 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
         ProducerStep::Committing => Some(say.say("committing")),
         ProducerStep::Aborting => Some(say.say("aborting")),
         ProducerStep::AbortableError(why) => Some(say.say("has to abort: ").noun(Noun::Danger, why.name())),
-        ProducerStep::FatalError(why) => Some(say.say("can't go on: ").noun(Noun::Danger, why.name())),
+        ProducerStep::FatalError(why) => Some(say.say("can't continue: ").noun(Noun::Danger, why.name())),
     }));
     lines
 }

@@ -65,7 +65,7 @@ fn it_has(question: Question) -> &'static str {
 fn of_clients(reason: &Reason) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match reason {
-        Reason::Unknown => say.say("there is nothing of that name."),
+        Reason::Unknown => say.say("there is nothing with that name."),
         Reason::InTheOpenBatch => say.say("it is still in its producer's open batch, so no broker has it."),
         Reason::WillBeSentAgain => say.say("its batch failed and will be sent again."),
         Reason::InFlight { waiting, leader, .. } => say
@@ -104,18 +104,18 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             .say(" makes that an error."),
         Reason::TransactionNotEnded { begins, by } => {
             let unended = match by {
-                Some(id) => say.say("the transaction of ").noun(Noun::Data, id).say(" that began at offset "),
+                Some(id) => say.noun(Noun::Data, id).say("'s transaction, which began at offset "),
                 None => say.say("a transaction began at offset "),
             };
             unended.span(offset(*begins)).say(match by {
-                Some(_) => " isn't over. A consumer that reads committed records waits in front of it.",
+                Some(_) => ", isn't over. Consumers that only read committed records can't get past it.",
                 None => ", and its coordinator knows nothing of it, so no marker will ever end it. It hangs.",
             })
         }
         Reason::OffsetUnstable(consumer) => say
             .say("the offset where ")
             .span(endpoint(Endpoint::Consumer(*consumer)))
-            .say(" goes on is part of a transaction that isn't over."),
+            .say(" continues is part of a transaction that isn't over."),
         Reason::NotPolled => say.say("there are records to read, but it hasn't polled since."),
         _ => return None,
     })
@@ -131,7 +131,7 @@ fn became(say: Sentence, fate: Fate) -> Sentence {
             .say(", but it isn't committed"),
         Fate::OnlyAt(id, offset_of) => {
             let only = say.say("Only ").span(broker(id)).say(" has the record, at offset ").span(offset(offset_of));
-            only.say(", and it doesn't lead")
+            only.say(", but it isn't the leader")
         }
         Fate::Nowhere => say.say("The record is in no log"),
     }

@@ -33,7 +33,7 @@ impl fmt::Display for Harm {
         f.write_str(match self {
             Harm::Lost => "an acknowledged record is lost",
             Harm::Gone => "an acknowledged record is on no disk",
-            Harm::Diverged => "two logs differ below both high watermarks",
+            Harm::Diverged => "two logs differ before both high watermarks",
         })
     }
 }

@@ -43,7 +43,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let late = after.replica(id).isr.minus(after.replica(id).in_flight);
             let isr = set(after.replica(id).in_flight);
             if action.faults(before) > 0 {
-                format!("broker {id} wrongly takes {} for slow, and asks for the ISR {isr}", listed(late))
+                format!("broker {id} wrongly treats {} as slow, and asks for the ISR {isr}", listed(late))
             } else {
                 format!("broker {id} asks for the ISR {isr}, because {} didn't catch up in time", listed(late))
             }

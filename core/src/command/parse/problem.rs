@@ -122,7 +122,7 @@ impl fmt::Display for Expected {
             Expected::PartitionName => f.write_str("a partition, such as 0 or orders-0"),
             Expected::LinkName => f.write_str("a link, such as 2-1"),
             Expected::MessageName => f.write_str("a message, such as fetch.2-1.4"),
-            Expected::Text => f.write_str("a word, or a text in quotes"),
+            Expected::Text => f.write_str("a word, or text in quotes"),
             Expected::Option(name) => write!(f, "{name}=…"),
             Expected::ClosingQuote => f.write_str("a quote that ends the text"),
             Expected::Escape => f.write_str(r#"one of \" \\ \n \t \r \u{…}"#),

@@ -23,7 +23,7 @@ impl DataFolder {
         wrong.iter().for_each(|partition| line(partition, &mut out));
         if let Some(first) = wrong.first() {
             let _ =
-                writeln!(out, "`kafka-lab inspect {}/{}` tells everything about a partition", self.name, first.name);
+                writeln!(out, "`kafka-lab inspect {}/{}` shows everything about a partition", self.name, first.name);
         }
         if !wrong.is_empty() && !fine.is_empty() {
             let _ = writeln!(out, "the others:");
