@@ -4,10 +4,10 @@
 use crate::members;
 use kafka_lab::bytes::Bytes;
 use kafka_lab::event::EventKind;
-use kafka_lab::ids::{BrokerId, ProducerIndex, RecordId};
+use kafka_lab::ids::{BrokerId, MessageKind, ProducerIndex, RecordId};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
-use kafka_lab::world::{Broker, Controller, ErrorCode, Process, World};
+use kafka_lab::world::{Body, Broker, Controller, ErrorCode, Process, World};
 use std::collections::BTreeMap;
 
 pub(crate) type Facts = BTreeMap<String, String>;
@@ -60,7 +60,18 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
     }
     facts.extend(members::facts(run, moment));
     facts.extend(told_to_clients(run, moment));
+    facts.extend(replies_to_end_txn(run, moment));
     facts
+}
+
+/// How coordinators replied to each commit or abort, even if its producer was no longer listening.
+fn replies_to_end_txn(run: &Run, moment: Moment) -> impl Iterator<Item = (String, String)> {
+    run.events()[..moment].iter().filter_map(|event| {
+        let EventKind::MessageSent { message, .. } = &event.kind else { return None };
+        let Body::TransactionResponse { request, answer } = &message.body else { return None };
+        let error = answer.err().map_or("NONE", |error| error.name());
+        (request.kind == MessageKind::EndTxn).then(|| (format!("reply to {request}"), error.to_owned()))
+    })
 }
 
 /// The controller with most of the metadata log.
@@ -72,7 +83,7 @@ fn records(broker: &Broker) -> String {
     let text = |bytes: &Option<Bytes>| {
         bytes.as_ref().map_or_else(|| String::from("null"), |bytes| String::from_utf8_lossy(bytes).into_owned())
     };
-    let batches = broker.log.batches().map(|batch| &batch.batch);
+    let batches = broker.log.batches().map(|batch| &batch.batch).filter(|batch| !batch.attributes.is_control());
     let records = batches.flat_map(|batch| batch.records.iter().map(|record| (batch.partition_leader_epoch, record)));
     let told: Vec<String> = records
         .map(|(epoch, record)| format!("{} {}={} e{epoch}", record.offset, text(&record.key), text(&record.value)))

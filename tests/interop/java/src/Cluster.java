@@ -126,6 +126,7 @@ final class Cluster implements AutoCloseable {
             "offsets.topic.num.partitions", "1",
             // Nobody elects unless a story does.
             "leader.imbalance.check.interval.seconds", "86400"));
+        settings.put("transaction.state.log.num.partitions", "1");
         // What a script's `check-retention` waits for.
         settings.put("log.retention.check.interval.ms", String.valueOf(Story.RETENTION_CHECK_MS));
         settings.put("log.initial.task.delay.ms", "100");

@@ -6,11 +6,15 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Everything that clients, brokers and controllers say to each other goes through here, request by request: a link can
@@ -21,14 +25,35 @@ final class Links {
     /** `broker-2-fetcher-0`, `raft-client-2`, `2`; a client's id is its name. */
     private static final Pattern CLIENT_ID = Pattern.compile("(?:broker-|raft-client-)?(\\d+)(?:-fetcher-\\d+)?|(.+)");
     /** The kinds of messages that scripts can name, by Kafka's API keys. */
-    private static final Map<String, Integer> KINDS = Map.of("produce", 0, "fetch", 1);
+    private static final Map<String, Integer> KINDS =
+        Map.of("produce", 0, "fetch", 1, "add-partitions", 24, "end-txn", 26);
+    private static final String UNNAMED = "other";
+    /** In a reply to `EndTxn`, the error follows the correlation id, the header's tags and the throttle time. */
+    private static final int END_TXN_ERROR_AT = 9;
 
     /** One message on its way. */
-    private record Message(String from, String to, String kind) {}
+    private record Message(String from, String to, String kind) {
+        String link() {
+            return from + "-" + to;
+        }
+    }
+
+    /** A message with its number among those of its kind on its link. */
+    private record Numbered(Message message, int count) {
+        /** As in a script: `end-txn.p1-1.2`. */
+        String name() {
+            return message.kind + "." + message.link() + "." + count;
+        }
+    }
 
     private final Set<String> cut = new HashSet<>();
     private final Set<String> held = new HashSet<>();
     private final Set<Message> dropNext = new HashSet<>();
+    private final Set<String> delivered = new HashSet<>();
+    private final Map<Message, Integer> counts = new HashMap<>();
+    /** The asking end of each open connection, with its link. */
+    private final Map<Socket, String> connections = new ConcurrentHashMap<>();
+    private final Map<String, String> endTxnReplies = new TreeMap<>();
 
     /** Lets nothing through from one to the other: what is sent is lost, and nobody is told. */
     synchronized void cut(String link) {
@@ -39,7 +64,7 @@ final class Links {
         cut.remove(link);
     }
 
-    /** Keeps everything waiting until it is released. */
+    /** Keeps every message that a script can name waiting. The rest passes, so a client can still connect. */
     synchronized void hold(String link) {
         held.add(link);
     }
@@ -47,6 +72,26 @@ final class Links {
     synchronized void release(String link) {
         held.remove(link);
         notifyAll();
+    }
+
+    /** Lets the message with this name through, although its link is held. */
+    synchronized void deliver(String name) {
+        delivered.add(name);
+        notifyAll();
+    }
+
+    /** The side that asks sees its connections end. What it has already sent is still on its way. */
+    void disconnect(String link) throws IOException {
+        for (Socket asks : connections.keySet()) {
+            if (connections.remove(asks, link)) {
+                asks.shutdownOutput();
+            }
+        }
+    }
+
+    /** How coordinators replied to each commit or abort, even if its producer was no longer listening. */
+    synchronized void tell(Map<String, String> facts) {
+        endTxnReplies.forEach((request, error) -> facts.put("reply to " + request, error));
     }
 
     /** Loses the next message of this kind. */
@@ -63,10 +108,30 @@ final class Links {
         notifyAll();
     }
 
+    /** A story begins, and its messages are counted from one. */
+    synchronized void forgetMessages() {
+        delivered.clear();
+        counts.clear();
+        endTxnReplies.clear();
+    }
+
+    private synchronized Numbered numbered(Message message) {
+        return new Numbered(message, counts.merge(message, 1, Integer::sum));
+    }
+
+    private synchronized Numbered replyTo(Numbered request, ByteBuffer frame) {
+        Message asked = request.message;
+        if (asked.kind.equals("end-txn")) {
+            endTxnReplies.put(request.name(), Errors.forCode(frame.getShort(END_TXN_ERROR_AT)).name());
+        }
+        return numbered(new Message(asked.to, asked.from, asked.kind + "-response"));
+    }
+
     /** Whether this message gets through, once nothing holds it back. */
-    private synchronized boolean passes(Message message) throws InterruptedException {
-        String link = message.from + "-" + message.to;
-        while (held.contains(link)) {
+    private synchronized boolean passes(Numbered numbered) throws InterruptedException {
+        Message message = numbered.message;
+        String link = message.link();
+        while (held.contains(link) && !message.kind.startsWith(UNNAMED) && !delivered.contains(numbered.name())) {
             wait();
         }
         return !cut.contains(link) && !dropNext.remove(message);
@@ -87,18 +152,19 @@ final class Links {
     }
 
     private void connect(String node, Socket asks, Socket answers) {
-        var waiting = new ConcurrentHashMap<Integer, Message>();
+        var waiting = new ConcurrentHashMap<Integer, Numbered>();
         daemon("requests to " + node, () -> pass(asks, answers, frame -> {
             short api = frame.getShort(0);
             int idLength = Math.max(0, frame.getShort(8));
             String clientId = new String(frame.array(), 10, idLength, StandardCharsets.UTF_8);
-            String from = name(clientId);
-            waiting.put(frame.getInt(4), new Message(node, from, kind(api) + "-response"));
-            return passes(new Message(from, node, kind(api)));
+            Numbered request = numbered(new Message(name(clientId), node, kind(api)));
+            connections.put(asks, request.message.link());
+            waiting.put(frame.getInt(4), request);
+            return passes(request);
         }));
         daemon("answers of " + node, () -> pass(answers, asks, frame -> {
-            Message message = waiting.remove(frame.getInt(0));
-            return message == null || passes(message);
+            Numbered request = waiting.remove(frame.getInt(0));
+            return request == null || passes(replyTo(request, frame));
         }));
     }
 
@@ -112,7 +178,7 @@ final class Links {
 
     private static String kind(int api) {
         return KINDS.entrySet().stream().filter(kind -> kind.getValue() == api).map(Map.Entry::getKey).findFirst()
-            .orElse("other");
+            .orElse(UNNAMED);
     }
 
     private interface Passes {
@@ -124,8 +190,8 @@ final class Links {
     }
 
     /** Passes on every frame that gets through, until one side ends. */
-    private static void pass(Socket from, Socket to, Passes passes) throws IOException, InterruptedException {
-        try (from; to) {
+    private void pass(Socket from, Socket to, Passes passes) throws IOException, InterruptedException {
+        try (from) {
             var in = new DataInputStream(from.getInputStream());
             var out = new DataOutputStream(to.getOutputStream());
             while (true) {
@@ -135,6 +201,12 @@ final class Links {
                     // In one piece: two small ones would wait for each other.
                     out.write(ByteBuffer.allocate(4 + frame.length).putInt(frame.length).put(frame).array());
                 }
+            }
+        } finally {
+            connections.remove(from);
+            // After `disconnect` the node doesn't know that the other side is gone, and still replies.
+            if (!from.isOutputShutdown()) {
+                to.close();
             }
         }
     }

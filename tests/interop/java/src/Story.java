@@ -21,14 +21,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.AppInfoParser;
 import org.apache.kafka.metadata.PartitionRegistration;
 
@@ -40,7 +43,8 @@ final class Story implements AutoCloseable {
     /** What a script says of the whole cluster; the rest of its first line is about the topic. */
     private static final Set<String> OF_CLUSTER =
         Set.of("brokers", "controllers", "replication.factor", "replica.lag.time.max.ms",
-            "offsets.topic.num.partitions", "partitions");
+            "offsets.topic.num.partitions", "transaction.state.log.num.partitions", "transaction.version",
+            "partitions");
     private static final Set<String> NOT_AN_ACT =
         Set.of("version", "seed", "network", "cluster", "producer", "consumer", "send", "wait", "mark");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -74,6 +78,7 @@ final class Story implements AutoCloseable {
         seen.put("kafka", AppInfoParser.getVersion());
         seen.put("date", LocalDate.now().toString());
         partition = new TopicPartition(name, 0);
+        cluster.links.forgetMessages();
         controllers = cluster.controllersByRole();
         admin = Admin.create(Map.of("bootstrap.servers", cluster.address(), "client.id", "admin"));
         clients = new StoryClients(cluster.address(), partition);
@@ -109,6 +114,7 @@ final class Story implements AutoCloseable {
             case "producer" -> clients.addProducer(what, settings);
             case "consumer" -> clients.addConsumer(what, settings);
             case "send" -> clients.send(what, target(settings), settings.get("key"), settings.get("value"));
+            case "transaction" -> clients.transaction(what, words[2]);
             case "commit" -> clients.commit(what);
             case "restart" -> clients.restart(what);
             case "crash" -> crash(machine(what), settings.get("keep"));
@@ -120,6 +126,8 @@ final class Story implements AutoCloseable {
             case "heal" -> links(what, settings).forEach(cluster.links::heal);
             case "hold" -> links(what, settings).forEach(cluster.links::hold);
             case "release" -> links(what, settings).forEach(cluster.links::release);
+            case "deliver" -> cluster.links.deliver(what);
+            case "disconnect" -> cluster.links.disconnect(what);
             case "drop-next" -> cluster.links.dropNext(what, words[2]);
             case "config" -> configure(settings);
             case "reassign" -> reassign(what);
@@ -166,6 +174,9 @@ final class Story implements AutoCloseable {
     }
 
     private void create(Map<String, String> settings) throws ExecutionException, InterruptedException {
+        if (settings.containsKey("transaction.state.log.num.partitions")) {
+            prepareTransactions(Short.parseShort(settings.getOrDefault("transaction.version", "2")));
+        }
         int brokers = Integer.parseInt(settings.get("brokers"));
         int factor = Integer.parseInt(settings.getOrDefault("replication.factor", settings.get("brokers")));
         partitions = Integer.parseInt(settings.getOrDefault("partitions", "1"));
@@ -183,6 +194,21 @@ final class Story implements AutoCloseable {
         if (settings.containsKey("offsets.topic.num.partitions")) {
             // Whoever asks first for a coordinator waits until there are brokers with offsets.
             admin.listConsumerGroupOffsets(partition.topic()).partitionsToOffsetAndMetadata().get();
+        }
+    }
+
+    /** Sets `transaction.version`, and makes broker 1 the coordinator, as it is in the lab. */
+    private void prepareTransactions(short version) throws ExecutionException, InterruptedException {
+        String feature = "transaction.version";
+        short now = admin.describeFeatures().featureMetadata().get().finalizedFeatures().get(feature).maxVersionLevel();
+        var way = version < now ? FeatureUpdate.UpgradeType.SAFE_DOWNGRADE : FeatureUpdate.UpgradeType.UPGRADE;
+        admin.updateFeatures(Map.of(feature, new FeatureUpdate(version, way)), new UpdateFeaturesOptions()).all().get();
+        String topic = Topic.TRANSACTION_STATE_TOPIC_NAME;
+        if (Files.isDirectory(machine("1").data.resolve(topic + "-0"))) {
+            // An earlier story may have moved it. If not, the result says that no election is needed.
+            admin.electLeaders(ElectionType.PREFERRED, Set.of(new TopicPartition(topic, 0))).partitions().get();
+        } else {
+            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3))))).all().get();
         }
     }
 
@@ -235,6 +261,7 @@ final class Story implements AutoCloseable {
         var facts = new TreeMap<String, String>();
         // First what changes while the rest is looked up.
         clients.tell(facts);
+        cluster.links.tell(facts);
         var metadata = Disks.metadata(cluster, partition.topic());
         PartitionRegistration known = metadata.partition();
         facts.put("leader", known.leader < 0 ? "none" : String.valueOf(known.leader));

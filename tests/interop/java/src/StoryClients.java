@@ -30,12 +30,33 @@ final class StoryClients implements AutoCloseable {
         this.partition = partition;
     }
 
-    /** Sends without a sequence, and gives up at the first failure unless it is told otherwise: as the lab's. */
+    /** Like the lab's, one without transactions has no sequence numbers, and only retries if it is told to. */
     void addProducer(String id, Map<String, String> settings) {
         var all = properties(id, settings);
-        all.put("enable.idempotence", "false");
-        all.putIfAbsent("retries", "0");
-        producers.put(id, new Producer(new KafkaProducer<>(all, new StringSerializer(), new StringSerializer())));
+        boolean isTransactional = settings.containsKey("transactional.id");
+        if (isTransactional) {
+            all.put("transactional.id", partition.topic() + "-" + settings.get("transactional.id"));
+        } else {
+            all.put("enable.idempotence", "false");
+            all.putIfAbsent("retries", "0");
+        }
+        var client = new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
+        if (isTransactional) {
+            client.initTransactions();
+        }
+        producers.put(id, new Producer(client));
+    }
+
+    /** Its program begins, commits or aborts. The story doesn't wait for that; {@link Links} notes the reply. */
+    void transaction(String id, String step) {
+        Producer producer = producers.get(id);
+        Runnable call = switch (step) {
+            case "begin" -> producer.client::beginTransaction;
+            case "commit" -> producer.client::commitTransaction;
+            case "abort" -> producer.client::abortTransaction;
+            default -> throw new Verb.Wrong("a transaction has no step " + step);
+        };
+        Future<?> unused = producer.thread.submit(call);
     }
 
     void addConsumer(String id, Map<String, String> settings) {
