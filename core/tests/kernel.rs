@@ -94,7 +94,7 @@ fn random_runs_reach_what_they_are_for() {
     kinds.retain(|kind, _| !BY_LUCK.contains(&kind.as_str()));
     let rare: Vec<_> = kinds.iter().filter(|(_, count)| **count < 3).collect();
     assert!(rare.is_empty(), "hardly ever seen: {rare:?}");
-    assert_eq!(kinds.len(), 98, "kinds of event seen: {kinds:?}");
+    assert_eq!(kinds.len(), 99, "kinds of event seen: {kinds:?}");
 }
 
 #[test]

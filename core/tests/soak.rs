@@ -213,6 +213,19 @@ fn a_script_of_the_soak_is_the_run() {
 }
 
 #[test]
+fn a_world_without_causes_ends_the_same() {
+    for seed in 0..100 {
+        let script = soak(seed, 200).script;
+        let [with, without] = [World::new(seed), World::without_causes(seed)].map(|mut world| {
+            let mut recording = Recording::at_most(usize::MAX);
+            script.commands().for_each(|command| world.perform(command, &mut recording));
+            (world.hash(), recording.events.len())
+        });
+        assert_eq!(with, without, "seed {seed}");
+    }
+}
+
+#[test]
 fn a_shortened_script_violates_the_same_and_needs_each_command() {
     let (property, whole) = (Property::AcknowledgedKept, script(COMMIT_LEADER));
     let mut padded: Vec<Command> = whole.commands().cloned().collect();

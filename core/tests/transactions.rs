@@ -54,24 +54,24 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
     check(
         &(cluster("") + script),
         &expect![[r#"
-          1000 Producer p2 begins a transaction.
-          1001 Broker 1 notes that x1 has a transaction open.
-          1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
-          1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
-          1200 Producer p2 commits its transaction.
-          1201 Broker 1 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
-          1201 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
-          1202 Partition 0: Consumer c1 reads offsets 0 and 1. Its position is now 2, the next offset it will read.
-          1202 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
-          1202 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
-          1202 Producer p2 has no transaction open.
-        Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
-          0: a
-          1: b
-          2: commit marker
-          position of consumer c1: 3
-          position of consumer c2: 3
-    "#]],
+              1000 Producer p2 begins a transaction.
+              1001 Broker 1 notes that x1 has a transaction open.
+              1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
+              1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
+              1200 Producer p2 commits its transaction.
+              1201 Broker 1 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1201 Broker 1 notes that x1's transaction is over. Every partition has its marker.
+              1202 Partition 0: Consumer c1 reads offsets 0 and 1. Its position is now 2, the next offset it will read.
+              1202 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
+              1202 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
+              1202 Producer p2 has no transaction open.
+            Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
+              0: a
+              1: b
+              2: commit marker
+              position of consumer c1: 3
+              position of consumer c2: 3
+        "#]],
     );
 }
 
@@ -83,24 +83,24 @@ fn a_zombie_is_refused() {
     check(
         &(cluster("") + script),
         &expect![[r#"
-          1000 Producer p2 begins a transaction.
-          1001 Broker 1 notes that x1 has a transaction open.
-          1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
-          1100 Producer p3 asks for a producer id.
-          1101 Broker 1 has decided: the transaction of x1 is aborted. Each of its partitions gets a marker.
-          1101 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
-          1102 Partition 0: Consumer c1 skips from offset 0 to 2, because nothing in between is for its program.
-          1102 Partition 0: Consumer c2 skips from offset 1 to 2, because nothing in between is for its program.
-          1203 Broker 1 gives x1 producer id 0, epoch 2.
-          1204 Producer p3 has no transaction open.
-          1602 Partition 0: Producer p2 gives up on record p2.2 (INVALID_PRODUCER_EPOCH).
-          1602 Producer p2 can only abort its transaction now: INVALID_PRODUCER_EPOCH.
-        Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
-          0: aborted: a
-          1: abort marker
-          position of consumer c1: 2
-          position of consumer c2: 2
-    "#]],
+              1000 Producer p2 begins a transaction.
+              1001 Broker 1 notes that x1 has a transaction open.
+              1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
+              1100 Producer p3 asks for a producer id.
+              1101 Broker 1 has decided: x1's transaction is aborted. Each of its partitions gets a marker.
+              1101 Broker 1 notes that x1's transaction is over. Every partition has its marker.
+              1102 Partition 0: Consumer c1 skips from offset 0 to 2, because nothing in between is for its program.
+              1102 Partition 0: Consumer c2 skips from offset 1 to 2, because nothing in between is for its program.
+              1203 Broker 1 gives x1 producer id 0, epoch 2.
+              1204 Producer p3 has no transaction open.
+              1602 Partition 0: Producer p2 gives up on record p2.2 (INVALID_PRODUCER_EPOCH).
+              1602 Producer p2 can only abort its transaction now: INVALID_PRODUCER_EPOCH.
+            Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
+              0: aborted: a
+              1: abort marker
+              position of consumer c1: 2
+              position of consumer c2: 2
+        "#]],
     );
 }
 
@@ -110,22 +110,22 @@ fn what_takes_too_long_is_aborted() {
     check(
         &(cluster("") + script),
         &expect![[r#"
-          1000 Producer p2 begins a transaction.
-          1001 Broker 1 notes that x1 has a transaction open.
-          1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
-          1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
-         70000 Broker 1 has decided: the transaction of x1 is aborted. Each of its partitions gets a marker.
-         70000 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
-         70001 Partition 0: Consumer c1 reads offset 1. Its position is now 2, the next offset it will read.
-         70001 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
-         70001 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
-        Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
-          0: aborted: a
-          1: b
-          2: abort marker
-          position of consumer c1: 3
-          position of consumer c2: 3
-    "#]],
+              1000 Producer p2 begins a transaction.
+              1001 Broker 1 notes that x1 has a transaction open.
+              1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
+              1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
+             70000 Broker 1 has decided: x1's transaction is aborted. Each of its partitions gets a marker.
+             70000 Broker 1 notes that x1's transaction is over. Every partition has its marker.
+             70001 Partition 0: Consumer c1 reads offset 1. Its position is now 2, the next offset it will read.
+             70001 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
+             70001 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
+            Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
+              0: aborted: a
+              1: b
+              2: abort marker
+              position of consumer c1: 3
+              position of consumer c2: 3
+        "#]],
     );
 }
 
@@ -140,20 +140,20 @@ fn what_was_decided_outlasts_its_coordinator() {
     check(
         script,
         &expect![[r#"
-          1000 Producer p2 begins a transaction.
-          1004 Broker 2 notes that x1 has a transaction open.
-          1600 Producer p2 commits its transaction.
-          1603 Broker 2 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
-          1604 Producer p2 has no transaction open.
-         10126 Broker 3 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
-         10130 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
-         10130 Partition 0: Consumer c1 skips from offset 1 to 2, because nothing in between is for its program.
-         10132 Broker 3 notes that the transaction of x1 is over. Every partition has its marker.
-        Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
-          0: a
-          1: commit marker
-          position of consumer c1: 2
-    "#]],
+              1000 Producer p2 begins a transaction.
+              1004 Broker 2 notes that x1 has a transaction open.
+              1600 Producer p2 commits its transaction.
+              1603 Broker 2 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1604 Producer p2 has no transaction open.
+             10126 Broker 3 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+             10130 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
+             10130 Partition 0: Consumer c1 skips from offset 1 to 2, because nothing in between is for its program.
+             10132 Broker 3 notes that x1's transaction is over. Every partition has its marker.
+            Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
+              0: a
+              1: commit marker
+              position of consumer c1: 2
+        "#]],
     );
 }
 
@@ -165,19 +165,54 @@ fn offsets_count_with_their_transaction() {
     check(
         &(cluster("") + script),
         &expect![[r#"
-          1002 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
-          1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
-          1100 Producer p2 begins a transaction.
-          1101 Broker 1 notes that x1 has a transaction open.
-          1300 Producer p2 commits its transaction.
-          1301 Broker 1 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
-          1301 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
-          1302 Producer p2 has no transaction open.
-        Partition 0, led by broker 1: offset 0, high watermark 1.
-          0: a
-          position of consumer c1: 1
-          committed offset of consumer c1: 1
-          position of consumer c2: 1
-    "#]],
+              1002 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
+              1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
+              1100 Producer p2 begins a transaction.
+              1101 Broker 1 notes that x1 has a transaction open.
+              1300 Producer p2 commits its transaction.
+              1301 Broker 1 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1301 Broker 1 notes that x1's transaction is over. Every partition has its marker.
+              1302 Producer p2 has no transaction open.
+            Partition 0, led by broker 1: offset 0, high watermark 1.
+              0: a
+              position of consumer c1: 1
+              committed offset of consumer c1: 1
+              position of consumer c2: 1
+        "#]],
     );
+}
+
+/// The offset counts once its marker is replicated. A consumer that began before that would read the record again.
+#[test]
+fn a_consumer_that_restarts_during_a_commit_reads_nothing_again() {
+    for ms in (0..100).step_by(5) {
+        let script = format!(
+            "cluster brokers=3 controllers=1 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1\n\
+             producer p1 linger.ms=0\nproducer p2 transactional.id=x1\nconsumer c1 auto.offset.reset=earliest\n\
+             send p1 value=a\nwait 1000\ntransaction p2 begin\nadd-offsets p2 consumer=c1\nwait 1000\n\
+             transaction p2 commit\nwait {ms}\nrestart c1\nwait 1000\nsend p1 value=b\nwait 1000\n"
+        );
+        assert_eq!(offsets_read(&script), [0, 1], "restarted after {ms} ms");
+    }
+}
+
+/// The record at offset 2 is in a transaction that its program aborts. A real cluster plays the same two scripts.
+#[test]
+fn a_delayed_commit_ends_the_next_transaction_only_under_version_1() {
+    assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v1.lab")), [0, 2]);
+    assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v2.lab")), [0]);
+}
+
+fn offsets_read(script: &str) -> Vec<i64> {
+    let parsed = Script::parse(script);
+    assert_eq!(parsed.problems, [], "{script}");
+    let mut read = Vec::new();
+    for event in Run::play(&parsed.script).events() {
+        match &event.kind {
+            EventKind::RecordsRead { records, .. } => read.extend(records.iter().map(|(offset, _)| offset.0)),
+            EventKind::Refused(refusal) => panic!("{refusal:?}"),
+            _ => {}
+        }
+    }
+    read
 }

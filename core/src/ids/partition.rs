@@ -1,21 +1,29 @@
 //! Topics and their partitions.
 
+use std::cmp::Ordering;
 use std::fmt;
 use tinystr::{TinyAsciiStr, tinystr};
 
 /// A topic's name. Kafka allows 249 characters, a world 32.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct TopicName(TinyAsciiStr<32>);
+///
+/// A world compares names hundreds of times in a step, so they are plain bytes, padded with zeros. A `TinyAsciiStr` is
+/// compared one letter at a time.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct TopicName([u8; 32]);
 
 impl TopicName {
     /// The topic that a cluster comes with.
-    pub const FIRST: TopicName = TopicName(tinystr!(32, "t1"));
+    pub const FIRST: TopicName = TopicName::of(tinystr!(32, "t1"));
 
     /// Where Kafka keeps committed offsets.
-    pub const OFFSETS: TopicName = TopicName(tinystr!(32, "__consumer_offsets"));
+    pub const OFFSETS: TopicName = TopicName::of(tinystr!(32, "__consumer_offsets"));
 
     /// Where transactions' coordinators keep what they have decided.
-    pub const TRANSACTIONS: TopicName = TopicName(tinystr!(32, "__transaction_state"));
+    pub const TRANSACTIONS: TopicName = TopicName::of(tinystr!(32, "__transaction_state"));
+
+    const fn of(name: TinyAsciiStr<32>) -> TopicName {
+        TopicName(*name.all_bytes())
+    }
 
     /// Kafka's own, to which no user writes.
     #[must_use]
@@ -28,18 +36,44 @@ impl TopicName {
     pub fn read(text: &str) -> Option<TopicName> {
         let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
         let is_name = !["", ".", ".."].contains(&text) && text.bytes().all(is_legal);
-        TinyAsciiStr::try_from_str(text).ok().filter(|_| is_name).map(TopicName)
+        TinyAsciiStr::try_from_str(text).ok().filter(|_| is_name).map(TopicName::of)
     }
 
     #[must_use]
     pub fn as_str(&self) -> &str {
-        self.0.as_str()
+        let letters = self.0.split(|byte| *byte == 0).next().unwrap_or_default();
+        str::from_utf8(letters).unwrap_or_default()
+    }
+}
+
+/// The order of the texts, eight letters at a time.
+impl Ord for TopicName {
+    fn cmp(&self, other: &Self) -> Ordering {
+        for (ours, theirs) in self.0.as_chunks().0.iter().zip(other.0.as_chunks().0) {
+            let (ours, theirs) = (u64::from_be_bytes(*ours), u64::from_be_bytes(*theirs));
+            if ours != theirs {
+                return ours.cmp(&theirs);
+            }
+        }
+        Ordering::Equal
+    }
+}
+
+impl PartialOrd for TopicName {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl fmt::Debug for TopicName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("TopicName").field(&self.as_str()).finish()
     }
 }
 
 impl fmt::Display for TopicName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+        self.as_str().fmt(f)
     }
 }
 
@@ -65,6 +99,14 @@ impl fmt::Display for PartitionId {
 #[cfg(test)]
 mod tests {
     use super::TopicName;
+
+    #[test]
+    fn names_are_ordered_as_their_texts() {
+        let names = ["ab", "ba", "a", "Z", "__consumer_offsets", "__consumer_offset", "orders.eu", "orders.ea"];
+        for (left, right) in names.into_iter().flat_map(|left| names.map(|right| (left, right))) {
+            assert_eq!(TopicName::read(left).cmp(&TopicName::read(right)), left.cmp(right), "{left} {right}");
+        }
+    }
 
     #[test]
     fn names_are_kafkas() {

@@ -56,7 +56,7 @@ impl PipelineState {
     }
 
     pub(super) fn new(seed: u64, programs: Vec<Program>) -> PipelineState {
-        PipelineState { world: World::new(seed), programs, aborted: Vec::new(), began: BTreeMap::new() }
+        PipelineState { world: World::without_causes(seed), programs, aborted: Vec::new(), began: BTreeMap::new() }
     }
 
     /// The end of a script whose consumer c1 and producer p1 are an instance of the program, as c2 and p2 are.

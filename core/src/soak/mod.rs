@@ -12,7 +12,7 @@ use crate::command::{Command, Script};
 use crate::event::EventKind;
 use crate::sample::Draws;
 use crate::world::{Premise, Premises, Property, Recording, Violation, Watch, World};
-use plan::Plan;
+use plan::{GROUP_FORMS_MS, GROUP_PATIENCE, Plan};
 
 /// A run that was checked to its end, or to the first broken promise.
 #[derive(Clone, Debug)]
@@ -93,14 +93,20 @@ impl Soaked {
     }
 }
 
-/// Makes up the run of this seed, plays it for about so many steps, and checks the world after each.
+/// Makes up the run of this seed, plays it for about so many steps, and checks the world after each. A few runs
+/// with a group are longer.
 #[must_use]
 pub fn soak(seed: u64, steps: u32) -> Soaked {
     let mut draws = Draws::new(seed);
-    let plan = Plan::drawn(&mut draws);
+    let mut plan = Plan::drawn(&mut draws);
     let mut judged = Judged::new(seed);
     for command in plan.set_up(&mut draws) {
         judged.perform(command);
+    }
+    let mut steps = steps;
+    if plan.follows_group(&mut draws, &judged.world) {
+        judged.perform(Command::Wait { ms: GROUP_FORMS_MS });
+        steps = steps.saturating_mul(GROUP_PATIENCE);
     }
     // A cluster that lies in ruins refuses nearly everything.
     let commands_most = steps.saturating_mul(10);
@@ -144,7 +150,7 @@ impl Judged {
             found: Vec::new(),
         };
         let recording = Recording::at_most(usize::MAX);
-        Judged { world: World::new(seed), recording, watch: Watch::default(), soaked }
+        Judged { world: World::without_causes(seed), recording, watch: Watch::default(), soaked }
     }
 
     /// A command of several steps is checked after each, by taking it apart.
@@ -175,7 +181,7 @@ impl Judged {
             self.soaked.steps += u32::try_from(self.recording.steps.len()).unwrap_or(u32::MAX);
         }
         events.iter().for_each(|event| self.soaked.reached.count(&event.kind));
-        for (violation, given_up) in self.watch.judge_step(&self.world, &self.recording.events) {
+        for (violation, given_up) in self.watch.judge_step(&mut self.world, &self.recording.events) {
             self.note(violation, given_up);
         }
     }

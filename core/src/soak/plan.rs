@@ -17,6 +17,12 @@ use crate::world::{Premise, Premises, Process, TopicSettings, World};
 /// Three, so that one can be lost with two in sync.
 pub(super) const BROKERS: u8 = 3;
 
+/// By then the first round of a new group is over.
+pub(super) const GROUP_FORMS_MS: u32 = 3_500;
+
+/// A run that follows its group is this many times as long, with as many faults of the cluster.
+pub(super) const GROUP_PATIENCE: u32 = 8;
+
 /// What a run may give up. Another truncation rule stands here twice: it takes many of its runs for one to go wrong.
 const MAY_BE_GIVEN_UP: [Premise; 10] = [
     Premise::AcksAll,
@@ -135,6 +141,16 @@ impl Plan {
     pub(super) fn topic(&self, draws: &mut Draws) -> TopicSettings {
         let min_in_sync = if self.gives_up(Premise::MinInSyncTwo) { 1 } else { 2 + u8::from(draws.below(8) == 0) };
         TopicSettings { min_in_sync, unclean_elections: self.gives_up(Premise::CleanElections) }
+    }
+
+    /// Decides whether this run lets its group form, and then lasts long enough for sessions to end. Most runs are over
+    /// before any member has a partition.
+    pub(super) fn follows_group(&mut self, draws: &mut Draws, world: &World) -> bool {
+        let follows = world.consumers.contains_key(&MEMBERS[0]) && draws.below(4) == 0;
+        if follows {
+            self.faults_one_in *= u64::from(GROUP_PATIENCE);
+        }
+        follows
     }
 
     /// How a run with a group may end: everything is made right again, and the group has time to find itself.

@@ -28,8 +28,10 @@ impl World {
         self.tick = event.over_at();
         self.history.next_event = event.id.0 + 1;
         let shown = self.turn_to(event.partition.unwrap_or(self.shown));
-        for subject in event.kind.subjects() {
-            self.history.touched.insert_mut(self.named(subject), event.id);
+        if !self.history.skips_causes {
+            for subject in event.kind.subjects() {
+                self.history.touched.insert_mut(self.named(subject), event.id);
+            }
         }
         self.apply_kind(&event.kind);
         self.note_readers(&event.kind);

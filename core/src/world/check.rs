@@ -233,8 +233,8 @@ impl World {
                     return Some(Violation::TwoControllers { left: left.id, right: right.id, epoch });
                 }
                 let at = left.committed.min(right.committed).plus(-1);
-                let (one, other) = (left.log.get(&at), right.log.get(&at));
-                if at >= Offset::ZERO && (one.is_none() || one != other) {
+                let differs = |one| left.id != right.id && right.log.get(&at) != Some(one);
+                if at >= Offset::ZERO && left.log.get(&at).is_none_or(differs) {
                     return Some(Violation::MetadataDisagrees { left: left.id, right: right.id, at });
                 }
             }

@@ -2,7 +2,7 @@
 
 use super::{
     Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants, PartitionState,
-    Process, Producer, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
+    Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
 };
 use crate::command::{LogSettings, Polls, Schedule};
 use crate::event::{EventKind, Subject};
@@ -13,6 +13,7 @@ use crate::ids::{
 };
 use crate::rules::broker_session::expiry_seen_at;
 use crate::rules::election::Registration;
+use crate::rules::offset_expiry::next_expiry_check;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::rules::unasked_election::next_election_check;
 use crate::state::Place;
@@ -110,7 +111,19 @@ struct Soonest {
 }
 
 impl Soonest {
+    /// Whether something at this tick could still be the next. If not, nobody has to work out whether it is due.
+    fn could_be(&self, at: Tick) -> bool {
+        self.next.as_ref().is_none_or(|(next, ..)| at <= *next)
+    }
+
     fn offer(&mut self, at: Tick, due: Due) {
+        if self.could_be(at) {
+            self.keep_if_least(at, due);
+        }
+    }
+
+    #[inline(never)]
+    fn keep_if_least(&mut self, at: Tick, due: Due) {
         let offered = (at.max(self.now), due, self.partition);
         if self.next.is_none_or(|next| offered < next) {
             self.next = Some(offered);
@@ -137,9 +150,8 @@ impl World {
     pub(super) fn next_due(&self) -> Option<(Tick, Due, PartitionId)> {
         let mut soonest = Soonest { now: self.tick, partition: self.shown(), next: None };
         self.due_messages(&mut soonest);
-        let crowded = self.crowded();
         for producer in self.producers.values() {
-            due_at_queue(producer.id, &producer.queue, &crowded, &mut soonest);
+            due_at_queue(self, producer.id, &producer.queue, &mut soonest);
             self.due_of_looking(&producer.leader, Endpoint::Producer(producer.id), &mut soonest);
             if let Some(transacting) = producer.transacting.as_ref().filter(|_| IN_WORLDS) {
                 soonest.offer_time_out(transacting.asking.asked());
@@ -168,31 +180,30 @@ impl World {
         for controller in self.controllers.values().filter(|controller| controller.process == Process::Up) {
             self.due_at_controller(controller, &mut soonest);
         }
-        if let Some((at, coordinator)) = self.offsets_expire() {
+        let looks_soon = |broker: &Broker| soonest.could_be(next_expiry_check(broker.duties.up_since, self.tick));
+        if self.brokers.values().any(looks_soon)
+            && let Some((at, coordinator)) = self.offsets_expire()
+        {
             soonest.offer(at, Due::OffsetExpiry(coordinator));
         }
         for (partition, other) in &self.others {
             soonest.partition = *partition;
-            self.due_aside(other, &crowded, &mut soonest);
+            self.due_aside(other, &mut soonest);
         }
         soonest.next
     }
 
-    /// Connections on which as many requests wait for an answer as may.
-    fn crowded(&self) -> Vec<(ProducerIndex, BrokerId)> {
-        let crowded = |producer: &Producer| {
-            let (id, most) = (producer.id, usize::try_from(producer.settings.max_in_flight).unwrap_or(usize::MAX));
-            let in_flight = self.in_flight(id).into_iter();
-            let full = in_flight.filter(|(_, waiting)| *waiting >= most).map(|(to, _)| (id, to));
-            if self.may_send_batches(id) { full.collect() } else { self.brokers.keys().map(|to| (id, *to)).collect() }
-        };
-        self.producers.values().flat_map(|producer| -> Vec<_> { crowded(producer) }).collect()
+    /// Whether a producer has to wait before it sends more to this broker.
+    fn is_crowded(&self, id: ProducerIndex, to: BrokerId) -> bool {
+        let Some(producer) = self.producers.get(&id) else { return false };
+        let most = usize::try_from(producer.settings.max_in_flight).unwrap_or(usize::MAX);
+        !self.may_send_batches(id) || self.in_flight(id).get(&to).is_some_and(|waiting| *waiting >= most)
     }
 
     /// What is due in a partition that is not shown.
-    fn due_aside(&self, other: &PartitionState, crowded: &[(ProducerIndex, BrokerId)], soonest: &mut Soonest) {
+    fn due_aside(&self, other: &PartitionState, soonest: &mut Soonest) {
         for (id, queue) in &other.queues {
-            due_at_queue(*id, queue, crowded, soonest);
+            due_at_queue(self, *id, queue, soonest);
             self.due_of_doubt(&queue.leader, (*id).into(), soonest);
         }
         for (id, place) in &other.places {
@@ -207,7 +218,7 @@ impl World {
                 self.due_at_replica(broker, replica, log, soonest);
             }
         }
-        for controller in self.controllers.values().filter(|controller| controller.process == Process::Up) {
+        for controller in self.controllers.values().filter(|at| at.process == Process::Up && at.is_active()) {
             if let Some(known) = other.known.get(&Endpoint::Controller(controller.id)) {
                 self.due_election(controller, &known.partition, known.topic, soonest);
             }
@@ -274,8 +285,8 @@ impl World {
 
     fn due_at_place(&self, consumer: &Consumer, place: &Place, soonest: &mut Soonest) {
         let able = place.assigned && !place.unstable && (place.leader.usable().is_some() || place.has_records());
-        let prepares = consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
-        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares;
+        let prepares = || consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
+        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares();
         let polls = consumer.settings.polls == Polls::InALoop && place.fetch.is_none() && able;
         if polls && self.runs_by_itself() {
             soonest.offer(consumer.busy_until, Due::Poll(consumer.id));
@@ -288,7 +299,9 @@ impl World {
 
     /// A client that doubts who leads this partition asks again after a while.
     fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
-        if let Some(at) = self.leader_known(client).and_then(LeaderKnown::asks_again_at).filter(|_| known.stale) {
+        if known.stale
+            && let Some(at) = self.leader_known(client).and_then(LeaderKnown::asks_again_at)
+        {
             soonest.offer(at, Due::AskLeader(client));
         }
     }
@@ -311,6 +324,7 @@ impl World {
         if let Some(log) = log.filter(|_| self.runs_by_itself()) {
             match &replica.compaction.running {
                 Some(running) => soonest.offer(running.until, Due::Cleaned(id)),
+                None if !soonest.could_be(broker.next_look_at_log(log, self.tick)) => {}
                 None => {
                     soonest.offer_if(self.retention_due(broker, replica, log), Due::Retention(id));
                     soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));
@@ -397,14 +411,18 @@ impl World {
         soonest: &mut Soonest,
     ) {
         let acts = self.runs_by_itself() && controller.is_active();
-        if acts && controller.unasked_election(partition, topic, self.topic.elr).is_some() {
-            soonest.offer(next_election_check(controller.active_since, self.tick), Due::Elect(controller.id));
+        let at = next_election_check(controller.active_since, self.tick);
+        if acts && soonest.could_be(at) && controller.unasked_election(partition, topic, self.topic.elr).is_some() {
+            soonest.offer(at, Due::Elect(controller.id));
         }
     }
 }
 
-fn due_at_queue(id: ProducerIndex, queue: &Queue, crowded: &[(ProducerIndex, BrokerId)], soonest: &mut Soonest) {
-    let has_room = |leader: BrokerId| queue.has_room() && !crowded.contains(&(id, leader));
+fn due_at_queue(world: &World, id: ProducerIndex, queue: &Queue, soonest: &mut Soonest) {
+    if queue.open.is_empty() && queue.again.is_empty() && queue.asked.is_empty() {
+        return;
+    }
+    let has_room = |leader: BrokerId| queue.has_room() && !world.is_crowded(id, leader);
     if queue.leader.usable().is_some_and(has_room) {
         match (queue.again.first(), queue.open.first()) {
             (Some(again), _) => soonest.offer(queue.may_send_again_at(again), Due::SendAgain(id)),

@@ -116,6 +116,8 @@ pub struct World {
 #[derive(Clone, Debug, Default)]
 struct History {
     next_event: u32,
+    /// See [`World::without_causes`].
+    skips_causes: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.
     touched: RedBlackTreeMapSync<(Subject, PartitionId), EventId>,
     readers: readers::Readers,
@@ -150,6 +152,13 @@ impl World {
             others: LiteMap::new(),
             history: History::default(),
         }
+    }
+
+    /// A world for soaks and searches, which never ask why and never seek. The same things happen in it, but it doesn't
+    /// note who touched what, and its recordings get no snapshots.
+    #[must_use]
+    pub fn without_causes(seed: u64) -> Self {
+        World { history: History { skips_causes: true, ..History::default() }, ..World::new(seed) }
     }
 
     /// The broker that leads the partition: of those that think so, the one with the latest epoch.
@@ -224,7 +233,9 @@ impl<'a> Acting<'a> {
         let id = EventId(self.world.history.next_event);
         // Ascending, each once: what set the event off is said apart.
         let mut rests_on: Vec<EventId> = Vec::new();
-        for cause in kind.decided_by().into_iter().filter_map(|subject| self.world.last_touch(subject)) {
+        let has_causes = !self.world.history.skips_causes;
+        let decided_by = if has_causes { kind.decided_by() } else { Vec::new() };
+        for cause in decided_by.into_iter().filter_map(|subject| self.world.last_touch(subject)) {
             if let (Err(place), false) = (rests_on.binary_search(&cause), Some(cause) == self.trigger) {
                 rests_on.insert(place, cause);
             }
@@ -233,7 +244,7 @@ impl<'a> Acting<'a> {
         let event = Event { id, tick: self.world.tick, partition, kind, trigger: self.trigger, rests_on };
         self.world.apply_event(&event);
         self.recording.events.push(Arc::new(event));
-        if self.recording.events.len().is_multiple_of(SNAPSHOT_EVERY) {
+        if has_causes && self.recording.events.len().is_multiple_of(SNAPSHOT_EVERY) {
             self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
         }
         id
@@ -249,11 +260,13 @@ impl<'a> Acting<'a> {
 
     /// Acts on each partition.
     fn on_each(&mut self, mut act: impl FnMut(&mut Self)) {
-        let trigger = self.trigger;
+        let (trigger, shown) = (self.trigger, self.world.shown);
         for partition in self.world.partitions() {
             self.trigger = trigger;
-            self.on(partition, &mut act);
+            self.world.turn_to(partition);
+            act(self);
         }
+        self.world.turn_to(shown);
     }
 
     /// Emits, and makes the new event the trigger of what follows.

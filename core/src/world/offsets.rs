@@ -19,11 +19,10 @@ use crate::random::{Purpose, draw};
 use crate::records::OffsetCommit;
 use crate::rules::acknowledge::Answer;
 use crate::rules::offset_expiry::{OffsetOwner, next_expiry_check, offset_expires_at};
-use crate::rules::partition_for_group::partition_for_group;
 use crate::rules::producer_state::Content;
 use crate::rules::storage::{AfterCommit, after_commit};
 use crate::state::TxnOffsets;
-use crate::transactions::{CommittedOffset, GroupOffsets, IN_WORLDS as HAS_TRANSACTIONS};
+use crate::transactions::{CommittedOffset, GroupOffsets};
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -45,10 +44,7 @@ impl World {
 
     /// The same of a group.
     pub(super) fn partition_of_group(&self, group: GroupId) -> Option<PartitionId> {
-        let topic = TopicName::OFFSETS;
-        let all = self.partitions().iter().filter(|partition| partition.topic == topic).count();
-        let index = partition_for_group(&group.to_string(), u32::try_from(all).ok()?)?;
-        Some(PartitionId { topic, index: u16::try_from(index).ok()? })
+        self.home_in(TopicName::OFFSETS, &group)
     }
 
     pub(super) fn has_offsets_topic(&self) -> bool {
@@ -236,11 +232,18 @@ fn group_called(name: &str) -> Option<GroupId> {
 impl World {
     /// What groups have committed, as the log of the partition that is shown has it.
     fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
+        self.brokers.get(&id).map(|broker| World::offsets_in(broker, broker.log.log_end())).unwrap_or_default()
+    }
+
+    /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
+    fn offsets_in(replica: &super::Replica, markers_end: Offset) -> GroupOffsets {
         let mut offsets = GroupOffsets::default();
-        for batch in self.brokers.get(&id).into_iter().flat_map(|broker| broker.log.batches()) {
+        for batch in replica.log.batches() {
             let producer = batch.batch.producer_id;
             if let Some(Content::Marker { aborts, .. }) = batch.logged().map(|logged| logged.content) {
-                offsets.end_transaction(producer, aborts);
+                if batch.base_offset() < markers_end {
+                    offsets.end_transaction(producer, aborts);
+                }
                 continue;
             }
             let producer = batch.batch.attributes.is_transactional().then_some(producer);
@@ -264,14 +267,14 @@ impl World {
         offsets
     }
 
-    /// Whether an open transaction may still change the offset at which this consumer begins in a partition.
+    /// Whether an open transaction may still change the offset at which this consumer begins in a partition. It may
+    /// until its marker is replicated, and while there is no coordinator to ask.
     pub(crate) fn is_unstable(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
         let group = self.group_of(id);
-        let home = self.partition_of_group(group).filter(|_| HAS_TRANSACTIONS);
+        let home = self.partition_of_group(group).filter(|_| self.has_transactions());
         home.is_some_and(|home| {
-            let world = self.showing(home);
-            let leader = world.leader().map(|(leader, _)| leader.id);
-            leader.is_some_and(|leader| world.offsets_in_log(leader).is_unstable(group, partition))
+            let known = self.leader_of(home).map(|(_, log)| World::offsets_in(log, log.high_watermark));
+            known.is_none_or(|known| known.is_unstable(group, partition))
         })
     }
 }

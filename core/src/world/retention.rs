@@ -34,12 +34,18 @@ impl World {
         };
         let too_old_ms = oldest.largest_timestamp_ms.map(|newest| newest.saturating_add(settings.retention_ms) + 1);
         let at = goes_at(now_ms).or_else(|| goes_at(too_old_ms?.max(now_ms)))?;
-        let from = at.max(self.tick);
+        Some(broker.next_look_at_log(settings, at.max(self.tick)))
+    }
+}
+
+impl Broker {
+    /// Its first regular check of a log with these settings, at `from` or later.
+    pub(super) fn next_look_at_log(&self, settings: LogSettings, from: Tick) -> Tick {
         // Compacted logs are left to the cleaner (Kafka: `LogCleanerManager.deletableLogs`).
-        Some(match settings.cleanup.compacts() {
-            true => next_cleaner_look(broker.cleaner_since(), from),
-            false => next_retention_check(broker.duties.up_since, from),
-        })
+        match settings.cleanup.compacts() {
+            true => next_cleaner_look(self.cleaner_since(), from),
+            false => next_retention_check(self.duties.up_since, from),
+        }
     }
 }
 

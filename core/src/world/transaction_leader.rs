@@ -197,10 +197,10 @@ impl Acting<'_> {
 
     /// The marker is committed, or won't be. With it, the offsets of the transaction count.
     pub(super) fn marker_written(&mut self, at: BrokerId, request: MessageId, answer: Result<(), MarkerError>) {
-        let Some(id) = self.world.transaction_of_marker(request) else { return };
         if answer.is_ok() && self.world.shown().topic == TopicName::OFFSETS {
             self.offsets_count(at);
         }
+        let Some(id) = self.world.transaction_of_marker(request) else { return };
         self.send(at.into(), request.from, Body::WriteTxnMarkersResponse { request, id, answer }, false);
     }
 }

@@ -8,7 +8,6 @@ use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerIndex, Tick, TopicName, TransactionalId};
 use crate::rules::acknowledge::Answer;
-use crate::rules::partition_for_group::partition_for_group;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::state::CoordinatedTransaction;
 use crate::transactions::{
@@ -25,10 +24,7 @@ pub const TIMED_OUT_CHECK_MS: i64 = 10_000;
 impl World {
     /// The partition of `__transaction_state` that keeps this id, if there is such a topic.
     pub(crate) fn partition_of_transaction(&self, id: TransactionalId) -> Option<PartitionId> {
-        let topic = TopicName::TRANSACTIONS;
-        let all = self.partitions().iter().filter(|partition| partition.topic == topic).count();
-        let index = partition_for_group(&id.to_string(), u32::try_from(all).ok()?)?;
-        Some(PartitionId { topic, index: u16::try_from(index).ok()? })
+        self.home_in(TopicName::TRANSACTIONS, &id)
     }
 
     /// The transactional ids that a broker coordinates.

@@ -8,10 +8,12 @@ use super::{
 use crate::command::TopicSettings;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::rules::election::Registration;
+use crate::rules::partition_for_group::partition_for_group;
 use crate::rules::producer_sequences::Sequences;
 use crate::state::{Asking, Known, Ledger, PartitionState, Place};
 use crate::transactions::IN_WORLDS;
 use litemap::LiteMap;
+use std::fmt::Display;
 use std::mem::swap;
 use std::sync::Arc;
 
@@ -25,9 +27,21 @@ impl World {
     /// All partitions, ascending.
     #[must_use]
     pub fn partitions(&self) -> Vec<PartitionId> {
-        let mut all: Vec<PartitionId> = self.others.keys().copied().collect();
-        all.insert(all.partition_point(|other| *other < self.shown), self.shown);
+        let mut all = Vec::with_capacity(self.others.len() + 1);
+        all.extend(self.others.keys().copied());
+        all.insert(all.partition_point(|other: &PartitionId| *other < self.shown), self.shown);
         all
+    }
+
+    /// The partition of an internal topic that keeps this group or transactional id, if there is such a topic.
+    pub(super) fn home_in(&self, topic: TopicName, name: &dyn Display) -> Option<PartitionId> {
+        let all = self.others.keys().chain([&self.shown]).filter(|partition| partition.topic == topic).count();
+        let index = match all {
+            0 => return None,
+            1 => 0,
+            _ => partition_for_group(&name.to_string(), u32::try_from(all).ok()?)?,
+        };
+        Some(PartitionId { topic, index: u16::try_from(index).ok()? })
     }
 
     /// Those that producers write to, without Kafka's own.
@@ -113,13 +127,19 @@ impl World {
     pub(super) fn turn_to(&mut self, partition: PartitionId) -> PartitionId {
         let before = self.shown;
         if partition != before {
-            let known = self.others.remove(&partition);
-            let mut other = known.unwrap_or_else(|| Arc::new(self.new_partition()));
-            self.exchange(Arc::make_mut(&mut other));
-            self.others.insert(before, other);
-            self.shown = partition;
+            self.turn_to_other(partition);
         }
         before
+    }
+
+    /// Most calls of `turn_to` stay where they are, and shouldn't pay for this.
+    #[inline(never)]
+    fn turn_to_other(&mut self, partition: PartitionId) {
+        let known = self.others.remove(&partition);
+        let mut other = known.unwrap_or_else(|| Arc::new(self.new_partition()));
+        self.exchange(Arc::make_mut(&mut other));
+        self.others.insert(self.shown, other);
+        self.shown = partition;
     }
 
     /// Changes something of each partition.
@@ -163,14 +183,20 @@ impl World {
 
     /// What is shown against what lies aside.
     fn exchange(&mut self, other: &mut PartitionState) {
-        for (id, Broker { replica, image, .. }) in self.brokers.iter_mut() {
-            if let Some(aside) = other.replicas.get_mut(id) {
-                swap(replica, aside);
-            }
-            exchange_known(image, other.known.get_mut(&Endpoint::Broker(*id)));
+        // A cluster keeps its machines, so both sides have the same ones in the same order.
+        let mut known = other.known.iter_mut();
+        let mut known_to = |who: Endpoint| {
+            let (whose, known) = known.next()?;
+            debug_assert_eq!(*whose, who);
+            Some(known)
+        };
+        for ((id, Broker { replica, image, .. }), (_, aside)) in self.brokers.iter_mut().zip(other.replicas.iter_mut())
+        {
+            swap(replica, aside);
+            exchange_known(image, known_to(Endpoint::Broker(*id)));
         }
         for (id, Controller { image, .. }) in self.controllers.iter_mut() {
-            exchange_known(image, other.known.get_mut(&Endpoint::Controller(*id)));
+            exchange_known(image, known_to(Endpoint::Controller(*id)));
         }
         for (id, Producer { queue, .. }) in self.producers.iter_mut() {
             let leader = queue.leader;

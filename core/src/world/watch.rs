@@ -47,38 +47,37 @@ impl Watch {
     /// What does not hold any more after a step: its events, and the world that they led to.
     #[must_use]
     pub fn after_step(&mut self, world: &World, events: &[Arc<Event>]) -> Vec<Violation> {
-        self.judge_step(world, events).into_iter().map(|(violation, _)| violation).collect()
+        self.judge_step(&mut world.clone(), events).into_iter().map(|(violation, _)| violation).collect()
     }
 
-    /// The same, and with each violation what its partition has given up.
+    /// The same, and with each violation what its partition has given up. The world is turned to each partition
+    /// and back, which is much cheaper than a copy.
     #[must_use]
-    pub fn judge_step(&mut self, world: &World, events: &[Arc<Event>]) -> Vec<(Violation, Premises)> {
+    pub fn judge_step(&mut self, world: &mut World, events: &[Arc<Event>]) -> Vec<(Violation, Premises)> {
         let mut found = Vec::new();
-        let mut turned: Option<World> = None;
+        if events.iter().all(|event| matches!(event.kind, EventKind::Commanded(_) | EventKind::Refused(_))) {
+            return found;
+        }
+        let shown = world.shown();
+        let mut meant: Vec<&Event> = Vec::with_capacity(events.len());
         for partition in world.partitions() {
-            let is_meant =
-                |event: &&Arc<Event>| event.partition.is_none_or(|of| of == partition) || is_of_all(&event.kind);
-            let events: Vec<Arc<Event>> = events.iter().filter(is_meant).cloned().collect();
-            let watch = self.partitions.entry(partition).or_default();
-            let mut step = Step::default();
-            let mut given_up = world.ledger.given_up;
-            if partition == world.shown() {
-                watch.after_step(world, &events, &mut step);
-            } else if !events.is_empty() {
-                let world = turned.get_or_insert_with(|| world.clone());
+            let is_meant = |event: &&Event| event.partition.is_none_or(|of| of == partition) || is_of_all(&event.kind);
+            meant.clear();
+            meant.extend(events.iter().map(Arc::as_ref).filter(is_meant));
+            if partition == shown || !meant.is_empty() {
+                let mut step = Step::default();
                 world.turn_to(partition);
-                given_up = world.ledger.given_up;
-                watch.after_step(world, &events, &mut step);
+                self.partitions.entry(partition).or_default().after_step(world, &meant, &mut step);
+                found.extend(step.found.into_iter().map(|violation| (violation, world.ledger.given_up)));
             }
-            found.extend(step.found.into_iter().map(|violation| (violation, given_up)));
         }
         if events.iter().any(|event| changes_owners(&event.kind)) {
             for partition in world.partitions_of_users() {
-                let world = turned.get_or_insert_with(|| world.clone());
                 world.turn_to(partition);
                 found.extend(world.check_owners().map(|violation| (violation, world.ledger.given_up)));
             }
         }
+        world.turn_to(shown);
         let of_groups = self.groups.after_step(world, events);
         found.extend(of_groups.into_iter().map(|violation| (violation, world.ledger.given_up)));
         let mut step = Step::default();
@@ -110,7 +109,7 @@ fn is_of_all(kind: &EventKind) -> bool {
 }
 
 impl OfPartition {
-    fn after_step(&mut self, world: &World, events: &[Arc<Event>], step: &mut Step) {
+    fn after_step(&mut self, world: &World, events: &[&Event], step: &mut Step) {
         for event in events {
             self.note_leader(&event.kind, step);
             self.note_write(world, &event.kind, step);
@@ -207,7 +206,7 @@ impl OfPartition {
     }
 
     /// What was promised: all of it once another leads or the leader's log lost something, else what is new.
-    fn check_kept(&mut self, world: &World, events: &[Arc<Event>], step: &mut Step) {
+    fn check_kept(&mut self, world: &World, events: &[&Event], step: &mut Step) {
         let settled = world.settled_leader();
         let before = std::mem::replace(&mut self.settled, settled.map(|(leader, leading)| (leader.id, leading.epoch)));
         let Some((leader, _)) = settled else { return };

@@ -30,7 +30,8 @@ impl GroupsWatched {
             let partition = event.partition.unwrap_or(PartitionId::FIRST);
             found.extend(self.note(world, partition, &event.kind));
         }
-        if !world.is_calm() || events.iter().any(|event| disturbs(&event.kind)) {
+        // Trouble from before a partition lost its reader excuses nothing, so there is no need to look for it.
+        if !self.unread.is_empty() && (!world.is_calm() || events.iter().any(|event| disturbs(&event.kind))) {
             self.calm_since = world.tick;
         }
         found.extend(self.check_read(world));
@@ -83,8 +84,9 @@ impl GroupsWatched {
     fn check_read(&mut self, world: &World) -> Vec<Violation> {
         let mut unread = LiteMap::new();
         let mut found = Vec::new();
+        let members: Vec<_> = world.live_members().collect();
         for partition in world.partitions_of_users() {
-            let live = world.live_members().filter(|(_, topic, _)| *topic == partition.topic);
+            let live = members.iter().copied().filter(|(_, topic, _)| *topic == partition.topic);
             let mut groups: LiteMap<GroupIndex, i64> = LiteMap::new();
             for (id, _, of) in live {
                 let longest = groups.entry(of.group).or_default();
@@ -94,7 +96,7 @@ impl GroupsWatched {
                 let reads = |(id, _, of): (ConsumerIndex, _, Membership)| {
                     of.group == group && world.place(id, partition).is_some_and(|place| place.assigned)
                 };
-                if world.live_members().any(reads) {
+                if members.iter().copied().any(reads) {
                     continue;
                 }
                 let since = self.unread.get(&(group, partition)).copied().unwrap_or(world.tick);
