@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
-import { closeClean, launch, openPage, readOn, startSite } from "./harness.mjs";
+import { axeFindsNothing, closeClean, launch, openPage, readOn, startSite } from "./harness.mjs";
 
 let browser, site;
 before(async () => { [browser, site] = await Promise.all([launch(), startSite()]); });
@@ -295,4 +295,18 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     assert.equal(steps.length, count, steps.join(" "));
     await closeClean(page);
   });
+});
+
+test("the search of a pipeline counts its states, and a run that it found plays to its verdict", async () => {
+  const page = await open("#/08/pipeline", { reducedMotion: true });
+  await page.getByRole("button", { name: "Search", exact: true }).click();
+  const rows = page.locator('[aria-busy="false"] > .pipeline-attacks > li');
+  await rows.first().waitFor({ timeout: 120_000 });
+  assert.match(await rows.first().innerText(), /[1-9][\d,]+ states/);
+  assert.deepEqual(await rows.first().locator("dd").allInnerTexts(), ["kept", "kept", "kept", "kept"]);
+  await axeFindsNothing(page, page.url());
+  await rows.nth(1).getByRole("button", { name: /No duplicates/ }).click();
+  await page.locator(".track").press("End");
+  await page.getByText("an order has two results").waitFor();
+  await closeClean(page);
 });

@@ -3,11 +3,13 @@
 mod pipelines;
 mod questions;
 
+use kafka_lab::assignors::Assignor;
 use kafka_lab::checker::Search;
 use kafka_lab::checker::spec::{Constants, Protocol, Spec};
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::{Command, GroupProtocol, Membership, Script, Strategies};
+use kafka_lab::deployment::{Restarts, Rollout};
 use kafka_lab::frame::{Window, of_world};
-use kafka_lab::ids::BrokerId;
+use kafka_lab::ids::{BrokerId, GroupIndex};
 use kafka_lab::sample;
 use kafka_lab::timeline::{Run, first_difference};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -52,6 +54,21 @@ pub fn count_kip_320(symmetry: bool) -> usize {
     let mut search = Search::new(Protocol::new(Spec::Kip320, constants), 0);
     while search.visit_next().is_some() {}
     search.states()
+}
+
+/// A group of 100 members shares 1,000 partitions, and does so again after all of them are restarted. `way` is `eager`,
+/// `cooperative` or `consumer`. Says whether every partition has a reader in the end.
+#[wasm_bindgen]
+#[must_use]
+pub fn rebalance_large_group(way: &str) -> bool {
+    let protocol = if way == "consumer" { GroupProtocol::Consumer } else { GroupProtocol::Classic };
+    let first = if way == "cooperative" { Assignor::CooperativeSticky } else { Assignor::Range };
+    let strategies = Strategies { first, second: None };
+    let settings = Membership { protocol, strategies, ..Membership::of(GroupIndex(1)) };
+    let restarts = Restarts::Together;
+    let rollout =
+        Rollout { members: 100, partitions: 1_000, settings, restarts, down_ms: 5_000, kills: false, works_ms: 0 };
+    rollout.play().lanes.all_are_read()
 }
 
 /// A long run in which to seek: three brokers and a controller, two readers, a producer that never stops.

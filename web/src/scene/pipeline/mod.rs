@@ -15,7 +15,7 @@ use self::attack::{Answer, Attack};
 use super::lab::Lab;
 
 /// So many states are looked at before the page may draw again.
-const STATES_AT_ONCE: usize = 12;
+const STATES_AT_ONCE: usize = 40;
 
 /// The most failures that a run can be given. With three, the answer takes minutes.
 const FAULTS_MOST: u8 = 2;
@@ -130,7 +130,7 @@ fn cell(lab: Lab, answer: &Answer, promise: Promise) -> AnyView {
                 lab.open(&script, true);
                 lab.set_outcome(Callback::new(move |()| verdict(lab, attack, promise)));
             };
-            let label = format!("{}: {}, {}", words::WATCH, answer.attack.name(), attack::name_of(promise));
+            let label = format!("{}, {}: {}. {}", attack::name_of(promise), attack.name(), words::BROKEN, words::WATCH);
             let title = format!("{} {steps} {}", words::WATCH, words::STEPS);
             view! {
                 <button class="button pipeline-broken" type="button" aria-label=label title=title on:click=play>
