@@ -105,10 +105,10 @@ fn of_a_damaged_link_the_rest_plays_and_it_is_said_what_is_wrong() {
     let link = link_to("promised");
     let (exit, out, err) = play(&[&link[..link.len() - 20], "--story"]);
     assert_eq!((exit, out.is_empty()), (Exit::Problems, false), "{err}");
-    assert!(err.starts_with("link: the link is torn"), "{err}");
+    assert!(err.starts_with("link: the link is cut off"), "{err}");
     for (given, says) in [
         ("3.5c1f0a77.tYXQ", "link: the link was made by a later version of the lab"),
-        ("2.5c1f0a77.x", "link: `x` is not a link of the lab"),
+        ("2.5c1f0a77.x", "link: `x` is not a link from the lab"),
         ("nowhere.lab", "kafka-lab: nowhere.lab: "),
     ] {
         let (exit, out, err) = play(&[given]);

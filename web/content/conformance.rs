@@ -23,8 +23,8 @@ pub(super) const NEW_LEADER: &str = "New leader after";
 pub(super) const IN_LAB: &str = " in Kafka, ";
 pub(super) const SECONDS_IN_LAB: &str = " in the lab";
 pub(super) const CLOCKS: &str = "Brokers send their heartbeats two seconds apart, so electing a new leader can take \
-    two seconds more or less. Times less than three seconds apart count as the same. If the controllers have to elect one of \
-    them first, the limit is nine.";
+    two seconds more or less. Times less than three seconds apart count as the same. If the controllers have to elect \
+    one of them first, the limit is nine.";
 pub(super) const DIFFERENT: &str = "Known differences";
 pub(super) const NO_DIFFERENCE: &str = "There are none.";
 

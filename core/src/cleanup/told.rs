@@ -136,7 +136,7 @@ fn worth(plan: &Plan, settings: &Settings) -> Option<String> {
     let percent = plan.log.cleanable_bytes.saturating_mul(100).checked_div(total).unwrap_or(0);
     let least = f64::from(settings.min_dirty_millionths) / 1e6;
     Some(format!(
-        "A broker would not have started cleaning yet: {percent} % of the log was dirty, and min.cleanable.dirty.ratio asks for \
-         more than {least}."
+        "A broker would not have started cleaning yet: {percent} % of the log was dirty, and \
+         min.cleanable.dirty.ratio asks for more than {least}."
     ))
 }

@@ -326,8 +326,8 @@ mod tests {
     #[cfg(feature = "groups")]
     #[test]
     fn who_reads_for_a_group_differs_too() {
-        let group =
-            |more: &str| format!("cluster brokers=1 partitions=2\nconsumer c1 group=g1\nwait 8000\n{more}wait 8000\n");
+        let cluster = "cluster brokers=1 partitions=2 offsets.topic.num.partitions=1";
+        let group = |more: &str| format!("{cluster}\nconsumer c1 group=g1\nwait 8000\n{more}wait 8000\n");
         let said = said(&group(""), &group("consumer c2 group=g1\n"));
         assert!(said.iter().any(|line| line == "reader of partition 1: consumer c1 | consumer c2"), "{said:?}");
     }

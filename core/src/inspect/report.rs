@@ -183,7 +183,8 @@ impl Compaction {
             }
             CleanerStop::Broken { file, position } => {
                 format!(
-                    "{file}, byte {position}, which it can't read: it gives up on the partition, so the partition only grows"
+                    "{file}, byte {position}, which it can't read: it gives up on the partition, so the \
+                     partition only grows"
                 )
             }
         };

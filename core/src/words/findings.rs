@@ -87,7 +87,8 @@ fn then_snapshot(wrong: &Wrong, is_latest: bool) -> String {
     let words = match (is_latest, wrong) {
         (false, _) => "A node only reads its latest snapshot when it starts, so this one does no harm.",
         (true, Wrong::SnapshotLacks(crate::inspect::SnapshotPart::Footer)) => {
-            "A node assumes that what is there is the whole snapshot. Whatever came after it is missing from its metadata."
+            "A node assumes that what is there is the whole snapshot. Whatever came after it is missing from its \
+             metadata."
         }
         (true, _) => {
             "A node reads its latest snapshot when it starts, and can't start because of this one. Without the file it \

@@ -120,7 +120,7 @@ fn what_is_not_understood_is_named_and_what_is_left_is_done() {
         (json!({ "type": "seek" }), "seek: found nothing; expected either moment or beat"),
         (json!({ "type": "theme" }), "theme.theme: found nothing; expected one of light, dark, auto"),
         (json!({ "type": "load", "script": "a", "run": "b" }), "load: found `both`; expected either script or run"),
-        (json!({ "type": "load", "beat": true }), "load.beat: found `true`; expected a text"),
+        (json!({ "type": "load", "beat": true }), "load.beat: found `true`; expected a string"),
     ];
     for (said, problem) in cases {
         assert_eq!(heard(said), (None, vec![problem.to_owned()]));
