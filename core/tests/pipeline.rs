@@ -44,11 +44,11 @@ fn each_fence_stops_what_no_other_does() {
         writeln!(matrix, "{name}: {}; {} states", broken.join(", "), search.states()).expect("a string");
     }
     expect![[r#"
-        Kafka: kept, kept, kept, kept; 504 states
-        without sequence numbers: 7 steps, kept, kept, kept; 524 states
-        without producer epochs: 8 steps, 11 steps, 6 steps, kept; 663 states
-        without generations: 10 steps, kept, 14 steps, kept; 481 states
-        transaction.version=1: kept, 13 steps, 14 steps, kept; 587 states
+        Kafka: kept, kept, kept, kept; 492 states
+        without sequence numbers: 7 steps, kept, kept, kept; 510 states
+        without producer epochs: 8 steps, 11 steps, 6 steps, kept; 654 states
+        without generations: 10 steps, kept, 14 steps, kept; 469 states
+        transaction.version=1: kept, 13 steps, 14 steps, kept; 600 states
     "#]]
     .assert_eq(&matrix);
 }
@@ -102,6 +102,15 @@ fn random_runs_keep_every_promise_only_with_all_fences() {
     assert_eq!(broken(0..10, without(|fences| fences.sequence = false)), Some(Promise::NoDuplicate));
     assert_eq!(broken(60..70, without(|fences| fences.generation = false)), Some(Promise::NoDuplicate));
     assert_eq!(broken(830..840, without(|fences| fences.producer_epoch = false)), Some(Promise::NoLoss));
+}
+
+/// In these runs the program used to take an order during a rebalance, and to commit its result without any offset.
+#[test]
+fn a_program_takes_no_order_while_it_has_no_partition() {
+    for seed in [2_841, 3_412, 3_524, 8_489] {
+        let soaked = soak(seed, 60, Fences::default());
+        assert!(soaked.broken.is_empty() && soaked.is_over, "seed {seed}: {:?}", soaked.broken);
+    }
 }
 
 /// Whoever meets a moment again does not look at it again. So what comes of it must not depend on how it came about.

@@ -44,7 +44,7 @@ pub(super) fn run(args: &PipelineArgs, streams: &mut Streams<'_>) -> io::Result<
         generation: looks(Fence::Generation),
     };
     if let Some(seeds) = args.seeds.clone() {
-        return play(seeds, fences, streams);
+        return play(seeds, fences, args.scripts, streams);
     }
     let pipeline = Pipeline { fences, version: TransactionVersion::of_level(args.transaction_version) };
     let mut search = PipelineSearch::new(pipeline, args.faults);
@@ -68,15 +68,21 @@ pub(super) fn run(args: &PipelineArgs, streams: &mut Streams<'_>) -> io::Result<
 /// So many things happen in a run before everything is made right again.
 const COMMANDS: u32 = 60;
 
-fn play(seeds: Range<u64>, fences: Fences, streams: &mut Streams<'_>) -> io::Result<Exit> {
+fn play(seeds: Range<u64>, fences: Fences, scripts: bool, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let (mut runs, mut faults, mut results, mut unfinished) = (0_u64, 0_u64, 0, 0_u64);
     for seed in seeds.clone() {
         let soaked = soak(seed, COMMANDS, fences);
         (runs, faults, results) = (runs + 1, faults + u64::from(soaked.faults), results + soaked.results);
-        unfinished += u64::from(!soaked.is_over);
         if let Some(promise) = soaked.broken.first() {
             writeln!(streams.out, "seed {seed}: broken: {}\n\n{}", promise_words(*promise), soaked.script)?;
             return Ok(Exit::Problems);
+        }
+        if !soaked.is_over {
+            unfinished += 1;
+            writeln!(streams.out, "seed {seed}: not over in time")?;
+            if scripts {
+                writeln!(streams.out, "\n{}", soaked.script)?;
+            }
         }
         if runs.is_multiple_of(10_000) {
             writeln!(streams.err, "{runs} runs. To continue from here: --seeds {}..{}", seed + 1, seeds.end)?;

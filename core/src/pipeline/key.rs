@@ -135,6 +135,8 @@ fn feed_producer(world: &World, id: ProducerIndex, into: &mut Fingerprint) {
     for queue in world.queues(id) {
         queue.open.iter().for_each(|send| send.name.feed(into));
         queue.asked.values().for_each(|sent| feed_batch(&sent.batch, into));
+        // A batch that waits for its reply goes on differently from one that waits to be sent again.
+        into.count(queue.again.len());
         queue.again.iter().for_each(|again| feed_batch(&again.batch, into));
         into.number(queue.sequences.first_of_next());
     }

@@ -51,9 +51,7 @@ impl Program {
     /// Where its group has committed, once no open transaction can change that. Who has lost the partition learns that
     /// now, and ends.
     fn begins_at(&self, world: &World) -> Option<i64> {
-        let has_partition = world.places(self.consumer).any(|(partition, _)| partition == ORDERS);
-        let reads =
-            has_partition && world.may_commit(self.consumer, ORDERS) && !world.is_unstable(self.consumer, ORDERS);
+        let reads = world.may_commit(self.consumer, ORDERS) && !world.is_unstable(self.consumer, ORDERS);
         reads.then(|| world.committed(self.consumer).unwrap_or(Offset::ZERO).0)
     }
 
@@ -62,7 +60,8 @@ impl Program {
         let producer = self.producer;
         let step = |step| Command::Transaction { producer, step };
         match self.step(world)? {
-            ProducerStep::Ready => {
+            // A poll returns no orders once its consumer has given up the partition. A zombie hasn't noticed yet.
+            ProducerStep::Ready if world.places(self.consumer).any(|(partition, _)| partition == ORDERS) => {
                 let generation = world.who_commits(self.consumer).map_or(-1, |who| who.generation);
                 let next = match self.next.filter(|_| generation == self.generation) {
                     Some(next) if self.is_working => next + 1,

@@ -62,8 +62,8 @@ struct Running {
     recording: Recording,
 }
 
-/// Makes up the run of this seed, with brokers that look at these fences: so many things happen, then everything is made
-/// right again.
+/// Makes up the run of this seed, with brokers that look at these fences: so many things happen, then everything is
+/// made right again.
 #[must_use]
 pub fn soak(seed: u64, commands: u32, fences: Fences) -> Soaked {
     let mut draws = Draws::new(seed);
