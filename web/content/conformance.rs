@@ -8,7 +8,7 @@ pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked K
 pub(super) const STORIES: &str = "The same stories, on a real cluster";
 /// Before and behind the version, before and behind the date.
 pub(super) const PLAYED: [&str; 3] = [
-    "Three brokers and three controllers of Apache Kafka ",
+    "Three brokers and three controllers running Apache Kafka ",
     " played the same scripts as the lab, with real crashes, frozen processes and cut \
         connections. The last time was on ",
     ". At each mark, both were asked who leads, who is in sync, what is in every log, and what the clients were told.",
@@ -23,8 +23,8 @@ pub(super) const NEW_LEADER: &str = "New leader after";
 pub(super) const IN_LAB: &str = " in Kafka, ";
 pub(super) const SECONDS_IN_LAB: &str = " in the lab";
 pub(super) const CLOCKS: &str = "Brokers send their heartbeats two seconds apart, so electing a new leader can take \
-    two seconds more or less. Times less than three seconds apart count as the same. If the controllers have to elect one of \
-    them first, the limit is nine.";
+    two seconds more or less. Times less than three seconds apart count as the same. If a new controller has to be \
+    elected first, the limit is nine seconds.";
 pub(super) const DIFFERENT: &str = "Known differences";
 pub(super) const NO_DIFFERENCE: &str = "There are none.";
 
@@ -48,7 +48,7 @@ pub(super) const KINDS: [(&str, &str, &str, &str); 3] = [
     (
         "states",
         "Replication protocols",
-        "TLC, the model checker of TLA+, counted the states of five published models of Kafka\u{2019}s replication. \
+        "TLC, the TLA+ model checker, counted the states of five published models of Kafka\u{2019}s replication. \
             The lab\u{2019}s checker must get the same numbers.",
         "Counted",
     ),
@@ -60,7 +60,7 @@ pub(super) const ABOUT: [(&str, &str); 21] = [
     ("batches", "record batches, byte by byte"),
     ("cleaner", "what compaction keeps"),
     ("config", "which settings are accepted"),
-    ("config-nodes", "settings of brokers and controllers"),
+    ("config-nodes", "broker and controller settings"),
     ("crc32c", "checksums"),
     ("election", "who leads after a change"),
     ("epoch_cache", "where a leader epoch ends"),

@@ -30,8 +30,8 @@ pub(super) const WATCH: &str = "Watch";
 pub(super) const NOTE: &str = "Each row of a picture is a partition, and its colours are the consumers that read it. \
     Where it is red, nobody does. The time without a reader is added up over all partitions.";
 pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records, so the longer its \
-    work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only hears what \
-    to read in the reply to its next heartbeat, every 5 s. So with short work, the old protocols can be quicker. \
+    work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
+    what to read in the reply to its next heartbeat, every 5 s. So with short work, the old protocols can be quicker. \
     Consumers commit every 5 s and when they are stopped cleanly.";
 
 /// Under the numbers of a way in which members could not come back.
@@ -42,7 +42,7 @@ pub(super) fn refused(members: usize) -> String {
         format!("{members} restarted consumers were")
     };
     format!(
-        "{who} refused (UNRELEASED_INSTANCE_ID), because the group still had the name. Somebody has to start it again."
+        "{who} refused (UNRELEASED_INSTANCE_ID), because the name was still in use. A manual restart is needed."
     )
 }
 

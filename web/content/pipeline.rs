@@ -16,7 +16,7 @@ pub(super) const TORN: &str = "All or nothing";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
 pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
-pub(super) const IS_TORN: &str = "a result counts, but the offset of its order was never committed.";
+pub(super) const IS_TORN: &str = "a result counts, but its order's offset was never committed.";
 pub(super) const IS_DIRTY: &str = "a reader of committed records has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
 pub(super) const LIST: &str = "What happens to each promise";
@@ -29,7 +29,7 @@ pub(super) const WATCH: &str = "Watch";
 pub(super) const STEPS: &str = "steps";
 
 pub(super) const NOTE: &str = "A state is counted once, however many ways lead to it. Where it says “kept”, the lab \
-    has been through all of them. Where it says “broken”, click to watch the shortest run. You will go through its \
+    has checked every state. Where it says “broken”, click to watch the shortest run. You will go through its \
     messages one by one.";
 pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. A failure is a connection that \
     breaks, an order that can't be handled, or a program that is replaced although it is still running. Brokers don't \

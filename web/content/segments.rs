@@ -57,7 +57,7 @@ pub(super) const BESIDE: [(&str, &str); 6] = [
     (".index", "an offset index"),
     (".timeindex", "a time index"),
     (".txnindex", "an index of aborted transactions"),
-    (".snapshot", "a snapshot of producers"),
+    (".snapshot", "a producer snapshot"),
     ("leader-epoch-checkpoint", "the list of leader epochs"),
     ("partition.metadata", "the topic's id"),
 ];
@@ -108,7 +108,7 @@ pub(super) const RECORDS_FROM: &str = "Offsets";
 pub(super) const TO: &str = "to";
 pub(super) const NO_TAPE: &str = "No batch can be read here.";
 pub(super) const TAPE_NOTE: &str =
-    "Below the cells, a tick marks an entry of the offset index and a ring an entry of the time index.";
+    "Below the cells, a tick marks an offset index entry and a ring marks a time index entry.";
 pub(super) const TAPE_NOTE_TRANSACTIONS: &str = "A line shows a transaction, from its first record to its marker. It \
     is solid if the transaction was committed, dashed if it was aborted, and dotted if it is still open.";
 pub(super) const TAPE_NOTE_TWO: &str =
