@@ -12,6 +12,8 @@ pub mod cleanup;
 pub mod cli;
 pub mod command;
 pub mod deployment;
+#[cfg(feature = "design")]
+pub mod design;
 pub mod event;
 pub mod explain;
 pub mod files;

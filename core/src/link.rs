@@ -202,7 +202,37 @@ pub fn read(link: &str) -> Read {
     Read { shared, problems }
 }
 
+/// Any other text for a link, such as a design, packed as a run is.
+#[must_use]
+pub fn write_document(text: &str) -> String {
+    pack(text.to_owned())
+}
+
+/// The inverse of [`write_document`]. Half a design would look like a whole one, so nothing is salvaged.
+///
+/// # Errors
+/// The first thing that is wrong with the link.
+pub fn read_document(link: &str) -> Result<String, LinkProblem> {
+    let mut problems = Vec::new();
+    match checked_text(link, &mut problems) {
+        Some((text, true)) => Ok(text),
+        _ => Err(problems.into_iter().next().unwrap_or(LinkProblem::Torn { after_bytes: 0 })),
+    }
+}
+
 fn read_parts(link: &str, problems: &mut Vec<LinkProblem>) -> Option<Shared> {
+    let (text, is_whole) = checked_text(link, problems)?;
+    if is_whole {
+        return read_text(&text, problems);
+    }
+    let (good, line) = longest_good(&text);
+    let left_out = text.get(good.len()..).map_or(0, |rest| rest.lines().count());
+    problems.push(LinkProblem::KeptUntil { line, left_out });
+    read_text(good, problems)
+}
+
+/// The text in a link, and whether its checksum is right.
+fn checked_text(link: &str, problems: &mut Vec<LinkProblem>) -> Option<(String, bool)> {
     let mut parts = link.splitn(3, '.');
     let (version, checksum, packed) = (parts.next()?.parse::<u32>(), parts.next(), parts.next());
     let (Ok(version @ 1..), Some(checksum), Some(packed)) = (version, checksum, packed) else {
@@ -216,14 +246,10 @@ fn read_parts(link: &str, problems: &mut Vec<LinkProblem>) -> Option<Shared> {
     let text = unpack(packed, link.len() - packed.len(), problems)?;
     let found = crc32c::crc32c(text.as_bytes());
     let expected = u32::from_str_radix(checksum, 16).unwrap_or(0);
-    if expected == found {
-        return read_text(&text, problems);
+    if expected != found {
+        problems.push(LinkProblem::Checksum { expected, found });
     }
-    problems.push(LinkProblem::Checksum { expected, found });
-    let (good, line) = longest_good(&text);
-    let left_out = text.get(good.len()..).map_or(0, |rest| rest.lines().count());
-    problems.push(LinkProblem::KeptUntil { line, left_out });
-    read_text(good, problems)
+    Some((text, expected == found))
 }
 
 /// The text that was packed, as far as it can be had.

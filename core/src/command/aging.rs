@@ -15,7 +15,7 @@ impl CleanupPolicy {
     pub(super) const WORDS: [&'static str; 3] = ["delete", "compact", "compact,delete"];
 
     /// As a script has it. The order of the two words is no matter.
-    pub(super) fn read(word: &str) -> Option<CleanupPolicy> {
+    pub(crate) fn read(word: &str) -> Option<CleanupPolicy> {
         match word {
             "delete" => Some(CleanupPolicy::Delete),
             "compact" => Some(CleanupPolicy::Compact),

@@ -1,0 +1,181 @@
+//! Promises about amounts. The formulas of [`Sizing`] judge them, and a world shows those that it can.
+
+use super::Verdict;
+use super::trial::{READER, producer, script};
+use crate::command::BROKERS_MOST;
+use crate::design::knob::{Knob, Part};
+use crate::design::model::BrokerSize;
+use crate::design::sizing::Sizing;
+use crate::design::units::{HOUR_MS, MILLION, bytes, count, dollars, percent, scaled, time};
+use crate::words::counted;
+
+fn calculated(says: &str) -> Verdict {
+    Verdict::kept(format!("{says} This is a calculation, not a run."))
+}
+
+pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
+    let groups = &sizing.design.groups;
+    let busy =
+        |place: &usize| scaled(sizing.consumer_load(&groups[*place]), MILLION, sizing.consumer_speed(&groups[*place]));
+    let Some(place) = (0..groups.len()).max_by_key(busy) else { return calculated("No group reads this topic.") };
+    let (group, name) = (&groups[place], &groups[place].name);
+    if sizing.lag_growth(group) == 0 {
+        return calculated(&format!(
+            "At the peak, the busiest consumer is {} busy, in group {name}.",
+            percent(busy(&place))
+        ));
+    }
+    let (load, speed) = (sizing.consumer_load(group), sizing.consumer_speed(group));
+    let (part, knob, why) = match sizing.key().filter(|key| sizing.at_peak(key.hottest()) > speed) {
+        Some(key) => (
+            Part::Producer,
+            Knob::Key,
+            format!("One {} alone sends more than that, and a key can't be split.", key.name),
+        ),
+        None if sizing.at_peak(sizing.fullest()) > speed => {
+            (Part::Topic, Knob::Partitions, "Even a single partition is too much for it.".to_owned())
+        }
+        None => (
+            Part::Group(place),
+            Knob::Consumers,
+            format!("It has to read {}.", count(sizing.partitions_each(group), "partition")),
+        ),
+    };
+    let says = format!(
+        "At the peak, a consumer in group {name} gets {} records a second but can only process {}. {why}",
+        counted(load),
+        counted(speed)
+    );
+    // Enough records for the consumer to end up three behind, as far as anybody would watch.
+    let records = scaled(load, 3, load - speed).clamp(6, 40);
+    let sends: String = (1..=records).map(|number| format!("send p1 value={number}\nwait 100\n")).collect();
+    let work_ms = scaled(load, 100, speed).min(HOUR_MS);
+    let script = script![
+        "cluster brokers=1",
+        "network latency.ms=1",
+        "producer p1 linger.ms=0",
+        "{READER} max.poll.records=1 work.ms={work_ms}",
+        "mark show",
+        "{sends}"
+    ];
+    let slowed = format!(
+        "This is that consumer in slow motion: a record arrives every 100 ms, and takes {} to process.",
+        time(work_ms)
+    );
+    Verdict::broken(part, knob, says)
+        .shown_by(script, &[&slowed, "The log grows faster than the consumer moves, so its lag keeps growing."])
+}
+
+/// More brokers only help if there are partitions for them.
+fn too_small(sizing: &Sizing, says: String) -> Verdict {
+    match sizing.partitions_in_use() < sizing.design.cluster.brokers.len() {
+        true => Verdict::broken(Part::Topic, Knob::Partitions, format!("{says} Some brokers lead nothing.")),
+        false => Verdict::broken(Part::Cluster, Knob::Brokers, says),
+    }
+}
+
+fn keeps_growing(sizing: &Sizing) -> Verdict {
+    let knob = if sizing.design.topic.cleanup.deletes() { Knob::Retention } else { Knob::Cleanup };
+    Verdict::broken(Part::Topic, knob, "No record is ever removed, so the disks fill up.".to_owned())
+}
+
+pub(super) fn fits(sizing: &Sizing) -> Verdict {
+    let size = sizing.design.cluster.size;
+    let Some(used) = sizing.disk_bytes() else { return keeps_growing(sizing) };
+    let [needs, disk, moves, network] = [used, size.disk_bytes(), sizing.network(), size.network()].map(bytes);
+    if used > size.disk_bytes() {
+        return too_small(
+            sizing,
+            format!("The fullest broker needs {needs} of disk and has {disk}. Add capacity, or store less."),
+        );
+    }
+    if sizing.network() > size.network() {
+        return too_small(
+            sizing,
+            format!(
+                "At the peak, the busiest broker needs {moves}/s of network and has {network}/s. Add capacity, or \
+                 send fewer bytes."
+            ),
+        );
+    }
+    calculated(&format!("A broker uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."))
+}
+
+pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Verdict {
+    if sizing.failover_ms().is_none() {
+        return Verdict::broken(
+            Part::Topic,
+            Knob::ReplicationFactor,
+            "There is no second copy to recover from.".to_owned(),
+        );
+    }
+    if sizing.topic_bytes().is_none() {
+        return keeps_growing(sizing);
+    }
+    let (used, limit) = (sizing.network_degraded(), sizing.design.cluster.size.network());
+    let load = format!("With one broker down, another needs {}/s at the peak and has {}/s.", bytes(used), bytes(limit));
+    match sizing.recovery_ms().filter(|_| used <= limit) {
+        Some(ms) if ms <= u64::from(hours) * HOUR_MS => {
+            calculated(&format!("{load} A new broker catches up in {}.", time(ms)))
+        }
+        Some(ms) => too_small(sizing, format!("A new broker takes {} to copy what the lost one had.", time(ms))),
+        None => too_small(sizing, load),
+    }
+}
+
+pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
+    let design = &sizing.design;
+    let (replicas, linger_ms) = (design.topic.replication_factor, u64::from(design.producer.linger_ms));
+    let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));
+    let says = format!(
+        "A write takes {}: {} in its batch, and {} waiting for {whom}.",
+        time(ms),
+        time(linger_ms),
+        time(ms - linger_ms)
+    );
+    if ms <= limit_ms.into() {
+        return calculated(&says);
+    }
+    let (part, knob) = match ms - linger_ms <= limit_ms.into() {
+        true => (Part::Producer, Knob::Linger),
+        false if design.cluster.zones().len() > 1 => (Part::Cluster, Knob::Zones),
+        false => (Part::Producer, Knob::Acks),
+    };
+    let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(design, 1));
+    let script = script![
+        "cluster brokers={brokers}",
+        "network latency.ms={hop_ms}",
+        "{producer}",
+        "wait 100",
+        "mark show",
+        "send p1 key=ada value=+50",
+        "wait {ms}"
+    ];
+    let steps = [
+        "The record waits in its batch for linger.ms.",
+        &format!("Then it is sent, and the producer waits for {whom}."),
+    ];
+    Verdict::broken(part, knob, says).shown_by(script, &steps)
+}
+
+pub(super) fn budget(sizing: &Sizing, limit: u32) -> Verdict {
+    let [brokers, consumers, transfer] = sizing.costs();
+    let says = format!(
+        "It costs {} a month: {} for brokers, {} for consumers and {} for traffic between zones.",
+        dollars(sizing.cost()),
+        dollars(brokers),
+        dollars(consumers),
+        dollars(transfer)
+    );
+    if sizing.cost() <= limit.into() {
+        return Verdict::kept(says);
+    }
+    let groups = &sizing.design.groups;
+    let (part, knob) = match (0..groups.len()).max_by_key(|place| groups[*place].consumers) {
+        Some(largest) if consumers > brokers.max(transfer) => (Part::Group(largest), Knob::Consumers),
+        _ if transfer > brokers => (Part::Cluster, Knob::Zones),
+        _ if sizing.design.cluster.size == BrokerSize::Small => (Part::Cluster, Knob::Brokers),
+        _ => (Part::Cluster, Knob::BrokerSize),
+    };
+    Verdict::broken(part, knob, says)
+}

@@ -1,0 +1,175 @@
+//! Consumers crash, are restarted, or meet slow records.
+
+use super::trial::{C1, Played, Trial, judge, script, wait};
+use super::{Verdict, Work, order, searches};
+use crate::command::{Command, ConsumerSettings, OffsetReset};
+use crate::deployment::{Restarts, Rollout};
+use crate::design::knob::{Knob, Part};
+use crate::design::model::{Commit, Rebalance};
+use crate::design::sizing::Sizing;
+use crate::design::units::{HOUR_MS, count, time};
+use crate::design::workload::SinkKind;
+use crate::event::EventKind;
+use crate::goal::Quantity;
+use crate::groups::member::MemberTurn;
+
+pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
+    judge(skips(sizing, place), "A consumer was crashed after each step of its work, and it skipped nothing.")
+}
+
+/// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
+pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
+    let group = &sizing.design.groups[place];
+    if sizing.ignores_repeats(group) {
+        let held = "A consumer was crashed after each step of its work. It skipped nothing, and the upsert makes \
+                    repeats harmless.";
+        return Work::Done(judge(skips(sizing, place), held));
+    }
+    if sizing.is_atomic(group) {
+        let input = order::stored_once(sizing);
+        return if input.is_kept() { searches::for_a_zombie(place) } else { Work::Done(input) };
+    }
+    let sink = sizing.workload.reader(&group.name).sink;
+    let (part, knob) = if sink == SinkKind::Database {
+        (Part::Sink(place), Knob::Upserts)
+    } else {
+        (Part::Group(place), Knob::Commit)
+    };
+    let outside = if group.commit == Commit::InTransaction {
+        " A Kafka transaction can't undo a write outside Kafka."
+    } else {
+        ""
+    };
+    let says = format!(
+        "A consumer that crashes before its commit does the work again, so the {} gets it twice.{outside}",
+        sink.word()
+    );
+    let steps = [
+        "The consumer processes a record.",
+        "It crashes before it commits.",
+        "It restarts at the last committed offset and processes the record again.",
+    ];
+    let repeats = crashes(group.commit, &Verdict::broken(part, knob, says), &steps, |played| {
+        played.number(&Quantity::Repeated(C1)) > 0
+    });
+    let trials = skips(sizing, place).into_iter().chain(repeats).chain([order::duplicate(sizing)]);
+    Work::Done(judge(trials.collect(), "Crashes and lost replies neither skipped nor repeated a record."))
+}
+
+fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
+    let says = "A consumer that commits first and then crashes never processes those records.".to_owned();
+    let steps = [
+        "The consumer polls a record and commits its offset.",
+        "It crashes before the work is done.",
+        "It restarts after that record, so nobody processes it.",
+    ];
+    let verdict = Verdict::broken(Part::Group(place), Knob::Commit, says);
+    crashes(sizing.design.groups[place].commit, &verdict, &steps, |played| played.number(&Quantity::Skipped(C1)) > 0)
+}
+
+/// A run for each step of the consumer's loop, with a crash after that step.
+fn crashes(commit: Commit, verdict: &Verdict, steps: &[&str], breaks: fn(&Played) -> bool) -> Vec<Trial> {
+    let (polls, works, commits) = ("poll c1\nwait 60\n", "wait 1000\n", "commit c1\nwait 60\n");
+    let program = if commit == Commit::BeforeWork { [polls, commits, works] } else { [polls, works, commits] };
+    let trial = |done: usize| {
+        let (before, after) = (program[..done].concat(), program.concat());
+        let script = script![
+            "cluster brokers=1",
+            "producer p1",
+            "consumer c1 poll=hand auto.offset.reset=earliest max.poll.records=1 work.ms=1000",
+            "send p1 key=ada value=+50",
+            "send p1 key=bo value=+20",
+            "wait 60",
+            "mark show",
+            "{before}restart c1",
+            "{after}",
+        ];
+        Trial { verdict: verdict.clone().shown_by(script, steps), breaks }
+    };
+    (1..=program.len()).map(trial).collect()
+}
+
+/// A deployment is played in one go, so it has to be small.
+const MEMBERS_MOST: u8 = 48;
+const PARTITIONS_MOST: u16 = 200;
+
+pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
+    let (group, partitions) = (&sizing.design.groups[place], sizing.design.topic.partitions);
+    let members =
+        u8::try_from(group.consumers).ok().filter(|members| *members <= MEMBERS_MOST && partitions <= PARTITIONS_MOST);
+    let Some(members) = members else {
+        return Verdict::unknown(&format!(
+            "The canvas plays deployments of up to {MEMBERS_MOST} consumers and {PARTITIONS_MOST} partitions. Scene \
+             07 takes larger ones."
+        ));
+    };
+    let restarts = Restarts::OneByOne { pause_ms: 10_000 };
+    let rollout = Rollout {
+        members,
+        partitions,
+        settings: group.membership(),
+        restarts,
+        down_ms: 10_000,
+        kills: false,
+        works_ms: 2_000,
+    };
+    let rolled = rollout.play();
+    let stopped_ms = rolled.stopped_ms.unsigned_abs() / u64::from(partitions);
+    let (consumers, rebalances) = (count(members, "consumer"), count(rolled.rebalances, "rebalance"));
+    let says = format!(
+        "Restarting {consumers} one by one takes {rebalances} and stops the average partition for {} in all.",
+        time(stopped_ms)
+    );
+    if stopped_ms <= u64::from(seconds) * 1_000 {
+        return Verdict::kept(format!(
+            "{says} Checked with one run, in which a restart takes 10 s and the work between polls 2 s."
+        ));
+    }
+    let knob = if group.rebalance == Rebalance::Eager && !group.is_static { Knob::Rebalance } else { Knob::Static };
+    let small = Rollout { members: members.min(3), partitions: partitions.min(6), ..rollout };
+    let steps = [
+        "A smaller group with the same settings is restarted, one consumer at a time.",
+        "Each gap in a lane is time in which nobody reads that partition.",
+    ];
+    Verdict::broken(Part::Group(place), knob, says).shown_by(small.script().unwrap_or_default(), &steps)
+}
+
+/// One record stands for a full poll.
+pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
+    let group = &sizing.design.groups[place];
+    let (poll_ms, allowed_ms) =
+        (u64::from(group.max_poll_records) * u64::from(seconds) * 1_000, u64::from(group.max_poll_interval_ms));
+    let lasts_ms = poll_ms.min(allowed_ms) + 10_000;
+    if lasts_ms > HOUR_MS {
+        return Verdict::unknown("The lab can't play a poll that takes an hour or more.");
+    }
+    let (member, work_ms) = (Some(group.membership()), u32::try_from(poll_ms.min(24 * HOUR_MS)).unwrap_or(u32::MAX));
+    let settings =
+        ConsumerSettings { member, work_ms, auto_offset_reset: OffsetReset::Earliest, ..ConsumerSettings::default() };
+    let (slow, waits) = (Command::Consumer { id: C1, settings }, wait(lasts_ms));
+    let script = script![
+        "cluster brokers=1 offsets.topic.num.partitions=1",
+        "producer p1",
+        "{slow}",
+        "wait 10000",
+        "mark show",
+        "send p1 key=ada value=slow",
+        "{waits}",
+    ];
+    let takes = format!("A poll of {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
+    let says = format!(
+        "{takes}, but after {} the consumer drops out of its group and loses its partitions.",
+        time(allowed_ms)
+    );
+    let steps = [
+        "The consumer polls. One long record stands for all that it gets.",
+        "It keeps sending heartbeats, but it doesn't poll again in time.",
+        "It drops out of the group, so it can no longer commit its work.",
+    ];
+    let verdict = Verdict::broken(Part::Group(place), Knob::MaxPollRecords, says).shown_by(script, &steps);
+    let trial = Trial {
+        verdict,
+        breaks: |played| played.has(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })),
+    };
+    judge(vec![trial], &format!("{takes}, and the consumer stays in its group."))
+}

@@ -1,0 +1,108 @@
+//! Two records that belong together are sent, while replies get lost or a broker is slow.
+
+use super::Verdict;
+use super::trial::{Played, READER, Trial, judge, producer, script};
+use crate::design::knob::{Knob, Part};
+use crate::design::sizing::Sizing;
+use crate::goal::Quantity;
+use crate::rules::librdkafka_partition::librdkafka_partition;
+use crate::rules::partition_for_key::partition_for_key;
+
+/// So many values of a key are tried to find two records that go different ways.
+const VALUES_TRIED: u64 = 1_000;
+
+pub(super) fn ordered(sizing: &Sizing, by: &str) -> Verdict {
+    let says = "When replies are lost, the producer sends its records again, so an older one lands after a newer one.";
+    let retry = Trial { verdict: lost_replies(sizing, says), breaks: is_out_of_order };
+    let held = format!("Each {by} has one partition, and the order held when replies were lost.");
+    judge(slow_partition(sizing, by).into_iter().chain([retry]).collect(), &held)
+}
+
+pub(super) fn stored_once(sizing: &Sizing) -> Verdict {
+    judge(vec![duplicate(sizing)], "When replies were lost, no record was stored twice.")
+}
+
+pub(super) fn duplicate(sizing: &Sizing) -> Trial {
+    let says = "When a reply is lost, the producer sends the record again, and the log stores it twice.";
+    Trial { verdict: lost_replies(sizing, says), breaks: |played| played.number(&Quantity::Duplicates) > 0 }
+}
+
+/// In these runs p1 sends before p2, so records are sent in the order of their names.
+fn is_out_of_order(played: &Played) -> bool {
+    !played.read().is_sorted_by_key(|record| (record.producer, record.count))
+}
+
+fn lost_replies(sizing: &Sizing, says: &str) -> Verdict {
+    let producer = producer(&sizing.design, 1);
+    let script = script![
+        "cluster brokers=1",
+        "{producer}",
+        "{READER}",
+        "wait 100",
+        "mark show",
+        "send p1 key=ada value=1st",
+        "flush p1",
+        "send p1 key=ada value=2nd",
+        "flush p1",
+        "wait 15",
+        "disconnect p1-1",
+        "wait 400",
+    ];
+    let steps = [
+        "The producer sends two records.",
+        "The connection breaks while it waits for a reply, so it sends again.",
+        "Without sequence numbers, the broker takes the retry for new data.",
+    ];
+    Verdict::broken(Part::Producer, Knob::Idempotence, says.to_owned()).shown_by(script, &steps)
+}
+
+/// None if records of one `by` can't get into different partitions.
+fn slow_partition(sizing: &Sizing, by: &str) -> Option<Trial> {
+    let (knob, apart) = goes_apart(sizing, by)?;
+    let (first, second) = (producer(&sizing.design, 1), producer(&sizing.design, 2));
+    let script = script![
+        "cluster brokers=2 partitions=2 replication.factor=1",
+        "{first}",
+        "{second}",
+        "{READER}",
+        "wait 100",
+        "link 1-c1 latency.ms=200",
+        "mark show",
+        "send p1 partition=0 value=1st",
+        "flush p1",
+        "wait 50",
+        "send p2 partition=1 value=2nd",
+        "flush p2",
+        "wait 200",
+    ];
+    let sent = format!("Two records of one {by} are written to different partitions, one after the other.");
+    let steps = [
+        sent.as_str(),
+        "The first partition's broker is slow to reach the consumer.",
+        "The consumer gets the second record first.",
+    ];
+    let says = format!("{apart}, so a later record can be read first.");
+    Some(Trial {
+        verdict: Verdict::broken(Part::Producer, knob, says).shown_by(script, &steps),
+        breaks: is_out_of_order,
+    })
+}
+
+/// How two records of one `by` get into different partitions, by the clients' own hashes.
+fn goes_apart(sizing: &Sizing, by: &str) -> Option<(Knob, String)> {
+    let partitions = u32::from(sizing.design.topic.partitions);
+    let Some(key) = sizing.key() else {
+        return (partitions > 1)
+            .then(|| (Knob::Key, format!("Without a key, one {by}'s records go to different partitions")));
+    };
+    let values = || (0..key.values.unwrap_or(u64::MAX).min(VALUES_TRIED)).map(|number| key.value(number));
+    let in_java = |value: &str| partition_for_key(value.as_bytes(), partitions);
+    if !key.keeps_together(by) && values().any(|value| in_java(&value) != in_java(&key.value(0))) {
+        return Some((Knob::Key, format!("Keyed by {}, one {by}'s records go to different partitions", key.name)));
+    }
+    values().filter(|_| sizing.hashes_differ()).find_map(|value| {
+        let (java, other) = (in_java(&value)?, librdkafka_partition(value.as_bytes(), partitions)?);
+        let apart = format!("Java sends {value} to partition {java} and librdkafka sends it to partition {other}");
+        (java != other).then_some((Knob::Partitioner, apart))
+    })
+}

@@ -1,0 +1,67 @@
+//! A broker or a zone goes down, and then a record is sent.
+
+use super::Verdict;
+use super::trial::{READER, Trial, judge, producer, script};
+use crate::command::{Acks, BROKERS_MOST};
+use crate::design::knob::{Knob, Part};
+use crate::design::model::Design;
+use crate::design::placement::{Hit, Outage};
+use crate::design::sizing::Sizing;
+use crate::design::units::count;
+
+pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
+    let design = &sizing.design;
+    let Some(hit) = sizing.placement.worst(design, outage).filter(|hit| hit.replicas.len() <= BROKERS_MOST) else {
+        return Verdict::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));
+    };
+    let (replicas, needed) = (hit.replicas.len(), usize::from(design.topic.min_in_sync).min(hit.replicas.len()));
+    let (unclean, elr, producer) = (design.topic.unclean_elections, design.cluster.elr, producer(design, 1));
+    let down = (1..).zip(&hit.replicas).filter(|(_, is_down)| **is_down);
+    let crashes: String = down.map(|(id, _): (u8, _)| format!("crash {id}\n")).collect();
+    let script = script![
+        "cluster brokers={replicas} controllers=1 min.insync.replicas={needed} \
+         unclean.leader.election.enable={unclean} elr={elr}",
+        "wait 100",
+        "mark show",
+        "{crashes}wait 12000",
+        "{producer}",
+        "{READER}",
+        "send p1 key=ada value=+50",
+        "flush p1",
+        "wait 600",
+    ];
+    let Hit { name, partitions, .. } = &hit;
+    let (left, have) = (count(hit.left(), "copy"), if *partitions == 1 { "has" } else { "have" });
+    let (state, ends) = match hit.left() {
+        0 => ("no copy left".to_owned(), "There is no leader to send it to."),
+        _ if design.producer.acks == Acks::All => (
+            format!("{left} left, and a write needs {needed}"),
+            "The leader refuses it, because too few replicas are in sync.",
+        ),
+        _ => (
+            format!("{left} left, and consumers get nothing new until {needed} are in sync"),
+            "The leader stores it, but too few replicas are in sync to commit it.",
+        ),
+    };
+    let says = format!("With {name} down, {} {have} {state}.", count(*partitions, "partition"));
+    let loses = format!("This partition loses {} of its {}.", replicas - hit.left(), count(replicas, "copy"));
+    let (part, knob) = weakest(design, outage);
+    let verdict = Verdict { down: hit.down.clone(), ..Verdict::broken(part, knob, says) };
+    let verdict =
+        verdict.shown_by(script, &[&loses, "The controller notices, and then a producer sends a record.", ends]);
+    let held =
+        format!("Even the worst-hit partition keeps {left}. After the failover, a record was written to it and read.");
+    judge(vec![Trial { verdict, breaks: |played| played.read().is_empty() }], &held)
+}
+
+fn weakest(design: &Design, outage: Outage) -> (Part, Knob) {
+    let Design { topic, cluster, .. } = design;
+    let spare = usize::from(topic.replication_factor - topic.needs_in_sync());
+    let in_one_zone = usize::from(topic.replication_factor).div_ceil(cluster.zones().len());
+    match outage {
+        _ if spare == 0 && topic.replication_factor < 3 => (Part::Topic, Knob::ReplicationFactor),
+        Outage::Zone if spare > 0 && in_one_zone > spare => (Part::Cluster, Knob::Zones),
+        Outage::Zone if spare > 0 => (Part::Cluster, Knob::RackAware),
+        Outage::Zone | Outage::Broker => (Part::Topic, Knob::MinInSync),
+    }
+}

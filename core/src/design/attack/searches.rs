@@ -1,0 +1,172 @@
+//! The exhaustive searches of scenes 05 and 08, put to a design.
+
+use super::trial::{Trial, judge, producer, script};
+use super::{Verdict, Work};
+use crate::checker::Model;
+use crate::checker::durability::{Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence};
+use crate::command::Acks;
+use crate::design::knob::{Knob, Part};
+use crate::design::model::Design;
+use crate::design::units::count;
+use crate::goal::Quantity;
+use crate::pipeline::{Pipeline, PipelineSearch};
+use crate::words::sentence_case;
+use crate::worst_case::BYTES_MOST;
+
+/// The checker's model has no more.
+const REPLICAS_MOST: u8 = 3;
+
+#[derive(Debug)]
+pub(super) enum Search {
+    Loss { inquiry: Inquiry, replicas: u8 },
+    Pipeline { search: PipelineSearch, group: usize },
+}
+
+pub(super) fn for_a_loss(design: &Design, failures: u8) -> Work {
+    let replicas = design.topic.replication_factor.min(REPLICAS_MOST);
+    if design.producer.acks == Acks::None {
+        return Work::Done(unacknowledged(design, replicas));
+    }
+    let knobs = Knobs {
+        replicas,
+        initial_isr: replicas,
+        acks: design.producer.acks,
+        min_isr: design.topic.min_in_sync.min(replicas),
+        unclean: design.topic.unclean_elections,
+        elr: design.cluster.elr,
+        power_loss: true,
+        bounds: Bounds { faults: failures, ..Knobs::default().bounds },
+        ..Knobs::default()
+    };
+    match Question::new(knobs).and_then(|question| Inquiry::new(question, Harm::Lost)) {
+        Ok(inquiry) => Work::Searching(Box::new(Search::Loss { inquiry, replicas: design.topic.replication_factor })),
+        Err(_) => Work::Done(Verdict::unknown("The search can't handle these settings.")),
+    }
+}
+
+/// With acks=0 nothing is acknowledged, so the search would find nothing to lose. A record counts once it is sent.
+fn unacknowledged(design: &Design, replicas: u8) -> Verdict {
+    let producer = producer(design, 1);
+    let script = script![
+        "cluster brokers={replicas} controllers=1",
+        "{producer}",
+        "wait 100",
+        "mark show",
+        "send p1 key=ada value=+50",
+        "flush p1",
+        "crash 1",
+        "wait 12000"
+    ];
+    let says = "A record is lost after 1 failure. With acks=0, the producer doesn't wait for any broker.".to_owned();
+    let steps = [
+        "The producer sends a record and counts it as delivered.",
+        "The leader crashes before the record arrives.",
+        "No broker has it, and nobody sends it again.",
+    ];
+    let verdict = Verdict::broken(Part::Producer, Knob::Acks, says).shown_by(script, &steps);
+    judge(vec![Trial { verdict, breaks: |played| played.number(&Quantity::Stored) == 0 }], "The record was stored.")
+}
+
+/// For a group that reads, works and writes in transactions.
+pub(super) fn for_a_zombie(group: usize) -> Work {
+    Work::Searching(Box::new(Search::Pipeline { search: PipelineSearch::new(Pipeline::default(), 1), group }))
+}
+
+/// All that a search's verdict depends on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum SearchKey {
+    Loss { knobs: Knobs, replicas: u8 },
+    Pipeline { group: usize },
+}
+
+impl Search {
+    pub(super) fn key(&self) -> SearchKey {
+        match self {
+            Search::Loss { inquiry, replicas } => {
+                SearchKey::Loss { knobs: *inquiry.question().knobs(), replicas: *replicas }
+            }
+            Search::Pipeline { group, .. } => SearchKey::Pipeline { group: *group },
+        }
+    }
+
+    pub(super) fn states(&self) -> usize {
+        match self {
+            Search::Loss { inquiry, .. } => inquiry.states(),
+            Search::Pipeline { search, .. } => search.states(),
+        }
+    }
+
+    pub(super) fn work(&mut self) -> Option<Verdict> {
+        match self {
+            Search::Loss { inquiry, .. } if inquiry.bytes() > BYTES_MOST => {
+                let states = count(inquiry.states(), "state");
+                Some(Verdict::unknown(&format!("The search ran out of memory after {states} without a loss.")))
+            }
+            Search::Loss { inquiry, replicas } => (!inquiry.advance(512)).then(|| {
+                let mut verdict = loss(inquiry);
+                if *replicas > REPLICAS_MOST {
+                    verdict.says += &format!(" The search only models {REPLICAS_MOST} of the {replicas} replicas.");
+                }
+                verdict
+            }),
+            Search::Pipeline { search, group } => (!search.work(2)).then(|| zombie(search, *group)),
+        }
+    }
+}
+
+fn loss(inquiry: &Inquiry) -> Verdict {
+    let question = inquiry.question();
+    let Some(found) = inquiry.found(Harm::Lost) else {
+        let Bounds { faults, epochs, records } = question.knobs().bounds;
+        let (states, failures, records) =
+            (count(inquiry.states(), "state"), count(faults, "failure"), count(records, "record"));
+        return Verdict::kept(format!(
+            "A search of all {states} found no loss. It tried crashes, power cuts and slow brokers. Limits: \
+             {failures}, {records}, {epochs} leader epochs."
+        ));
+    };
+    let run = in_causal_order(question, &inquiry.run_to(found));
+    let before = [question.initial()].into_iter().chain(run.iter().map(|(_, state)| *state));
+    let steps =
+        before.zip(&run).map(|(before, (action, after))| sentence_case(sentence(*action, &before, after)) + ".");
+    let (part, knob, why) = weakest(question.knobs(), found.cost.faults);
+    let says = format!("A record is lost after {}. {why}", count(found.cost.faults, "failure"));
+    let script = play(question, &run).ok().map(|played| played.script.to_string());
+    Verdict { script, steps: steps.collect(), ..Verdict::broken(part, knob, says) }
+}
+
+/// The first safeguard that is missing, in the order in which they depend on each other.
+fn weakest(knobs: &Knobs, failures: u8) -> (Part, Knob, &'static str) {
+    match knobs {
+        Knobs { replicas: 1, .. } => {
+            (Part::Topic, Knob::ReplicationFactor, "Its only copy is gone when the power fails.")
+        }
+        Knobs { acks: Acks::Leader, .. } => {
+            (Part::Producer, Knob::Acks, "With acks=1, the leader replies before any follower has a copy.")
+        }
+        Knobs { min_isr: 1, .. } => {
+            (Part::Topic, Knob::MinInSync, "With min.insync.replicas=1, acks=all can mean the leader alone.")
+        }
+        Knobs { elr: false, .. } if failures < knobs.replicas => {
+            (Part::Cluster, Knob::Elr, "The last replica in sync becomes leader again, even though it lost data.")
+        }
+        Knobs { unclean: true, .. } if knobs.min_isr < knobs.replicas => {
+            (Part::Topic, Knob::UncleanElections, "An unclean election picks a leader that doesn't have it.")
+        }
+        _ => (Part::Topic, Knob::ReplicationFactor, "That many failures can hit every copy."),
+    }
+}
+
+fn zombie(search: &PipelineSearch, group: usize) -> Verdict {
+    let states = count(search.states(), "state");
+    match search.found().first() {
+        Some(found) => {
+            let says = "The transaction doesn't make each result count once.".to_owned();
+            Verdict::broken(Part::Group(group), Knob::Commit, says).shown_by(found.script.to_string(), &[])
+        }
+        None => Verdict::kept(format!(
+            "A search of all {states} found no lost or repeated result for readers that use read_committed. It tried \
+             retries, delayed requests and zombies. Limits: 1 failure, 2 records."
+        )),
+    }
+}

@@ -1,0 +1,102 @@
+//! Runs of a world with a design's settings, and what is read off them.
+
+use std::sync::Arc;
+
+use super::Verdict;
+use crate::command::{Command, ProducerSettings, Script};
+use crate::design::model::Design;
+use crate::design::units::count;
+use crate::event::EventKind;
+use crate::goal::{Quantity, Sight};
+use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
+use crate::timeline::Run;
+
+pub(super) const C1: ConsumerIndex = ConsumerIndex(1);
+/// A consumer that gets everything as soon as it can.
+pub(super) const READER: &str = "consumer c1 auto.offset.reset=earliest";
+
+/// One attempt to break a promise.
+pub(super) struct Trial {
+    /// What is said if it succeeds, with the script to play.
+    pub verdict: Verdict,
+    pub breaks: fn(&Played) -> bool,
+}
+
+/// A run, at its end.
+pub(super) struct Played(Arc<Run>);
+
+impl Played {
+    /// None if a world can't carry all of it out.
+    fn of(script: &str) -> Option<Played> {
+        let parsed = Script::parse(script);
+        let played = Played(Arc::new(Run::play(&parsed.script)));
+        let is_refused = played.has(|kind| matches!(kind, EventKind::Refused(_)));
+        (parsed.problems.is_empty() && !played.0.is_cut() && !is_refused).then_some(played)
+    }
+
+    pub(super) fn has(&self, is_it: fn(&EventKind) -> bool) -> bool {
+        self.0.events().iter().any(|event| is_it(&event.kind))
+    }
+
+    pub(super) fn number(&self, quantity: &Quantity) -> i64 {
+        quantity.read(&Sight::new(&self.0, self.0.len())).unwrap_or(0)
+    }
+
+    /// The records that consumers got, in that order.
+    pub(super) fn read(&self) -> Vec<RecordId> {
+        let polls = self.0.events().iter().filter_map(|event| match &event.kind {
+            EventKind::RecordsRead { records, .. } => Some(records),
+            _ => None,
+        });
+        polls.flatten().map(|(_, record)| *record).collect()
+    }
+}
+
+/// Plays them all. The verdict is that of the shortest run that breaks the promise; `held` is said if none does.
+pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Verdict {
+    let (runs, mut states) = (trials.len(), 0);
+    let mut shortest: Option<(usize, Verdict)> = None;
+    for Trial { verdict, breaks } in trials {
+        let Some(played) = verdict.script.as_deref().and_then(Played::of) else {
+            return Verdict::unknown("The lab can't play a run with these settings.");
+        };
+        let events = played.0.len();
+        states += events;
+        if breaks(&played) && shortest.as_ref().is_none_or(|(fewest, _)| events < *fewest) {
+            shortest = Some((events, verdict));
+        }
+    }
+    let (runs, states) = (count(runs, "run"), count(states, "state"));
+    shortest.map_or_else(
+        || Verdict::kept(format!("{held} Checked with {runs} ({states}), not a full search.")),
+        |(_, verdict)| verdict,
+    )
+}
+
+/// The line that adds the design's producer. Like Kafka's, it retries until its time is up.
+pub(super) fn producer(design: &Design, number: u8) -> Command {
+    let settings = ProducerSettings {
+        acks: design.producer.acks,
+        idempotence: design.producer.idempotence,
+        max_in_flight: design.producer.max_in_flight,
+        linger_ms: design.producer.linger_ms,
+        retries: ProducerSettings::default_retries(true),
+        ..ProducerSettings::default()
+    };
+    Command::Producer { id: ProducerIndex(number), settings }
+}
+
+/// The lines that let so much time pass. One `wait` is 30 days at most.
+pub(super) fn wait(ms: u64) -> String {
+    const MOST_MS: u64 = 2_592_000_000;
+    let waits = (0..ms / MOST_MS).map(|_| MOST_MS).chain([ms % MOST_MS]);
+    waits.map(|ms| format!("wait {ms}")).collect::<Vec<_>>().join("\n")
+}
+
+/// A script of these lines.
+macro_rules! script {
+    ($($line:literal),+ $(,)?) => {
+        [$(format!($line)),+].map(|line| line + "\n").concat()
+    };
+}
+pub(super) use script;

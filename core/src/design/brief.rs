@@ -1,0 +1,283 @@
+//! A problem for the canvas, read from TOML. BRIEFS.md describes the format.
+
+use serde::Deserialize;
+
+use super::model::{Design, GROUPS_MOST};
+use super::placement::Outage;
+use super::text::{NAME, Problem, found, is_name};
+use super::workload::{Key, Workload};
+use crate::text::without_mark;
+
+/// A brief's text is this long at most, so that it fits in a link.
+const BYTES_MOST: usize = 32_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Brief {
+    pub title: String,
+    pub lead: String,
+    /// The design that a learner begins with, as text.
+    #[serde(default)]
+    start: String,
+    workload: Workload,
+    #[serde(rename = "promise")]
+    promises: Vec<Promise>,
+    pub surprise: Option<Surprise>,
+    /// Designs that can be defended.
+    #[serde(default, rename = "reference")]
+    pub references: Vec<Example>,
+    /// Designs that look good and aren't.
+    #[serde(default)]
+    pub tempting: Vec<Example>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Promise {
+    /// Its name in the messages to a host page.
+    pub id: String,
+    pub says: String,
+    /// How many points it is worth.
+    pub weight: u8,
+    pub check: Check,
+}
+
+/// How a promise is judged.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case", rename_all_fields = "kebab-case")]
+pub enum Check {
+    /// No acknowledged record is lost with so many failures, power cuts included.
+    Durable { failures: u8 },
+    /// Every partition can be written and read in this outage.
+    Available { down: Outage },
+    /// Records with one value of this key are read in the order in which they were sent.
+    Ordered { by: String },
+    /// A retry doesn't put a record in the log twice.
+    StoredOnce,
+    /// This group skips no record when a consumer crashes.
+    AtLeastOnce { group: String },
+    /// Each record has one effect in this group's sink.
+    ExactlyOnce { group: String },
+    /// No group falls behind at the peak.
+    KeepsUp,
+    /// No broker's disk or network is full.
+    Fits,
+    /// The peak fits with one broker lost, and its replacement has caught up in this time.
+    Recovers { hours: u16 },
+    /// A write is acknowledged in this time.
+    Latency { ms: u32 },
+    /// It costs no more than this a month.
+    Budget { dollars: u32 },
+    /// A consumer that was away for this long still gets every record.
+    Replay { hours: u16 },
+    /// A new consumer finds the last value for this key, even if it is this old.
+    Rebuild { by: String, hours: u16 },
+    /// A consumer that was away for this long still learns what was deleted.
+    Deletes { hours: u16 },
+    /// While this group's consumers are restarted one by one, a partition stops no longer than this on average.
+    Deploys { group: String, seconds: u16 },
+    /// This group keeps its members when every record takes this long.
+    SlowRecords { group: String, seconds: u16 },
+}
+
+/// What arrives after the first success.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Surprise {
+    pub title: String,
+    /// What happens to the learner's system.
+    pub says: String,
+    /// To whom it has really happened, and the address of their account of it.
+    pub story: Option<String>,
+    pub source: Option<String>,
+    /// What changes in the workload. A key replaces the one with its name.
+    peak: Option<u32>,
+    librdkafka: Option<bool>,
+    other_groups: Option<u8>,
+    #[serde(default)]
+    keys: Vec<Key>,
+    #[serde(default, rename = "promise")]
+    promises: Vec<Promise>,
+}
+
+/// A design that the brief's author has something to say about.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Example {
+    pub name: String,
+    pub why: String,
+    /// What it changes: in the first reference, from the start; in all others, from the first reference.
+    design: String,
+    /// Of a tempting design, the id of the promise that it is meant to break. Only tests look at it.
+    pub neglects: Option<String>,
+}
+
+impl Brief {
+    /// The text of the brief for a system that has none, such as a real cluster.
+    pub const OWN: &str = include_str!("own.toml");
+
+    /// # Errors
+    /// The first thing that is wrong with it.
+    pub fn parse(text: &str) -> Result<Brief, Problem> {
+        if text.len() > BYTES_MOST {
+            return Err(Problem {
+                line: None,
+                says: format!("a brief can have {BYTES_MOST} bytes; this one has {}", text.len()),
+            });
+        }
+        let text = crate::text::lines(without_mark(text)).collect::<Vec<_>>().join("\n");
+        let brief: Brief = toml::from_str(&text).map_err(|error| {
+            let before = error.span().and_then(|span| text.get(..span.start));
+            Problem { line: before.map(|before| 1 + before.matches('\n').count()), says: error.message().to_owned() }
+        })?;
+        brief.check().map_err(|says| Problem { line: None, says })?;
+        Ok(brief)
+    }
+
+    /// Before the surprise, or after it.
+    #[must_use]
+    pub fn workload(&self, is_surprised: bool) -> Workload {
+        let mut workload = self.workload.clone();
+        if let Some(surprise) = self.surprise.as_ref().filter(|_| is_surprised) {
+            workload.peak = surprise.peak.unwrap_or(workload.peak);
+            workload.librdkafka = surprise.librdkafka.unwrap_or(workload.librdkafka);
+            workload.other_groups = surprise.other_groups.unwrap_or(workload.other_groups);
+            for key in &mut workload.keys {
+                if let Some(new) = surprise.keys.iter().find(|new| new.name == key.name) {
+                    key.clone_from(new);
+                }
+            }
+        }
+        workload
+    }
+
+    /// Before the surprise, or after it.
+    #[must_use]
+    pub fn promises(&self, is_surprised: bool) -> Vec<Promise> {
+        let more = self.surprise.iter().filter(|_| is_surprised).flat_map(|surprise| &surprise.promises);
+        self.promises.iter().chain(more).cloned().collect()
+    }
+
+    /// The design that a learner begins with.
+    #[must_use]
+    pub fn start(&self) -> Design {
+        // `parse` has read it before.
+        Design::parse(&self.start, &self.workload).unwrap_or_default()
+    }
+
+    /// One of its references or tempting designs.
+    #[must_use]
+    pub fn design_of(&self, example: &Example) -> Design {
+        self.read(example).unwrap_or_default()
+    }
+
+    fn read(&self, example: &Example) -> Result<Design, Vec<Problem>> {
+        let mut changes = self.references.first().into_iter().chain([example]);
+        changes.try_fold(self.start(), |design, example| design.with(&example.design, &self.workload))
+    }
+
+    fn check(&self) -> Result<(), String> {
+        for is_surprised in [false, true] {
+            check_workload(&self.workload(is_surprised)).map_err(|says| format!("workload: {says}"))?;
+        }
+        let promises = self.promises(true);
+        within("the number of promises", self.promises.len() as u64, 1, 20)?;
+        for (place, promise) in promises.iter().enumerate() {
+            let is_new = promises.iter().position(|other| other.id == promise.id) == Some(place);
+            let checked = if is_new { self.check_promise(promise) } else { Err("this id is used twice".to_owned()) };
+            checked.map_err(|says| format!("promise `{}`: {says}", promise.id))?;
+        }
+        if let Some(surprise) = &self.surprise {
+            surprise
+                .keys
+                .iter()
+                .try_for_each(|key| self.check_key(&key.name))
+                .map_err(|says| format!("surprise: {says}"))?;
+            if let Some(source) = surprise.source.as_ref().filter(|source| !source.starts_with("https://")) {
+                return Err(format!("surprise: {}", found(source, "an address that begins with https://")));
+            }
+        }
+        let first = |name: &str, problems: Vec<Problem>| {
+            problems.first().map(|problem| format!("`{name}`, {problem}")).unwrap_or_default()
+        };
+        Design::parse(&self.start, &self.workload).map_err(|problems| first("start", problems))?;
+        for example in self.references.iter().chain(&self.tempting) {
+            self.read(example).map_err(|problems| first(&example.name, problems))?;
+        }
+        Ok(())
+    }
+
+    fn check_promise(&self, promise: &Promise) -> Result<(), String> {
+        within("weight", promise.weight.into(), 1, 10)?;
+        if let Some(group) = promise.check.group().filter(|name| self.workload.groups.iter().all(|of| of.name != *name))
+        {
+            return Err(found(group, "one of the workload's groups"));
+        }
+        match &promise.check {
+            Check::Durable { failures } => within("failures", (*failures).into(), 1, 3),
+            Check::Ordered { by } | Check::Rebuild { by, .. } => self.check_key(by),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_key(&self, name: &str) -> Result<(), String> {
+        self.workload.key(name).map(drop).ok_or_else(|| found(name, "one of the workload's keys"))
+    }
+}
+
+impl Check {
+    /// The group that it is about, if it is about one.
+    pub(super) fn group(&self) -> Option<&str> {
+        match self {
+            Check::AtLeastOnce { group }
+            | Check::ExactlyOnce { group }
+            | Check::Deploys { group, .. }
+            | Check::SlowRecords { group, .. } => Some(group),
+            _ => None,
+        }
+    }
+}
+
+fn check_workload(workload: &Workload) -> Result<(), String> {
+    within("producers", workload.producers.into(), 1, 1_000_000)?;
+    within("rate", workload.rate.into(), 1, 100_000_000)?;
+    within("peak", workload.peak_rate(), 1, 100_000_000)?;
+    // Kafka's default limit is a little more.
+    within("record-bytes", workload.record_bytes.into(), 1, 1_000_000)?;
+    within("the number of groups", workload.groups.len() as u64, 0, GROUPS_MOST as u64)?;
+    workload.groups.iter().try_for_each(|group| within("a group's rate", group.rate.into(), 1, 100_000_000))?;
+    check_names(&workload.keys.iter().map(|key| key.name.as_str()).collect::<Vec<_>>())?;
+    check_names(&workload.groups.iter().map(|group| group.name.as_str()).collect::<Vec<_>>())?;
+    for key in &workload.keys {
+        within(
+            &format!("the hot percents of `{}` together", key.name),
+            key.hot.iter().copied().map(u64::from).sum(),
+            0,
+            100,
+        )?;
+        if key.values.unwrap_or(1) <= key.hot.len() as u64 {
+            return Err(format!("`{}` needs more values than it has hot ones", key.name));
+        }
+    }
+    Ok(())
+}
+
+fn check_names(names: &[&str]) -> Result<(), String> {
+    for (place, name) in names.iter().enumerate() {
+        if !is_name(name) {
+            return Err(found(name, NAME));
+        }
+        if names[..place].contains(name) || name.eq_ignore_ascii_case(super::knob::NO_KEY) {
+            return Err(format!("the name `{name}` is taken"));
+        }
+    }
+    Ok(())
+}
+
+fn within(what: &str, number: u64, least: u64, most: u64) -> Result<(), String> {
+    if (least..=most).contains(&number) {
+        Ok(())
+    } else {
+        Err(format!("{what} must be from {least} to {most}, not {number}"))
+    }
+}

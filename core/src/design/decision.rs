@@ -1,0 +1,305 @@
+//! What a design gives up, as questions to its author, and the page with the answers.
+
+use std::fmt::Write;
+
+use super::attack::{Outcome, Verdict};
+use super::brief::Promise;
+use super::knob::{Knob, Part};
+use super::model::{Commit, Rebalance};
+use super::sizing::Sizing;
+use super::units::{MILLION, count, percent, scaled, time};
+use crate::command::Acks;
+
+/// A choice that hurts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TradeOff {
+    pub knob: Knob,
+    pub question: String,
+}
+
+impl TradeOff {
+    /// The scene whose card is about it.
+    #[must_use]
+    pub fn scene(&self) -> &'static str {
+        use Knob::*;
+        match self.knob {
+            Linger | Compression => "01a",
+            Retention | Brokers | BrokerSize => "02",
+            Commit => "02a",
+            Key | Partitioner | Partitions | Consumers => "03",
+            ReplicationFactor | Zones | RackAware => "04",
+            Acks | MinInSync | UncleanElections | Elr => "05",
+            Cleanup | DeleteRetention => "05a",
+            Rebalance | Static | MaxPollRecords | MaxPollInterval => "07",
+            Idempotence | MaxInFlight | Upserts => "08",
+        }
+    }
+}
+
+/// How much a choice hurts, from 0 to 100: how near it is to a limit, or else a rank.
+type Pain = (u64, Knob, String);
+
+/// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest.
+#[must_use]
+pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
+    let broken = verdicts.iter().filter_map(|(promise, verdict)| {
+        let Outcome::Broken(_, knob) = verdict.outcome else { return None };
+        let question = format!(
+            "Your design breaks the promise \u{201c}{}\u{201d} What do you get in return, and who has to agree?",
+            promise.says
+        );
+        Some((100 + u64::from(promise.weight), knob, question))
+    });
+    let pains =
+        broken.chain([durability(sizing), zones(sizing), storage(sizing), batching(sizing)]).chain(consumers(sizing));
+    let mut left: Vec<(u64, TradeOff)> =
+        pains.map(|(pain, knob, question)| (pain, TradeOff { knob, question })).collect();
+    let worst = std::iter::from_fn(|| {
+        let (_, worst) = left.iter().max_by_key(|(pain, _)| *pain)?.clone();
+        left.retain(|(_, other)| other.scene() != worst.scene());
+        Some(worst)
+    });
+    worst.take(3).collect()
+}
+
+fn durability(sizing: &Sizing) -> Pain {
+    let (acks, topic) = (sizing.design.producer.acks, &sizing.design.topic);
+    if acks != Acks::All {
+        return (
+            90,
+            Knob::Acks,
+            format!(
+                "With acks={acks}, one crash can lose records that the producer counts as sent. Why can you live with \
+                 that?"
+            ),
+        );
+    }
+    if topic.unclean_elections {
+        return (
+            90,
+            Knob::UncleanElections,
+            "An unclean election keeps a partition running, but can drop acknowledged records. Why is uptime worth \
+             more here?"
+                .to_owned(),
+        );
+    }
+    if topic.needs_in_sync() == 1 {
+        return (
+            85,
+            Knob::MinInSync,
+            "A record can be acknowledged while only one broker has it. Why is that better than refusing the write?"
+                .to_owned(),
+        );
+    }
+    let down = count(sizing.brokers_to_spare() + 1, "broker");
+    (
+        70,
+        Knob::MinInSync,
+        format!(
+            "With {down} down, writes can be refused. Why is that better than accepting them, and what do the \
+             producers do in the meantime?"
+        ),
+    )
+}
+
+fn zones(sizing: &Sizing) -> Pain {
+    if !sizing.can_spare_a_zone() {
+        return (
+            65,
+            Knob::Zones,
+            "An outage in one zone stops this topic. How long can you afford to wait for it?".to_owned(),
+        );
+    }
+    let [.., transfer] = sizing.costs();
+    let share = scaled(transfer, MILLION, sizing.cost());
+    (
+        40 + share / 20_000,
+        Knob::Zones,
+        format!(
+            "Copying records between zones makes up {} of the bill. What would a zone outage cost you without it?",
+            percent(share)
+        ),
+    )
+}
+
+fn storage(sizing: &Sizing) -> Pain {
+    let design = &sizing.design;
+    if design.topic.cleanup.compacts() {
+        return (
+            75,
+            Knob::Cleanup,
+            "Compaction throws away every value but the last. Who might need the history, and where would they get it?"
+                .to_owned(),
+        );
+    }
+    let Some(used) = sizing.disk_bytes() else {
+        return (
+            95,
+            Knob::Retention,
+            "You keep every record forever. What will you do when the disks are full?".to_owned(),
+        );
+    };
+    let (full, kept) =
+        (scaled(used, MILLION, design.cluster.size.disk_bytes()), design.label(Part::Topic, Knob::Retention));
+    (
+        (full / 10_000).min(100),
+        Knob::Retention,
+        format!(
+            "You keep records for {kept}, which fills {} of a disk. What will you do about a bug that is found later \
+             than that?",
+            percent(full)
+        ),
+    )
+}
+
+fn batching(sizing: &Sizing) -> Pain {
+    let linger_ms = u64::from(sizing.design.producer.linger_ms);
+    (
+        linger_ms.min(72),
+        Knob::Linger,
+        format!(
+            "A record waits up to {} in its producer, and is lost if that process crashes. Why is the saving worth it?",
+            time(linger_ms)
+        ),
+    )
+}
+
+fn consumers(sizing: &Sizing) -> Vec<Pain> {
+    let mut pains = Vec::new();
+    for group in &sizing.design.groups {
+        let (name, busy) = (&group.name, scaled(sizing.consumer_load(group), MILLION, sizing.consumer_speed(group)));
+        let partitions = count(sizing.design.topic.partitions, "partition");
+        pains.push((
+            (busy / 10_000).min(100),
+            Knob::Partitions,
+            format!(
+                "With {partitions}, a consumer in group {name} is {} busy at the peak. What will you do when traffic \
+                 doubles?",
+                percent(busy)
+            ),
+        ));
+        pains.push(match group.commit {
+            Commit::BeforeWork => (
+                88,
+                Knob::Commit,
+                format!(
+                    "Group {name} skips records when a consumer crashes. Why is that better than processing them \
+                     twice?"
+                ),
+            ),
+            _ if sizing.is_atomic(group) => (
+                68,
+                Knob::Idempotence,
+                format!(
+                    "Group {name} writes in transactions, so its readers wait for each commit. How long can they wait?"
+                ),
+            ),
+            _ if sizing.ignores_repeats(group) => (
+                45,
+                Knob::Upserts,
+                format!("Group {name} relies on upserts to ignore repeats. Where does each record's id come from?"),
+            ),
+            _ => (
+                60,
+                Knob::Commit,
+                format!(
+                    "Group {name} repeats some work when a consumer crashes. Who would notice, and what would it cost?"
+                ),
+            ),
+        });
+        if group.is_static {
+            pains.push((
+                66,
+                Knob::Static,
+                format!(
+                    "While a static member of group {name} is away, nobody reads its partitions. Why is that better \
+                     than a rebalance?"
+                ),
+            ));
+        } else if group.rebalance == Rebalance::Eager {
+            pains.push((
+                (2 * u64::from(group.consumers)).min(64),
+                Knob::Rebalance,
+                format!("All of group {name} stops whenever a consumer comes or goes. How often will that be?"),
+            ));
+        }
+    }
+    pains
+}
+
+/// One page to take away.
+#[derive(Clone, Copy, Debug)]
+pub struct DecisionRecord<'a> {
+    pub title: &'a str,
+    pub lead: &'a str,
+    pub sizing: &'a Sizing,
+    pub verdicts: &'a [(Promise, Verdict)],
+    /// Questions, and the author's answers.
+    pub answers: &'a [(String, String)],
+    /// The address that opens the design.
+    pub link: &'a str,
+}
+
+impl DecisionRecord<'_> {
+    /// The picture is a Mermaid diagram, which code hosts and wikis draw.
+    #[must_use]
+    pub fn markdown(&self) -> String {
+        let mut page = format!(
+            "# Decision record: {}\n\n{}\n\n{}\n## Promises\n\n",
+            plain(self.title),
+            plain(self.lead),
+            self.diagram()
+        );
+        // Writing to a string can't fail.
+        for (promise, verdict) in self.verdicts {
+            let _ =
+                writeln!(page, "- **{}:** {} {}", verdict.outcome.word(), plain(&promise.says), plain(&verdict.says));
+        }
+        page += "\n## Trade-offs\n";
+        for (question, answer) in self.answers {
+            let answer = Some(answer.trim()).filter(|answer| !answer.is_empty()).unwrap_or("Not answered.");
+            let _ = writeln!(page, "\n**{}**\n\n{}", plain(question), plain(answer));
+        }
+        let _ = writeln!(
+            page,
+            "\n## Design\n\n```ini\n{}```\n\n[Open it on the canvas](<{}>)",
+            self.sizing.design, self.link
+        );
+        page
+    }
+
+    fn diagram(&self) -> String {
+        let Sizing { design, workload, .. } = self.sizing;
+        let (brokers, zones) =
+            (count(design.cluster.brokers.len(), "broker"), count(design.cluster.zones().len(), "zone"));
+        let (partitions, copies) =
+            (count(design.topic.partitions, "partition"), count(design.topic.replication_factor, "copy"));
+        let mut lines = vec![
+            format!("subgraph cluster[\"{brokers} in {zones}\"]"),
+            format!("  topic[\"{}: {partitions}, {copies} each\"]", design.topic.name),
+            "end".to_owned(),
+            format!("producers -- \"acks={}\" --> topic", design.producer.acks),
+        ];
+        for (place, group) in design.groups.iter().enumerate() {
+            let (name, consumers) = (&group.name, count(group.consumers, "consumer"));
+            let (delivery, sink) = (self.sizing.delivery(group), workload.reader(name).sink.word());
+            lines.push(format!(
+                "topic --> group{place}[\"{name}: {consumers}\"] -- \"{delivery}\" --> sink{place}[\"{sink}\"]"
+            ));
+        }
+        format!("```mermaid\nflowchart LR\n  {}\n```\n", lines.join("\n  "))
+    }
+}
+
+/// Text that stays text in Markdown.
+fn plain(text: &str) -> String {
+    let line = |line: &str| {
+        let line = line.trim();
+        let mut escaped = String::from(if line.starts_with(['-', '+', '=']) { "\\" } else { "" });
+        for letter in line.chars() {
+            escaped.extend("\\`*_[]<>#|~&$".contains(letter).then_some('\\').into_iter().chain([letter]));
+        }
+        escaped
+    };
+    crate::text::lines(text).map(line).collect::<Vec<_>>().join("\n")
+}

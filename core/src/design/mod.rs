@@ -1,0 +1,31 @@
+//! The design canvas: a system as a set of knobs, what follows from them, and attacks on what it promises.
+//!
+//! A [`Brief`] is a problem: a [`Workload`], and [`Promise`]s. A [`Design`] is an answer to it. [`Sizing`] puts the two
+//! together by formulas, which is quick enough for every turn of a knob. An [`Attack`] judges one promise, by a search
+//! or by runs of a world wherever the engine can show it. No verdict is stored anywhere.
+
+mod attack;
+mod brief;
+mod conflict;
+mod decision;
+mod knob;
+mod model;
+mod placement;
+mod sizing;
+mod text;
+pub mod units;
+mod workload;
+
+pub use attack::{Attack, Outcome, SearchCache, Verdict};
+pub use brief::{Brief, Check, Example, Promise, Surprise};
+pub use conflict::Conflict;
+pub use decision::{DecisionRecord, TradeOff, trade_offs};
+pub use knob::{Difference, Knob, Part};
+pub use model::{
+    BROKERS_MOST, Broker, BrokerSize, Cluster, Commit, Compression, Design, GROUPS_MOST, Group, PARTITIONS_MOST,
+    Partitioner, Producer, Rebalance, Topic,
+};
+pub use placement::{Outage, Placement};
+pub use sizing::{Basis, Figure, Reading, Sizing};
+pub use text::Problem;
+pub use workload::{Key, Reader, SinkKind, Workload};

@@ -1,0 +1,265 @@
+//! The numbers under the canvas, each with its calculation in words.
+
+use super::{CONSUMER_PRICE, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use crate::command::Acks;
+use crate::design::model::Group;
+use crate::design::units::{MILLION, bytes, count, decimal, dollars, percent, scaled, time};
+use crate::design::workload::KEYS_HASHED_MOST;
+use crate::words::counted;
+
+/// Something that follows from a design.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Figure {
+    pub name: String,
+    pub normal: Reading,
+    /// With one broker down, while it recovers; none if that changes nothing.
+    pub degraded: Option<Reading>,
+    /// How it was computed, with this design's numbers.
+    pub how: String,
+    pub basis: Basis,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reading {
+    pub says: String,
+    /// Something is over its limit, or has stopped.
+    pub is_bad: bool,
+}
+
+/// How far a figure can be trusted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Basis {
+    /// It follows from Kafka's rules.
+    Rule,
+    /// Runs of a world agree with it within this bound (`core/tests/design/sizing.rs`).
+    Run { within: &'static str },
+    /// Worlds have no bandwidth, disks or prices to check it with.
+    RuleOfThumb,
+}
+
+impl Reading {
+    pub(super) fn fine(says: impl Into<String>) -> Reading {
+        Reading { says: says.into(), is_bad: false }
+    }
+
+    pub(super) fn bad(says: impl Into<String>) -> Reading {
+        Reading { says: says.into(), is_bad: true }
+    }
+}
+
+impl Sizing {
+    /// Always the same ones in the same order, for one set of groups.
+    #[must_use]
+    pub fn figures(&self) -> Vec<Figure> {
+        let first = [self.cost_figure(), self.latency_figure(), self.disk_figure(), self.network_figure()];
+        let groups = self.design.groups.iter().map(|group| self.lag_figure(group));
+        let load = [self.load_figure(), self.parallelism_figure()];
+        let last = [self.failover_figure(), self.recovery_figure(), self.record_figure()];
+        first.into_iter().chain(groups).chain(load).chain(self.guarantees()).chain(last).collect()
+    }
+
+    fn cost_figure(&self) -> Figure {
+        let cluster = &self.design.cluster;
+        let [brokers, consumers, transfer] = self.costs().map(dollars);
+        let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(cluster.size.price()));
+        Figure {
+            name: "Monthly cost".to_owned(),
+            normal: Reading::fine(dollars(self.cost())),
+            degraded: None,
+            how: format!(
+                "{brokers} for {machines} at {each} each, {consumers} for consumers at ${CONSUMER_PRICE} each, and \
+                 {transfer} for replication between zones at {TRANSFER_CENTS} cents a GB. The prices are made up. \
+                 Controllers and the clients' traffic aren't counted."
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+
+    /// "the leader", "3 copies".
+    pub(in crate::design) fn waits_for(&self, in_sync: u8) -> String {
+        match self.design.producer.acks {
+            Acks::None => "nobody".to_owned(),
+            Acks::All if in_sync > 1 => count(in_sync, "copy"),
+            Acks::Leader | Acks::All => "the leader".to_owned(),
+        }
+    }
+
+    fn latency_figure(&self) -> Figure {
+        let (topic, producer) = (&self.design.topic, &self.design.producer);
+        let reading = |in_sync| match in_sync {
+            0 => Reading::bad("no leader"),
+            _ if producer.acks == Acks::All && in_sync < topic.needs_in_sync() => Reading::bad("refused"),
+            _ => Reading::fine(format!("{}, {}", self.waits_for(in_sync), time(self.latency_ms(in_sync)))),
+        };
+        let (linger, hops, hop) = (producer.linger_ms, self.hops(topic.replication_factor), self.hop_ms());
+        Figure {
+            name: "A write waits for".to_owned(),
+            normal: reading(topic.replication_factor),
+            degraded: Some(reading(topic.replication_factor.saturating_sub(1))),
+            how: format!(
+                "{linger} ms of linger + {hops} messages \u{d7} {hop} ms. A request and its reply are two messages, \
+                 and waiting for followers adds two more. As a rule of thumb, a message takes 1 ms within a zone and \
+                 2 ms between zones. Queues and slow disks add to this."
+            ),
+            basis: Basis::Run { within: "1 ms" },
+        }
+    }
+
+    fn disk_figure(&self) -> Figure {
+        let (topic, disk) = (&self.design.topic, self.design.cluster.size.disk_bytes());
+        let holds = percent(self.burdens(None).iter().map(|burden| burden.holds).max().unwrap_or(0));
+        let retained = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
+        let retained = retained.map(|ms| format!("{}/s on average \u{d7} {}", bytes(self.average_bytes()), time(ms)));
+        let compacted = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts()).map(|values| {
+            let (keys, each) = (count(values, "key"), bytes(self.stored_bytes()));
+            format!("{keys} \u{d7} {each} \u{d7} 2, since the cleaner waits until half the log is new")
+        });
+        let sum = retained.into_iter().chain(compacted).collect::<Vec<_>>().join(", or at most ");
+        let (normal, how) = match self.disk_bytes().zip(self.topic_bytes().map(bytes)) {
+            Some((used, copy)) => (
+                Reading { says: format!("{} of {}", bytes(used), bytes(disk)), is_bad: used > disk },
+                format!(
+                    "One copy of the topic is {copy}: {sum}. The fullest broker has {holds} of that, plus a 1 GiB \
+                     segment for each replica. Kafka doesn't make new copies when a broker is down."
+                ),
+            ),
+            None => (Reading::bad("keeps growing"), "No record is ever removed, so any disk fills up.".to_owned()),
+        };
+        Figure { name: "Disk per broker".to_owned(), normal, degraded: None, how, basis: Basis::RuleOfThumb }
+    }
+
+    fn network_figure(&self) -> Figure {
+        let limit = self.design.cluster.size.network();
+        let reading =
+            |used| Reading { says: format!("{} of {}/s", decimal(used, MILLION), bytes(limit)), is_bad: used > limit };
+        let (peak, groups) = (bytes(self.peak_bytes()), count(self.readers(), "group"));
+        let followers = count(self.design.topic.replication_factor.saturating_sub(1), "follower");
+        let busiest = percent(scaled(self.network(), MILLION, self.peak_bytes()));
+        Figure {
+            name: "Network per broker".to_owned(),
+            normal: reading(self.network()),
+            degraded: Some(reading(self.network_degraded())),
+            how: format!(
+                "At the peak, producers write {peak}/s. A broker receives each partition that it has a copy of, and \
+                 sends those that it leads to {followers} and {groups}. For the busiest broker, in its busier \
+                 direction, that adds up to {busiest} of {peak}/s. When a broker is down, the next replica of each of \
+                 its partitions takes over."
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+
+    fn lag_figure(&self, group: &Group) -> Figure {
+        let (load, speed, growth) = (self.consumer_load(group), self.consumer_speed(group), self.lag_growth(group));
+        let normal = match growth {
+            0 => Reading::fine(format!("{} busy", percent(scaled(load, MILLION, speed)))),
+            _ => Reading::bad(format!("lag +{}/s", counted(growth))),
+        };
+        let degraded = match self.failover_ms().filter(|_| self.brokers_to_spare() > 0) {
+            Some(_) if growth > 0 => None,
+            Some(ms) => Some(Reading::fine(format!("lag {}", counted(scaled(load, ms, 1_000))))),
+            None => Some(Reading::bad("stalls")),
+        };
+        let (partitions, load, speed) =
+            (count(self.partitions_each(group), "partition"), counted(load), counted(speed));
+        let (upsert, transaction) = (100 - UPSERT_SPEED, 100 - TRANSACTION_SPEED);
+        Figure {
+            name: format!("Busiest consumer: {}", group.name),
+            normal,
+            degraded,
+            how: format!(
+                "It has {partitions}, at worst the fullest, so it gets {load} records a second at the peak. It can \
+                 process {speed}. When a broker crashes, records pile up at that rate until there is a new leader. As \
+                 a rule of thumb, upserts cost {upsert}% of a consumer's speed and transactions {transaction}%."
+            ),
+            basis: Basis::Run { within: "5% of the records sent" },
+        }
+    }
+
+    fn load_figure(&self) -> Figure {
+        let spread = match self.key().map(|key| (key, key.values)) {
+            Some((key, Some(values))) => {
+                let (keys, first) = (count(values.min(KEYS_HASHED_MOST), "key"), key.value(0));
+                let hot = if key.hot.is_empty() {
+                    String::new()
+                } else {
+                    format!(" The busiest key alone has {}.", percent(key.hottest()))
+                };
+                format!("{keys}, starting with {first}, were hashed with murmur2, as the Java producer does.{hot}")
+            }
+            Some(_) => "Every record has a different key, so they spread evenly.".to_owned(),
+            None => "Without a key, producers fill the partitions evenly over time.".to_owned(),
+        };
+        let (share, peak) = (percent(self.fullest()), counted(self.workload.peak_rate()));
+        Figure {
+            name: "Fullest partition".to_owned(),
+            normal: Reading::fine(format!("{}/s, {share}", counted(self.at_peak(self.fullest())))),
+            degraded: None,
+            how: format!("{spread} The fullest partition gets {share} of {peak} records a second at the peak."),
+            basis: Basis::Run { within: "1% of the records sent" },
+        }
+    }
+
+    fn parallelism_figure(&self) -> Figure {
+        let (used, all) = (self.partitions_in_use(), count(self.shares.len(), "partition"));
+        Figure {
+            name: "Most consumers at work".to_owned(),
+            normal: Reading::fine(format!("{used} per group")),
+            degraded: None,
+            how: format!(
+                "A partition has one reader in each group, and records reach {used} of {all}. Any further consumers \
+                 are idle."
+            ),
+            basis: Basis::Rule,
+        }
+    }
+
+    fn failover_figure(&self) -> Figure {
+        Figure {
+            name: "New leader after a crash".to_owned(),
+            normal: self.failover_ms().map_or(Reading::bad("none"), |ms| Reading::fine(format!("in {}", time(ms)))),
+            degraded: None,
+            how: "The controller waits for the broker's session to expire (broker.session.timeout.ms), and then \
+                  elects another replica, if there is one. Until then, that broker's partitions can't be written or \
+                  read."
+                .to_owned(),
+            basis: Basis::Run { within: "2 s" },
+        }
+    }
+
+    fn recovery_figure(&self) -> Figure {
+        let (disk, network) = (
+            self.disk_bytes().map_or("an ever larger log".to_owned(), bytes),
+            bytes(self.design.cluster.size.network()),
+        );
+        Figure {
+            name: "Time to replace a broker".to_owned(),
+            normal: self.recovery_ms().map_or(Reading::bad("never recovers"), |ms| Reading::fine(time(ms))),
+            degraded: None,
+            how: format!(
+                "An empty broker has to copy up to {disk} from the other replicas. Each broker can give that whatever \
+                 average traffic leaves of its {network}/s, and the slowest transfer sets the time. Without a second \
+                 copy or spare network, it never finishes."
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+
+    fn record_figure(&self) -> Figure {
+        let (records, sent) = (decimal(self.batch_hundredths(), 100), bytes(self.workload.record_bytes.into()));
+        let compressed = match self.compressed_percent() {
+            100 => "Nothing is compressed.".to_owned(),
+            left => format!("Every record after the first is compressed to {left}%, which assumes text such as JSON."),
+        };
+        Figure {
+            name: "Stored size of a record".to_owned(),
+            normal: Reading::fine(bytes(self.stored_bytes())),
+            degraded: None,
+            how: format!(
+                "Records of {sent} are sent {records} to a batch: the first, and those that arrive within linger.ms, \
+                 up to batch.size. They share a 61-byte header. {compressed}"
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+}

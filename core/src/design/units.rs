@@ -1,0 +1,74 @@
+//! Amounts as people read them, and arithmetic on them that can't overflow.
+
+use crate::words::counted;
+
+pub(super) const MILLION: u64 = 1_000_000;
+pub(super) const HOUR_MS: u64 = 3_600_000;
+
+/// `amount × times ÷ per`, rounded down; the largest number there is if that is more, or `per` is 0.
+pub(super) fn scaled(amount: u64, times: u64, per: u64) -> u64 {
+    let exact = (u128::from(amount) * u128::from(times)).checked_div(per.into());
+    exact.and_then(|exact| u64::try_from(exact).ok()).unwrap_or(u64::MAX)
+}
+
+/// "1 broker", "3 brokers", "2 copies".
+#[must_use]
+pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
+    match (number.try_into().unwrap_or(u64::MAX), thing) {
+        (1, _) => format!("1 {thing}"),
+        (number, "copy") => format!("{} copies", counted(number)),
+        (number, _) => format!("{} {thing}s", counted(number)),
+    }
+}
+
+/// In powers of 1,000: "200 B", "4.5 TB", "125 MB".
+#[must_use]
+pub fn bytes(amount: u64) -> String {
+    let units =
+        [(5, "PB"), (4, "TB"), (3, "GB"), (2, "MB"), (1, "KB")].map(|(power, name)| (1_000_u64.pow(power), name));
+    let (unit, name) = units.into_iter().find(|(unit, _)| amount >= *unit).unwrap_or((1, "B"));
+    format!("{} {name}", decimal(amount, unit))
+}
+
+/// Of a share in millionths: "4.2%", "130%".
+#[must_use]
+pub fn percent(millionths: u64) -> String {
+    format!("{}%", decimal(millionths, MILLION / 100))
+}
+
+/// "13 ms", "9 s", "40 min", "6 h", "1 day".
+#[must_use]
+pub fn time(ms: u64) -> String {
+    const DAY_MS: u64 = 24 * HOUR_MS;
+    if ms == DAY_MS {
+        return "1 day".to_owned();
+    }
+    let units = [(2 * DAY_MS, DAY_MS, "days"), (HOUR_MS, HOUR_MS, "h"), (60_000, 60_000, "min"), (1_000, 1_000, "s")];
+    let (_, unit, name) = units.into_iter().find(|(from, ..)| ms >= *from).unwrap_or((0, 1, "ms"));
+    format!("{} {name}", decimal(ms, unit))
+}
+
+#[must_use]
+pub fn dollars(amount: u64) -> String {
+    format!("${}", counted(amount))
+}
+
+/// Rounded, with one decimal below 100.
+pub(super) fn decimal(amount: u64, unit: u64) -> String {
+    match scaled(amount, 20, unit).div_ceil(2) {
+        tenths @ ..1_000 if tenths % 10 > 0 => format!("{}.{}", tenths / 10, tenths % 10),
+        _ => counted(scaled(amount, 2, unit).div_ceil(2)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn amounts_are_rounded_to_what_people_say() {
+        assert_eq!([200, 1_000, 4_460_000, 124_600_000].map(bytes), ["200 B", "1 KB", "4.5 MB", "125 MB"]);
+        assert_eq!([13, 9_000, 90_000, 30 * HOUR_MS].map(time), ["13 ms", "9 s", "1.5 min", "30 h"]);
+        assert_eq!([41_666, 1_304_000].map(percent), ["4.2%", "130%"]);
+    }
+}

@@ -1,0 +1,91 @@
+//! Every brief of the course is a fair problem, as judged by the engine.
+
+use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use expect_test::expect_file;
+use kafka_lab::design::{Brief, Design, Outcome, Promise, Sizing, Verdict, trade_offs};
+
+use crate::attack;
+
+pub(crate) fn briefs() -> Vec<Brief> {
+    let folder = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content/briefs")).expect("a folder");
+    let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
+    files.sort();
+    let read = |file: &Path| Brief::parse(&fs::read_to_string(file).expect("text"));
+    files.iter().map(|file| read(file).unwrap_or_else(|problem| panic!("{}: {problem}", file.display()))).collect()
+}
+
+fn attacked(sizing: &Sizing, promises: impl IntoIterator<Item = Promise>) -> Vec<(Promise, Verdict)> {
+    promises.into_iter().map(|promise| (promise.clone(), attack(sizing, &promise.check))).collect()
+}
+
+/// `briefs.txt` is for proof-reading: it has what a learner is told about each design. It judges nothing.
+#[test]
+fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglect() {
+    let (mut told, mut wrong) = (String::new(), Vec::new());
+    let briefs = briefs();
+    for brief in &briefs {
+        assert!(brief.references.len() >= 2 && brief.tempting.len() >= 3, "{}", brief.title);
+        assert!(brief.surprise.as_ref().is_some_and(|surprise| surprise.source.is_some()), "{}", brief.title);
+        let mut judge = |name: &str, design: Design, only: Option<&str>, is_surprised: bool, should_hold: bool| {
+            let sizing = Sizing::new(design, brief.workload(is_surprised));
+            let promises = brief.promises(is_surprised).into_iter().filter(|of| only.is_none_or(|id| of.id == id));
+            let verdicts = attacked(&sizing, promises);
+            writeln!(told, "{}: {name}", brief.title).unwrap();
+            for (promise, verdict) in &verdicts {
+                writeln!(told, "  {} {:?}: {}", promise.id, verdict.outcome, verdict.says).unwrap();
+            }
+            let is_known = verdicts.iter().all(|(_, verdict)| verdict.outcome != Outcome::Unknown);
+            if !is_known || verdicts.iter().all(|(_, verdict)| verdict.is_kept()) != should_hold {
+                wrong.push(format!("{}: {name}", brief.title));
+            }
+            assert_eq!(trade_offs(&sizing, &verdicts).len(), 3);
+        };
+        judge("the start", brief.start(), None, false, false);
+        for reference in &brief.references {
+            judge(&reference.name, brief.design_of(reference), None, true, true);
+        }
+        for tempting in &brief.tempting {
+            let neglected = tempting.neglects.as_deref().expect("it names a promise");
+            judge(&tempting.name, brief.design_of(tempting), Some(neglected), true, false);
+        }
+    }
+    expect_file!["briefs.txt"].assert_eq(&told);
+    assert!(briefs.len() >= 10 && wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn each_surprise_breaks_a_design_that_had_succeeded() {
+    for brief in briefs() {
+        let holds = |design: &Design, is_surprised, only: Option<&String>| {
+            let sizing = Sizing::new(design.clone(), brief.workload(is_surprised));
+            let mut promises = brief.promises(is_surprised).into_iter().filter(|of| only.is_none_or(|id| of.id == *id));
+            promises.all(|promise| attack(&sizing, &promise.check).is_kept())
+        };
+        let is_caught_out = brief.tempting.iter().any(|tempting| {
+            let (design, neglected) = (brief.design_of(tempting), tempting.neglects.as_ref());
+            holds(&design, false, neglected) && !holds(&design, true, neglected) && holds(&design, false, None)
+        });
+        assert!(is_caught_out, "{}", brief.title);
+    }
+}
+
+#[test]
+fn what_is_wrong_with_a_brief_is_named_with_its_place() {
+    let said = |from: &str, to: &str| Brief::parse(&Brief::OWN.replacen(from, to, 1)).unwrap_err().to_string();
+    assert!(said("peak =", "peek =").starts_with("line 16: unknown field `peek`"));
+    assert_eq!(said("rate = 1_000", "rate = 0"), "workload: rate must be from 1 to 100000000, not 0");
+    assert_eq!(
+        said("by = \"entity\"", "by = \"x\""),
+        "promise `ordered`: found `x`; expected one of the workload's keys"
+    );
+    assert_eq!(
+        said("partitions=6", "partitions=0"),
+        "`start`, line 4: found `0`; expected a whole number from 1 to 5000"
+    );
+    let linked = format!("{}[surprise]\ntitle = 'T'\nsays = 'S'\nsource = 'javascript:1'", Brief::OWN);
+    assert!(Brief::parse(&linked).unwrap_err().says.contains("begins with https://"));
+    assert_eq!(Brief::parse(&format!("\u{feff}{}", Brief::OWN.replace('\n', "\r\n"))), Brief::parse(Brief::OWN));
+}

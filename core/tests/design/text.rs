@@ -1,0 +1,73 @@
+//! The picture and the text are one document.
+
+use expect_test::expect;
+use kafka_lab::design::{Brief, DecisionRecord, Design, Knob, Part, Sizing};
+
+use crate::briefs::briefs;
+use crate::sized;
+
+#[test]
+fn whatever_is_turned_can_be_printed_and_read_again() {
+    for brief in briefs() {
+        let (workload, mut design) = (brief.workload(true), brief.start());
+        for (part, knob) in design.parts().flat_map(|part| part.knobs().iter().map(move |knob| (part, *knob))) {
+            for value in knob.choices(&workload).iter().rev() {
+                design.turn(part, knob, value, &workload).unwrap();
+                assert_eq!(design.get(part, knob), *value);
+                assert_eq!(Design::parse(&design.to_string(), &workload).as_ref(), Ok(&design));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_knob_that_is_in_the_way_gives_way_and_says_so() {
+    let Sizing { mut design, workload, .. } = sized("", "[topic];replication.factor=3;[cluster];zones=3");
+    let notes = design.turn(Part::Cluster, Knob::Brokers, "2", &workload).unwrap();
+    assert_eq!(notes[0], "zones is now 2, because each zone needs a broker.");
+    assert_eq!(notes[1], "replication.factor is now 2, because each copy of a partition needs its own broker.");
+}
+
+#[test]
+fn a_real_topic_keeps_its_replicas_until_its_shape_changes() {
+    let real =
+        "[topic t];partitions=2;replication.factor=2;replica-assignment=7:101,101:7;[cluster];broker-ids=101@x,7@y";
+    let Sizing { mut design, workload, placement, .. } = sized("", real);
+    assert_eq!(placement.0, [[1, 0], [0, 1]]);
+    design.set(Part::Topic, Knob::MinInSync, "2").unwrap();
+    assert_eq!(Design::parse(&design.to_string(), &workload).unwrap().replica_assignment(), "7:101,101:7");
+    design.set(Part::Topic, Knob::Partitions, "3").unwrap();
+    assert!(design.topic.assignment.is_empty());
+}
+
+#[test]
+fn a_text_reads_the_same_however_it_was_typed_or_names_the_line() {
+    let workload = Brief::parse(Brief::OWN).unwrap().workload(false);
+    let read = |text: &str| Design::parse(text, &workload);
+    assert_eq!(
+        read("\u{feff}[ Producer ]\r\n KEY = Entity # why\r\nAcks=ALL").unwrap(),
+        read("[producer]\nkey=entity").unwrap()
+    );
+    let wrong =
+        ["acks=1\n[producer]\nacks=2\nkey=x\nlinger.ms\n[topic a b]\n[cluster]\nsise=1", "[producer]\n\nacks=1"];
+    let said: String =
+        wrong.iter().flat_map(|text| read(text).unwrap_err()).map(|problem| format!("{problem}\n")).collect();
+    expect![[r#"
+        line 1: found `acks=1`; expected [producer], [topic NAME], [cluster] or [group NAME]
+        line 3: found `2`; expected one of 0, 1, all
+        line 4: found `x`; expected one of none, entity
+        line 5: found `linger.ms`; expected name=value
+        line 6: found `[topic a b]`; expected a name of up to 249 letters, digits, dots, hyphens and underscores
+        line 8: found `sise`; expected one of brokers, size, zones, rack-aware, eligible-leader-replicas
+        line 3: idempotence needs acks=all; set enable.idempotence=false or acks=all
+    "#]]
+    .assert_eq(&said);
+}
+
+#[test]
+fn an_answer_stays_text_in_markdown() {
+    let answers = [("Why?".to_owned(), "<b>cheap</b>\n# [and](fast)".to_owned())];
+    let record =
+        DecisionRecord { title: "T", lead: "L", sizing: &sized("", ""), verdicts: &[], answers: &answers, link: "" };
+    assert!(record.markdown().contains("**Why?**\n\n\\<b\\>cheap\\</b\\>\n\\# \\[and\\](fast)\n"));
+}
