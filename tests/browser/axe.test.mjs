@@ -23,6 +23,7 @@ async function assertNothingFound(page) {
   // What is loaded late is part of the page.
   if (await page.locator(".transport").count() > 0) await page.locator(".drawer").waitFor({ state: "attached" });
   if (await page.locator(".practice").count() > 0) await page.locator(".practice > *").first().waitFor();
+  if (await page.locator(".canvas-late").count() > 0) await page.locator(".design").waitFor();
   const closed = page.locator(".acts:not([open]) summary");
   if (await page.locator(".conditions").count() > 0 && await closed.count() > 0) await closed.click();
   await axeFindsNothing(page, page.url());

@@ -78,10 +78,7 @@ test("the course tape has thirteen records, and those that are not written say s
     await cells.evaluateAll((all) => all.map((cell) => cell.firstElementChild?.innerText ?? cell.innerText)),
     ["01", "01a", "02", "02a", "03", "04", "04a", "05", "05a", "06", "07", "08", "09"],
   );
-  for (const cell of await page.locator(".course-cell.unwritten").all()) {
-    assert.match(await cell.getAttribute("title"), /not written yet$/);
-    assert.equal(await cell.locator("xpath=ancestor-or-self::a").count(), 0);
-  }
+  assert.equal(await page.locator("a.course-cell").count(), 13);
   await close(page);
 });
 
@@ -91,12 +88,6 @@ test("an address that leads nowhere says what was wanted and what there is", asy
   assert.match(await page.locator("h1").innerText(), /Page not found/);
   await page.locator("main a", { hasText: "How a record is written and read" }).click();
   assert.equal(await page.locator("h1").innerText(), "How a record is written and read");
-  await close(page);
-});
-
-test("a planned scene's address says that it is not written", async () => {
-  const page = await open("#/09");
-  assert.match(await page.locator("main").innerText(), /not written yet\. *Design canvas/);
   await close(page);
 });
 

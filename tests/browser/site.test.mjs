@@ -118,7 +118,7 @@ describe("without script", () => {
       assert.ok((await page.locator("main").innerText()).split(/\s+/).length >= 40, "at least 40 words");
       // Results are tables.
       const least = folder === "conformance" ? 0 : 10;
-      const drawn = await page.locator("main svg").evaluateAll((all) => {
+      const drawn = await page.locator("main :is(svg, .design)").evaluateAll((all) => {
         const pictures = all.filter((svg) => svg.getBoundingClientRect().width > 200);
         return Math.max(0, ...pictures.map((svg) => svg.querySelectorAll("*").length));
       });

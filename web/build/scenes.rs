@@ -77,7 +77,7 @@ pub(crate) struct Scene {
 pub(crate) fn read(folder: &Path) -> Result<Vec<Scene>, String> {
     let entries = fs::read_dir(folder).map_err(|problem| format!("{}: {problem}", folder.display()))?;
     let mut folders: Vec<_> = entries.filter_map(|entry| entry.ok().map(|entry| entry.path())).collect();
-    folders.retain(|path| path.is_dir());
+    folders.retain(|path| path.is_dir() && !path.ends_with(crate::canvas::FOLDER));
     folders.sort();
     let mut terms = Terms::NONE;
     let mut scenes = Vec::new();

@@ -28,7 +28,7 @@ pub(super) const REBALANCES: &str = "Rebalances";
 pub(super) const REPEATED: &str = "Records read twice";
 pub(super) const WATCH: &str = "Watch";
 pub(super) const NOTE: &str = "Each row of a picture is a partition, and its colours are the consumers that read it. \
-    Where it is red, nobody does. The time without a reader is added up over all partitions.";
+    Red means it has no reader. The time without a reader is added up over all partitions.";
 pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records, so the longer its \
     work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
     what to read in the reply to its next heartbeat, every 5 s. So with short work, the old protocols can be quicker. \
@@ -41,9 +41,7 @@ pub(super) fn refused(members: usize) -> String {
     } else {
         format!("{members} restarted consumers were")
     };
-    format!(
-        "{who} refused (UNRELEASED_INSTANCE_ID), because the name was still in use. A manual restart is needed."
-    )
+    format!("{who} refused (UNRELEASED_INSTANCE_ID), because the name was still in use. A manual restart is needed.")
 }
 
 /// Before the least and the most that a number can be.

@@ -9,12 +9,11 @@ pub(crate) const SKIP: &str = "Skip to content";
 
 pub(crate) mod course {
     pub(crate) const LABEL: &str = "Course";
-    pub(crate) const NOT_WRITTEN: &str = "not written yet";
     pub(crate) const FINISHED: &str = "finished";
     pub(crate) const HERE: &str = "you are here";
     pub(crate) const HEADING: &str = "The course";
     pub(crate) const EXPLAINED: &str =
-        "Thirteen scenes of about seven minutes each. Those without a link are still being written.";
+        "Thirteen scenes of about seven minutes each. In the last one, you design a system of your own.";
 }
 
 pub(crate) mod front {
@@ -40,7 +39,6 @@ pub(crate) mod not_found {
     pub(crate) const WANTED: &str = "There is nothing at ";
     pub(crate) const EXISTS: &str = "Try one of these:";
     pub(crate) const FRONT: &str = "The front page";
-    pub(crate) const PLANNED: &str = "This scene is planned, but not written yet.";
 }
 
 pub(crate) mod settings {
@@ -117,8 +115,7 @@ pub(crate) mod scene {
     pub(crate) const CHECK_FIRST: &str = "Press \u{201c}Check answer\u{201d} first.";
     pub(crate) const NOBODY: &str = "nobody";
     /// To who answers with the last record's offset where the one after it is asked for.
-    pub(crate) const OFF_BY_ONE: &str =
-        "That is the last record before it. The answer is the offset after that record.";
+    pub(crate) const OFF_BY_ONE: &str = "That is the last record's offset. The answer is the offset after that record.";
     /// A number that can't be told at the moment.
     pub(crate) const UNKNOWN: &str = "not known yet";
     pub(crate) const DONE: &str = "That was the last main step. Press Continue to try things yourself. ";
@@ -193,7 +190,7 @@ pub(crate) mod practice {
     pub(crate) const MOVES: &str = "moves";
     pub(crate) const WAITS: &str = " Waiting doesn\u{2019}t count.";
     pub(crate) const WAS_SHOWN: &str = "That is one solution. Start over and find your own.";
-    pub(crate) const COMMANDS: &str = "The commands of this solution";
+    pub(crate) const COMMANDS: &str = "This solution's commands";
     pub(crate) const WAYS: &str = "Solutions found: ";
     pub(crate) const SOLVED_BEFORE: &str = "You have solved this before.";
     pub(crate) const UNDO: &str = "Undo";

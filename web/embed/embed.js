@@ -4,7 +4,8 @@
   const NAMESPACE = "kafka-lab";
   const VERSION = 1;
   // What goes into the frame's address as it stands. `beat` and `theme` may change while the frame is there.
-  const OPTIONS = ["beat", "panels", "controls", "autoplay", "lang", "text", "run", "at"];
+  const OPTIONS =
+    ["beat", "panels", "controls", "autoplay", "lang", "text", "run", "at", "brief", "design", "surprise"];
   const SWITCHES = ["controls", "autoplay"];
   const OWN_SCRIPT = document.currentScript?.src ?? document.querySelector('script[src$="/embed.js"]')?.src;
   const FIRST_HEIGHT_PX = 420;

@@ -1,8 +1,6 @@
-//! The course: thirteen scenes in their order, and which of them are written.
+//! The course: thirteen scenes in their order.
 
 use std::fmt;
-
-use crate::content::WRITTEN;
 
 /// A page that shows one stage: a scene of the course, or the tracer that stands before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,6 +43,9 @@ impl SceneId {
     /// The scene whose hook is on the front page.
     pub const SHOWN_FIRST: SceneId = SceneId(1);
 
+    /// The design canvas, the only scene that has no script and no steps.
+    pub const CANVAS: SceneId = SceneId(ENTRIES.len() - 1);
+
     /// The scene with this name in links.
     #[must_use]
     pub fn from_slug(slug: &str) -> Option<SceneId> {
@@ -56,21 +57,20 @@ impl SceneId {
         (1..ENTRIES.len()).map(SceneId)
     }
 
-    /// Every page that can be entered, the tracer first.
-    pub fn written() -> impl Iterator<Item = SceneId> {
-        (0..ENTRIES.len()).map(SceneId).filter(|scene| scene.is_written())
+    /// The tracer, and then the course.
+    pub fn all() -> impl Iterator<Item = SceneId> {
+        (0..ENTRIES.len()).map(SceneId)
     }
 
-    /// The next one that can be entered. After the tracer, which stands before the course, its first.
-    #[must_use]
-    pub fn next_written(self) -> Option<SceneId> {
-        SceneId::written().find(|next| *next > self)
+    /// Those that have a folder in `content`: all but the canvas.
+    pub fn lessons() -> impl Iterator<Item = SceneId> {
+        SceneId::all().filter(|scene| *scene != SceneId::CANVAS)
     }
 
-    /// Whether its content is there. A scene that is not written can be seen on the tape and not entered.
+    /// After the tracer, which comes before the course, its first scene.
     #[must_use]
-    pub fn is_written(self) -> bool {
-        WRITTEN.contains(&self.entry().slug)
+    pub fn next(self) -> Option<SceneId> {
+        SceneId::all().find(|next| *next > self)
     }
 
     #[must_use]
@@ -102,14 +102,15 @@ mod tests {
     }
 
     #[test]
-    fn what_is_on_the_front_page_is_written() {
-        assert_eq!(SceneId::SHOWN_FIRST.entry().slug, "01");
-        assert!(SceneId::SHOWN_FIRST.is_written());
+    fn it_begins_with_the_foundations_and_ends_with_the_canvas() {
+        assert_eq!([SceneId::SHOWN_FIRST, SceneId::CANVAS].map(|scene| scene.entry().slug), ["01", "09"]);
     }
 
     #[test]
     fn every_folder_of_content_is_a_scene() {
-        assert_eq!(SceneId::written().count(), WRITTEN.len());
+        let content = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/content")).unwrap();
+        let scenes = content.filter(|entry| entry.as_ref().unwrap().path().join("scene.toml").exists());
+        assert_eq!(SceneId::lessons().count(), scenes.count());
     }
 
     #[test]

@@ -32,6 +32,12 @@ pub fn href(route: &Route) -> String {
     }
 }
 
+/// The whole address of a route, to pass on to somebody else.
+pub(crate) fn whole_address(route: &Route) -> String {
+    let href = window().location().href().unwrap_or_default();
+    format!("{}{route}", href.split('#').next().unwrap_or_default())
+}
+
 /// The page's own address, relative to a page `depth` folders down; with the beat as a fragment.
 #[cfg(feature = "ssr")]
 fn page_address(route: &Route, depth: usize) -> String {

@@ -89,7 +89,7 @@ impl Progress {
         if !self.is_finished(scene) {
             return Some((scene, route));
         }
-        let next = std::iter::successors(scene.next_written(), |next| next.next_written());
+        let next = std::iter::successors(scene.next(), |next| next.next());
         next.into_iter().find(|next| !self.is_finished(*next)).map(|next| (next, Route::scene(next)))
     }
 

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::search::Search;
 use super::words;
+use crate::links::whole_address;
 use crate::route::{Query, Route};
 use crate::scene::MadeLink;
 
@@ -22,10 +23,8 @@ pub(super) fn asked_in(route: &Route, or: &Asked) -> Option<(Asked, Vec<NotUnder
 pub(super) fn LinkToQuestion(search: Search, base: Route) -> impl IntoView {
     let address = RwSignal::new(None::<String>);
     let make = move |_| {
-        let href = window().location().href().unwrap_or_default();
-        let page = href.split_once('#').map_or(href.as_str(), |(page, _)| page);
         let route = base.clone().with_query(Query(search.asked.get_untracked().pairs()));
-        address.set(Some(format!("{page}{route}")));
+        address.set(Some(whole_address(&route)));
     };
     view! {
         <div class="checker-link">

@@ -10,16 +10,16 @@ mod tests;
 pub use fetch::NotFetched;
 pub(crate) use fetch::late_address;
 pub use model::{
-    Ask, BeatText, Block, BuildText, ChallengeText, ChoiceText, GoalText, HookText, Inline, LanguageText, LineText,
-    MythText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText, WayText,
-    WorldText, WrongText,
+    Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, ChoiceText, GoalText, HookText, Inline, LanguageText,
+    LineText, MythText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText,
+    WayText, WorldText, WrongText,
 };
 pub use noun::noun_class;
 #[cfg(feature = "ssr")]
 pub use store::file_for;
 pub use store::{Content, Fetched};
 
-// What build.rs found in `content`: the list of scenes, and the files.
+// What build.rs found in `content`: the files.
 include!(concat!(env!("OUT_DIR"), "/content.rs"));
 
 impl PracticeText {

@@ -305,3 +305,16 @@ pub struct RuleText {
     /// Which of `lines` makes each variant of the decision.
     pub marks: Vec<(String, usize)>,
 }
+
+/// What the design canvas needs of the content.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CanvasText {
+    /// Each brief's name in links and its TOML, in the order of the course.
+    pub briefs: Vec<(String, String)>,
+    /// Each scene's slug and its card.
+    pub cards: Vec<(String, String)>,
+}
+
+impl CanvasText {
+    pub const FILE: &'static str = "canvas.bin";
+}

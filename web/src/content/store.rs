@@ -72,7 +72,7 @@ impl Content {
     pub async fn fetch_for(self, route: &Route) {
         match route {
             Route::Front => drop(self.file(&hook_file(SceneId::SHOWN_FIRST), unpacked::<HookText>).await),
-            Route::Scene { scene, .. } | Route::Embed { scene, .. } if scene.is_written() => {
+            Route::Scene { scene, .. } | Route::Embed { scene, .. } if *scene != SceneId::CANVAS => {
                 drop(self.file(&scene_file(*scene), unpacked::<SceneText>).await);
             }
             _ => {}
@@ -127,7 +127,7 @@ fn unpacked<T: DeserializeOwned + Send + Sync + 'static>(
 pub fn file_for(route: &Route) -> Option<String> {
     match route {
         Route::Front => Some(hook_file(SceneId::SHOWN_FIRST)),
-        Route::Scene { scene, .. } => Some(scene_file(*scene)),
+        Route::Scene { scene, .. } if *scene != SceneId::CANVAS => Some(scene_file(*scene)),
         _ => None,
     }
 }

@@ -24,7 +24,7 @@ fn file<T: DeserializeOwned>(name: &str) -> T {
 }
 
 fn scenes() -> Vec<SceneText> {
-    SceneId::written().map(|scene| file(&format!("{scene}.bin"))).collect()
+    SceneId::lessons().map(|scene| file(&format!("{scene}.bin"))).collect()
 }
 
 /// The practice of every scene that has one, with the scene's name.
@@ -314,7 +314,7 @@ fn the_promise_of_a_rule_is_kept_by_kafkas_version_and_broken_by_every_other() {
 
 #[test]
 fn the_title_on_the_tape_is_the_scenes_own() {
-    for (id, scene) in SceneId::written().zip(scenes()) {
+    for (id, scene) in SceneId::lessons().zip(scenes()) {
         assert_eq!(id.entry().title, scene.title);
     }
 }

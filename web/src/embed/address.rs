@@ -2,6 +2,7 @@
 
 use leptos::prelude::window;
 
+use crate::canvas::IN_LINKS;
 use crate::course::SceneId;
 use crate::route::{Query, Route};
 
@@ -10,7 +11,8 @@ pub(super) fn place_in_lab(route: &Route) -> Route {
     match route {
         Route::Embed { scene, query } => {
             let beat = query.get("beat").filter(|beat| !beat.is_empty()).map(str::to_owned);
-            Route::Scene { scene: *scene, beat, query: Query::default() }
+            let of_canvas = query.0.iter().filter(|(name, _)| IN_LINKS.contains(&name.as_str()));
+            Route::Scene { scene: *scene, beat, query: Query(of_canvas.cloned().collect()) }
         }
         other => other.clone(),
     }
@@ -25,7 +27,8 @@ pub(super) fn step(shown: &Route, beat: Option<&str>) -> Route {
 }
 
 pub(super) fn at_beat(query: &Query, beat: Option<&str>) -> Query {
-    with(&with(&with(query, "run", None), "at", None), "beat", beat)
+    let of_another = ["run", "at"].into_iter().chain(IN_LINKS);
+    with(&of_another.fold(query.clone(), |query, name| with(&query, name, None)), "beat", beat)
 }
 
 /// The same with one value of this name, or none.

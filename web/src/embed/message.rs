@@ -146,13 +146,13 @@ fn text(place: &str, value: &Value) -> Result<String, Problem> {
 }
 
 fn written_scene(place: &str, value: &Value) -> Result<SceneId, Problem> {
-    let scene = value.text().and_then(SceneId::from_slug).filter(|scene| scene.is_written());
+    let scene = value.text().and_then(SceneId::from_slug);
     scene.ok_or_else(|| Problem::value(place, shown(value), scenes()))
 }
 
 /// The scenes that a frame can show.
 pub(super) fn scenes() -> Expected {
-    Expected::Either(SceneId::written().map(|scene| scene.to_string()).collect())
+    Expected::Either(SceneId::all().map(|scene| scene.to_string()).collect())
 }
 
 /// A value in few words, for a problem.

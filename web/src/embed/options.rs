@@ -45,7 +45,10 @@ pub(super) struct Panels {
     pub(super) drawer: bool,
 }
 
-const NAMES: &[&str] = &["beat", "theme", "panels", "controls", "autoplay", "lang", "text", "origin", "run", "at"];
+const NAMES: &[&str] = &[
+    "beat", "theme", "panels", "controls", "autoplay", "lang", "text", "origin", "run", "at", "brief", "design",
+    "surprise",
+];
 const PANELS: &[&str] = &["prose", "drawer"];
 const SWITCH: &[&str] = &["0", "1"];
 const TEXT_PERCENT_LEAST: u32 = 80;
@@ -116,6 +119,8 @@ impl Options {
             }
             "run" => self.run = Some(value.to_owned()),
             "at" => self.at = Some(value.parse().map_err(|_| not(Expected::Count { most: u32::MAX as usize }))?),
+            // The canvas reads these itself.
+            _ if crate::canvas::IN_LINKS.contains(&name) => {}
             _ => return Err(Problem::name(place, NAMES)),
         }
         Ok(())

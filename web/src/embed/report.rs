@@ -5,6 +5,7 @@ use serde::{Serialize, Serializer};
 use super::problem::Problem;
 use super::received::Value;
 use super::statement::Statement;
+use crate::canvas::Score;
 use crate::course::SceneId;
 
 /// What every message of ours carries, in both directions.
@@ -48,6 +49,13 @@ pub(super) enum Report {
         #[serde(serialize_with = "slug")]
         scene: SceneId,
         statement: Box<Statement>,
+    },
+    /// The canvas has attacked a design.
+    Promises(Score),
+    /// The reader has handed in a decision record.
+    Decision {
+        brief: String,
+        markdown: String,
     },
     Error(Misunderstanding),
 }

@@ -104,6 +104,12 @@ impl Session {
                 let query = at_beat(&self.query(), beat.as_deref());
                 self.go_to(&Route::Embed { scene, query });
             }
+            // The canvas has no run to play or to seek in. Its briefs take the place of steps.
+            (order, None) if self.scene() == Some(SceneId::CANVAS) => {
+                if let Order::Load(Load { beat: Some(beat), .. }) | Order::Seek(Place::Beat(beat)) = order {
+                    self.go(|query| at_beat(query, Some(&beat)));
+                }
+            }
             (order, None) => self.waiting.update_value(|waiting| {
                 if waiting.len() < WAITING_MOST {
                     waiting.push((id, order));

@@ -55,7 +55,8 @@ fn what_an_address_does_not_mean_is_a_problem_and_the_rest_holds() {
             "?origin: found `javascript:1`; expected an origin, such as https://course.example",
             "?at: found `x`; expected a whole number from 0 to 4294967295",
             "?colour: no such name; \
-             expected one of beat, theme, panels, controls, autoplay, lang, text, origin, run, at",
+             expected one of beat, theme, panels, controls, autoplay, lang, text, origin, run, at, \
+             brief, design, surprise",
         ]
     );
 }

@@ -108,7 +108,7 @@ fn to_sandbox(lab: Lab) {
 }
 
 /// Puts a text on the clipboard, if the browser lets the page.
-async fn copy(text: &str) -> bool {
+pub(crate) async fn copy(text: &str) -> bool {
     let clipboard = window().navigator().clipboard();
     // Absent where the page came over plain http.
     !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(text)).await.is_ok()

@@ -10,7 +10,7 @@ use wasm_bindgen_futures::JsFuture;
 use crate::worker::part;
 
 /// A file with its path.
-pub(super) type Picked = (String, JsValue);
+pub(crate) type Picked = (String, JsValue);
 
 /// What was dropped, by name; it can only be asked for while the event lasts.
 pub(super) fn entries(transfer: &JsValue) -> Vec<JsValue> {
@@ -47,12 +47,18 @@ pub(super) async fn files(entries: Vec<JsValue>, tell: impl Fn(usize)) -> Vec<Pi
 }
 
 /// Files of a field or of a drop, with their paths where a folder was chosen.
-pub(super) fn picked(files: &JsValue) -> Vec<Picked> {
+pub(crate) fn picked(files: &JsValue) -> Vec<Picked> {
     let path = |file: &JsValue| {
         let path = part(file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
         path.or_else(|| part(file, "name").as_string()).unwrap_or_default()
     };
     listed(files).into_iter().map(|file| (path(&file), file)).collect()
+}
+
+/// All of a small file; none if the browser can't read it.
+pub(crate) async fn content(file: &JsValue) -> Option<Vec<u8>> {
+    let buffer = JsFuture::from(call(file, "arrayBuffer", &[]).dyn_into::<Promise>().ok()?).await.ok()?;
+    Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
 /// What is in one of the browser's lists.

@@ -7,22 +7,20 @@ use crate::links::href;
 use crate::route::Route;
 use crate::words::not_found as words;
 
-/// `wanted` is the address as it stood there; `planned` the scene of that name, if one is planned and not written.
+/// `wanted` is the address as it stood there.
 #[component]
-pub fn NotFound(wanted: String, planned: Option<SceneId>) -> impl IntoView {
-    let planned = planned.map(|scene| view! { <p>{words::PLANNED} " " <cite>{scene.entry().title}</cite></p> });
-    let written = SceneId::written().map(|scene| {
+pub fn NotFound(wanted: String) -> impl IntoView {
+    let scenes = SceneId::all().map(|scene| {
         view! { <li><a href=href(&Route::scene(scene))>{scene.entry().title}</a></li> }
     });
     view! {
         <div class="page">
             <h1 tabindex="-1">{words::HEADING}</h1>
             <p>{words::WANTED} <code class="wanted">{wanted}</code> "."</p>
-            {planned}
             <p>{words::EXISTS}</p>
             <ul>
                 <li><a href=href(&Route::Front)>{words::FRONT}</a></li>
-                {written.collect_view()}
+                {scenes.collect_view()}
             </ul>
         </div>
     }

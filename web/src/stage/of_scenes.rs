@@ -21,7 +21,7 @@ const WIDTHS_PX: [f64; 3] = [390.0, 820.0, 928.0];
 
 /// Each picture that a reader stops at or sees go by, with the answer that waits there if something is asked.
 fn each(check: impl Fn(&str, &Frame, &Layout)) {
-    for scene in SceneId::written() {
+    for scene in SceneId::lessons() {
         let name = format!("{scene}.bin");
         let scene: SceneText = read(&name, built_in(&name).expect("it is built")).expect("it can be read");
         let run = Arc::new(Run::play(&Script::parse(&scene.script).script));

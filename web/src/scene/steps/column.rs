@@ -210,9 +210,9 @@ fn verdict_of(steps: Steps, verdict: Verdict) -> AnyView {
 }
 }
 
-/// The way to the next scene that is written. None after the last.
+/// The way to the next scene. None after the last.
 fn next_scene(steps: Steps) -> Option<AnyView> {
-    let next = steps.scene.next_written()?;
+    let next = steps.scene.next()?;
     Some(
         view! {
             <a class="button primary" href=href(&Route::scene(next))>{words::NEXT_SCENE} {next.entry().title}</a>

@@ -1,0 +1,215 @@
+//! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
+
+use kafka_lab::design::units::count;
+use kafka_lab::design::{Basis, Design, Knob, Part};
+
+pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
+pub(super) const NEEDS_SCRIPT: &str = "The knobs need JavaScript.";
+pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
+pub(super) const SOLVED_MARK: &str = " (solved)";
+pub(super) const FIRST_BRIEF: &str = "Open the first brief";
+pub(super) const FROM_LINK: &str = "This design came from a link. Undo brings back the one you had.";
+
+pub(super) fn no_such_brief(wanted: &str, known: &[String]) -> String {
+    format!("There is no brief called \u{201c}{wanted}\u{201d}. The briefs are: {}.", known.join(", "))
+}
+
+pub(super) fn unreadable(what: &str, why: &dyn std::fmt::Display) -> String {
+    format!("The {what} in this link can't be opened: {why}. Ask for the link again.")
+}
+
+pub(super) const PROMISES: &str = "Promises";
+pub(super) const FIRST_STEP: &str = "This design has to keep the promises below. Attack it to see which ones break.";
+pub(super) const CHANGED: &str = "The design has changed. Attack it again when you're ready.";
+pub(super) const ATTACK: &str = "Attack this design";
+pub(super) const STOP: &str = "Stop the attack";
+pub(super) const ATTACKING: &str = "Attacking\u{2026}";
+pub(super) const NOT_ATTACKED: &str = "not attacked yet";
+pub(super) const LAST_TIME: &str = "Last attack: ";
+pub(super) const HOW_CHECKED: &str = "How it was checked";
+pub(super) const WATCH: &str = "Watch it happen";
+pub(super) const TO_KNOB: &str = "Show the knob";
+pub(super) const SHIP: &str = "Put it into production";
+pub(super) const TO_RECORD: &str = "Write the decision record";
+pub(super) const NEXT_BRIEF: &str = "Next brief";
+pub(super) const REALLY: &str = "This has really happened";
+pub(super) const SOURCE: &str = "Source";
+
+pub(super) fn score(kept: usize, promises: usize, points: usize, total: usize) -> String {
+    format!("{kept} of {} kept ({points} of {total} points).", count(promises, "promise"))
+}
+
+pub(super) const ALL_KEPT: &str = "Every promise is kept.";
+pub(super) const SOLVED: &str = "Solved: every promise is kept, even after the surprise.";
+
+pub(super) const PICTURE: &str = "Your design";
+pub(super) const HINT: &str = "Each underlined setting is a knob. Select one to turn it.";
+pub(super) const UNDO: &str = "Undo";
+pub(super) const REDO: &str = "Redo";
+pub(super) const START_OVER: &str = "Reset the design";
+pub(super) const LINK: &str = "Link to this design";
+pub(super) const DONE: &str = "Done";
+pub(super) const BREAKS: &str = ", breaks a promise";
+pub(super) const LEADER: &str = "leader";
+pub(super) const FOLLOWER: &str = "follower";
+pub(super) const HOT: &str = "hot";
+pub(super) const DOWN: &str = "down";
+pub(super) const BROKERS: &str = "Brokers and their partitions";
+pub(super) const NO_GROUPS: &str = "No consumer groups";
+
+pub(super) fn peak(records: &str) -> String {
+    format!("up to {records}/s")
+}
+
+pub(super) fn holds(leads: usize, follows: usize) -> String {
+    format!("leads {leads}, follows {follows}")
+}
+
+pub(super) fn other_groups(groups: u8) -> String {
+    format!("and {}", count(groups, "other group"))
+}
+
+/// A knob and its position, short enough for the picture.
+pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
+    let label = design.label(part, knob);
+    let either = |on: &str, off: &str| if label == "true" { on.to_owned() } else { off.to_owned() };
+    let so_many = |thing| count(label.parse().unwrap_or(0_u64), thing);
+    match (knob, label.as_str()) {
+        (Knob::Key, "none") => "no key".to_owned(),
+        (Knob::Key, _) => format!("key: {label}"),
+        (Knob::Partitioner, "murmur2_random") => "librdkafka: murmur2".to_owned(),
+        (Knob::Partitioner, _) => "librdkafka: CRC-32".to_owned(),
+        (Knob::Acks, _) => format!("acks={label}"),
+        (Knob::Idempotence, _) => either("idempotent", "not idempotent"),
+        (Knob::MaxInFlight, _) => format!("{label} in flight"),
+        (Knob::Linger, _) => format!("linger {label}"),
+        (Knob::Compression, "none") => "no compression".to_owned(),
+        (Knob::Compression, _) => format!("{label} compression"),
+        (Knob::Partitions, _) => so_many("partition"),
+        (Knob::ReplicationFactor, _) => so_many("copy") + " of each",
+        (Knob::MinInSync, _) => format!("at least {label} in sync"),
+        (Knob::UncleanElections, _) => either("unclean elections", "clean elections"),
+        (Knob::Cleanup, _) => format!("cleanup: {label}"),
+        (Knob::Retention, _) => format!("kept {label}"),
+        (Knob::DeleteRetention, _) => format!("tombstones {label}"),
+        (Knob::Brokers, _) => so_many("broker"),
+        (Knob::BrokerSize, _) => format!("{label} machines"),
+        (Knob::Zones, _) => so_many("zone"),
+        (Knob::RackAware, _) => either("broker.rack set", "no broker.rack"),
+        (Knob::Elr, _) => either("eligible leaders on", "eligible leaders off"),
+        (Knob::Consumers, _) => so_many("consumer"),
+        (Knob::Commit, _) => format!("commit {label}"),
+        (Knob::Rebalance, _) => format!("rebalance: {label}"),
+        (Knob::Static, _) => either("static members", "dynamic members"),
+        (Knob::MaxPollRecords, _) => so_many("record") + " a poll",
+        (Knob::MaxPollInterval, _) => format!("poll within {label}"),
+        (Knob::Upserts, _) => either("upserts", "inserts"),
+    }
+}
+
+pub(super) const BACK: &str = "Back to the design";
+pub(super) const RUN: &str = "The run that breaks this promise";
+pub(super) const SCALED_DOWN: &str = "This run is a small model of your design. It has only the settings, partitions \
+                                      and brokers that matter here, numbered from the start.";
+pub(super) const SANDBOX: &str = "Open in the sandbox";
+
+pub(super) const PANELS: &str = "More about this design";
+pub(super) const FIGURES: &str = "What follows";
+pub(super) const TEXT: &str = "As text";
+pub(super) const COMPARE: &str = "Compare";
+pub(super) const RECORD: &str = "Decision record";
+pub(super) const CONFIGURATION: &str = "Configuration";
+pub(super) const PASTE: &str = "Paste a real cluster";
+pub(super) const EDIT: &str = "Edit the brief";
+
+pub(super) const FIGURE_HEADS: [&str; 3] = ["Open a row to see the working", "normally", "one broker down"];
+pub(super) const SAME: &str = "the same";
+
+pub(super) fn basis(basis: Basis) -> String {
+    match basis {
+        Basis::Rule => "This follows from Kafka's rules.".to_owned(),
+        Basis::Run { within } => format!("Runs of the lab's engine agree with this formula to within {within}."),
+        Basis::RuleOfThumb => "This is a rule of thumb. The lab's engine has no bandwidth, disk sizes or prices to \
+                               check it with."
+            .to_owned(),
+    }
+}
+
+pub(super) const TEXT_LABEL: &str = "The same design as text. Edit either one, and the other follows. Here you can \
+                                     also type values that the knobs don't offer.";
+pub(super) const TEXT_WAITS: &str = "The picture shows the last version without errors.";
+
+pub(super) const PIN: &str = "Pin this design";
+pub(super) const PINNED: &str = "Pinned design";
+pub(super) const PINNED_WHY: &str = "Your design as it was when you pinned it. Turn some knobs to see what changes.";
+pub(super) const START: &str = "Starting design";
+pub(super) const OWN_DESIGNS: &str = "Your own";
+pub(super) const REFERENCES: &str = "Designs that work";
+pub(super) const TEMPTING: &str = "Tempting mistakes";
+pub(super) const NO_ONE_ANSWER: &str = "There is no single right answer. Choose a design to put next to yours.";
+pub(super) const YOURS: &str = "Your design";
+pub(super) const KNOBS_DIFFER: &str = "Knobs that differ";
+pub(super) const FIGURES_DIFFER: &str = "What that changes";
+pub(super) const NO_DIFFERENCE: &str = "Every knob is in the same position.";
+pub(super) const TAKE: &str = "Put that design on the canvas";
+
+pub(super) const QUESTIONS: &str =
+    "Every design gives something up. These are your three costliest choices. Explain each in a sentence or two.";
+pub(super) const TRADE_OFFS: &str = "Trade-offs";
+pub(super) const NOT_ANSWERED: &str = "Not answered.";
+pub(super) const PRINT: &str = "Print";
+pub(super) const SAVE_MARKDOWN: &str = "Save as Markdown";
+pub(super) const COPY_MARKDOWN: &str = "Copy as Markdown";
+pub(super) const HAND_IN: &str = "Send it to the course page";
+pub(super) const HANDED_IN: &str = "Sent.";
+pub(super) const ANOTHER_WAY: &str = "Another way to do it";
+pub(super) const NEEDS_ATTACK: &str = "The record is written once this design has been attacked.";
+
+pub(super) fn card(scene: &str) -> String {
+    format!("The card from scene {scene}: ")
+}
+
+pub(super) const FOR_KAFKA: &str = "For Kafka 4.3. Put in your own addresses.";
+pub(super) const COPY: &str = "Copy";
+pub(super) const SAVE: &str = "Save";
+pub(super) const COPIED: &str = "Copied.";
+pub(super) const NOT_COPIED: &str = "The browser didn't allow that. Select the text and copy it.";
+
+pub(super) const PASTE_ELSEWHERE: &str =
+    "A real cluster gets its own canvas, so that your work on this brief stays as it is.";
+pub(super) const TO_OWN: &str = "Open the canvas for your own system";
+pub(super) const PASTE_LABEL: &str = "Paste the output of kafka-topics.sh --describe or kafka-configs.sh --describe, \
+                                      properties files, or several of these at once. You can also drop files here. \
+                                      Nothing leaves this page.";
+pub(super) const PASTED: &str = "pasted text";
+pub(super) const READ: &str = "Check this cluster";
+pub(super) const CHOOSE_FILES: &str = "Choose files";
+pub(super) const REMOVE_FILES: &str = "Remove the files";
+pub(super) const NO_TOPIC: &str = "No topic or setting was found. Try the output of kafka-topics.sh --describe.";
+pub(super) const WORST_FIRST: &str = "Risky settings, worst first";
+pub(super) const NO_FINDINGS: &str = "No attack succeeded against these settings.";
+pub(super) const ON_CANVAS: &str = "Topic on the canvas";
+pub(super) const SHOW_TOPIC: &str = "Show it on the canvas";
+pub(super) const HEALTH: &str = "Its state when this was printed";
+pub(super) const ASSUMED: &str = "What was assumed";
+pub(super) const NOT_UNDERSTOOD: &str = "What wasn't used";
+pub(super) const FILE_UNREADABLE: &str = "the browser can't read this file";
+
+pub(super) fn too_large(limit: &str) -> String {
+    format!("this file is larger than {limit}; describe fewer topics at a time")
+}
+
+pub(super) fn checked(done: usize, all: usize, topics: usize) -> String {
+    let topics = count(topics, "topic");
+    if done < all { format!("Checking {topics}: {}%", 100 * done / all) } else { format!("Checked {topics}.") }
+}
+
+pub(super) fn in_topics(first: &[&str], more: usize) -> String {
+    format!(" in {}{}", first.join(", "), if more > 0 { format!(" and {more} more") } else { String::new() })
+}
+
+pub(super) const EDIT_LABEL: &str = "Change the traffic, the promises or the surprise, or write a new problem for \
+                                     your class. The text gives away this brief's surprise and its solutions.";
+pub(super) const USE_BRIEF: &str = "Use this brief";
+pub(super) const BRIEF_LINK: &str = "Copy a link to this brief";
+pub(super) const BRIEF_EMBED: &str = "Copy the HTML that embeds it";
