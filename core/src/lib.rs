@@ -4,6 +4,8 @@
 //! time, randomness and the order of the network are arguments.
 
 pub mod assignors;
+#[cfg(feature = "design")]
+pub mod audit;
 pub mod bytes;
 pub mod checker;
 #[cfg(feature = "codecs")]

@@ -2,6 +2,7 @@
 //!
 //! Results go to standard output, what is wrong with the input to standard error.
 
+mod audit;
 mod check;
 mod clean;
 mod dump;
@@ -18,6 +19,7 @@ use std::io::{self, Write};
 
 use clap::{Parser, Subcommand};
 
+pub use audit::AuditArgs;
 pub use check::CheckArgs;
 pub use clean::CleanArgs;
 pub use dump::DumpArgs;
@@ -67,6 +69,8 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    /// Find the worst settings of a real cluster, from what Kafka's tools print and from properties files.
+    Audit(AuditArgs),
     /// Search every schedule of a replication model.
     Check(CheckArgs),
     /// Clean a compacted partition's folder once, as a broker's log cleaner would, and say what went and why.
@@ -94,6 +98,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
     };
     let mut streams = Streams { out, err };
     let outcome = match &cli.command {
+        Command::Audit(args) => audit::run(args, &mut streams),
         Command::Check(args) => check::run(args, &mut streams),
         Command::Clean(args) => clean::run(args, &mut streams),
         Command::Dump(args) => dump::run(args, &mut streams),

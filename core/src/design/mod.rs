@@ -6,6 +6,7 @@
 
 mod attack;
 mod brief;
+mod configuration;
 mod conflict;
 mod decision;
 mod knob;
@@ -18,6 +19,7 @@ mod workload;
 
 pub use attack::{Attack, Outcome, SearchCache, Verdict};
 pub use brief::{Brief, Check, Example, Promise, Surprise};
+pub use configuration::{ConfigFile, configuration};
 pub use conflict::Conflict;
 pub use decision::{DecisionRecord, TradeOff, trade_offs};
 pub use knob::{Difference, Knob, Part};

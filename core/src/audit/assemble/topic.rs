@@ -1,0 +1,115 @@
+//! A topic's own knobs. What a cluster printed counts before the command that created it, and that before defaults.
+
+use crate::audit::Topic;
+use crate::audit::facts::{Said, Settings, TopicFacts};
+use crate::audit::note::{Notes, listed};
+use crate::design::units::count;
+use crate::design::{Knob, PARTITIONS_MOST, Part};
+
+/// Kafka's default of 1 would hide every other finding behind one that is probably false.
+const USUAL_REPLICAS: u8 = 3;
+
+/// `highest_read` is the highest partition that a group reads.
+pub(super) fn add(
+    topic: &mut Topic,
+    of: &TopicFacts,
+    defaults: &Settings,
+    highest_read: Option<u32>,
+    notes: &mut Notes,
+) {
+    let mut open = Vec::new();
+    for &knob in Part::Topic.knobs() {
+        let own = own(of, knob.name(), notes);
+        let mut set = |said: &Said| super::set(&mut topic.design, (Part::Topic, knob), said, notes);
+        let is_shape = matches!(knob, Knob::Partitions | Knob::ReplicationFactor);
+        if !own.is_some_and(&mut set) && (!defaults.get(knob.name()).is_some_and(set) || is_shape) {
+            open.push(knob);
+        }
+    }
+    if open.contains(&Knob::ReplicationFactor) && of.created.is_none() && !defaults.contains_key("replication.factor") {
+        topic.design.topic.replication_factor = USUAL_REPLICAS;
+    }
+    add_replicas(topic, of, highest_read, &mut open, notes);
+    let is_left_out =
+        |knob: &Knob| of.described.as_ref().is_some_and(|shown| !of.is_old && !shown.contains_key(knob.name()));
+    let inherited = defaults.get(Knob::MinInSync.name()).filter(|said| said.value != "1");
+    if let Some(said) = inherited.filter(|_| is_left_out(&Knob::MinInSync)) {
+        notes.at(said.place, "This value is used, but a topic's description doesn't list it. Is it in effect?");
+    }
+    let cleanup = topic.design.topic.cleanup;
+    open.retain(|knob| match knob {
+        Knob::Partitions | Knob::ReplicationFactor => true,
+        // Not every version lists what a topic inherits from `log.retention.hours`.
+        Knob::Retention => cleanup.deletes(),
+        // Otherwise a description with a topic id lists all that isn't Kafka's default, wherever it is set.
+        _ if is_left_out(knob) => false,
+        Knob::DeleteRetention => cleanup.compacts(),
+        _ => true,
+    });
+    if !open.is_empty() {
+        let settings = open.iter().map(|knob| format!("{}={}", knob.name(), topic.design.get(Part::Topic, *knob)));
+        topic.assumed.push(format!("Not in the input, so assumed: {}.", listed(settings)));
+    }
+    if of.is_old && open.contains(&Knob::UncleanElections) {
+        topic.assumed.push("Kafka 0.11 or later is assumed. Before that, unclean elections were the default.".into());
+    }
+    if of.described.is_none() && of.configured.is_none() && !of.partitions.is_empty() && !defaults.is_empty() {
+        topic.assumed.push("The topic is assumed not to override the brokers' settings.".to_owned());
+    }
+    topic.guessed.extend(open);
+}
+
+fn own<'a>(of: &'a TopicFacts, name: &str, notes: &mut Notes) -> Option<&'a Said> {
+    let [described, configured, created] =
+        [&of.described, &of.configured, &of.created].map(|of| of.as_ref()?.get(name));
+    let last = described.into_iter().chain(configured).max_by_key(|said| said.place);
+    if let (Some(one), Some(other), Some(last)) = (described, configured, last)
+        && !one.value.eq_ignore_ascii_case(&other.value)
+    {
+        notes.at(last.place, format!("An earlier output has another value for {name}. This one is used."));
+    }
+    last.or(created.filter(|_| of.described.is_none()))
+}
+
+/// Takes what the partitions show, and removes the knobs that this settles from `open`.
+fn add_replicas(
+    topic: &mut Topic,
+    of: &TopicFacts,
+    highest_read: Option<u32>,
+    open: &mut Vec<Knob>,
+    notes: &mut Notes,
+) {
+    let Topic { design, assumed, .. } = topic;
+    let is_shown = of.described.is_some() || !of.partitions.is_empty();
+    let shown = of.partitions.values().map(|partition| partition.replicas.clone());
+    let replicas: Vec<Vec<u32>> = if is_shown { shown.collect() } else { of.assignment.clone() };
+    let highest = of.partitions.keys().next_back().copied().or(highest_read);
+    let least = highest.map_or(0, |number| (number as usize).saturating_add(1)).max(replicas.len());
+    let mut partitions = usize::from(design.topic.partitions);
+    if open.contains(&Knob::Partitions) && least > 0 {
+        partitions = least;
+        open.retain(|knob| is_shown || replicas.is_empty() || *knob != Knob::Partitions);
+    } else if let Some(last) = of.partitions.values().next_back().filter(|_| least > partitions) {
+        notes.at(last.place, "This partition is beyond the topic's partition count, so the count was raised.");
+        partitions = least;
+    }
+    design.topic.partitions = u16::try_from(partitions).unwrap_or(u16::MAX).min(PARTITIONS_MOST);
+    if let Some(fewest) = replicas.iter().filter_map(|ids| u8::try_from(ids.len()).ok()).min() {
+        let is_stated = !open.contains(&Knob::ReplicationFactor);
+        let thinnest = of.partitions.values().min_by_key(|partition| partition.replicas.len());
+        if let Some(thinnest) = thinnest.filter(|_| is_stated && fewest != design.topic.replication_factor) {
+            let has = count(fewest, "full replica");
+            notes.at(thinnest.place, format!("This partition has {has}, so that is used as the replication factor."));
+        }
+        design.topic.replication_factor = fewest;
+        open.retain(|knob| *knob != Knob::ReplicationFactor);
+    }
+    if partitions > PARTITIONS_MOST.into() {
+        assumed.push(format!("The canvas shows only {}, and places them itself.", count(PARTITIONS_MOST, "partition")));
+    } else if replicas.len() == partitions {
+        design.topic.assignment = replicas;
+    } else if is_shown {
+        let (shown, all) = (replicas.len(), count(partitions, "partition"));
+        assumed.push(format!("The input shows {shown} of {all}, so the placement of the replicas is assumed."));
+    }
+}

@@ -1,0 +1,223 @@
+//! A design as the files that a real Kafka takes. `./lab interop designs` gives them to one.
+//!
+//! Every knob is written out, even at its default, because a cluster or an older client may have another default.
+
+use super::{Commit, Design, Group, Knob, Part, Partitioner, Rebalance, SinkKind, Workload};
+use crate::settings::{Scope, Setting};
+
+const SERVER: &str = "localhost:9092";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ConfigFile {
+    pub name: String,
+    pub text: String,
+}
+
+/// The command that creates the topic, then the files for the brokers, the producers and each group.
+#[must_use]
+pub fn configuration(design: &Design, workload: &Workload) -> Vec<ConfigFile> {
+    let mut files = vec![create_topic(design)];
+    if design.cluster.rack_aware {
+        files.extend(design.cluster.zones().into_iter().map(|zone| broker(design, Some(zone))));
+    } else {
+        files.push(broker(design, None));
+    }
+    files.extend((!design.cluster.elr).then(disable_elr));
+    files.push(java_producer(design));
+    files.extend(workload.librdkafka.then(|| librdkafka_producer(design)));
+    for (place, group) in design.groups.iter().enumerate() {
+        let sink = workload.reader(&group.name).sink;
+        files.push(consumer(design, Part::Group(place), group, sink));
+        files.extend((group.commit == Commit::InTransaction).then(|| transactional_producer(group, sink)));
+    }
+    files
+}
+
+impl ConfigFile {
+    fn script(name: &str) -> ConfigFile {
+        ConfigFile { name: format!("{name}.sh"), text: "#!/bin/sh\n".to_owned() }
+    }
+
+    /// It begins with its name, so that several can be told apart in one paste.
+    fn properties(name: &str, purpose: &str) -> ConfigFile {
+        ConfigFile { name: format!("{name}.properties"), text: format!("# {name}.properties: {purpose}.\n") }
+    }
+
+    fn client(name: &str, purpose: &str) -> ConfigFile {
+        let mut file = ConfigFile::properties(name, purpose);
+        file.explained("bootstrap.servers", SERVER, "An example: list a few of your own brokers.");
+        file
+    }
+
+    fn comment(&mut self, says: &str) {
+        self.text += &format!("# {says}\n");
+    }
+
+    fn explained(&mut self, name: &str, value: &str, why: &str) {
+        self.text += &format!("# {why}\n{name}={value}\n");
+    }
+
+    /// With a comment unless it is the default.
+    fn set(&mut self, scope: Scope, name: &str, value: &str, why: &str) {
+        match default(scope, name) {
+            Some(default) if default == value => self.text += &format!("{name}={value}\n"),
+            Some(default) => self.explained(name, value, &format!("{why} Default: {default}.")),
+            None => self.explained(name, value, why),
+        }
+    }
+
+    fn in_code(&mut self, says: &str) {
+        self.comment(&format!("In your code: {says}."));
+    }
+}
+
+fn default(scope: Scope, name: &str) -> Option<&'static str> {
+    Setting::named(&format!("{}/{name}", scope.word())).map(|setting| setting.default)
+}
+
+/// A shell allows no comments inside a command, so they all come before it.
+fn create_topic(design: &Design) -> ConfigFile {
+    let (mut file, topic) = (ConfigFile::script("create-topic"), &design.topic);
+    file.comment(&format!("Replace {SERVER} with one of your brokers."));
+    let mut words = vec![format!("kafka-topics.sh --bootstrap-server {SERVER} --create --topic {}", topic.name)];
+    // Kafka refuses an assignment whose partitions have different numbers of replicas.
+    let is_even = topic.assignment.iter().all(|ids| ids.len() == usize::from(topic.replication_factor));
+    if is_even && !topic.assignment.is_empty() {
+        file.comment("replica-assignment: The brokers of each partition, with the preferred leader first.");
+        words.push(format!("--replica-assignment {}", design.replica_assignment()));
+    } else {
+        for (option, knob) in [("partitions", Knob::Partitions), ("replication-factor", Knob::ReplicationFactor)] {
+            file.comment(&format!("{option}: {}", knob.says()));
+            words.push(format!("--{option} {}", design.get(Part::Topic, knob)));
+        }
+    }
+    for &knob in Part::Topic.knobs() {
+        let (name, value) = (knob.name(), design.get(Part::Topic, knob));
+        let Some(default) = default(Scope::Topic, name) else { continue };
+        if value != default {
+            let (here, default) = (knob.label(&value), knob.label(default));
+            file.comment(&format!("{name} ({here}): {} Default: {default}.", knob.says()));
+        }
+        words.push(format!("--config {name}={value}"));
+    }
+    file.text += &(words.join(" \\\n  ") + "\n");
+    file
+}
+
+fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
+    let brokers = &design.cluster.brokers;
+    let here = brokers.iter().filter(|broker| zone.is_none_or(|zone| zone == broker.zone));
+    let ids: Vec<String> = here.map(|broker| broker.id.to_string()).collect();
+    let whom = format!("{} {}", if ids.len() == 1 { "broker" } else { "brokers" }, ids.join(", "));
+    let name = zone.map_or_else(|| "broker".to_owned(), |zone| format!("broker-zone-{zone}"));
+    let mut file = ConfigFile::properties(&name, &format!("add these lines to server.properties on {whom}"));
+    if let Some(zone) = zone {
+        file.explained("broker.rack", zone, "Kafka spreads a new partition's copies across racks.");
+    }
+    for name in ["offsets.topic.replication.factor", "transaction.state.log.replication.factor"] {
+        let why = "Kafka can't create this internal topic with more copies than there are brokers.";
+        file.set(Scope::Broker, name, &brokers.len().min(3).to_string(), why);
+    }
+    let in_sync = if brokers.len() < 3 { "1" } else { "2" };
+    file.set(Scope::Broker, "transaction.state.log.min.isr", in_sync, "Lets transactions run on a single broker.");
+    if design.cluster.elr {
+        file.comment("Eligible leader replicas are a feature flag. It is on in clusters created with 4.1 or later.");
+    }
+    file
+}
+
+fn disable_elr() -> ConfigFile {
+    let mut file = ConfigFile::script("disable-elr");
+    file.comment("Turns off eligible leader replicas for the whole cluster, not just for this topic.");
+    file.text += &format!("kafka-features.sh --bootstrap-server {SERVER} downgrade \\\n");
+    file.text += "  --feature eligible.leader.replicas.version=0\n";
+    file
+}
+
+const PRODUCER: [Knob; 5] = [Knob::Acks, Knob::Idempotence, Knob::MaxInFlight, Knob::Linger, Knob::Compression];
+
+fn java_producer(design: &Design) -> ConfigFile {
+    let mut file = ConfigFile::client("producer", "for producers that use the Java client");
+    formats(&mut file, "Serializer");
+    for knob in PRODUCER {
+        file.set(Scope::Producer, knob.name(), &design.get(Part::Producer, knob), knob.says());
+    }
+    file.in_code(&sending(design));
+    file
+}
+
+/// Its defaults differ from Java's, so every line has a comment.
+fn librdkafka_producer(design: &Design) -> ConfigFile {
+    let mut file = ConfigFile::client("producer-librdkafka", "for producers that use librdkafka");
+    for knob in PRODUCER {
+        file.explained(knob.name(), &design.get(Part::Producer, knob), knob.says());
+    }
+    let why = match design.producer.partitioner {
+        Partitioner::Crc32 => "Hashes keys with CRC-32, so Java may send the same key to another partition.",
+        Partitioner::Murmur2 => "Hashes keys the way Java does.",
+    };
+    file.explained(Knob::Partitioner.name(), design.producer.partitioner.word(), why);
+    file.in_code(&sending(design));
+    file
+}
+
+fn sending(design: &Design) -> String {
+    let key = design.producer.key.as_ref().map_or("without a key".to_owned(), |key| format!("keyed by {key}"));
+    format!("send records to {}, {key}", design.topic.name)
+}
+
+fn formats(file: &mut ConfigFile, class: &str) {
+    for half in ["key", "value"] {
+        let name = format!("{half}.{}", class.to_ascii_lowercase());
+        let why = format!("An example: use the class that fits your {half}s.");
+        file.explained(&name, &format!("org.apache.kafka.common.serialization.String{class}"), &why);
+    }
+}
+
+fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> ConfigFile {
+    let purpose = format!("for {}", super::units::count(group.consumers, "Java consumer"));
+    let mut file = ConfigFile::client(&format!("consumer-{}", group.name), &purpose);
+    formats(&mut file, "Deserializer");
+    file.explained("group.id", &group.name, "Consumers with the same id share the partitions.");
+    if group.is_static {
+        let why = "An example: each consumer needs its own id, and must keep it across restarts.";
+        file.explained("group.instance.id", "consumer-1", why);
+    }
+    let protocol = if group.rebalance == Rebalance::Consumer { "consumer" } else { "classic" };
+    file.set(Scope::Consumer, "group.protocol", protocol, "The broker assigns the partitions (Kafka 4.0 or later).");
+    if group.rebalance == Rebalance::Cooperative {
+        let class = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
+        file.explained("partition.assignment.strategy", class, "A rebalance stops only the partitions that move.");
+    }
+    for knob in [Knob::MaxPollRecords, Knob::MaxPollInterval] {
+        file.set(Scope::Consumer, knob.name(), &design.get(part, knob), knob.says());
+    }
+    file.set(Scope::Consumer, "auto.offset.reset", "earliest", "A new group starts at the oldest record.");
+    file.set(Scope::Consumer, "enable.auto.commit", "false", "Your code decides when to commit.");
+    if group.commit == Commit::InTransaction {
+        file.set(Scope::Consumer, "isolation.level", "read_committed", "Skips the records of aborted transactions.");
+    }
+    file.in_code(match group.commit {
+        Commit::BeforeWork => "call commitSync() right after poll(), before you process the records",
+        Commit::AfterWork => "process all the records from a poll(), then call commitSync()",
+        Commit::InTransaction => "commit with the producer's sendOffsetsToTransaction(), never with commitSync()",
+    });
+    if group.upserts && sink == SinkKind::Database {
+        file.in_code("upsert each row by its record's id, so that a repeat changes nothing");
+    }
+    file
+}
+
+fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {
+    let purpose = format!("for the producer inside each consumer of {}", group.name);
+    let mut file = ConfigFile::client(&format!("transactional-producer-{}", group.name), &purpose);
+    formats(&mut file, "Serializer");
+    let why = "An example: each instance needs its own id, and should keep it across restarts.";
+    file.explained("transactional.id", &format!("{}-1", group.name), why);
+    file.in_code("call initTransactions() once, then put each poll's results and offsets in one transaction");
+    file.comment(&match sink {
+        SinkKind::Topic => "Consumers of the results need isolation.level=read_committed.".to_owned(),
+        other => format!("The transaction doesn't cover the {}.", other.word()),
+    });
+    file
+}
