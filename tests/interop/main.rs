@@ -8,6 +8,7 @@ mod check;
 mod cleanings;
 mod compare;
 mod data_folder;
+mod designs;
 mod facts;
 mod keys;
 mod lines;
@@ -38,6 +39,10 @@ interop compare WRITTEN REBUILT
     holds the files that a broker built anew against those that the lab wrote
 interop cleanings WRITTEN CLEANED WORK
     holds the folders that a broker's cleaner left against those that the lab's leaves
+interop designs BRIEFS CLUSTERS
+    writes the configuration of the briefs' designs, in a folder for each kind of cluster
+interop described BRIEFS CLUSTERS
+    compares what Kafka's tools printed there with those designs
 interop keys DATA TOPIC
     holds the partition of each key against the lab's
 interop runs DATA TOPIC LINGER-MS
@@ -80,6 +85,8 @@ fn run(words: &[&str]) -> Outcome<String> {
         }
         ["check", data, read] => check::check(Path::new(data), Path::new(read)),
         ["compare", written, rebuilt] => compare::compare(Path::new(written), Path::new(rebuilt)),
+        ["designs", briefs, clusters] => designs::write(Path::new(briefs), Path::new(clusters)),
+        ["described", briefs, clusters] => designs::check(Path::new(briefs), Path::new(clusters)),
         ["keys", data, topic] => keys::check(Path::new(data), topic),
         ["runs", data, topic, linger_ms] => runs::check(Path::new(data), topic, linger_ms.parse()?),
         ["stories", seen, results] => stories::compare(Path::new(seen), Path::new(results)),

@@ -1,6 +1,7 @@
 # holds the lab against a real Kafka 4.3.1: files, compaction, chosen partitions, client code, and whole stories
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
+#        ./lab interop designs
 #
 #   segments     a broker starts on partition folders that the lab wrote, once as after a clean stop and once as after a
 #                crash; real consumers read them, real producers append to them, and the lab reads all of it again
@@ -10,6 +11,8 @@
 #                after the topic grows, and without keys as many records must be in a row in one partition
 #   programs     the client code of scene 01a runs against a broker, and must print and store what the lab says; the
 #                Python one only where confluent_kafka is installed
+#   designs      brokers, Kafka's tools and Java clients run with the configuration that the design canvas puts out
+#                for its briefs, and what --describe prints must be read back as the same design
 #   cluster      three brokers and three controllers play the lab's scripts, with crashes, frozen processes, cut
 #                connections and groups of consumers; at each mark both must say the same of leaders, replicas, logs and
 #                clients. Without the names of stories (tests/interop/scripts) all are played, which takes fourteen
@@ -26,6 +29,8 @@ more=() patience_s=300 results=
 case "$*" in
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
+  # Most of its time is spent starting things, where Java's optimising compiler only costs.
+  designs) verb=Designs patience_s=900 && export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
   partitions) verb=Partitions ;;
   programs) verb=Programs ;;
   cluster | cluster\ *)
@@ -38,7 +43,7 @@ case "$*" in
     done
     ((${#more[@]})) || more=(tests/interop/scripts/*.lab)
     ;;
-  *) wrong "'interop' takes one word, segments, cleanings, partitions, programs or cluster, found '$*'" ;;
+  *) wrong "'interop' takes one word, segments, cleanings, partitions, programs, designs or cluster, found '$*'" ;;
 esac
 began=$SECONDS
 need_rust
