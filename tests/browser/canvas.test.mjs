@@ -53,7 +53,7 @@ test("the first brief is solved, surprise and all, and ends in a one-page decisi
   const places = () => page.locator(".design-knob").evaluateAll((all) =>
     all.map((knob) => knob.getBoundingClientRect()).map(({ x, y }) => [x, Math.round(y + scrollY)]));
   const before = await places();
-  const repairs = { "enable.idempotence": "true", key: "account", upsert: "true", consumers: "12" };
+  const repairs = { "enable.idempotence": "idempotent", key: "account", upsert: "upserts", consumers: "12" };
   for (const [name, position] of Object.entries(repairs)) await turn(page, name, position);
   assert.equal(await knob(page, "acks").innerText(), "acks=all", "idempotence has taken acks along");
   assert.deepEqual(await attack(page), ["durable"]);
@@ -65,7 +65,7 @@ test("the first brief is solved, surprise and all, and ends in a one-page decisi
   await turn(page, "zones", "3");
   assert.deepEqual(await attack(page), ["zone"]);
   assert.equal(await page.locator(".design-broker.is-down").count(), 2);
-  await turn(page, "rack-aware", "true");
+  await turn(page, "rack-aware", "broker.rack set");
   assert.deepEqual(await attack(page), []);
   assert.deepEqual(await places(), before, "no knob has moved");
   assert.equal(await page.locator(".course-cell.finished").innerText(), "09");
@@ -92,7 +92,7 @@ test("picture and text are one document, which is undone, kept, and passed on by
   assert.match(text, /brokers=9/);
   await field.fill(text);
   await field.fill(text.replace("acks=all", "acks=2"));
-  await page.getByText("line 4: found `2`").waitFor();
+  await page.getByText("line 3: found `2`").waitFor();
   assert.equal(await knob(page, "partitions").innerText(), "7 partitions");
   await button(page, "Undo").tap();
   assert.match(await field.inputValue(), /acks=all.*partitions=12/s);

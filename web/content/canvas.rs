@@ -25,6 +25,7 @@ pub(super) const ATTACK: &str = "Attack this design";
 pub(super) const STOP: &str = "Stop the attack";
 pub(super) const ATTACKING: &str = "Attacking\u{2026}";
 pub(super) const NOT_ATTACKED: &str = "not attacked yet";
+pub(super) const SEARCHED: &str = " searched";
 pub(super) const LAST_TIME: &str = "Last attack: ";
 pub(super) const HOW_CHECKED: &str = "How it was checked";
 pub(super) const WATCH: &str = "Watch it happen";
@@ -48,17 +49,26 @@ pub(super) const UNDO: &str = "Undo";
 pub(super) const REDO: &str = "Redo";
 pub(super) const START_OVER: &str = "Reset the design";
 pub(super) const LINK: &str = "Link to this design";
+pub(super) const ATTACK_NOW: &str = "Attack now";
 pub(super) const DONE: &str = "Done";
 pub(super) const BREAKS: &str = ", breaks a promise";
 pub(super) const LEADER: &str = "leader";
 pub(super) const FOLLOWER: &str = "follower";
 pub(super) const HOT: &str = "hot";
-pub(super) const DOWN: &str = "down";
+pub(super) const DOWN: &str = "hit by the attack";
 pub(super) const BROKERS: &str = "Brokers and their partitions";
 pub(super) const NO_GROUPS: &str = "No consumer groups";
 
 pub(super) fn peak(records: &str) -> String {
-    format!("up to {records}/s")
+    format!("peak {records}/s")
+}
+
+pub(super) fn average(records: &str) -> String {
+    format!("average {records}/s")
+}
+
+pub(super) fn idle(consumers: usize) -> String {
+    format!(", {consumers} idle")
 }
 
 pub(super) fn holds(leads: usize, follows: usize) -> String {
@@ -109,9 +119,13 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
 
 pub(super) const BACK: &str = "Back to the design";
 pub(super) const RUN: &str = "The run that breaks this promise";
-pub(super) const SCALED_DOWN: &str = "This run is a small model of your design. It has only the settings, partitions \
-                                      and brokers that matter here, numbered from the start.";
+pub(super) const SCALED_DOWN: &str = "This run is a small model of your design. It uses a few example records, and \
+                                      only the partitions and brokers that matter here, so their numbers may differ.";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
+
+pub(super) fn received(records: &[String]) -> String {
+    format!("Records received so far: {}", records.join(", "))
+}
 
 pub(super) const PANELS: &str = "More about this design";
 pub(super) const FIGURES: &str = "What follows";
@@ -129,9 +143,7 @@ pub(super) fn basis(basis: Basis) -> String {
     match basis {
         Basis::Rule => "This follows from Kafka's rules.".to_owned(),
         Basis::Run { within } => format!("Runs of the lab's engine agree with this formula to within {within}."),
-        Basis::RuleOfThumb => "This is a rule of thumb. The lab's engine has no bandwidth, disk sizes or prices to \
-                               check it with."
-            .to_owned(),
+        Basis::RuleOfThumb => "This is a rule of thumb, which no run has checked.".to_owned(),
     }
 }
 
@@ -154,7 +166,7 @@ pub(super) const NO_DIFFERENCE: &str = "Every knob is in the same position.";
 pub(super) const TAKE: &str = "Put that design on the canvas";
 
 pub(super) const QUESTIONS: &str =
-    "Every design gives something up. These are your three costliest choices. Explain each in a sentence or two.";
+    "Every design gives something up. Here are three trade-offs in yours. Explain each in a sentence or two.";
 pub(super) const TRADE_OFFS: &str = "Trade-offs";
 pub(super) const NOT_ANSWERED: &str = "Not answered.";
 pub(super) const PRINT: &str = "Print";
@@ -190,7 +202,8 @@ pub(super) const WORST_FIRST: &str = "Risky settings, worst first";
 pub(super) const NO_FINDINGS: &str = "No attack succeeded against these settings.";
 pub(super) const ON_CANVAS: &str = "Topic on the canvas";
 pub(super) const SHOW_TOPIC: &str = "Show it on the canvas";
-pub(super) const HEALTH: &str = "Its state when this was printed";
+pub(super) const HEALTH: &str = "Trouble at the time of this output";
+pub(super) const UNJUDGED: &str = "What couldn't be checked";
 pub(super) const ASSUMED: &str = "What was assumed";
 pub(super) const NOT_UNDERSTOOD: &str = "What wasn't used";
 pub(super) const FILE_UNREADABLE: &str = "the browser can't read this file";
@@ -209,7 +222,9 @@ pub(super) fn in_topics(first: &[&str], more: usize) -> String {
 }
 
 pub(super) const EDIT_LABEL: &str = "Change the traffic, the promises or the surprise, or write a new problem for \
-                                     your class. The text gives away this brief's surprise and its solutions.";
+                                     your class. Rates are in records a second, and a group's rate is what one \
+                                     consumer can process. The text gives away this brief's surprise and its \
+                                     solutions.";
 pub(super) const USE_BRIEF: &str = "Use this brief";
 pub(super) const BRIEF_LINK: &str = "Copy a link to this brief";
 pub(super) const BRIEF_EMBED: &str = "Copy the HTML that embeds it";

@@ -73,7 +73,7 @@ pub enum Check {
     /// A new consumer finds the last value for this key, even if it is this old.
     Rebuild { by: String, hours: u16 },
     /// A consumer that was away for this long still learns what was deleted.
-    Deletes { hours: u16 },
+    Deletes { by: String, hours: u16 },
     /// While this group's consumers are restarted one by one, a partition stops no longer than this on average.
     Deploys { group: String, seconds: u16 },
     /// This group keeps its members when every record takes this long.
@@ -128,7 +128,10 @@ impl Brief {
         let text = crate::text::lines(without_mark(text)).collect::<Vec<_>>().join("\n");
         let brief: Brief = toml::from_str(&text).map_err(|error| {
             let before = error.span().and_then(|span| text.get(..span.start));
-            Problem { line: before.map(|before| 1 + before.matches('\n').count()), says: error.message().to_owned() }
+            // The parser takes any bare word for a string that lacks its quotes.
+            let is_bare = error.message().starts_with("string values must be quoted");
+            let says = if is_bare { "expected a number, true or false, or text in quotes" } else { error.message() };
+            Problem { line: before.map(|before| 1 + before.matches('\n').count()), says: says.to_owned() }
         })?;
         brief.check().map_err(|says| Problem { line: None, says })?;
         Ok(brief)
@@ -139,7 +142,7 @@ impl Brief {
     pub fn workload(&self, is_surprised: bool) -> Workload {
         let mut workload = self.workload.clone();
         if let Some(surprise) = self.surprise.as_ref().filter(|_| is_surprised) {
-            workload.peak = surprise.peak.unwrap_or(workload.peak);
+            workload.peak = surprise.peak.or(workload.peak);
             workload.librdkafka = surprise.librdkafka.unwrap_or(workload.librdkafka);
             workload.other_groups = surprise.other_groups.unwrap_or(workload.other_groups);
             for key in &mut workload.keys {
@@ -215,7 +218,7 @@ impl Brief {
         }
         match &promise.check {
             Check::Durable { failures } => within("failures", (*failures).into(), 1, 3),
-            Check::Ordered { by } | Check::Rebuild { by, .. } => self.check_key(by),
+            Check::Ordered { by } | Check::Rebuild { by, .. } | Check::Deletes { by, .. } => self.check_key(by),
             _ => Ok(()),
         }
     }
@@ -241,7 +244,7 @@ impl Check {
 fn check_workload(workload: &Workload) -> Result<(), String> {
     within("producers", workload.producers.into(), 1, 1_000_000)?;
     within("rate", workload.rate.into(), 1, 100_000_000)?;
-    within("peak", workload.peak_rate(), 1, 100_000_000)?;
+    within("peak", workload.peak_rate(), workload.rate.into(), 100_000_000)?;
     // Kafka's default limit is a little more.
     within("record-bytes", workload.record_bytes.into(), 1, 1_000_000)?;
     within("the number of groups", workload.groups.len() as u64, 0, GROUPS_MOST as u64)?;

@@ -173,8 +173,8 @@ fn consumers(sizing: &Sizing) -> Vec<Pain> {
             (busy / 10_000).min(100),
             Knob::Partitions,
             format!(
-                "With {partitions}, a consumer in group {name} is {} busy at the peak. What will you do when traffic \
-                 doubles?",
+                "With {partitions}, a consumer in the {name} group is {} busy at the peak. What will you do when \
+                 traffic doubles?",
                 percent(busy)
             ),
         ));
@@ -183,7 +183,7 @@ fn consumers(sizing: &Sizing) -> Vec<Pain> {
                 88,
                 Knob::Commit,
                 format!(
-                    "Group {name} skips records when a consumer crashes. Why is that better than processing them \
+                    "The {name} group skips records when a consumer crashes. Why is that better than processing them \
                      twice?"
                 ),
             ),
@@ -191,19 +191,21 @@ fn consumers(sizing: &Sizing) -> Vec<Pain> {
                 68,
                 Knob::Idempotence,
                 format!(
-                    "Group {name} writes in transactions, so its readers wait for each commit. How long can they wait?"
+                    "The {name} group writes in transactions, so its readers wait for each commit. How long can they \
+                     wait?"
                 ),
             ),
             _ if sizing.ignores_repeats(group) => (
                 45,
                 Knob::Upserts,
-                format!("Group {name} relies on upserts to ignore repeats. Where does each record's id come from?"),
+                format!("The {name} group relies on upserts to ignore repeats. Where does each record's id come from?"),
             ),
             _ => (
                 60,
                 Knob::Commit,
                 format!(
-                    "Group {name} repeats some work when a consumer crashes. Who would notice, and what would it cost?"
+                    "The {name} group repeats some work when a consumer crashes. Who would notice, and what would it \
+                     cost?"
                 ),
             ),
         });
@@ -212,15 +214,15 @@ fn consumers(sizing: &Sizing) -> Vec<Pain> {
                 66,
                 Knob::Static,
                 format!(
-                    "While a static member of group {name} is away, nobody reads its partitions. Why is that better \
-                     than a rebalance?"
+                    "While a static member of the {name} group is away, nobody reads its partitions. Why is that \
+                     better than a rebalance?"
                 ),
             ));
         } else if group.rebalance == Rebalance::Eager {
             pains.push((
                 (2 * u64::from(group.consumers)).min(64),
                 Knob::Rebalance,
-                format!("All of group {name} stops whenever a consumer comes or goes. How often will that be?"),
+                format!("The whole {name} group stops whenever a consumer comes or goes. How often will that be?"),
             ));
         }
     }

@@ -95,12 +95,14 @@ impl Knob {
             Knob::Key => ("key", "Records with the same key go to the same partition.", &[NO_KEY]),
             Knob::Acks => (
                 "acks",
-                "Who must have a record before it counts as sent: nobody, the leader, or all in sync.",
+                "Who must have a record before it counts as sent: nobody, the leader, or all in-sync replicas.",
                 &["0", "1", "all"],
             ),
-            Knob::Idempotence => {
-                ("enable.idempotence", "Numbers each batch, so that a retry isn't stored twice.", SWITCH)
-            }
+            Knob::Idempotence => (
+                "enable.idempotence",
+                "Numbers each batch, so that a retry isn't stored twice or out of order.",
+                SWITCH,
+            ),
             Knob::MaxInFlight => {
                 ("max.in.flight.requests.per.connection", "How many requests may be waiting for a reply.", &["1", "5"])
             }
@@ -117,9 +119,11 @@ impl Knob {
             Knob::ReplicationFactor => {
                 ("replication.factor", "How many brokers keep a copy of each partition.", &["1", "2", "3"])
             }
-            Knob::MinInSync => {
-                ("min.insync.replicas", "With fewer copies in sync than this, acks=all is refused.", &["1", "2", "3"])
-            }
+            Knob::MinInSync => (
+                "min.insync.replicas",
+                "With fewer copies in sync than this, acks=all is refused. Kafka caps it at the number of copies.",
+                &["1", "2", "3"],
+            ),
             Knob::UncleanElections => {
                 ("unclean.leader.election.enable", "Lets a replica lead even if it is missing records.", SWITCH)
             }

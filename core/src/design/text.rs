@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::knob::{Knob, NO_KEY, Part};
-use super::model::{BROKERS_MOST, Broker, Cluster, Design, GROUPS_MOST, Group};
+use super::model::{BROKERS_MOST, Broker, Cluster, Design, GROUPS_MOST, Group, Producer};
 use super::workload::Workload;
 use crate::text::{lines, without_mark};
 
@@ -34,13 +34,19 @@ impl fmt::Display for Design {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Design { topic, cluster, .. } = self;
         let is_real = cluster.brokers != Cluster::spread(cluster.brokers.len(), cluster.zones().len());
+        let is_printed = |knob: &&Knob| match knob {
+            Knob::Brokers | Knob::Zones => !is_real,
+            // Most designs have no librdkafka producer.
+            Knob::Partitioner => self.producer.partitioner != Producer::default().partitioner,
+            _ => true,
+        };
         for part in self.parts() {
             match part {
                 Part::Producer => writeln!(f, "[producer]")?,
                 Part::Sink(_) => {}
                 _ => writeln!(f, "\n[{}]", self.name_of(part))?,
             }
-            for &knob in part.knobs().iter().filter(|knob| !(is_real && matches!(knob, Knob::Brokers | Knob::Zones))) {
+            for &knob in part.knobs().iter().filter(is_printed) {
                 writeln!(f, "{}={}", knob.name(), self.get(part, knob))?;
             }
             if part == Part::Topic && !topic.assignment.is_empty() {
@@ -163,7 +169,14 @@ impl<'a> Reading<'a> {
             }
             None => value,
         };
+        let other = [(Knob::Brokers, Knob::Zones), (Knob::Zones, Knob::Brokers)]
+            .into_iter()
+            .find(|(one, other)| *one == knob && self.set.iter().any(|(set, _)| set == other));
+        let before = other.map(|(_, other)| (other, self.design.get(part, other)));
         self.design.set(part, knob, value).map_err(|expected| found(value, &expected))?;
+        if before.is_some_and(|(other, before)| self.design.get(part, other) != before) {
+            return Err("each zone needs a broker; use fewer zones or more brokers".to_owned());
+        }
         Ok(knob)
     }
 

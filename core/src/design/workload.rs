@@ -17,7 +17,7 @@ pub struct Workload {
     /// Records a second, on average.
     pub rate: u32,
     /// Records a second, at the busiest time.
-    pub peak: u32,
+    pub peak: Option<u32>,
     pub record_bytes: u32,
     /// Some of the producers use librdkafka, and the others Kafka's Java client.
     pub librdkafka: bool,
@@ -34,7 +34,7 @@ impl Default for Workload {
             source: "producers".to_owned(),
             producers: 3,
             rate: 1_000,
-            peak: 0,
+            peak: None,
             record_bytes: 1_000,
             librdkafka: false,
             other_groups: 0,
@@ -105,10 +105,10 @@ impl Workload {
         named.unwrap_or_else(|| Reader { name: name.to_owned(), rate: 5_000, sink: SinkKind::Database })
     }
 
-    /// Never less than the average.
+    /// The average, if the brief names no peak.
     #[must_use]
     pub fn peak_rate(&self) -> u64 {
-        self.peak.max(self.rate).into()
+        self.peak.unwrap_or(self.rate).into()
     }
 }
 

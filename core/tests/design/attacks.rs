@@ -85,13 +85,26 @@ fn each_sink_gets_what_its_label_says() {
 }
 
 #[test]
+fn compaction_costs_a_group_records_and_a_coarse_key_its_tombstones() {
+    let keys = "keys = [{ name = 'table', values = 9 }, { name = 'row', values = 99 }]";
+    let sizing = sized(keys, "[producer];key=table;[topic];cleanup.policy=compact;[group g];upsert=true");
+    assert_eq!(sizing.delivery(&sizing.design.groups[0]), "latest values");
+    assert!(!holds(&sizing, &Check::ExactlyOnce { group: "g".into() }));
+    assert!(!holds(&sizing, &Check::Deletes { by: "row".into(), hours: 1 }));
+}
+
+#[test]
 fn records_and_tombstones_last_as_long_as_they_are_kept() {
     for (hours, kept) in
         [1, 6, 72, 8_760].into_iter().flat_map(|hours| [(hours, hours - 1), (hours, hours), (hours, 2 * hours)])
     {
         let ms = u64::from(kept) * 3_600_000;
         let topic = |settings: String| sized(KEYED, &format!("[producer];key=user;[topic];{settings}"));
-        let checks = [Check::Replay { hours }, Check::Rebuild { by: "user".into(), hours }, Check::Deletes { hours }];
+        let checks = [
+            Check::Replay { hours },
+            Check::Rebuild { by: "user".into(), hours },
+            Check::Deletes { by: "user".into(), hours },
+        ];
         let found = |sizing: Sizing| checks.each_ref().map(|check| holds(&sizing, check));
         assert_eq!(found(topic(format!("retention.ms={ms}"))), [kept >= hours; 3], "{kept} of {hours}");
         let compacted = topic(format!("cleanup.policy=compact;delete.retention.ms={ms}"));

@@ -104,7 +104,7 @@ fn consumers_only_work_on_partitions_that_get_keys() {
 fn partitions_get_the_share_that_a_producer_gives_them() {
     let sizing =
         sized("keys = [{ name = 'user', values = 201, hot = [20] }]", "[producer];key=user;[topic];partitions=6");
-    assert_stated(&sizing, "Fullest partition", "1% of the records sent");
+    assert_stated(&sizing, "Busiest partition", "1% of the records sent");
     let sends: String = [0; 50].into_iter().chain(1..=200).map(|key| format!("send p1 key=user-{key};")).collect();
     let run = play(&format!("cluster brokers=1 partitions=6;producer p1;{sends}wait 500"));
     for (partition, share) in sizing.shares.iter().enumerate() {

@@ -48,8 +48,11 @@ fn a_text_reads_the_same_however_it_was_typed_or_names_the_line() {
         read("\u{feff}[ Producer ]\r\n KEY = Entity # why\r\nAcks=ALL").unwrap(),
         read("[producer]\nkey=entity").unwrap()
     );
-    let wrong =
-        ["acks=1\n[producer]\nacks=2\nkey=x\nlinger.ms\n[topic a b]\n[cluster]\nsise=1", "[producer]\n\nacks=1"];
+    let wrong = [
+        "acks=1\n[producer]\nacks=2\nkey=x\nlinger.ms\n[topic a b]\n[cluster]\nsise=1",
+        "[producer]\n\nacks=1",
+        "[cluster]\nbrokers=2\nzones=3",
+    ];
     let said: String =
         wrong.iter().flat_map(|text| read(text).unwrap_err()).map(|problem| format!("{problem}\n")).collect();
     expect![[r#"
@@ -60,6 +63,7 @@ fn a_text_reads_the_same_however_it_was_typed_or_names_the_line() {
         line 6: found `[topic a b]`; expected a name of up to 249 letters, digits, dots, hyphens and underscores
         line 8: found `sise`; expected one of brokers, size, zones, rack-aware, eligible-leader-replicas
         line 3: idempotence needs acks=all; set enable.idempotence=false or acks=all
+        line 3: each zone needs a broker; use fewer zones or more brokers
     "#]]
     .assert_eq(&said);
 }

@@ -128,6 +128,13 @@ impl Board {
         self.attacking.begin(self.sizing.get_untracked(), self.promises.get_untracked());
     }
 
+    /// The same, and takes the reader to the promises.
+    pub(super) fn attack_in_view(self) {
+        self.knob.set(None);
+        self.attack();
+        focus_soon(".canvas-status");
+    }
+
     /// For a panel that needs verdicts: attacks each new version of the design for as long as the panel is there.
     pub(super) fn keep_attacking(self) {
         Effect::new(move |_| {

@@ -92,10 +92,7 @@ fn NextStep(board: Board) -> impl IntoView {
         Step::Record => words::TO_RECORD,
     };
     let press = move |_| match step.get_untracked() {
-        Step::Attack => {
-            board.attack();
-            focus_soon(".canvas-status");
-        }
+        Step::Attack => board.attack_in_view(),
         Step::Stop => board.attacking.stop(),
         Step::Ship => {
             board.surprise();

@@ -29,7 +29,8 @@ fn row(board: Board, place: usize, promise: Promise) -> AnyView {
     let outcome = move || verdict.get().filter(|_| board.is_current.get()).map(|verdict| verdict.outcome);
     let progress = move || {
         let is_next = attacking.is_running.get() && attacking.verdicts.with(Vec::len) == place;
-        is_next.then(|| view! { <p class="canvas-reason">{move || count(attacking.states.get(), "state")}</p> })
+        let states = move || count(attacking.states.get(), "state") + words::SEARCHED;
+        is_next.then(|| view! { <p class="canvas-reason">{move || states()}</p> })
     };
     let says = promise.says.clone();
     view! {

@@ -114,7 +114,7 @@ impl Lab {
     }
 
     /// Says above the picture what the run has come to, as long as it is shown.
-    pub(super) fn set_outcome(self, outcome: Outcome) {
+    pub(crate) fn set_outcome(self, outcome: Outcome) {
         self.outcome.set(Some(outcome));
     }
 

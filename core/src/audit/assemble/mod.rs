@@ -82,7 +82,10 @@ fn is_internal(name: &str) -> bool {
 /// Only names from Kafka's own table are shown: any other may be a piece of a secret.
 fn sum_up_unmodelled(facts: &Facts, notes: &mut Notes) {
     let known = facts.unmodelled.iter().filter(|name| SETTINGS.iter().any(|setting| setting.name == *name));
-    let examples: Vec<_> = known.take(3).collect();
+    // The producer's is a knob.
+    let whose =
+        |name: &String| if name == "compression.type" { format!("the broker-side {name}") } else { name.clone() };
+    let examples: Vec<_> = known.take(3).map(whose).collect();
     let names = match examples.len() {
         _ if facts.unmodelled.is_empty() => return,
         0 => String::new(),

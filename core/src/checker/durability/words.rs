@@ -116,7 +116,7 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
         said.push(format!("the ISR is now {}", set(is.isr)));
     }
     if before.elr != after.elr && !after.elr.is_empty() {
-        said.push(format!("{} could also be elected", listed(after.elr)));
+        said.push(format!("the controller keeps {} eligible to lead later", listed(after.elr)));
     }
     said
 }

@@ -1,11 +1,11 @@
 //! A consumer stays away while retention and the log cleaner do their work.
 
 use super::Verdict;
-use super::trial::{C1, Trial, judge, script, wait};
+use super::trial::{Played, Trial, judge, script, wait, writer};
 use crate::design::knob::{Knob, Part};
 use crate::design::sizing::Sizing;
 use crate::design::units::{HOUR_MS, time};
-use crate::goal::Quantity;
+use crate::design::workload::Key;
 
 /// Several polls: the first may only find that its offset is gone, and each reads from one segment.
 const CATCH_UP: &str = "poll c1\nwait 600\npoll c1\nwait 600\npoll c1\nwait 600\npoll c1\nwait 60";
@@ -16,10 +16,11 @@ const MARGIN_MS: u64 = 240_000;
 /// One broker with the design's topic. It closes and cleans its segments early, as a busy one does.
 fn set_up(sizing: &Sizing) -> String {
     let topic = &sizing.design.topic;
+    let writer = writer(&sizing.design);
     let (policy, retention, tombstones) = (topic.cleanup.word(), topic.retention_ms, topic.delete_retention_ms);
     format!(
         "cluster brokers=1 cleanup.policy={policy} retention.ms={retention} delete.retention.ms={tombstones} \
-         segment.ms=30000 min.cleanable.dirty.ratio=0\nproducer p1"
+         segment.ms=30000 min.cleanable.dirty.ratio=0\n{writer}"
     )
 }
 
@@ -43,7 +44,24 @@ fn retention(sizing: &Sizing) -> String {
     sizing.design.label(Part::Topic, Knob::Retention)
 }
 
+/// A warning, if this knob is set to exactly so many hours.
+fn margin(sizing: &Sizing, knob: Knob, hours: u16) -> &'static str {
+    let is_in_use = sizing.design.knobs_in_use(Part::Topic, &sizing.workload).contains(&knob);
+    let is_exact = sizing.design.get(Part::Topic, knob).parse() == Ok(u64::from(hours) * HOUR_MS);
+    if is_in_use && is_exact { " But there is no time to spare." } else { "" }
+}
+
+/// The design's key, if two different `by` can have the same one.
+fn shared<'a>(sizing: &'a Sizing, by: &str) -> Option<&'a Key> {
+    sizing.key().filter(|key| key.name != by && key.values.is_some())
+}
+
 pub(super) fn replay(sizing: &Sizing, hours: u16) -> Verdict {
+    let (long, margin) = (in_words(hours), margin(sizing, Knob::Retention, hours));
+    judge(vec![absence(sizing, hours)], &format!("A consumer that came back after {long} got every record.{margin}"))
+}
+
+pub(super) fn absence(sizing: &Sizing, hours: u16) -> Trial {
     let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
     let second = if sizing.key().is_some_and(|key| key.values.is_some()) { "ada" } else { "bo" };
     let script = script![
@@ -62,21 +80,15 @@ pub(super) fn replay(sizing: &Sizing, hours: u16) -> Verdict {
     let verdict =
         Verdict::broken(Part::Topic, knob, format!("{why}, so a consumer that is away for {long} misses some."));
     let steps = [
-        "Records arrive while the consumer is away.",
-        &format!("{why}."),
-        "The consumer returns and carries on with what is left.",
+        "Four records arrive while the consumer is away.",
+        "The broker cleans up its log without waiting for anyone.",
+        "The consumer is back, but it never gets the first record, ada 50.",
     ];
-    let trial = Trial {
-        verdict: verdict.shown_by(script, &steps),
-        breaks: |played| played.number(&Quantity::Read(C1)) < played.number(&Quantity::Acknowledged),
-    };
-    judge(vec![trial], &format!("A consumer that came back after {long} got every record."))
+    Trial { verdict: verdict.shown_by(script, &steps), breaks: Played::misses_one }
 }
 
 pub(super) fn rebuild(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
-    let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
-    // Two different ones can have the same key, unless the key is theirs or each record has its own.
-    let shared = sizing.key().filter(|key| key.name != by && key.values.is_some());
+    let (set_up, away, long, shared) = (set_up(sizing), away(hours), in_words(hours), shared(sizing, by));
     let second = if shared.is_some() { "ada" } else { "bo" };
     let script = script![
         "{set_up}",
@@ -89,25 +101,31 @@ pub(super) fn rebuild(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
     ];
     let (part, knob, why) = match shared.filter(|_| !expires(sizing, hours)) {
         Some(key) => {
-            (Part::Producer, Knob::Key, format!("Compaction keeps one record per {}, not one per {by}", key.name))
+            (Part::Producer, Knob::Key, format!("Compaction keeps one record per {}, not one per {by}.", key.name))
         }
         None => (
             Part::Topic,
             Knob::Cleanup,
-            format!("Retention deletes a record after {}, even if it is the last one for its {by}", retention(sizing)),
+            format!("Retention deletes a record after {}, even if it is the last one for its {by}.", retention(sizing)),
         ),
     };
-    let written = format!("Two records are written, each for a different {by}, and neither changes for {long}.");
-    let steps =
-        [written.as_str(), &format!("{why}."), "A new consumer reads the whole log, and its table is incomplete."];
-    let verdict = Verdict::broken(part, knob, format!("{why}.")).shown_by(script, &steps);
+    let written = format!("Three records are written, and a fourth one {long} later. Each is for a different {by}.");
+    let steps = [
+        written.as_str(),
+        "In between, the broker cleans up its log.",
+        "A new consumer has read the whole log, but it didn't get all four.",
+    ];
     let trial =
-        Trial { verdict, breaks: |played| played.number(&Quantity::Read(C1)) < played.number(&Quantity::Acknowledged) };
-    judge(vec![trial], &format!("After {long}, a new consumer still found the last value of each {by}."))
+        Trial { verdict: Verdict::broken(part, knob, why).shown_by(script, &steps), breaks: Played::misses_one };
+    let margin = margin(sizing, Knob::Retention, hours);
+    judge(vec![trial], &format!("After {long}, a new consumer still found the last value of each {by}.{margin}"))
 }
 
-pub(super) fn deletes(sizing: &Sizing, hours: u16) -> Verdict {
+pub(super) fn deletes(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
     let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
+    let compacts = sizing.design.topic.cleanup.compacts() && !expires(sizing, hours);
+    let shared = shared(sizing, by).filter(|_| compacts);
+    let next = if shared.is_some() { "send p1 key=ada value=20\n" } else { "" };
     let script = script![
         "{set_up}",
         "{CONSUMER}",
@@ -117,18 +135,26 @@ pub(super) fn deletes(sizing: &Sizing, hours: u16) -> Verdict {
         "wait 60",
         "mark show",
         "send p1 key=ada",
-        "{away}{CATCH_UP}"
+        "{next}{away}{CATCH_UP}"
     ];
-    let knob = if expires(sizing, hours) { Knob::Retention } else { Knob::DeleteRetention };
-    let kept = sizing.design.label(Part::Topic, knob);
-    let says =
-        format!("A tombstone is removed after {kept}, so a consumer that is away for {long} keeps the deleted row.");
+    let limit = if compacts { Knob::DeleteRetention } else { Knob::Retention };
+    let (part, knob, why) = match shared {
+        Some(key) => {
+            (Part::Producer, Knob::Key, format!("The next record for the same {} replaces a tombstone", key.name))
+        }
+        None => {
+            (Part::Topic, limit, format!("A tombstone is removed after {}", sizing.design.label(Part::Topic, limit)))
+        }
+    };
+    let says = format!("{why}, so a consumer that is away for {long} keeps the deleted {by}.");
     let steps = [
-        "While the consumer is away, a tombstone deletes ada.",
+        "While the consumer is away, a tombstone deletes ada 50. More records follow.",
         "The tombstone itself is removed from the log.",
-        "The consumer returns, and ada stays in its table.",
+        "The consumer is back, but it never learns that ada 50 was deleted.",
     ];
-    let verdict = Verdict::broken(Part::Topic, knob, says).shown_by(script, &steps);
-    let trial = Trial { verdict, breaks: |played| played.number(&Quantity::Row(C1, "ada".to_owned())) != 0 };
-    judge(vec![trial], &format!("A consumer that came back after {long} still found the tombstone."))
+    let verdict = Verdict::broken(part, knob, says).shown_by(script, &steps);
+    // The tombstone is the second record.
+    let trial = Trial { verdict, breaks: |played| played.read().iter().all(|record| record.count != 2) };
+    let margin = margin(sizing, limit, hours);
+    judge(vec![trial], &format!("A consumer that came back after {long} still found the tombstone.{margin}"))
 }

@@ -1,7 +1,7 @@
 //! Promises about amounts. The formulas of [`Sizing`] judge them, and a world shows those that it can.
 
 use super::Verdict;
-use super::trial::{READER, producer, script};
+use super::trial::{READER, producer, script, writer};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
@@ -21,7 +21,7 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
     let (group, name) = (&groups[place], &groups[place].name);
     if sizing.lag_growth(group) == 0 {
         return calculated(&format!(
-            "At the peak, the busiest consumer is {} busy, in group {name}.",
+            "At the peak, the busiest consumer is {} busy, in the {name} group.",
             percent(busy(&place))
         ));
     }
@@ -42,28 +42,34 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
         ),
     };
     let says = format!(
-        "At the peak, a consumer in group {name} gets {} records a second but can only process {}. {why}",
+        "At the peak, a consumer in the {name} group gets {} records a second but can only process {}. {why}",
         counted(load),
         counted(speed)
     );
     // Enough records for the consumer to end up three behind, as far as anybody would watch.
     let records = scaled(load, 3, load - speed).clamp(6, 40);
     let sends: String = (1..=records).map(|number| format!("send p1 value={number}\nwait 100\n")).collect();
-    let work_ms = scaled(load, 100, speed).min(HOUR_MS);
+    let (writer, work_ms) = (writer(&sizing.design), scaled(load, 100, speed).min(HOUR_MS));
     let script = script![
         "cluster brokers=1",
         "network latency.ms=1",
-        "producer p1 linger.ms=0",
+        "{writer}",
         "{READER} max.poll.records=1 work.ms={work_ms}",
         "mark show",
         "{sends}"
     ];
     let slowed = format!(
-        "This is that consumer in slow motion: a record arrives every 100 ms, and takes {} to process.",
+        "This is that consumer in slow motion, with all its traffic in one partition. A record arrives every 100 ms \
+         and takes {} to process.",
         time(work_ms)
     );
-    Verdict::broken(part, knob, says)
-        .shown_by(script, &[&slowed, "The log grows faster than the consumer moves, so its lag keeps growing."])
+    Verdict::broken(part, knob, says).shown_by(
+        script,
+        &[
+            &slowed,
+            &format!("{records} records have been sent, and the consumer is falling further and further behind."),
+        ],
+    )
 }
 
 /// More brokers only help if there are partitions for them.
@@ -98,7 +104,9 @@ pub(super) fn fits(sizing: &Sizing) -> Verdict {
             ),
         );
     }
-    calculated(&format!("A broker uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."))
+    calculated(&format!(
+        "With all brokers up, each uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."
+    ))
 }
 
 pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Verdict {
@@ -127,12 +135,15 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
     let design = &sizing.design;
     let (replicas, linger_ms) = (design.topic.replication_factor, u64::from(design.producer.linger_ms));
     let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));
-    let says = format!(
-        "A write takes {}: {} in its batch, and {} waiting for {whom}.",
-        time(ms),
-        time(linger_ms),
-        time(ms - linger_ms)
-    );
+    let says = match ms - linger_ms {
+        0 => format!("A record spends {} in its batch, and nobody waits for a reply.", time(ms)),
+        trip_ms => format!(
+            "A write takes {}: {} in its batch, and {} waiting for {whom}.",
+            time(ms),
+            time(linger_ms),
+            time(trip_ms)
+        ),
+    };
     if ms <= limit_ms.into() {
         return calculated(&says);
     }
@@ -154,6 +165,7 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
     let steps = [
         "The record waits in its batch for linger.ms.",
         &format!("Then it is sent, and the producer waits for {whom}."),
+        &format!("That took {}, and the limit is {limit_ms} ms.", time(ms)),
     ];
     Verdict::broken(part, knob, says).shown_by(script, &steps)
 }

@@ -1,7 +1,7 @@
 //! Consumers crash, are restarted, or meet slow records.
 
-use super::trial::{C1, Played, Trial, judge, script, wait};
-use super::{Verdict, Work, order, searches};
+use super::trial::{C1, Played, Trial, judge, script, wait, writer};
+use super::{Verdict, Work, aging, order, searches};
 use crate::command::{Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
@@ -12,21 +12,22 @@ use crate::design::workload::SinkKind;
 use crate::event::EventKind;
 use crate::goal::Quantity;
 use crate::groups::member::MemberTurn;
+use crate::ids::ConsumerIndex;
 
 pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
-    judge(skips(sizing, place), "A consumer was crashed after each step of its work, and it skipped nothing.")
+    judge(skips(sizing, place), "The lab crashed a consumer after each step of its work, and it skipped nothing.")
 }
 
 /// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
 pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     let group = &sizing.design.groups[place];
     if sizing.ignores_repeats(group) {
-        let held = "A consumer was crashed after each step of its work. It skipped nothing, and the upsert makes \
+        let held = "The lab crashed a consumer after each step of its work. It skipped nothing, and the upsert makes \
                     repeats harmless.";
         return Work::Done(judge(skips(sizing, place), held));
     }
     if sizing.is_atomic(group) {
-        let input = order::stored_once(sizing);
+        let input = judge(vec![order::duplicate(sizing), aging::absence(sizing, 1)], "");
         return if input.is_kept() { searches::for_a_zombie(place) } else { Work::Done(input) };
     }
     let sink = sizing.workload.reader(&group.name).sink;
@@ -47,9 +48,9 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     let steps = [
         "The consumer processes a record.",
         "It crashes before it commits.",
-        "It restarts at the last committed offset and processes the record again.",
+        "The consumer has started over, so ada +50 is processed twice.",
     ];
-    let repeats = crashes(group.commit, &Verdict::broken(part, knob, says), &steps, |played| {
+    let repeats = crashes(sizing, place, &Verdict::broken(part, knob, says), &steps, |played| {
         played.number(&Quantity::Repeated(C1)) > 0
     });
     let trials = skips(sizing, place).into_iter().chain(repeats).chain([order::duplicate(sizing)]);
@@ -61,21 +62,30 @@ fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
     let steps = [
         "The consumer polls a record and commits its offset.",
         "It crashes before the work is done.",
-        "It restarts after that record, so nobody processes it.",
+        "The consumer has moved on. It received ada +50, but never processed it.",
     ];
     let verdict = Verdict::broken(Part::Group(place), Knob::Commit, says);
-    crashes(sizing.design.groups[place].commit, &verdict, &steps, |played| played.number(&Quantity::Skipped(C1)) > 0)
+    let mut trials = crashes(sizing, place, &verdict, &steps, |played| played.number(&Quantity::Skipped(C1)) > 0);
+    trials.push(aging::absence(sizing, 1));
+    trials
 }
 
 /// A run for each step of the consumer's loop, with a crash after that step.
-fn crashes(commit: Commit, verdict: &Verdict, steps: &[&str], breaks: fn(&Played) -> bool) -> Vec<Trial> {
+fn crashes(
+    sizing: &Sizing,
+    place: usize,
+    verdict: &Verdict,
+    steps: &[&str],
+    breaks: fn(&Played) -> bool,
+) -> Vec<Trial> {
+    let (commit, writer) = (sizing.design.groups[place].commit, writer(&sizing.design));
     let (polls, works, commits) = ("poll c1\nwait 60\n", "wait 1000\n", "commit c1\nwait 60\n");
     let program = if commit == Commit::BeforeWork { [polls, commits, works] } else { [polls, works, commits] };
     let trial = |done: usize| {
         let (before, after) = (program[..done].concat(), program.concat());
         let script = script![
             "cluster brokers=1",
-            "producer p1",
+            "{writer}",
             "consumer c1 poll=hand auto.offset.reset=earliest max.poll.records=1 work.ms=1000",
             "send p1 key=ada value=+50",
             "send p1 key=bo value=+20",
@@ -129,7 +139,7 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
     let small = Rollout { members: members.min(3), partitions: partitions.min(6), ..rollout };
     let steps = [
         "A smaller group with the same settings is restarted, one consumer at a time.",
-        "Each gap in a lane is time in which nobody reads that partition.",
+        "In each red gap, nobody was reading that partition.",
     ];
     Verdict::broken(Part::Group(place), knob, says).shown_by(small.script().unwrap_or_default(), &steps)
 }
@@ -139,32 +149,36 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdi
     let group = &sizing.design.groups[place];
     let (poll_ms, allowed_ms) =
         (u64::from(group.max_poll_records) * u64::from(seconds) * 1_000, u64::from(group.max_poll_interval_ms));
-    let lasts_ms = poll_ms.min(allowed_ms) + 10_000;
+    // A static member's partition only moves once its session has run out, too.
+    let lasts_ms = poll_ms.min(allowed_ms) + if group.is_static { 60_000 } else { 10_000 };
     if lasts_ms > HOUR_MS {
         return Verdict::unknown("The lab can't play a poll that takes an hour or more.");
     }
     let (member, work_ms) = (Some(group.membership()), u32::try_from(poll_ms.min(24 * HOUR_MS)).unwrap_or(u32::MAX));
     let settings =
         ConsumerSettings { member, work_ms, auto_offset_reset: OffsetReset::Earliest, ..ConsumerSettings::default() };
-    let (slow, waits) = (Command::Consumer { id: C1, settings }, wait(lasts_ms));
+    let [slow, spare] = [C1, ConsumerIndex(2)].map(|id| Command::Consumer { id, settings });
+    let (writer, waits) = (writer(&sizing.design), wait(lasts_ms));
     let script = script![
         "cluster brokers=1 offsets.topic.num.partitions=1",
-        "producer p1",
+        "{writer}",
         "{slow}",
+        "wait 10000",
+        "{spare}",
         "wait 10000",
         "mark show",
         "send p1 key=ada value=slow",
         "{waits}",
     ];
-    let takes = format!("A poll of {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
+    let takes = format!("Processing {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
     let says = format!(
         "{takes}, but after {} the consumer drops out of its group and loses its partitions.",
         time(allowed_ms)
     );
     let steps = [
-        "The consumer polls. One long record stands for all that it gets.",
+        "Consumer c1 polls. One slow record stands in for a full poll.",
         "It keeps sending heartbeats, but it doesn't poll again in time.",
-        "It drops out of the group, so it can no longer commit its work.",
+        "c1 is out of the group and can't commit, so c2 starts the same work again.",
     ];
     let verdict = Verdict::broken(Part::Group(place), Knob::MaxPollRecords, says).shown_by(script, &steps);
     let trial = Trial {

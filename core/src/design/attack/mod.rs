@@ -109,7 +109,7 @@ impl Attack {
             Check::Budget { dollars } => capacity::budget(sizing, *dollars),
             Check::Replay { hours } => aging::replay(sizing, *hours),
             Check::Rebuild { by, hours } => aging::rebuild(sizing, by, *hours),
-            Check::Deletes { hours } => aging::deletes(sizing, *hours),
+            Check::Deletes { by, hours } => aging::deletes(sizing, by, *hours),
         }))
     }
 

@@ -51,7 +51,7 @@ fn lost_replies(sizing: &Sizing, says: &str) -> Verdict {
     let steps = [
         "The producer sends two records.",
         "The connection breaks while it waits for a reply, so it sends again.",
-        "Without sequence numbers, the broker takes the retry for new data.",
+        "Without sequence numbers, the broker stores the retries as new records, in whatever order they arrive.",
     ];
     Verdict::broken(Part::Producer, Knob::Idempotence, says.to_owned()).shown_by(script, &steps)
 }

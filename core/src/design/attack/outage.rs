@@ -33,18 +33,21 @@ pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
     let Hit { name, partitions, .. } = &hit;
     let (left, have) = (count(hit.left(), "copy"), if *partitions == 1 { "has" } else { "have" });
     let (state, ends) = match hit.left() {
-        0 => ("no copy left".to_owned(), "There is no leader to send it to."),
+        0 => ("no copy left".to_owned(), "The record can't be written, because there is no leader."),
         _ if design.producer.acks == Acks::All => (
             format!("{left} left, and a write needs {needed}"),
-            "The leader refuses it, because too few replicas are in sync.",
+            "The leader refuses the record, because too few replicas are in sync.",
         ),
         _ => (
             format!("{left} left, and consumers get nothing new until {needed} are in sync"),
-            "The leader stores it, but too few replicas are in sync to commit it.",
+            "The leader stores the record, but too few replicas are in sync to commit it.",
         ),
     };
     let says = format!("With {name} down, {} {have} {state}.", count(*partitions, "partition"));
-    let loses = format!("This partition loses {} of its {}.", replicas - hit.left(), count(replicas, "copy"));
+    let loses = match hit.left() {
+        0 => "Every broker with a copy of this partition goes down.".to_owned(),
+        left => format!("This partition loses {} of its {replicas} copies.", replicas - left),
+    };
     let (part, knob) = weakest(design, outage);
     let verdict = Verdict { down: hit.down.clone(), ..Verdict::broken(part, knob, says) };
     let verdict =
@@ -59,6 +62,7 @@ fn weakest(design: &Design, outage: Outage) -> (Part, Knob) {
     let spare = usize::from(topic.replication_factor - topic.needs_in_sync());
     let in_one_zone = usize::from(topic.replication_factor).div_ceil(cluster.zones().len());
     match outage {
+        Outage::Zone if cluster.zones().len() == 1 => (Part::Cluster, Knob::Zones),
         _ if spare == 0 && topic.replication_factor < 3 => (Part::Topic, Knob::ReplicationFactor),
         Outage::Zone if spare > 0 && in_one_zone > spare => (Part::Cluster, Knob::Zones),
         Outage::Zone if spare > 0 => (Part::Cluster, Knob::RackAware),

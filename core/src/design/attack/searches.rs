@@ -3,7 +3,7 @@
 use super::trial::{Trial, judge, producer, script};
 use super::{Verdict, Work};
 use crate::checker::Model;
-use crate::checker::durability::{Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence};
+use crate::checker::durability::{Action, Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence};
 use crate::command::Acks;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
@@ -61,7 +61,7 @@ fn unacknowledged(design: &Design, replicas: u8) -> Verdict {
     let steps = [
         "The producer sends a record and counts it as delivered.",
         "The leader crashes before the record arrives.",
-        "No broker has it, and nobody sends it again.",
+        "The record is lost. No broker has it, and nobody sends it again.",
     ];
     let verdict = Verdict::broken(Part::Producer, Knob::Acks, says).shown_by(script, &steps);
     judge(vec![Trial { verdict, breaks: |played| played.number(&Quantity::Stored) == 0 }], "The record was stored.")
@@ -121,18 +121,28 @@ fn loss(inquiry: &Inquiry) -> Verdict {
         let (states, failures, records) =
             (count(inquiry.states(), "state"), count(faults, "failure"), count(records, "record"));
         return Verdict::kept(format!(
-            "A search of all {states} found no loss. It tried crashes, power cuts and slow brokers. Limits: \
-             {failures}, {records}, {epochs} leader epochs."
+            "A search of all {states} found no loss. A failure is a crash, a power cut that wipes recent writes, a \
+             broker declared dead, or followers falling out of sync. Limits: {failures}, {records}, {epochs} leader \
+             epochs."
         ));
     };
     let run = in_causal_order(question, &inquiry.run_to(found));
     let before = [question.initial()].into_iter().chain(run.iter().map(|(_, state)| *state));
-    let steps =
-        before.zip(&run).map(|(before, (action, after))| sentence_case(sentence(*action, &before, after)) + ".");
+    let (mut steps, mut failures) = (Vec::new(), 0);
+    // That a broker hears of a change is plain from what it does next.
+    for (before, (action, after)) in before.zip(&run).filter(|(_, (action, _))| !matches!(action, Action::Learn { .. }))
+    {
+        let (says, faults) = (sentence(*action, &before, after), question.faults(&before, *action));
+        failures += faults;
+        steps.push(sentence_case(if faults > 0 { format!("Failure {failures}: {says}.") } else { format!("{says}.") }));
+    }
+    steps.push("Record m0 was acknowledged, but the current leader doesn't have it, so it is lost.".to_owned());
     let (part, knob, why) = weakest(question.knobs(), found.cost.faults);
     let says = format!("A record is lost after {}. {why}", count(found.cost.faults, "failure"));
     let script = play(question, &run).ok().map(|played| played.script.to_string());
-    Verdict { script, steps: steps.collect(), ..Verdict::broken(part, knob, says) }
+    // What comes before the first producer only sets the cluster up.
+    let script = script.map(|script| script.replacen("\nproducer ", "\nmark show\nproducer ", 1));
+    Verdict { script, steps, ..Verdict::broken(part, knob, says) }
 }
 
 /// The first safeguard that is missing, in the order in which they depend on each other.

@@ -42,6 +42,12 @@ impl Played {
         quantity.read(&Sight::new(&self.0, self.0.len())).unwrap_or(0)
     }
 
+    /// Whether a record was sent that no consumer got.
+    pub(super) fn misses_one(&self) -> bool {
+        let sent = self.0.events().iter().filter(|event| matches!(event.kind, EventKind::RecordAccumulated { .. }));
+        self.read().len() < sent.count()
+    }
+
     /// The records that consumers got, in that order.
     pub(super) fn read(&self) -> Vec<RecordId> {
         let polls = self.0.events().iter().filter_map(|event| match &event.kind {
@@ -84,6 +90,11 @@ pub(super) fn producer(design: &Design, number: u8) -> Command {
         ..ProducerSettings::default()
     };
     Command::Producer { id: ProducerIndex(number), settings }
+}
+
+/// A producer for a run that is about something else. A stage shows its `acks`, so that is the design's.
+pub(super) fn writer(design: &Design) -> String {
+    format!("producer p1 acks={}", design.producer.acks)
 }
 
 /// The lines that let so much time pass. One `wait` is 30 days at most.

@@ -53,9 +53,10 @@ impl Sizing {
     pub fn figures(&self) -> Vec<Figure> {
         let first = [self.cost_figure(), self.latency_figure(), self.disk_figure(), self.network_figure()];
         let groups = self.design.groups.iter().map(|group| self.lag_figure(group));
+        let deliveries = self.design.groups.iter().map(|group| self.delivery_figure(group));
         let load = [self.load_figure(), self.parallelism_figure()];
         let last = [self.failover_figure(), self.recovery_figure(), self.record_figure()];
-        first.into_iter().chain(groups).chain(load).chain(self.guarantees()).chain(last).collect()
+        first.into_iter().chain(groups).chain(load).chain(self.guarantees()).chain(deliveries).chain(last).collect()
     }
 
     fn cost_figure(&self) -> Figure {
@@ -153,11 +154,13 @@ impl Sizing {
         let (load, speed, growth) = (self.consumer_load(group), self.consumer_speed(group), self.lag_growth(group));
         let normal = match growth {
             0 => Reading::fine(format!("{} busy", percent(scaled(load, MILLION, speed)))),
-            _ => Reading::bad(format!("lag +{}/s", counted(growth))),
+            _ => Reading::bad(format!("lag grows by {}/s", counted(growth))),
         };
         let degraded = match self.failover_ms().filter(|_| self.brokers_to_spare() > 0) {
-            Some(_) if growth > 0 => None,
-            Some(ms) => Some(Reading::fine(format!("lag {}", counted(scaled(load, ms, 1_000))))),
+            Some(ms) if growth > 0 => {
+                Some(Reading::bad(format!("plus a backlog of {}", counted(scaled(load, ms, 1_000)))))
+            }
+            Some(ms) => Some(Reading::fine(format!("a brief backlog of {}", counted(scaled(load, ms, 1_000))))),
             None => Some(Reading::bad("stalls")),
         };
         let (partitions, load, speed) =
@@ -168,9 +171,10 @@ impl Sizing {
             normal,
             degraded,
             how: format!(
-                "It has {partitions}, at worst the fullest, so it gets {load} records a second at the peak. It can \
-                 process {speed}. When a broker crashes, records pile up at that rate until there is a new leader. As \
-                 a rule of thumb, upserts cost {upsert}% of a consumer's speed and transactions {transaction}%."
+                "It reads {partitions}. With the worst assignment, that is {load} records a second at the peak. It \
+                 can process {speed}. When a broker crashes, up to {load} records a second pile up until there is a \
+                 new leader. As a rule of thumb, upserts cost {upsert}% of a consumer's speed and transactions \
+                 {transaction}%."
             ),
             basis: Basis::Run { within: "5% of the records sent" },
         }
@@ -192,10 +196,10 @@ impl Sizing {
         };
         let (share, peak) = (percent(self.fullest()), counted(self.workload.peak_rate()));
         Figure {
-            name: "Fullest partition".to_owned(),
+            name: "Busiest partition".to_owned(),
             normal: Reading::fine(format!("{}/s, {share}", counted(self.at_peak(self.fullest())))),
             degraded: None,
-            how: format!("{spread} The fullest partition gets {share} of {peak} records a second at the peak."),
+            how: format!("{spread} The busiest partition gets {share} of {peak} records a second at the peak."),
             basis: Basis::Run { within: "1% of the records sent" },
         }
     }
@@ -237,9 +241,9 @@ impl Sizing {
             normal: self.recovery_ms().map_or(Reading::bad("never recovers"), |ms| Reading::fine(time(ms))),
             degraded: None,
             how: format!(
-                "An empty broker has to copy up to {disk} from the other replicas. Each broker can give that whatever \
-                 average traffic leaves of its {network}/s, and the slowest transfer sets the time. Without a second \
-                 copy or spare network, it never finishes."
+                "An empty broker has to copy up to {disk} from the other replicas. Each broker has {network}/s. \
+                 Copying uses the bandwidth that average traffic leaves free, and the slowest transfer sets the time. \
+                 Without a second copy or spare network, it never finishes."
             ),
             basis: Basis::RuleOfThumb,
         }
@@ -256,8 +260,8 @@ impl Sizing {
             normal: Reading::fine(bytes(self.stored_bytes())),
             degraded: None,
             how: format!(
-                "Records of {sent} are sent {records} to a batch: the first, and those that arrive within linger.ms, \
-                 up to batch.size. They share a 61-byte header. {compressed}"
+                "A record is {sent}. A batch collects records for linger.ms, up to batch.size, so on average it holds \
+                 {records}. Each batch adds a 61-byte header. {compressed}"
             ),
             basis: Basis::RuleOfThumb,
         }

@@ -51,10 +51,38 @@ impl Sizing {
     pub fn delivery(&self, group: &Group) -> &'static str {
         let is_repeated = self.retries_duplicate() && !self.ignores_repeats(group);
         match group.commit {
-            Commit::BeforeWork if is_repeated => "may skip or repeat",
+            Commit::BeforeWork if is_repeated => "no guarantee",
             Commit::BeforeWork => "at most once",
+            _ if self.design.topic.cleanup.compacts() && self.key().is_some_and(|key| key.values.is_some()) => {
+                "latest values"
+            }
             _ if self.ignores_repeats(group) || (self.is_atomic(group) && !is_repeated) => "exactly once",
             _ => "at least once",
+        }
+    }
+
+    fn order(&self) -> String {
+        let topic = &self.design.topic;
+        match self.key().filter(|key| key.values.is_some()) {
+            None if topic.partitions > 1 && self.key().is_some() => "none, every key differs".to_owned(),
+            None if topic.partitions > 1 => "none without a key".to_owned(),
+            Some(_) if topic.partitions > 1 && self.hashes_differ() => "lost across clients".to_owned(),
+            _ if self.retries_reorder() => "lost on a retry".to_owned(),
+            Some(key) if topic.partitions > 1 => format!("per {}", key.name),
+            _ => "the whole topic".to_owned(),
+        }
+    }
+
+    pub(super) fn delivery_figure(&self, group: &Group) -> Figure {
+        Figure {
+            name: format!("Delivery: {}", group.name),
+            normal: Reading::fine(self.delivery(group)),
+            degraded: None,
+            how: "After a crash, a consumer that commits before its work skips records, and one that commits \
+                  afterwards repeats them. An upsert hides repeats in a database, and a transaction hides them in a \
+                  topic. From a compacted topic, a slow consumer may only get each key's latest value."
+                .to_owned(),
+            basis: Basis::Rule,
         }
     }
 
@@ -69,44 +97,41 @@ impl Sizing {
         let (topic, spare) = (&self.design.topic, self.brokers_to_spare());
         let (copies, needed) = (count(topic.replication_factor, "copy"), topic.needs_in_sync());
         let survives = match (spare, self.can_spare_a_zone()) {
-            (0, _) => Reading::bad("no broker"),
-            (_, true) => Reading::fine(format!("{} or a zone", count(spare, "broker"))),
-            (_, false) => Reading::fine(format!("{}, no zone", count(spare, "broker"))),
+            (0, _) => Reading::bad("none"),
+            (_, true) => Reading::fine(format!("{} or 1 zone", count(spare, "broker"))),
+            (_, false) => Reading::fine(format!("{}, but not a zone", count(spare, "broker"))),
         };
         let then = match spare {
             0 => Reading::bad("stopped"),
             1 => Reading::fine("no more"),
-            _ => Reading::fine(format!("{} more", spare - 1)),
+            _ => Reading::fine(count(spare - 1, "more broker")),
         };
-        let order = match self.key().filter(|key| key.values.is_some()) {
-            _ if self.retries_reorder() => "lost on a retry".to_owned(),
-            _ if topic.partitions == 1 => "the whole topic".to_owned(),
-            Some(_) if self.hashes_differ() => "lost across clients".to_owned(),
-            Some(key) => format!("per {}", key.name),
-            None => "none".to_owned(),
+        let copies_then = match self.copies_at_least() {
+            0 => "never acknowledged".to_owned(),
+            copies => format!("at least {copies}"),
         };
         [
             figure(
-                "Can do without",
+                "Outages it can take",
                 survives,
                 Some(then),
                 format!(
                     "Each partition has {copies} and needs {needed} in sync. With fewer, acks=all is refused and \
-                     consumers get nothing new. For zones, each partition's replicas were counted. The controllers \
-                     are assumed to keep their majority."
+                     consumers get nothing new. The controllers are assumed to keep their majority."
                 ),
             ),
             figure(
                 "Copies when acknowledged",
-                Reading::fine(format!("at least {}", self.copies_at_least())),
+                Reading::fine(copies_then),
                 None,
                 "With acks=all, a record is on at least min.insync.replicas brokers. With acks=1 it may only be on \
-                 the leader, and with acks=0 nowhere. It is lost if all of those copies are."
+                 the leader, and with acks=0 nowhere. With acks=all, it takes a failure just to get down to that \
+                 minimum, because every replica in sync must have the record."
                     .to_owned(),
             ),
             figure(
                 "Order",
-                Reading::fine(order),
+                Reading::fine(self.order()),
                 None,
                 "Only a partition has an order, so records stay in order if they have the same key and all producers \
                  hash it the same way. Without idempotence, a retry can land after a later record, unless only one \
@@ -118,8 +143,7 @@ impl Sizing {
                 Reading::fine(if self.retries_duplicate() { "on a retry" } else { "none from retries" }),
                 None,
                 "When a reply is lost, the producer sends the batch again, and only idempotence lets the broker \
-                 recognise it. Consumers can also repeat work after a crash; each sink in the picture says what it \
-                 gets."
+                 recognise it."
                     .to_owned(),
             ),
         ]

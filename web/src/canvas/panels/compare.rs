@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::design::{Brief, Design, Example, Figure, Sizing};
+use kafka_lab::design::{Brief, Design, Difference, Example, Figure, Sizing};
 use leptos::prelude::*;
 
 use super::figures::reading;
@@ -39,6 +39,13 @@ pub(super) fn Compare(board: Board, rival: RwSignal<Option<Rival>>) -> impl Into
         let choices = examples.iter().map(|example| choice(Rival::of(&brief, example))).collect_view();
         view! { <p class="canvas-choices" hidden=examples.is_empty()><span>{label}</span>{choices}</p> }.into_any()
     };
+    // The table would begin below the fold.
+    Effect::new(move |before: Option<()>| {
+        let panel = document().get_element_by_id("canvas-panel");
+        if let Some(panel) = rival.get().and(before).and(panel) {
+            request_animation_frame(move || panel.scroll_into_view());
+        }
+    });
     let pin = move |_| {
         let design = board.sizing.get_untracked().design.clone();
         rival.set(Some(Rival { name: words::PINNED.to_owned(), why: words::PINNED_WHY.to_owned(), design }));
@@ -67,8 +74,11 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
     Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get()));
     board.keep_attacking();
     let knobs = move || {
-        let mine = &board.sizing.get().design;
-        let rows = mine.differences(&theirs.get().design).into_iter().map(|differs| {
+        let both = [board.sizing.get(), theirs.get()];
+        let [mine, other] = both.each_ref().map(|sizing| &sizing.design);
+        let matters =
+            |it: &Difference| both.iter().any(|of| of.design.knobs_in_use(it.part, &of.workload).contains(&it.knob));
+        let rows = mine.differences(other).into_iter().filter(matters).map(|differs| {
             let name = format!("{}: {}", mine.name_of(differs.part), differs.knob.name());
             (name, [differs.left, differs.right].map(|position| view! { <b>{position}</b> }.into_any()))
         });
@@ -77,8 +87,13 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
     };
     let promises = move || {
         let rows = board.promises.get().into_iter().enumerate().map(|(place, promise)| {
-            let verdicts =
+            let mut verdicts =
                 [board.attacking.verdict(place).filter(|_| board.is_current.get()), attacking.verdict(place)];
+            if let [Some(mine), Some(theirs)] = &mut verdicts
+                && mine.says == theirs.says
+            {
+                words::SAME.clone_into(&mut theirs.says);
+            }
             let cells = verdicts.map(|verdict| {
                 let (outcome, says) = verdict.map(|verdict| (verdict.outcome, verdict.says)).unzip();
                 view! { {mark(outcome)} {says} }.into_any()

@@ -24,12 +24,19 @@ pub(super) fn Findings(pasting: Pasting) -> impl IntoView {
         Some(view! {
             <h3>{heading}</h3>
             <ol class="canvas-findings">{items.collect_view()}</ol>
+            {move || listed(words::UNJUDGED, pasting.unjudged.get())}
             {topics(pasting, &cluster)}
         })
     };
     let notes =
         move || listed(words::NOT_UNDERSTOOD, pasting.cluster.get()?.notes.iter().map(ToString::to_string).collect());
-    view! { <p role="status">{move || status()}</p> {move || found()} {move || notes()} }
+    let health = move || {
+        let cluster = pasting.cluster.get()?;
+        let ill = cluster.topics.iter().filter(|topic| !topic.health.is_empty());
+        let lines = ill.map(|topic| format!("{}: {}", topic.design.topic.name, topic.health.join(" ")));
+        listed(words::HEALTH, lines.collect())
+    };
+    view! { <p role="status">{move || status()}</p> {move || health()} {move || found()} {move || notes()} }
 }
 
 fn finding(pasting: Pasting, cluster: &Cluster, place: usize, found: Finding) -> AnyView {
@@ -63,7 +70,7 @@ fn topics(pasting: Pasting, cluster: &Cluster) -> AnyView {
     });
     let about = move || {
         let topic = pasting.cluster.get()?.topics.get(pasting.shown.get())?.clone();
-        Some((listed(words::HEALTH, topic.health), listed(words::ASSUMED, topic.assumed)))
+        listed(words::ASSUMED, topic.assumed)
     };
     view! {
         <label class="canvas-row">
@@ -80,5 +87,5 @@ fn topics(pasting: Pasting, cluster: &Cluster) -> AnyView {
 fn listed(heading: &'static str, lines: Vec<String>) -> Option<AnyView> {
     lines.first()?;
     let items = lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
-    Some(view! { <h3>{heading}</h3><ul class="canvas-notes">{items}</ul> }.into_any())
+    Some(view! { <h3>{heading}</h3><ul class="canvas-notes" tabindex="0">{items}</ul> }.into_any())
 }

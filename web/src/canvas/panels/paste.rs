@@ -32,8 +32,10 @@ pub(super) struct Pasting {
     /// The place of the topic that is on the canvas.
     pub shown: RwSignal<usize>,
     pub progress: RwSignal<(usize, usize)>,
-    /// None while the audit is under way.
+    /// None until the audit has found something or is over.
     pub findings: RwSignal<Option<Vec<Finding>>>,
+    /// Promises that no attack could decide.
+    pub unjudged: RwSignal<Vec<String>>,
     slices: Slices,
 }
 
@@ -47,6 +49,7 @@ impl Pasting {
             shown: RwSignal::default(),
             progress: RwSignal::default(),
             findings: RwSignal::default(),
+            unjudged: RwSignal::default(),
             slices: Slices::new(),
         }
     }
@@ -62,14 +65,24 @@ impl Pasting {
         self.cluster.set(Some(Arc::new(cluster)));
         self.slices.run(move || {
             let has_more = audit.work();
-            self.progress.set(audit.progress());
-            if !has_more {
-                let findings = audit.findings();
-                self.show(findings.first().and_then(|worst| worst.topics.first().copied()).unwrap_or(0));
-                self.findings.set(Some(findings));
+            // The worst are found first, and the last searches take longest.
+            if !has_more || audit.progress() != self.progress.get_untracked() {
+                self.progress.set(audit.progress());
+                self.unjudged.set(audit.unjudged());
+                self.list(Some(audit.findings()).filter(|findings| !has_more || !findings.is_empty()));
             }
             has_more
         });
+    }
+
+    fn list(self, findings: Option<Vec<Finding>>) {
+        let before = self.findings.get_untracked();
+        if let (None, Some(first)) = (&before, &findings) {
+            self.show(first.first().and_then(|worst| worst.topics.first().copied()).unwrap_or(0));
+        }
+        if before != findings {
+            self.findings.set(findings);
+        }
     }
 
     /// A cluster doesn't say what its records' key is, so that is the brief's first.

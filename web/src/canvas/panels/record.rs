@@ -25,6 +25,9 @@ pub(super) fn Record(board: Board) -> impl IntoView {
     let (brief, mine) = (board.opened.get_value().brief, board.sizing.get_untracked());
     let references = brief.references.iter().map(|example| Rival::of(&brief, example));
     let other = references.max_by_key(|rival| rival.design.differences(&mine.design).len());
+    // Any earlier, it would give a solution away.
+    let is_solved = Memo::new(move |_| board.score().is_some_and(|score| score.solved));
+    let other = move || other.clone().filter(|_| is_solved.get());
     let is_waiting = move || questions.with(Vec::is_empty);
     view! {
         <p class="note">{move || if is_waiting() { words::NEEDS_ATTACK } else { words::QUESTIONS }}</p>
@@ -33,7 +36,7 @@ pub(super) fn Record(board: Board) -> impl IntoView {
                 children=move |asked| question(board, asked, typed)/>
             <Taking board answers/>
             <Sheet board answers/>
-            {other.map(|rival| view! { <h3>{words::ANOTHER_WAY}</h3><SideBySide board rival/> })}
+            {move || other().map(|rival| view! { <h3>{words::ANOTHER_WAY}</h3><SideBySide board rival/> })}
         </div>
     }
 }

@@ -40,6 +40,7 @@ pub(super) fn Brokers(board: Board, is_live: bool) -> impl IntoView {
             {move || zones()}
         </div>
         <p class="design-legend design-fact" aria-hidden="true">
+            <span class="is-down" hidden=move || down.with(Vec::is_empty)><i></i>{words::DOWN}</span>
             <span hidden=move || !has_hot()><i class="is-leader is-hot"></i>{words::HOT}</span>
             <span><i class="is-leader"></i>{words::LEADER}</span>
             <span><i></i>{words::FOLLOWER}</span>
@@ -66,7 +67,7 @@ fn broker(board: Board, is_live: bool, sizing: &Sizing, place: usize, is_down: b
     let name = format!("broker {}", sizing.design.cluster.brokers[place].id);
     view! {
         <div class="design-broker" class:is-down=is_down on:click=opens(board, is_live, Part::Cluster, Knob::Brokers)>
-            <p><b>{name}</b> " " {is_down.then_some(words::DOWN)}</p>
+            <p><b>{name}</b> " " <span class="unseen">{is_down.then_some(words::DOWN)}</span></p>
             <p class="design-fact" class:unseen=is_drawn>{words::holds(leads, here.len() - leads)}</p>
             <p class="design-cells" class:is-numbered=is_numbered aria-hidden="true"
                 on:click=opens(board, is_live, Part::Topic, Knob::Partitions)>{cells.collect_view()}</p>

@@ -1,6 +1,6 @@
 //! A knob where it acts: its position in a few words, which opens to its choices and to what turning it has changed.
 
-use kafka_lab::design::{Figure, Knob, Part};
+use kafka_lab::design::{Design, Figure, Knob, Part};
 use leptos::prelude::*;
 
 use crate::canvas::board::Board;
@@ -26,7 +26,12 @@ pub(super) fn Knobs(board: Board, is_live: bool, part: Part) -> impl IntoView {
 }
 
 fn setting(board: Board, is_live: bool, part: Part, knob: Knob) -> AnyView {
-    let says = move || words::setting(&board.sizing.get().design, part, knob);
+    let says = move || {
+        let sizing = board.sizing.get();
+        let consumers = sizing.design.get(part, knob).parse::<usize>().ok().filter(|_| knob == Knob::Consumers);
+        let idle = consumers.and_then(|all| all.checked_sub(sizing.partitions_in_use())).filter(|idle| *idle > 0);
+        words::setting(&sizing.design, part, knob) + &idle.map(words::idle).unwrap_or_default()
+    };
     if !is_live {
         return view! { <span>{move || says()}</span> }.into_any();
     }
@@ -58,7 +63,7 @@ fn Dial(board: Board, part: Part, knob: Knob, blame: Memo<Vec<String>>) -> impl 
     }
     let notes = RwSignal::new(Vec::<String>::new());
     let choices = values.into_iter().map(|value| {
-        let (label, this, before) = (knob.label(&value), value.clone(), before.clone());
+        let (label, this, before) = (choice_label(&before.design, part, knob, &value), value.clone(), before.clone());
         // From the design as it was, so that a knob that gave way to one choice comes back with the next.
         let turn = move |_| {
             let mut design = before.design.clone();
@@ -79,7 +84,7 @@ fn Dial(board: Board, part: Part, knob: Knob, blame: Memo<Vec<String>>) -> impl 
     use_window_event(leptos::ev::focusin, move |event| close_if_outside(&event));
     // Its end first, so that all of it is scrolled into view.
     request_animation_frame(|| {
-        [".design-dial > button", ".design-dial [aria-pressed=true]"].into_iter().for_each(crate::app::focus)
+        [".design-leave button", ".design-dial [aria-pressed=true]"].into_iter().for_each(crate::app::focus)
     });
     let lines = |class: &'static str, lines: Vec<String>| {
         lines.into_iter().map(|line| view! { <p class=class>{line}</p> }).collect_view()
@@ -94,9 +99,21 @@ fn Dial(board: Board, part: Part, knob: Knob, blame: Memo<Vec<String>>) -> impl 
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}
             </div>
-            <button class="button-plain" type="button" on:click=move |_| board.close()>{words::DONE}</button>
+            <p class="design-leave">
+                <button class="button-plain" type="button" on:click=move |_| board.close()>{words::DONE}</button>
+                <button class="button-plain" type="button" on:click=move |_| board.attack_in_view()>
+                    {words::ATTACK_NOW}
+                </button>
+            </p>
         </div>
     }
+}
+
+/// A switch's positions are named as in the picture, since "true" alone says little.
+fn choice_label(design: &Design, part: Part, knob: Knob, value: &str) -> String {
+    let mut turned = design.clone();
+    let is_switch = value.parse::<bool>().is_ok() && turned.set(part, knob, value).is_ok();
+    if is_switch { words::setting(&turned, part, knob) } else { knob.label(value) }
 }
 
 /// What has become bad or stopped being bad comes first.

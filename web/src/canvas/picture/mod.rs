@@ -33,6 +33,7 @@ pub(super) fn Picture(board: Board, is_live: bool) -> impl IntoView {
                     {move || sizing.get().workload.source.clone()}
                 </h3>
                 <p class="design-fact">{move || words::peak(&counted(sizing.get().workload.peak_rate()))}</p>
+                <p class="design-fact">{move || words::average(&counted(sizing.get().workload.rate.into()))}</p>
                 <Knobs board is_live part=Part::Producer/>
             </div>
             <div class="design-kafka">
@@ -98,5 +99,5 @@ fn members(sizing: &Sizing, group: &Group) -> AnyView {
 
 fn sink(sizing: &Sizing, group: &Group) -> AnyView {
     let kind = sizing.workload.reader(&group.name).sink.word();
-    view! { <b>{kind}</b> " " <span class="design-fact">{sizing.delivery(group)}</span> }.into_any()
+    view! { <b>{kind}</b> ": " <span class="design-fact">{sizing.delivery(group)}</span> }.into_any()
 }
