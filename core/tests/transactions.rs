@@ -58,7 +58,7 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
           1001 Broker 1 notes that x1 has a transaction open.
           1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
           1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
-          1200 Producer p2 commits its transaction.
+          1200 Producer p2 asks to commit its transaction.
           1201 Broker 1 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
           1201 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
           1202 Partition 0: Consumer c1 reads offsets 0 and 1. Its position is now 2, the next offset it will read.
@@ -142,7 +142,7 @@ fn what_was_decided_outlasts_its_coordinator() {
         &expect![[r#"
           1000 Producer p2 begins a transaction.
           1004 Broker 2 notes that x1 has a transaction open.
-          1600 Producer p2 commits its transaction.
+          1600 Producer p2 asks to commit its transaction.
           1603 Broker 2 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
           1604 Producer p2 has no transaction open.
          10126 Broker 3 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
@@ -169,7 +169,7 @@ fn offsets_count_with_their_transaction() {
           1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
           1100 Producer p2 begins a transaction.
           1101 Broker 1 notes that x1 has a transaction open.
-          1300 Producer p2 commits its transaction.
+          1300 Producer p2 asks to commit its transaction.
           1301 Broker 1 has decided: the transaction of x1 is committed. Each of its partitions gets a marker.
           1301 Broker 1 notes that the transaction of x1 is over. Every partition has its marker.
           1302 Producer p2 has no transaction open.

@@ -9,7 +9,7 @@ pub(super) const STORIES: &str = "The same stories, on a real cluster";
 /// Before and behind the version, before and behind the date.
 pub(super) const PLAYED: [&str; 3] = [
     "Three brokers and three controllers running Apache Kafka ",
-    " played the same scripts as the lab, with real crashes, frozen processes and cut \
+    " executed the same scripts as the lab, with real crashes, frozen processes and cut \
         connections. The last time was on ",
     ". At each mark, both were asked who leads, who is in sync, what is in every log, and what the clients were told.",
 ];

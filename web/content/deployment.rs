@@ -31,7 +31,8 @@ pub(super) const NOTE: &str = "Each row of a picture is a partition, and its col
     Red means it has no reader. The time without a reader is added up over all partitions.";
 pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records, so the longer its \
     work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
-    what to read in the reply to its next heartbeat, every 5 s. So with short work, the old protocols can be quicker. \
+    what to read in the reply to its next heartbeat, every 5 s. So with short work or quick restarts, the old \
+    protocols can do better. They also cover a quick stop and start in a single rebalance. \
     Consumers commit every 5 s and when they are stopped cleanly.";
 
 /// Under the numbers of a way in which members could not come back.

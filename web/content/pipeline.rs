@@ -28,9 +28,12 @@ pub(super) const BROKEN: &str = "broken";
 pub(super) const WATCH: &str = "Watch";
 pub(super) const STEPS: &str = "steps";
 
-pub(super) const NOTE: &str = "A state is counted once, however many ways lead to it. Where it says “kept”, the lab \
-    has checked every state. Where it says “broken”, click to watch the shortest run. You will go through its \
-    messages one by one.";
-pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. A failure is a connection that \
-    breaks, an order that can't be handled, or a program that is replaced although it is still running. Brokers don't \
-    fail here, and their replies arrive at once.";
+pub(super) const FAILS: &str = "The program had to abort a transaction.";
+pub(super) const DISCONNECTS: &str = "A connection broke, so a request was sent again, and both copies could arrive.";
+pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on.";
+pub(super) const REASSIGNED: &str = "The partition went to another member, but its former owner carried on.";
+
+pub(super) const NOTE: &str =
+    "Where it says “kept”, the lab has checked every state. Select “broken” to watch the shortest run.";
+pub(super) const NOT_MODELLED: &str =
+    "The pipeline handles two orders on one broker. Brokers don't fail here, and their replies arrive at once.";

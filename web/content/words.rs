@@ -181,7 +181,7 @@ pub(crate) mod practice {
     pub(crate) const KAFKAS: &str = " This is what Kafka does.";
     /// The same of a setting.
     pub(crate) const TO_CHOOSE: &str = " This is the one to choose.";
-    pub(crate) const NOT_ALWAYS: &str = " But another failure breaks it.";
+    pub(crate) const NOT_ALWAYS: &str = " Now try the other failures with this rule.";
     pub(crate) const GOALS: &str = "Your goals";
     pub(crate) const REACHED: &str = "Solved in ";
     /// Before the number of moves that are enough.

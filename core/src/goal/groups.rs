@@ -2,7 +2,7 @@
 
 use super::{Fate, Sight, work};
 use crate::event::{EventKind, Subject};
-use crate::groups::GroupRequest;
+use crate::groups::{GroupPhase, GroupRequest};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
 use crate::words::{Noun, Sentence, partition_name};
 use crate::world::{Body, World};
@@ -27,6 +27,8 @@ pub enum OfGroup {
     StoppedSeconds,
     /// How often the group has agreed: its generation, or its epoch.
     Generation,
+    /// The same, counting a rebalance as soon as it starts.
+    Rebalances,
     /// The member that last worked out who gets what, by number; none if the coordinator did.
     Assigner,
     /// How many commits were refused.
@@ -37,11 +39,12 @@ pub enum OfGroup {
     Missed,
 }
 
-const ALONE: [(&str, OfGroup); 8] = [
+const ALONE: [(&str, OfGroup); 9] = [
     ("unread", OfGroup::Unread),
     ("stopped", OfGroup::Stopped),
     ("stopped-seconds", OfGroup::StoppedSeconds),
     ("generation", OfGroup::Generation),
+    ("rebalances", OfGroup::Rebalances),
     ("assigner", OfGroup::Assigner),
     ("refused", OfGroup::Refused),
     ("done-twice", OfGroup::DoneTwice),
@@ -89,6 +92,10 @@ impl OfGroup {
                 Some(stopped_ms / 1_000)
             }
             OfGroup::Generation => groups.first().and_then(|group| world.group_state(*group)).map(|(_, at)| at.into()),
+            OfGroup::Rebalances => {
+                let (phase, generation) = world.group_state(*groups.first()?)?;
+                Some(i64::from(generation) + i64::from(phase == GroupPhase::PreparingRebalance))
+            }
             OfGroup::Assigner => assigner(sight).map(|member| i64::from(member.0)),
             OfGroup::Refused => {
                 let is_refused = |kind: &EventKind| matches!(kind, EventKind::CommitRefused { .. });
@@ -128,6 +135,7 @@ impl OfGroup {
             OfGroup::Stopped => say("partitions that stopped"),
             OfGroup::StoppedSeconds => say("time without a reader, added up over the partitions, in seconds"),
             OfGroup::Generation => say("generation of the group"),
+            OfGroup::Rebalances => say("rebalances that have started"),
             OfGroup::Assigner => say("member that worked out who gets what"),
             OfGroup::Refused => say("refused commits"),
             OfGroup::DoneTwice => say("records that were processed more than once"),

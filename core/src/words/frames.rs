@@ -39,7 +39,8 @@ fn rule_at_work(world: &World) -> Sentence {
         return built;
     }
     if leading.followers.is_empty() {
-        if world.consumers.is_empty() {
+        // With transactions, "committing" would mean something else.
+        if world.consumers.is_empty() || world.has_transactions() {
             return say;
         }
         return say.say("Reading and committing don't delete anything from a log.");
@@ -200,6 +201,7 @@ pub fn caption_of_partitions(world: &World) -> Sentence {
             .say(" of the ")
             .noun(Noun::Data, all)
             .say(" records."),
+        _ if world.has_transactions() => say,
         _ => say.say("Each partition is a separate log with its own offsets."),
     }
 }

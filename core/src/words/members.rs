@@ -34,7 +34,8 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
             let is_out = member.step == Step::Outside && !member.owned.is_empty();
             let reads = reads_words(if is_out { "still working on" } else { "reads" }, &reads);
             // A phone has room for the first line, and the lanes say who reads what.
-            let lines = [busy, stands(member).map(str::to_owned), Some(reads)];
+            let stands = stands(member).map(str::to_owned);
+            let lines = if is_out { [stands, busy, Some(reads)] } else { [busy, stands, Some(reads)] };
             lines.into_iter().flatten().map(|words| Sentence::new().say(words)).collect()
         }
     })
@@ -100,8 +101,8 @@ pub(crate) fn caption_of_groups(groups: &[GroupView]) -> Sentence {
     let two = lanes().find_map(|lane| Some((lane.partition, lane.left_behind().next()?, lane.reader()?)));
     if let Some((partition, behind, reader)) = two {
         let behind = super::names::capital(say.span(endpoint(behind.into())));
-        let partition = behind.say(" still has ").noun(Noun::Data, partition_name(partition));
-        return partition.say(", which is ").span(endpoint(reader.into())).say("'s now.");
+        let partition = behind.say(" is still working on ").noun(Noun::Data, partition_name(partition));
+        return partition.say(", but it now belongs to ").span(endpoint(reader.into())).say(".");
     }
     let alone: Vec<&GroupLane> = lanes().filter(|lane| lane.reader().is_none()).collect();
     match alone.as_slice() {

@@ -71,8 +71,10 @@ fn turned(who: Sentence, is: &Transacting) -> Sentence {
         ProducerStep::Uninitialized | ProducerStep::Initializing => who.say(" asks for a producer id."),
         ProducerStep::Ready => who.say(" has no transaction open."),
         ProducerStep::InTransaction => who.say(" begins a transaction."),
-        ProducerStep::Committing => who.say(" commits its transaction."),
+        ProducerStep::Committing => who.say(" asks to commit its transaction."),
         ProducerStep::Aborting => who.say(" aborts its transaction."),
+        // This error only says that it has to abort. The reply before it has the reason.
+        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => who.say(" can only abort its transaction now."),
         ProducerStep::AbortableError(why) => {
             who.say(" can only abort its transaction now: ").noun(Noun::Danger, why.name()).say(".")
         }
@@ -123,8 +125,8 @@ pub(super) fn label(body: &Body) -> String {
         Body::WriteTxnMarkers { .. } => "commit marker".to_owned(),
         Body::WriteTxnMarkersResponse { .. } => "no marker".to_owned(),
         Body::TxnOffsetCommit { said, .. } => match said.offsets.as_slice() {
-            [(_, only)] => format!("commit {only}, if I do"),
-            all => format!("commit {} offsets, if I do", all.len()),
+            [(_, only)] => format!("add offset {only}"),
+            all => format!("add {} offsets", all.len()),
         },
         Body::TxnOffsetCommitResponse { answer: Err(error), .. } => in_words(error.name()),
         _ => String::new(),
@@ -181,17 +183,21 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
     if !IN_WORLDS || is == ProducerIdAndEpoch::NONE {
         return Vec::new();
     }
-    let say = Sentence::new();
-    let whose = producer.settings.transactional_id.map_or_else(String::new, |id| format!(" of {id}"));
-    // Where there is room for one line alone, the epoch says more.
-    let epoch = say.say(format!("{PRODUCER_EPOCH}{}{whose}", is.epoch));
-    let mut lines = vec![epoch, Sentence::new().say(format!("{PRODUCER_ID}{}", is.id))];
+    // A phone has room for one line, so the counter that matters to this producer comes first.
+    let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
+    let lines = match producer.settings.transactional_id {
+        Some(whose) => [format!("{epoch} of {whose}"), id],
+        None if producer.sequences.next > 0 => [format!("{id}, sequence {}", producer.sequences.next - 1), epoch],
+        None => [id, epoch],
+    };
+    let mut lines = Vec::from(lines.map(|line| Sentence::new().say(line)));
     let say = Sentence::new();
     lines.extend(producer.transacting.as_deref().and_then(|at| match at.step() {
         ProducerStep::Uninitialized | ProducerStep::Initializing | ProducerStep::Ready => None,
         ProducerStep::InTransaction => Some(say.say("in a transaction")),
         ProducerStep::Committing => Some(say.say("committing")),
         ProducerStep::Aborting => Some(say.say("aborting")),
+        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => Some(say.noun(Noun::Danger, "has to abort")),
         ProducerStep::AbortableError(why) => Some(say.say("has to abort: ").noun(Noun::Danger, why.name())),
         ProducerStep::FatalError(why) => Some(say.say("can't continue: ").noun(Noun::Danger, why.name())),
     }));

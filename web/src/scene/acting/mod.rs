@@ -68,6 +68,14 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     let name = who.clone();
     let own =
         Memo::new(move |_| acts.with(|acts| acts.iter().filter(|act| act.who == who).cloned().collect::<Vec<_>>()));
+    // A button that was pressed by keyboard may go away. Then the first one of its row gets the focus.
+    let (row, has_keyboard) = (NodeRef::<leptos::html::Div>::new(), StoredValue::new(false));
+    Effect::new(move |_| {
+        own.with(|_| ());
+        if let Some(row) = row.get_untracked().filter(|_| has_keyboard.get_value()) {
+            request_animation_frame(move || _ = has_keyboard.try_set_value(keep_focus(&row)));
+        }
+    });
     let buttons = move || {
         let buttons = own.get().into_iter().map(|Act { does, label, commands, is_possible, .. }| {
             // So that it can be typed, too.
@@ -76,7 +84,8 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
                 false => words::WAITS.to_owned(),
             };
             // Pressed twice, it may have been done already.
-            let act = move |_| {
+            let act = move |event: web_sys::MouseEvent| {
+                has_keyboard.set_value(event.detail() == 0);
                 lab.finish_act();
                 if lab.can_all(&commands).is_ok() {
                     lab.act(&commands);
@@ -90,7 +99,21 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
         });
         buttons.collect_view()
     };
-    view! { <div class="acts-row"><span class="acts-who">{name}</span>{move || buttons()}</div> }
+    view! {
+        <div class="acts-row" role="group" aria-label=name.clone() node_ref=row>
+            <span class="acts-who">{name.clone()}</span>
+            {move || buttons()}
+        </div>
+    }
+}
+
+/// Catches a focus that has fallen to the page. Returns false once the reader has moved on.
+fn keep_focus(row: &web_sys::Element) -> bool {
+    if let Some(focused) = document().active_element().filter(|element| element.tag_name() != "BODY") {
+        return row.contains(Some(&focused));
+    }
+    let first = row.query_selector("button:enabled").ok().flatten();
+    first.is_none_or(|button| button.unchecked_into::<web_sys::HtmlElement>().focus().is_ok())
 }
 
 /// What can be done here, and, once something was, how the run now differs from what it was forked from. `children`

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use kafka_lab::event::Event;
-use kafka_lab::frame::{FrameDifference, Terms};
+use kafka_lab::event::{Event, EventKind};
+use kafka_lab::frame::{FrameDifference, Terms, shows_groups};
 use kafka_lab::ids::{EventId, Tick};
 use kafka_lab::timeline::{Difference, Pair, Side};
 use kafka_lab::words as core_words;
@@ -65,7 +65,12 @@ pub(super) fn List(pair: Arc<Pair>, names: [String; 2], terms: Terms, go: Callba
 /// Routine on both sides is not, nor is what is told in the same words, or in words that were not explained.
 pub(super) fn is_worth_a_line(pair: &Pair, found: &Difference, terms: Terms) -> bool {
     let (left, right) = (event_of(pair, Side::Left, found.left), event_of(pair, Side::Right, found.right));
-    let is_news = |event: Option<&Event>| event.is_some_and(|event| !event.kind.is_bookkeeping());
+    // The picture of a group is about who reads what, not about each fetch.
+    let is_traffic = |event: &Event| {
+        matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. })
+            && shows_groups(pair.run(Side::Left).end())
+    };
+    let is_news = |event: Option<&Event>| event.is_some_and(|event| !event.kind.is_bookkeeping() && !is_traffic(event));
     let is_told = |event: Option<&Event>| event.is_none_or(|event| can_tell(event, terms));
     (is_news(left) || is_news(right))
         && is_told(left)

@@ -21,6 +21,12 @@ pub(super) fn Deployment(lab: Lab) -> impl IntoView {
     let plan = RwSignal::new(Plan::default());
     let outcomes = RwSignal::new(Plan::default().deploy());
     let is_deploying = RwSignal::new(false);
+    // The lesson's last group would look like a result.
+    let set_stage = move || {
+        let script = outcomes.with_untracked(|outcomes| outcomes.first()?.script.clone());
+        script.map(|script| lab.open(&script, false))
+    };
+    set_stage();
     let deploy = move |event: SubmitEvent| {
         event.prevent_default();
         is_deploying.set(true);
@@ -28,6 +34,8 @@ pub(super) fn Deployment(lab: Lab) -> impl IntoView {
         let begin = Timeout::new(20, move || {
             outcomes.set(plan.get_untracked().deploy());
             is_deploying.set(false);
+            set_stage();
+            super::page::look_at(".deployment [type=submit]", ".deployment-ways");
         });
         SendWrapper::new(begin).take().forget();
     };

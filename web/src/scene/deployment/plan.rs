@@ -38,11 +38,11 @@ pub(super) struct Plan {
 impl Default for Plan {
     fn default() -> Self {
         Plan {
-            consumers: 3,
-            partitions: 6,
-            away_s: 5,
+            consumers: 4,
+            partitions: 8,
+            away_s: 30,
             pause_s: 30,
-            work_s: 10,
+            work_s: 15,
             records_a_second: 100,
             together: false,
             kills: false,
@@ -106,7 +106,7 @@ mod tests {
         let plan = Plan::default();
         let (random, fixed) = (plan.deploy(), Plan { has_names: true, ..plan }.deploy());
         assert!(random.iter().all(|outcome| outcome.rolled.rebalances >= 3));
-        assert!(random[1].rolled.stopped_ms < random[0].rolled.stopped_ms);
+        assert!(random.is_sorted_by(|older, newer| newer.rolled.stopped_ms < older.rolled.stopped_ms));
         assert!(fixed.iter().all(|outcome| outcome.rolled.rebalances == 0));
         assert!(random.iter().all(|outcome| outcome.script.is_some() && outcome.repeated == 0));
     }

@@ -1,7 +1,7 @@
 //! The pipelines that are attacked, and what is known of each.
 
 use kafka_lab::command::TransactionVersion;
-use kafka_lab::pipeline::{Pipeline, PipelineSearch, Promise};
+use kafka_lab::pipeline::{Action, Found, Pipeline, PipelineSearch, Promise};
 use kafka_lab::rules::fences::Fences;
 
 use super::words;
@@ -60,13 +60,24 @@ pub(super) fn broken(promise: Promise) -> &'static str {
     }
 }
 
+/// The failures in a run, a sentence for each.
+pub(super) fn causes(found: &Found) -> String {
+    let causes = found.actions.iter().filter_map(|action| match action {
+        Action::Fails(_) => Some(words::FAILS),
+        Action::Disconnects(_) => Some(words::DISCONNECTS),
+        Action::IsReplaced { restarted: true } => Some(words::RESTARTED),
+        Action::IsReplaced { restarted: false } => Some(words::REASSIGNED),
+        Action::Deliver(_) | Action::Works(_) => None,
+    });
+    causes.collect::<Vec<_>>().join(" ")
+}
+
 /// What is known of a pipeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Answer {
     pub attack: Attack,
     pub states: usize,
-    /// In how many steps, and the script that does.
-    pub broken: Vec<(Promise, u8, String)>,
+    pub broken: Vec<Found>,
     /// There is no state left to look at.
     pub is_complete: bool,
 }
@@ -80,6 +91,6 @@ impl Answer {
         self.states = search.states();
         self.is_complete = is_complete;
         let new = search.found().iter().skip(self.broken.len());
-        self.broken.extend(new.map(|found| (found.promise, found.cost.1, found.script.to_string())));
+        self.broken.extend(new.cloned());
     }
 }

@@ -6,7 +6,7 @@ mod attack;
 mod words;
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::pipeline::{PipelineSearch, Promise};
+use kafka_lab::pipeline::{Found, PipelineSearch, Promise};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
 use send_wrapper::SendWrapper;
@@ -40,6 +40,7 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
     let search = move |_| {
         answers.rows.set(Attack::ALL.map(Answer::to).to_vec());
         answers.latest.update(|latest| *latest += 1);
+        super::page::look_at(".beat.open .pipeline > .primary", ".pipeline-attacks");
         answers.clone().go_on(answers.latest.get_untracked(), 0, Attack::ALL[0].search(faults.get_untracked()));
     };
     let choices = (1..=FAULTS_MOST).map(|count| {
@@ -115,20 +116,22 @@ fn matrix(lab: Lab, rows: &[Answer]) -> Option<AnyView> {
 }
 
 /// What the run has come to, once it was shown to its end.
-fn verdict(lab: Lab, attack: Attack, promise: Promise) -> Option<AnyView> {
+fn verdict(lab: Lab, attack: Attack, found: &Found) -> Option<AnyView> {
     let is_over = lab.playback.moment().get() >= lab.playback.end().get();
-    let said = format!("{}: {}", attack.name(), attack::broken(promise));
-    is_over.then(|| view! { <p class="outcome-first broken">{kafka_lab::words::sentence_case(said)}</p> }.into_any())
+    let said = format!("{}: {}", attack.name(), attack::broken(found.promise));
+    let (said, causes) = (kafka_lab::words::sentence_case(said), attack::causes(found));
+    is_over.then(|| view! { <p class="outcome-first broken">{said}</p><p>{causes}</p> }.into_any())
 }
 
 /// What has become of a promise: a run that breaks it can be watched.
 fn cell(lab: Lab, answer: &Answer, promise: Promise) -> AnyView {
-    match answer.broken.iter().find(|(broken, ..)| *broken == promise) {
-        Some((_, steps, script)) => {
-            let (script, attack) = (script.clone(), answer.attack);
+    match answer.broken.iter().find(|found| found.promise == promise) {
+        Some(found) => {
+            let (found, attack, (_, steps)) = (found.clone(), answer.attack, found.cost);
             let play = move |_| {
-                lab.open(&script, true);
-                lab.set_outcome(Callback::new(move |()| verdict(lab, attack, promise)));
+                let found = found.clone();
+                lab.open(&found.script.to_string(), true);
+                lab.set_outcome(Callback::new(move |()| verdict(lab, attack, &found)));
             };
             let label = format!("{}: {}, {}", words::WATCH, answer.attack.name(), attack::name_of(promise));
             let title = format!("{} {steps} {}", words::WATCH, words::STEPS);

@@ -46,7 +46,12 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
     });
     let troubles = (!text.troubles.is_empty()).then(|| {
         let chosen = Signal::derive(move || Some(picked.trouble.get()));
-        view! { <Group label=words::TROUBLES names=text.troubles chosen pick=trouble/> }
+        // Two rows of buttons would look like one.
+        view! {
+            <p class="kicker" aria-hidden="true">{words::TROUBLES}</p>
+            <Group label=words::TROUBLES names=text.troubles chosen pick=trouble/>
+            <p class="kicker" aria-hidden="true">{words::CHOOSE}</p>
+        }
     });
     view! {
         <div class="beat-body">

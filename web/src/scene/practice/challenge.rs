@@ -248,11 +248,17 @@ fn Hints(hints: Vec<AnyView>) -> impl IntoView {
     });
     let label = move || format!("{} {} {} {all}", words::HINT, (given.get() + 1).min(all), words::OF);
     let all_given = move || given.get() >= all;
+    let give = move |_| {
+        given.update(|given| *given += 1);
+        // The button goes with the last hint.
+        if untrack(all_given) {
+            crate::app::focus(".hints [role=status]");
+        }
+    };
     view! {
         <div class="hints">
-            <div role="status"><ol>{items.collect_view()}</ol></div>
-            <button class="button" type="button" hidden=all_given
-                on:click=move |_| given.update(|given| *given += 1)>
+            <div role="status" tabindex="-1"><ol>{items.collect_view()}</ol></div>
+            <button class="button" type="button" hidden=all_given on:click=give>
                 {move || label()}
             </button>
         </div>

@@ -110,10 +110,10 @@ fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds, layout: &Layout)
 fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
     match (&tape.id, value) {
         (TapeId::Partition(PartitionId { topic: TopicName::TRANSACTIONS, .. }), value) => match value {
-            "Empty" => "empty",
+            "Empty" => "idle",
             "Ongoing" => "open",
-            "PrepareCommit" => "commit",
-            "PrepareAbort" => "abort",
+            "PrepareCommit" => "C",
+            "PrepareAbort" => "A",
             "CompleteCommit" | "CompleteAbort" => "done",
             other => other,
         },

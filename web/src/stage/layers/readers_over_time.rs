@@ -13,6 +13,8 @@ use crate::stage::subject::Subject;
 use crate::stage::text;
 
 const HEIGHT: f64 = GroupPlace::LANE_HEIGHT;
+/// The total includes gaps that have scrolled out of view.
+const SO_FAR: &str = "so far";
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -228,7 +230,8 @@ fn total(group: &GroupView, place: &GroupPlace, layout: &Layout, is_seen: bool) 
     let (stopped, rest) = words::stopped_words(group.stopped_ms);
     if is_phone {
         let at = point(layout.width_px - layout.metrics.name_x, 15.0);
-        return shape.text(line(at, Anchor::End, TextStyle::SmallBold, "danger-words", format!("{stopped} {rest}")));
+        let words = format!("{stopped} {rest} {SO_FAR}");
+        return shape.text(line(at, Anchor::End, TextStyle::SmallBold, "danger-words", words));
     }
     let x = layout.width_px - layout.metrics.lane + 14.0;
     let middle = f64::midpoint(place.lanes.first().map_or(place.top, |(_, top)| *top), place.bottom - GroupPlace::FOOT)
@@ -236,6 +239,7 @@ fn total(group: &GroupView, place: &GroupPlace, layout: &Layout, is_seen: bool) 
     shape
         .text(line(point(x, middle - 6.0), Anchor::Start, TextStyle::Bold, "danger-words total-words", stopped))
         .text(line(point(x, middle + 10.0), Anchor::Start, TextStyle::Small, "quiet", rest))
+        .text(line(point(x, middle + 25.0), Anchor::Start, TextStyle::Small, "quiet", SO_FAR.to_owned()))
 }
 
 fn now(group: &GroupView, place: &GroupPlace, x: f64) -> Shape {
