@@ -4,6 +4,8 @@
 //! time, randomness and the order of the network are arguments.
 
 pub mod assignors;
+#[cfg(feature = "design")]
+pub mod audit;
 pub mod bytes;
 pub mod checker;
 #[cfg(feature = "codecs")]
@@ -12,6 +14,8 @@ pub mod cleanup;
 pub mod cli;
 pub mod command;
 pub mod deployment;
+#[cfg(feature = "design")]
+pub mod design;
 pub mod event;
 pub mod explain;
 pub mod files;
