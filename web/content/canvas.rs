@@ -33,7 +33,7 @@ pub(super) const TO_KNOB: &str = "Show the knob";
 pub(super) const SHIP: &str = "Put it into production";
 pub(super) const TO_RECORD: &str = "Write the decision record";
 pub(super) const NEXT_BRIEF: &str = "Next brief";
-pub(super) const REALLY: &str = "This has really happened";
+pub(super) const REALLY: &str = "Something like this really happened";
 pub(super) const SOURCE: &str = "Source";
 
 pub(super) fn score(kept: usize, promises: usize, points: usize, total: usize) -> String {

@@ -32,8 +32,8 @@ pub(super) const NOTE: &str = "Each row of a picture is a partition, and its col
 pub(super) const NOT_MODELLED: &str = "A busy consumer only takes part once it asks for new records, so the longer its \
     work, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
     what to read in the reply to its next heartbeat, every 5 s. So with short work or quick restarts, the old \
-    protocols can do better. They also cover a quick stop and start in a single rebalance. \
-    Consumers commit every 5 s and when they are stopped cleanly.";
+    protocol can do better. It also covers a quick stop and start in a single rebalance. \
+    Consumers commit every 5 s and when they are stopped cleanly, so a killed one repeats 2.5 s of work on average.";
 
 /// Under the numbers of a way in which members could not come back.
 pub(super) fn refused(members: usize) -> String {

@@ -114,15 +114,9 @@ mod tests {
     }
 
     #[test]
-    fn the_way_leads_from_one_written_scene_to_the_next() {
-        let next = |slug| SceneId::from_slug(slug).and_then(SceneId::next_written).map(|next| next.to_string());
-        assert_eq!(next("tracer").as_deref(), Some("01"));
-        assert_eq!(next("01a").as_deref(), Some("02"));
-        assert_eq!(next("02").as_deref(), Some("02a"));
-        assert_eq!(next("02a").as_deref(), Some("03"));
-        assert_eq!(next("06").as_deref(), Some("07"));
-        assert_eq!(next("07").as_deref(), Some("08"));
-        assert_eq!(next("08"), None);
+    fn each_scene_but_the_last_leads_to_the_next() {
+        let after = |slug| SceneId::from_slug(slug).and_then(SceneId::next).map(|next| next.entry().slug);
+        assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
     }
 
     #[test]

@@ -146,7 +146,8 @@ impl Deployment {
         if let Some(process) = self.members.get_mut(at).filter(|process| process.state == Running::Up) {
             process.state = Running::Down;
             let lanes = i64::try_from(process.member.owned.len()).unwrap_or(i64::MAX);
-            self.repeated_ms += lanes * ((self.now.0 - process.started.0) % AUTO_COMMIT_MS);
+            // The average, since where a crash falls between two commits is luck and says nothing about the protocol.
+            self.repeated_ms += lanes * (self.now.0 - process.started.0).min(AUTO_COMMIT_MS / 2);
             self.lanes.end(named(at), self.now);
         }
     }

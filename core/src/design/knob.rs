@@ -88,6 +88,7 @@ pub(super) const NO_KEY: &str = "none";
 
 impl Knob {
     /// Its name, what it does, and the positions that the canvas offers. A design's text can have others.
+    #[expect(clippy::too_many_lines, reason = "a table, with a row for each knob")]
     fn row(self) -> (&'static str, &'static str, &'static [&'static str]) {
         const COUNTS: &[&str] = &["1", "3", "6", "12", "18", "24", "36", "48"];
         const KEPT: &[&str] = &["21600000", "86400000", "259200000", "604800000", "2592000000", "31536000000", "-1"];
@@ -112,16 +113,22 @@ impl Knob {
             }
             Knob::Partitioner => (
                 "partitioner",
-                "How librdkafka hashes keys: with CRC-32, its default, or with murmur2.",
+                "How librdkafka hashes keys: with CRC-32, its default, or with murmur2, as Java does.",
                 Partitioner::WORDS,
             ),
-            Knob::Partitions => ("partitions", "Each partition is read by one consumer of a group.", COUNTS),
+            Knob::Partitions => (
+                "partitions",
+                "Each partition is read by one consumer of a group, so more partitions only help if you add consumers \
+                 too. Changing the number moves keys, which can make the load less even.",
+                COUNTS,
+            ),
             Knob::ReplicationFactor => {
                 ("replication.factor", "How many brokers keep a copy of each partition.", &["1", "2", "3"])
             }
             Knob::MinInSync => (
                 "min.insync.replicas",
-                "With fewer copies in sync than this, acks=all is refused. Kafka caps it at the number of copies.",
+                "With fewer copies in sync than this, acks=all is refused. A higher minimum protects records, but \
+                 stops writes sooner.",
                 &["1", "2", "3"],
             ),
             Knob::UncleanElections => {
@@ -141,9 +148,12 @@ impl Knob {
                 "Data centres that fail separately. Traffic between them costs time and money.",
                 &["1", "2", "3"],
             ),
-            Knob::RackAware => {
-                ("rack-aware", "Sets broker.rack, so that Kafka puts a partition's copies in different zones.", SWITCH)
-            }
+            Knob::RackAware => (
+                "rack-aware",
+                "Sets broker.rack, so that Kafka spreads a new partition's copies over the zones. On a real cluster, \
+                 you have to reassign existing partitions.",
+                SWITCH,
+            ),
             Knob::Elr => (
                 "eligible-leader-replicas",
                 "The controller remembers which replicas outside the ISR are safe to elect.",
@@ -167,7 +177,8 @@ impl Knob {
             ),
             Knob::Upserts => (
                 "upsert",
-                "Writes each row under its record's id, so a repeat changes nothing. It is slower than an insert.",
+                "Gives each record its own row, by a unique id, so a repeat changes nothing. It is slower than an \
+                 insert.",
                 SWITCH,
             ),
         }

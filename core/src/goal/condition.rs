@@ -89,7 +89,13 @@ impl Condition {
                 | Quantity::Acknowledged
                 | Quantity::Requests(_)
                 | Quantity::Vanished
-                | Quantity::OfGroup(OfGroup::Generation | OfGroup::Rebalances | OfGroup::Starts(_) | OfGroup::Refused | OfGroup::DoneTwice)
+                | Quantity::OfGroup(
+                    OfGroup::Generation
+                        | OfGroup::Rebalances
+                        | OfGroup::Starts(_)
+                        | OfGroup::Refused
+                        | OfGroup::DoneTwice
+                )
         );
         !(is_upper && only_grows)
     }

@@ -1,6 +1,6 @@
 //! A consumer group at a moment: its members, its coordinator, and who reads which partition.
 
-use super::names::{endpoint, partition_name};
+use super::names::{endpoint, partition_name, records};
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::frame::{GroupLane, GroupView};
@@ -35,7 +35,10 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
             let reads = reads_words(if is_out { "still working on" } else { "reads" }, &reads);
             // A phone has room for the first line, and the lanes say who reads what.
             let stands = stands(member).map(str::to_owned);
-            let lines = if is_out { [stands, busy, Some(reads)] } else { [busy, stands, Some(reads)] };
+            // Where commits are made by hand, what has been done without one matters.
+            let is_done = consumer.read > 0 && busy_ms <= 0 && consumer.settings.auto_commit_ms.is_none();
+            let done = is_done.then(|| format!("has read {}", records(consumer.read.try_into().unwrap_or(usize::MAX))));
+            let lines = if is_out { [stands, busy, None, Some(reads)] } else { [busy, stands, done, Some(reads)] };
             lines.into_iter().flatten().map(|words| Sentence::new().say(words)).collect()
         }
     })
@@ -83,7 +86,8 @@ pub(crate) fn coordinator_lines(world: &World, id: BrokerId, group: GroupIndex) 
         GroupPhase::Assigning | GroupPhase::Stable => ("group epoch", None),
         GroupPhase::Reconciling => ("group epoch", Some("moving partitions")),
     };
-    lines.push(say(format!("{round} {epoch}")));
+    // In one line, which is all that a phone shows.
+    lines = vec![say(format!("coordinates {group}, {round} {epoch}"))];
     lines.extend(waits.map(|words| say(words.to_owned())));
     lines
 }

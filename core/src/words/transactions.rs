@@ -74,7 +74,9 @@ fn turned(who: Sentence, is: &Transacting) -> Sentence {
         ProducerStep::Committing => who.say(" asks to commit its transaction."),
         ProducerStep::Aborting => who.say(" aborts its transaction."),
         // This error only says that it has to abort. The reply before it has the reason.
-        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => who.say(" can only abort its transaction now."),
+        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => {
+            who.say(" can only abort its transaction now.")
+        }
         ProducerStep::AbortableError(why) => {
             who.say(" can only abort its transaction now: ").noun(Noun::Danger, why.name()).say(".")
         }
@@ -197,7 +199,9 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
         ProducerStep::InTransaction => Some(say.say("in a transaction")),
         ProducerStep::Committing => Some(say.say("committing")),
         ProducerStep::Aborting => Some(say.say("aborting")),
-        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => Some(say.noun(Noun::Danger, "has to abort")),
+        ProducerStep::AbortableError(TransactionError::TransactionAbortable) => {
+            Some(say.noun(Noun::Danger, "has to abort"))
+        }
         ProducerStep::AbortableError(why) => Some(say.say("has to abort: ").noun(Noun::Danger, why.name())),
         ProducerStep::FatalError(why) => Some(say.say("can't continue: ").noun(Noun::Danger, why.name())),
     }));

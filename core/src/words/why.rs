@@ -104,7 +104,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             .say(" makes that an error."),
         Reason::TransactionNotEnded { begins, by } => {
             let unended = match by {
-                Some(id) => say.noun(Noun::Data, id).say("'s transaction, which began at offset "),
+                Some(id) => say.say("the transaction with id ").noun(Noun::Data, id).say(", which began at offset "),
                 None => say.say("a transaction began at offset "),
             };
             unended.span(offset(*begins)).say(match by {

@@ -133,7 +133,7 @@ fn a_write_waits_as_long_as_it_does_in_a_run() {
         for (linger, zones) in [(0, 1), (20, 3)] {
             let producer = format!("acks={acks} linger.ms={linger} enable.idempotence=false");
             let sizing = sized("", &format!("[producer];{};[cluster];zones={zones}", producer.replace(' ', ";")));
-            assert_stated(&sizing, "A write waits for", "1 ms");
+            assert_stated(&sizing, "Write latency", "1 ms");
             let cluster = format!("cluster brokers={copies} controllers=1;network latency.ms={}", sizing.hop_ms());
             let run = play(&format!(
                 "{cluster};{}producer p1 {producer};wait 12300;send p1;wait 100",

@@ -133,6 +133,7 @@ fn is_seen_of_group(event: &Event, before: &mut Option<(Tick, ConsumerIndex)>) -
         EventKind::MemberTurned { turn, .. } => matches!(turn, MemberTurn::FellOut | MemberTurn::HasToJoin),
         EventKind::GroupTurned { turn, .. } => *turn == GroupTurn::Phase,
         EventKind::CommitRefused { .. }
+        | EventKind::RecordsRead { .. }
         | EventKind::ConsumerAdded { .. }
         | EventKind::Crashed { .. }
         | EventKind::Started { .. }

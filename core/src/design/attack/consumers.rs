@@ -46,7 +46,7 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
         sink.word()
     );
     let steps = [
-        "The consumer processes a record.",
+        "The consumer processes the first record, ada +50.",
         "It crashes before it commits.",
         "The consumer has started over, so ada +50 is processed twice.",
     ];

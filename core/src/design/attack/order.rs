@@ -75,7 +75,7 @@ fn slow_partition(sizing: &Sizing, by: &str) -> Option<Trial> {
         "flush p2",
         "wait 200",
     ];
-    let sent = format!("Two records of one {by} are written to different partitions, one after the other.");
+    let sent = format!("Two records for the same {by} are written to different partitions, one after the other.");
     let steps = [
         sent.as_str(),
         "The first partition's broker is slow to reach the consumer.",

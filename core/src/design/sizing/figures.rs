@@ -89,12 +89,12 @@ impl Sizing {
         let (topic, producer) = (&self.design.topic, &self.design.producer);
         let reading = |in_sync| match in_sync {
             0 => Reading::bad("no leader"),
-            _ if producer.acks == Acks::All && in_sync < topic.needs_in_sync() => Reading::bad("refused"),
-            _ => Reading::fine(format!("{}, {}", self.waits_for(in_sync), time(self.latency_ms(in_sync)))),
+            _ if producer.acks == Acks::All && in_sync < topic.needs_in_sync() => Reading::bad("writes are refused"),
+            _ => Reading::fine(format!("{}, waits for {}", time(self.latency_ms(in_sync)), self.waits_for(in_sync))),
         };
         let (linger, hops, hop) = (producer.linger_ms, self.hops(topic.replication_factor), self.hop_ms());
         Figure {
-            name: "A write waits for".to_owned(),
+            name: "Write latency".to_owned(),
             normal: reading(topic.replication_factor),
             degraded: Some(reading(topic.replication_factor.saturating_sub(1))),
             how: format!(
@@ -144,7 +144,7 @@ impl Sizing {
                 "At the peak, producers write {peak}/s. A broker receives each partition that it has a copy of, and \
                  sends those that it leads to {followers} and {groups}. For the busiest broker, in its busier \
                  direction, that adds up to {busiest} of {peak}/s. When a broker is down, the next replica of each of \
-                 its partitions takes over."
+                 its partitions takes over, and also feeds the replacement."
             ),
             basis: Basis::RuleOfThumb,
         }
@@ -160,7 +160,7 @@ impl Sizing {
             Some(ms) if growth > 0 => {
                 Some(Reading::bad(format!("plus a backlog of {}", counted(scaled(load, ms, 1_000)))))
             }
-            Some(ms) => Some(Reading::fine(format!("a brief backlog of {}", counted(scaled(load, ms, 1_000))))),
+            Some(ms) => Some(Reading::fine(format!("a backlog of {}", counted(scaled(load, ms, 1_000))))),
             None => Some(Reading::bad("stalls")),
         };
         let (partitions, load, speed) =

@@ -97,13 +97,13 @@ impl Sizing {
         let (topic, spare) = (&self.design.topic, self.brokers_to_spare());
         let (copies, needed) = (count(topic.replication_factor, "copy"), topic.needs_in_sync());
         let survives = match (spare, self.can_spare_a_zone()) {
-            (0, _) => Reading::bad("none"),
+            (0, _) => Reading::bad("no brokers"),
             (_, true) => Reading::fine(format!("{} or 1 zone", count(spare, "broker"))),
             (_, false) => Reading::fine(format!("{}, but not a zone", count(spare, "broker"))),
         };
         let then = match spare {
-            0 => Reading::bad("stopped"),
-            1 => Reading::fine("no more"),
+            0 => Reading::bad("already unavailable"),
+            1 => Reading::fine("no more brokers"),
             _ => Reading::fine(count(spare - 1, "more broker")),
         };
         let copies_then = match self.copies_at_least() {
@@ -112,7 +112,7 @@ impl Sizing {
         };
         [
             figure(
-                "Outages it can take",
+                "Stays available after losing",
                 survives,
                 Some(then),
                 format!(

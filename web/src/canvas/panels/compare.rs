@@ -96,7 +96,7 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
             }
             let cells = verdicts.map(|verdict| {
                 let (outcome, says) = verdict.map(|verdict| (verdict.outcome, verdict.says)).unzip();
-                view! { {mark(outcome)} {says} }.into_any()
+                view! { {mark(outcome)} {says.unwrap_or_else(|| words::NOT_ATTACKED.to_owned())} }.into_any()
             });
             (promise.says, cells)
         });
@@ -122,7 +122,7 @@ fn differing(mine: Vec<Figure>, theirs: &Sizing) -> Vec<Row> {
     let mut rows = Vec::new();
     for mine in mine {
         let Some(theirs) = theirs.iter().find(|figure| figure.name == mine.name).cloned() else { continue };
-        let degraded = mine.degraded.zip(theirs.degraded).map(|both| (format!("{}, {when}", mine.name), both));
+        let degraded = mine.degraded.zip(theirs.degraded).map(|both| (format!("{} (with {when})", mine.name), both));
         let pairs = [(mine.name, (mine.normal, theirs.normal))].into_iter().chain(degraded);
         rows.extend(
             pairs

@@ -1,6 +1,6 @@
 //! A knob where it acts: its position in a few words, which opens to its choices and to what turning it has changed.
 
-use kafka_lab::design::{Design, Figure, Knob, Part};
+use kafka_lab::design::{Basis, Design, Figure, Knob, Part};
 use leptos::prelude::*;
 
 use crate::canvas::board::Board;
@@ -116,10 +116,11 @@ fn choice_label(design: &Design, part: Part, knob: Knob, value: &str) -> String 
     if is_switch { words::setting(&turned, part, knob) } else { knob.label(value) }
 }
 
-/// What has become bad or stopped being bad comes first.
+/// Guarantees come first, with whatever has crossed a limit.
 fn changes(before: &[Figure], now: &[Figure]) -> AnyView {
     let changed = before.iter().zip(now).filter(|(before, now)| before.normal != now.normal);
-    let (first, rest): (Vec<_>, Vec<_>) = changed.partition(|(before, now)| before.normal.is_bad || now.normal.is_bad);
+    let (first, rest): (Vec<_>, Vec<_>) =
+        changed.partition(|(before, now)| before.normal.is_bad != now.normal.is_bad || now.basis == Basis::Rule);
     let lines = first.into_iter().chain(rest).take(CHANGES_SHOWN).map(|(before, now)| {
         view! {
             <p>

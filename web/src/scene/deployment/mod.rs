@@ -14,6 +14,7 @@ use send_wrapper::SendWrapper;
 use self::picture::picture;
 use self::plan::{AWAY, Amount, CONSUMERS, Outcome, PARTITIONS, PAUSE, Plan, RATE, WORK};
 use super::lab::Lab;
+use super::page::look_at;
 
 /// The form, and under it what came of the deployment that was tried last.
 #[component]
@@ -35,7 +36,7 @@ pub(super) fn Deployment(lab: Lab) -> impl IntoView {
             outcomes.set(plan.get_untracked().deploy());
             is_deploying.set(false);
             set_stage();
-            super::page::look_at(".deployment [type=submit]", ".deployment-ways");
+            look_at(".deployment [type=submit]", ".deployment-ways");
         });
         SendWrapper::new(begin).take().forget();
     };
@@ -75,6 +76,8 @@ pub(super) fn Deployment(lab: Lab) -> impl IntoView {
 /// A number that can be typed. What lies beyond its limits is said to, and the last one that was possible stays.
 #[component]
 fn Number(plan: RwSignal<Plan>, amount: Amount, get: fn(&Plan) -> u32, set: fn(&mut Plan, u32)) -> impl IntoView {
+    // The browser would leave it under the stage of a narrow screen.
+    const WRONG: &str = ".deployment-number:has(:invalid)";
     let Amount { label, least, most } = amount;
     let is_wrong = RwSignal::new(false);
     let typed = move |event| {
@@ -89,7 +92,8 @@ fn Number(plan: RwSignal<Plan>, amount: Amount, get: fn(&Plan) -> u32, set: fn(&
     view! {
         <label class="deployment-number">
             <span>{label}</span>
-            <input type="number" inputmode="numeric" min=least max=most value=plan.with_untracked(get) on:input=typed/>
+            <input type="number" inputmode="numeric" min=least max=most value=plan.with_untracked(get) on:input=typed
+                on:invalid=|_| look_at(WRONG, WRONG)/>
             <Show when=move || is_wrong.get()>
                 <span class="note" role="alert">{between} {least} {and} {counted(u64::from(most))} "."</span>
             </Show>

@@ -44,11 +44,14 @@ fn line(at: Point, anchor: Anchor, style: TextStyle, class: &'static str, text: 
     Line { at, anchor, style, class, text }
 }
 
-/// On a phone, the number alone: there is no room for more.
+/// A phone only has room for the number, or for two letters of the topic where a new one begins.
 fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape {
     let id = TapeId::Partition(lane.partition);
     let has_others = group.lanes.iter().any(|other| other.partition.topic != lane.partition.topic);
     let words = match layout.size {
+        SizeClass::Phone if has_others && lane.partition.index == 0 => {
+            lane.partition.topic.as_str().chars().take(2).collect()
+        }
         SizeClass::Phone => lane.partition.index.to_string(),
         _ if has_others => lane.partition.to_string(),
         _ => labels::tape(&id),
