@@ -61,11 +61,12 @@ compile_site_program() { cargo_native kafka-lab-site --bin kafka-lab-site; }
 
 # cargo_native PACKAGE WHAT… — Cargo compiles a crate again for each set of features, and the chosen packages decide
 # that set. `./lab test` sets as_tested once the Rust tests are compiled, so that their crates are used again.
+# That only works with the site program among the targets; without it, the core is compiled once more.
 cargo_native() {
   local package=$1 chosen
   shift
   chosen=(--package "$package")
-  [[ -z ${as_tested:-} ]] || chosen=(--workspace --features kafka-lab/cli --example interop)
+  [[ -z ${as_tested:-} ]] || chosen=(--workspace --features kafka-lab/cli --example interop --bin kafka-lab-site)
   cargo build --quiet --locked "${chosen[@]}" "$@"
 }
 
