@@ -86,8 +86,8 @@ pub(crate) fn coordinator_lines(world: &World, id: BrokerId, group: GroupIndex) 
         GroupPhase::Assigning | GroupPhase::Stable => ("group epoch", None),
         GroupPhase::Reconciling => ("group epoch", Some("moving partitions")),
     };
-    // In one line, which is all that a phone shows.
-    lines = vec![say(format!("coordinates {group}, {round} {epoch}"))];
+    // A phone only shows the beginning of the first line.
+    lines = vec![say(format!("{round} {epoch}, coordinator of {group}"))];
     lines.extend(waits.map(|words| say(words.to_owned())));
     lines
 }
