@@ -37,7 +37,7 @@ const TIMES: &[(&str, i64, Origin)] = &[
     ("world/MAX_POLL_INTERVAL_MS", 300_000, Setting("consumer/max.poll.interval.ms", 1)),
     ("world/PRODUCER_ID_EXPIRATION_MS", 86_400_000, Setting("broker/producer.id.expiration.ms", 1)),
     (
-        "world/TIMED_OUT_CHECK_MS",
+        "transaction_checks/TIMED_OUT_CHECK_MS",
         10_000,
         Setting("broker/transaction.abort.timed.out.transaction.cleanup.interval.ms", 1),
     ),
@@ -91,6 +91,7 @@ const DUE: &[(&str, &str)] = &[
     ("Cleaned", "LogCleaner"),
     ("Retention", "LogManager"),
     ("OffsetExpiry", "GroupCoordinatorService"),
+    ("ProducerExpiry", "LogManager"),
     ("Member", "AbstractCoordinator"),
     ("GroupTime", "GroupMetadataManager"),
     ("Transacting", "TransactionManager"),

@@ -26,6 +26,7 @@ use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::fold::Program;
 use crate::rules::storage::StorageRule;
+use crate::rules::transaction_checks::TransactionChecks;
 use crate::rules::truncation_rule::TruncationRule;
 pub use crate::transactions::TransactionVersion;
 
@@ -331,6 +332,7 @@ pub struct ClusterSettings {
     pub transaction_partitions: u16,
     /// `transaction.version`.
     pub transaction_version: TransactionVersion,
+    pub transaction_checks: TransactionChecks,
     /// `broker.rack` of each broker, if they have racks. Replicas of a partition are spread over them.
     pub racks: Racks,
 }
@@ -358,6 +360,7 @@ impl ClusterSettings {
             offsets_partitions: 0,
             transaction_partitions: 0,
             transaction_version: TransactionVersion::V2,
+            transaction_checks: TransactionChecks::default(),
             racks: [None; BROKERS_MOST],
         }
     }
@@ -500,8 +503,10 @@ impl ProducerSettings {
     }
 }
 
-/// Its name in scripts, as in Kafka.
+// Long names of settings, which scripts spell as Kafka does.
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+const VERIFIES_PARTITIONS: &str = "transaction.partition.verification.enable";
+const TIMED_OUT_CHECK: &str = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
 
 /// The default of `max.in.flight.requests.per.connection`.
 pub const MAX_IN_FLIGHT: u32 = 5;

@@ -11,7 +11,7 @@ use super::{
 };
 use super::{CleanupPolicy, GroupProtocol, LogChange, Membership, RemoteAssignor, Strategies};
 use super::{OffsetReset, Polls, ProducerSettings, Racks, Schedule, Script, ScriptLine, TopicChange, TopicSettings};
-use super::{TransactionStep, TransactionVersion};
+use super::{TIMED_OUT_CHECK, TransactionChecks, TransactionStep, TransactionVersion, VERIFIES_PARTITIONS};
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, Offset, PartitionId,
     ProducerIndex, Rack, TopicName, TransactionalId,
@@ -240,6 +240,7 @@ const PARTITIONS_MOST: i64 = 1_000;
 fn cluster(rest: &mut Arguments) -> Read<ClusterSettings> {
     let default = ClusterSettings::of_brokers(rest.needed_number("brokers", 1, 5)?);
     let replicas = rest.number("replication.factor", 1, default.brokers.into())?;
+    let checks = default.transaction_checks;
     Ok(ClusterSettings {
         replication_factor: replicas.unwrap_or(default.brokers),
         partitions: rest.number("partitions", 1, PARTITIONS_MOST)?.unwrap_or(default.partitions),
@@ -258,6 +259,10 @@ fn cluster(rest: &mut Arguments) -> Read<ClusterSettings> {
         transaction_version: rest
             .number("transaction.version", 0, 2)?
             .map_or(default.transaction_version, TransactionVersion::of_level),
+        transaction_checks: TransactionChecks {
+            verifies_partitions: yes_or_no(rest, VERIFIES_PARTITIONS)?.unwrap_or(checks.verifies_partitions),
+            timed_out_check_ms: rest.number(TIMED_OUT_CHECK, 1, 86_400_000)?.unwrap_or(checks.timed_out_check_ms),
+        },
         racks: rest
             .take("racks", Expected::RackList, |text| read_racks(text, default.brokers))?
             .unwrap_or(default.racks),

@@ -2,6 +2,7 @@
 
 use super::{Acks, ClusterSettings, Command, ConsumerSettings, ElectionType, Link, LogChange, OffsetReset, Polls};
 use super::{GroupProtocol, IN_FLIGHT, Membership, ProducerSettings, Schedule, Script, TopicChange, VERSION};
+use super::{TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
 use crate::ids::BrokerId;
 use crate::rules::fences::Fences;
 use crate::rules::storage::StorageRule;
@@ -177,7 +178,7 @@ impl fmt::Display for ClusterSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ClusterSettings { brokers, controllers, replication_factor, partitions, .. } = *self;
         let ClusterSettings { storage, topic, elr, lag_max_ms, log, offsets_partitions, racks, .. } = *self;
-        let ClusterSettings { transaction_partitions, transaction_version, .. } = *self;
+        let ClusterSettings { transaction_partitions, transaction_version, transaction_checks: checks, .. } = *self;
         let default = ClusterSettings::of_brokers(brokers);
         write!(f, "cluster brokers={brokers}")?;
         if controllers != default.controllers {
@@ -209,6 +210,12 @@ impl fmt::Display for ClusterSettings {
         }
         if transaction_version != default.transaction_version {
             write!(f, " transaction.version={}", transaction_version.level())?;
+        }
+        if !checks.verifies_partitions {
+            write!(f, " {VERIFIES_PARTITIONS}=false")?;
+        }
+        if checks.timed_out_check_ms != default.transaction_checks.timed_out_check_ms {
+            write!(f, " {TIMED_OUT_CHECK}={}", checks.timed_out_check_ms)?;
         }
         racks
             .iter()

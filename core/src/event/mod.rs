@@ -314,6 +314,10 @@ pub enum EventKind {
         broker: BrokerId,
         request: MessageId,
     },
+    /// A replica forgets the producers that have been silent for `producer.id.expiration.ms`.
+    ProducersExpired {
+        broker: BrokerId,
+    },
     /// What a consumer has fetched up to here is not for its program: markers, and for some what was aborted.
     RecordsSkipped {
         consumer: ConsumerIndex,

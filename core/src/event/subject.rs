@@ -150,7 +150,10 @@ impl EventKind {
             | EventKind::ProducerTurned { producer, .. }
             | EventKind::FlushAsked { producer } => vec![Subject::Producer(*producer)],
             EventKind::TransactionTurned { id, .. } => vec![Subject::Transaction(*id)],
-            EventKind::BatchHeld { broker, held } => vec![Subject::Waiting(*broker), Subject::Message(held.request)],
+            EventKind::BatchHeld { broker, held } => {
+                vec![Subject::Waiting(*broker), Subject::Message(held.produced.request)]
+            }
+            EventKind::ProducersExpired { broker } => vec![Subject::Segments(*broker)],
             EventKind::BatchReleased { broker, request } => vec![Subject::Waiting(*broker), Subject::Message(*request)],
             EventKind::RecordAccumulated { producer, record } => {
                 vec![Subject::Record(record.name), Subject::Producer(*producer)]

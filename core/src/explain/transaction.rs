@@ -12,7 +12,7 @@ use crate::world::{Asking, Broker, Leading, Process, Producer, World};
 
 /// Why nothing at or above the leader's last stable offset is for committed reads; none if nothing keeps them back.
 pub(super) fn keeps_back(world: &World, leader: &Broker, leading: &Leading) -> Option<Explanation> {
-    let (begins, unstable) = leader.first_unstable().filter(|_| IN_WORLDS)?;
+    let (begins, unstable) = leader.first_unstable.filter(|_| IN_WORLDS)?;
     let producer = match unstable {
         Unstable::Unreplicated { marker } => return Some(mark::mark_below(world, leader, leading, marker.plus(1))),
         Unstable::Open(producer) => producer,

@@ -237,7 +237,7 @@ pub fn term_of_event(kind: &EventKind) -> Option<Term> {
         | EventKind::CommitConfirmed { .. } => Some(Term::CommittedOffset),
         EventKind::HighWatermarkAdvanced { .. } | EventKind::HighWatermarkLearned { .. } => Some(Term::HighWatermark),
         EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => Some(Term::ConsumerGroup),
-        EventKind::ProducerIdAssigned { .. } => Some(Term::ProducerEpoch),
+        EventKind::ProducerIdAssigned { .. } | EventKind::ProducersExpired { .. } => Some(Term::ProducerEpoch),
         EventKind::ProducerTurned { .. }
         | EventKind::TransactionTurned { .. }
         | EventKind::BatchHeld { .. }

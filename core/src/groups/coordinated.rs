@@ -46,11 +46,18 @@ impl Coordinated {
     /// An empty group, of the protocol that the first request is in.
     #[must_use]
     pub fn for_first(request: &GroupRequest, now: Tick) -> Self {
-        let group = match request {
-            GroupRequest::Consumer(_) => EitherGroup::Consumer(ConsumerGroup::new(CONSUMER, now)),
-            _ => EitherGroup::Classic(ClassicGroup::new(CLASSIC, now)),
-        };
-        Coordinated::of(group, Some(now))
+        match request {
+            GroupRequest::Consumer(_) => {
+                Coordinated::of(EitherGroup::Consumer(ConsumerGroup::new(CONSUMER, now)), Some(now))
+            }
+            _ => Coordinated::empty(now),
+        }
+    }
+
+    /// An empty group of the classic protocol.
+    #[must_use]
+    pub fn empty(now: Tick) -> Self {
+        Coordinated::of(EitherGroup::Classic(ClassicGroup::new(CLASSIC, now)), Some(now))
     }
 
     /// A group as its last coordinators have written it; none if they have deleted it.
@@ -301,6 +308,22 @@ impl Coordinated {
                     ConsumerGroupError::StaleMemberEpoch if is_classic => {
                         CommitError::Classic(GroupError::IllegalGeneration)
                     }
+                    error => CommitError::Consumer(error),
+                })
+            }
+        }
+    }
+
+    /// The same in a transaction. `TxnOffsetCommit` has no error for a stale member epoch, and old producers don't say
+    /// which member commits.
+    pub fn check_txn_commit(&self, who: &Who, partition: PartitionId) -> Result<(), CommitError> {
+        match &self.group {
+            EitherGroup::Classic(group) => group.commit_in_transaction(who.identity()).map_err(CommitError::Classic),
+            EitherGroup::Consumer(_) if who.generation < 0 && who.member.is_empty() && who.instance.is_none() => Ok(()),
+            EitherGroup::Consumer(group) => {
+                let partition: TopicPartition = (partition.topic.to_string(), partition.index.into());
+                group.check_commit(&who.member, who.generation, &partition).map_err(|error| match error {
+                    ConsumerGroupError::StaleMemberEpoch => CommitError::Classic(GroupError::IllegalGeneration),
                     error => CommitError::Consumer(error),
                 })
             }

@@ -96,6 +96,10 @@ fn feed_log(leader: &Replica, is_offsets: bool, into: &mut Fingerprint) {
         into.flag(entry.txn_first_offset.is_some());
         into.number(entry.batches.back().map_or(-1, |batch| batch.last_sequence));
     }
+    for (id, verification) in &leader.producers.verifications {
+        into.number(id.0);
+        verification.feed(into);
+    }
 }
 
 fn feed_batch(batch: &StoredBatch, into: &mut Fingerprint) {

@@ -69,6 +69,7 @@ pub mod read;
 pub mod reassignment;
 pub mod reconnect;
 pub mod record_retention;
+pub mod regular_check;
 pub mod replica;
 pub mod replica_placement;
 pub mod retention;
@@ -78,6 +79,7 @@ pub mod sticky_partition;
 pub mod storage;
 #[cfg(test)]
 mod testing;
+pub mod transaction_checks;
 pub mod truncate;
 pub mod truncation;
 pub mod truncation_rule;

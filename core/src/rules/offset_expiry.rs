@@ -3,6 +3,7 @@
 //! A group that works keeps its offsets, however old they are. Once nobody is in it any more, they have seven days. A
 //! consumer that was told its partitions (`assign()`) is in no group, so there the last commit counts.
 
+use super::regular_check::next_check;
 use crate::ids::Tick;
 
 /// `offsets.retention.minutes`.
@@ -34,8 +35,7 @@ pub fn offset_expires_at(owner: OffsetOwner, committed: Tick) -> Option<Tick> {
 /// The first look at `from` or later, of a coordinator that has looked every ten minutes since then.
 #[must_use]
 pub fn next_expiry_check(since: Tick, from: Tick) -> Tick {
-    let looks = (from.0 - since.0 + OFFSETS_CHECK_INTERVAL_MS - 1) / OFFSETS_CHECK_INTERVAL_MS;
-    since.plus_ms(looks.max(1) * OFFSETS_CHECK_INTERVAL_MS)
+    next_check(since, OFFSETS_CHECK_INTERVAL_MS, from)
 }
 
 #[cfg(test)]

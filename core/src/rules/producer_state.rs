@@ -92,12 +92,20 @@ impl ProducerState {
     /// Whether there is anything to remember.
     #[must_use]
     pub fn is_in_use(&self) -> bool {
-        !self.producers.is_empty() || !self.snapshots.is_empty()
+        self.map_end > Offset::ZERO || !self.snapshots.is_empty()
     }
 
     /// A batch of nobody in particular was appended below this.
     pub fn reach(&mut self, log_end: Offset) {
         self.map_end = log_end;
+    }
+
+    /// The earliest time at which [`ProducerState::remove_expired`] would forget something.
+    #[must_use]
+    pub fn expires_at_ms(&self, limit_ms: i64) -> Option<i64> {
+        let idle = self.producers.values().filter(|entry| entry.txn_first_offset.is_none());
+        let asked = self.verifications.values().map(|verification| verification.since_ms);
+        idle.map(|entry| entry.last_timestamp_ms).chain(asked).min().map(|since| since.saturating_add(limit_ms))
     }
 
     /// Forgets producers, and verifications that came to nothing.

@@ -13,6 +13,7 @@ use crate::ids::{
 };
 use crate::rules::epoch_cache::EpochCache;
 use crate::rules::isr::Isr;
+use crate::rules::last_stable_offset::Unstable;
 use crate::rules::producer_state::ProducerState;
 use crate::rules::replica::Follower;
 use litemap::LiteMap;
@@ -84,6 +85,9 @@ pub struct Replica {
     pub alter_partition: Asking,
     /// What it remembers of idempotent producers.
     pub producers: ProducerState,
+    /// The first offset of the earliest transaction that committed reads wait for, and why. As in Kafka's `UnifiedLog`,
+    /// it is looked up after an append and when the high watermark is set.
+    pub first_unstable: Option<(Offset, Unstable)>,
 }
 
 impl Default for Replica {
@@ -97,6 +101,7 @@ impl Default for Replica {
             compaction: Compaction::default(),
             alter_partition: Asking::Idle,
             producers: ProducerState::default(),
+            first_unstable: None,
         }
     }
 }

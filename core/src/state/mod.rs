@@ -40,4 +40,6 @@ pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
-pub use transaction::{CoordinatedTransaction, HeldBatch, Transacting, TransactionAsk, TxnOffsets};
+pub use transaction::{
+    CoordinatedTransaction, HeldBatch, InTransaction, Produced, Transacting, TransactionAsk, TxnOffsets,
+};

@@ -4,6 +4,7 @@ use crate::ids::{GroupId, Offset, Tick};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::storage::StorageRule;
+use crate::rules::transaction_checks::TransactionChecks;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::transactions::TransactionVersion;
 use litemap::LiteMap;
@@ -26,6 +27,7 @@ pub struct Topic {
     pub lag_max_ms: u32,
     /// `transaction.version`.
     pub transaction_version: TransactionVersion,
+    pub transaction_checks: TransactionChecks,
     /// What brokers look at before they take something from a client.
     pub fences: Fences,
 }

@@ -4,9 +4,10 @@ use super::asking::{Asked, Asking};
 use super::batch::StoredBatch;
 use crate::command::Acks;
 use crate::groups::Who;
-use crate::ids::{ConsumerIndex, MessageId, Offset, PartitionId, ProducerIdAndEpoch, Tick};
+use crate::ids::{ConsumerIndex, MessageId, Offset, PartitionId, ProducerIdAndEpoch, Tick, TransactionalId};
 use crate::transactions::{
-    ProducerStep, Transaction, TransactionMetadata, TransactionRequest, TransactionalProducer, TxnMarker,
+    ProducerStep, Transaction, TransactionMetadata, TransactionRequest, TransactionSupport, TransactionalProducer,
+    TxnMarker,
 };
 use litemap::LiteMap;
 use std::sync::Arc;
@@ -74,14 +75,33 @@ impl CoordinatedTransaction {
     }
 }
 
-/// A batch that a leader has, and does not append before it has asked the transaction's coordinator.
+/// What a request says about the transaction that its batch belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct InTransaction {
+    pub id: TransactionalId,
+    /// Follows from the request's version.
+    pub support: TransactionSupport,
+}
+
+/// A batch that a leader is asked to append.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HeldBatch {
-    /// The request that brought it.
+pub struct Produced {
     pub request: MessageId,
     pub batch: Arc<StoredBatch>,
     pub acks: Acks,
     pub timeout_ms: u32,
-    /// The question; none before it has left.
+    pub transaction: Option<InTransaction>,
+    /// The `TxnOffsetCommit` that the batch was made from. Its member is checked just before the append.
+    pub offsets: Option<Arc<TxnOffsets>>,
+}
+
+/// A batch that a leader doesn't append until the transaction's coordinator has answered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HeldBatch {
+    pub produced: Produced,
+    /// The question to the coordinator; none before it has left.
     pub asked: Option<Asked>,
+    /// The verification that it waits for still stands (Kafka: `VerificationGuard`). A marker that overtakes the
+    /// coordinator's answer ends it.
+    pub is_guarded: bool,
 }

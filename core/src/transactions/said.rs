@@ -1,6 +1,6 @@
 //! What a transaction's coordinator is asked, and what it answers.
 
-use crate::ids::{PartitionId, ProducerIdAndEpoch};
+use crate::ids::{MessageKind, PartitionId, ProducerIdAndEpoch};
 use std::collections::BTreeSet;
 
 /// `transaction.version`: of a cluster, or of what a request's sender can do.
@@ -66,6 +66,18 @@ pub enum TransactionRequest {
 }
 
 impl TransactionRequest {
+    /// Its name in Kafka's protocol.
+    #[must_use]
+    pub fn kind(&self) -> MessageKind {
+        match self {
+            TransactionRequest::InitProducerId(_) => MessageKind::InitProducerId,
+            TransactionRequest::AddPartitions { .. } | TransactionRequest::VerifyPartition { .. } => {
+                MessageKind::AddPartitionsToTxn
+            }
+            TransactionRequest::EndTxn(_) => MessageKind::EndTxn,
+        }
+    }
+
     /// As whoever does not look at epochs takes it: its sender is the current producer, if it has the same id.
     #[must_use]
     pub fn in_epoch_of(&self, current: ProducerIdAndEpoch) -> TransactionRequest {

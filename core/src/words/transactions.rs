@@ -20,10 +20,13 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
         EventKind::BatchHeld { broker: id, held } => Sentence::new()
             .span(broker(*id))
             .say(" has ")
-            .say(records(held.batch.names.len()))
+            .say(records(held.produced.batch.names.len()))
             .say(". Before it writes, it asks the coordinator about the transaction."),
         EventKind::BatchReleased { broker: id, .. } => {
             Sentence::new().span(broker(*id)).say(" has heard from the transaction's coordinator.")
+        }
+        EventKind::ProducersExpired { broker: id } => {
+            Sentence::new().span(broker(*id)).say(" forgets the producer ids that have been idle for a day.")
         }
         EventKind::RecordsSkipped { consumer, from, to } => Sentence::new()
             .span(endpoint((*consumer).into()))

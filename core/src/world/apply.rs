@@ -1,7 +1,7 @@
 //! The one place where a world changes. A replay of a run is nothing but this, event after event.
 
 use super::follower::back_off;
-use super::{Premise, World};
+use super::{PRODUCER_ID_EXPIRATION_MS, Premise, World};
 use crate::command::{Acks, ConsumerSettings, ProducerSettings};
 use crate::event::{Event, EventKind};
 use crate::groups::GroupTurn;
@@ -83,14 +83,14 @@ impl World {
 
             // Logs, marks and what a leader keeps.
             EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch } => {
-                self.write(*broker, batch);
+                self.at_replica(*broker, |at| at.write(batch));
             }
             EventKind::HighWatermarkAdvanced { broker, to, .. } => {
                 self.note_unheard_minimum(*broker);
-                self.at_replica(*broker, |at| at.high_watermark = *to);
+                self.at_replica(*broker, |at| at.set_high_watermark(*to));
             }
             EventKind::HighWatermarkLearned { broker, to, .. } => {
-                self.at_replica(*broker, |at| at.high_watermark = *to);
+                self.at_replica(*broker, |at| at.set_high_watermark(*to));
             }
             EventKind::StorageSet(rule) => {
                 self.topic.storage = *rule;
@@ -202,9 +202,12 @@ impl World {
                 self.next_producer_id = self.next_producer_id.max(ProducerId(last.0 + 1));
                 self.at_broker(*broker, |at| _ = at.transactions.insert(*id, Arc::clone(coordinated)));
             }
-            EventKind::BatchHeld { broker, held } => self.at_leader(*broker, |at| at.held.push(Arc::clone(held))),
+            EventKind::BatchHeld { broker, held } => self.at_replica_now(*broker, |at, now_ms| at.hold(held, now_ms)),
+            EventKind::ProducersExpired { broker } => self.at_replica_now(*broker, |at, now_ms| {
+                at.producers.remove_expired(now_ms, PRODUCER_ID_EXPIRATION_MS);
+            }),
             EventKind::BatchReleased { broker, request } => self.at_leader(*broker, |at| {
-                at.held.retain(|held| held.request != *request);
+                at.held.retain(|held| held.produced.request != *request);
                 at.waiting.retain(|waiting| waiting.request != *request);
             }),
             EventKind::ProducerEnded { producer, .. } => {
@@ -333,7 +336,9 @@ impl World {
                 self.forget_groups(*broker);
                 self.forget_transactions(*broker);
             }
-            EventKind::LogTruncated { broker, to, .. } => self.at_replica(*broker, |at| at.cut(*to)),
+            EventKind::LogTruncated { broker, to, .. } => {
+                self.at_replica_now(*broker, |at, now_ms| at.cut(*to, now_ms))
+            }
             EventKind::IsrProposed { broker, isr } => self.at_leader(*broker, |at| {
                 at.isr.in_flight = Some(*isr);
                 let members = at.followers.iter().filter(|(id, _)| isr.contains(**id));
@@ -411,7 +416,7 @@ impl World {
             }
             at.log.start_at(to);
             at.epochs.truncate_from_start(to);
-            at.high_watermark = at.high_watermark.max(to);
+            at.set_high_watermark(at.high_watermark.max(to));
         });
     }
 
@@ -556,6 +561,12 @@ impl World {
 
     pub(super) fn at_replica(&mut self, id: BrokerId, change: impl FnOnce(&mut Replica)) {
         self.at_broker(id, |at| change(&mut at.replica));
+    }
+
+    /// The same, with the time on the broker's own clock.
+    pub(super) fn at_replica_now(&mut self, id: BrokerId, change: impl FnOnce(&mut Replica, i64)) {
+        let now_ms = self.brokers.get(&id).map_or(0, |broker| self.now_at(broker));
+        self.at_replica(id, |at| change(at, now_ms));
     }
 
     pub(super) fn at_client(&mut self, client: Endpoint, change: impl FnOnce(&mut LeaderKnown)) {

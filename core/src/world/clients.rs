@@ -423,7 +423,11 @@ impl Acting<'_> {
 
     fn arrived_at_broker(&mut self, broker: BrokerId, id: MessageId, body: &Body) {
         match body {
-            Body::Produce { batch, acks, timeout_ms } => self.produce(broker, id, batch, *acks, *timeout_ms),
+            Body::Produce { .. } => {
+                if let Some(produced) = self.world.produced(id, body) {
+                    self.produce(broker, &produced);
+                }
+            }
             Body::Fetch { .. } => {
                 if let Some(asked) = FetchAsked::of(body) {
                     self.fetch(broker, id, asked);
@@ -449,7 +453,9 @@ impl Acting<'_> {
             Body::WriteTxnMarkersResponse { request, id, answer } => {
                 self.marker_answered(broker, *request, *id, *answer);
             }
-            Body::TxnOffsetCommit { said, .. } => self.commit_txn_offsets(broker, id, said),
+            Body::TxnOffsetCommit { id: transactional_id, said } => {
+                self.commit_txn_offsets(broker, id, self.world.in_transaction(*transactional_id), said);
+            }
             Body::Metadata => self.metadata_for_client(broker, id),
             Body::FetchResponse { request, answer } => self.fetched_by_follower(broker, *request, answer),
             Body::OffsetForLeaderEpochResponse { request, answer } => {

@@ -11,6 +11,7 @@ use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, MessageId, Offset, Par
 use crate::pairs::InOrder;
 use crate::records::TopicIds;
 use crate::rules::acknowledge::{Admission, Answer, may_append};
+use crate::state::TxnOffsets;
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -245,6 +246,28 @@ impl Acting<'_> {
             self.group_is(id, group, coordinated);
         }
         checked
+    }
+
+    /// The same for offsets in a transaction. Offsets without a generation create their group if it doesn't exist
+    /// (Kafka: `OffsetMetadataManager.validateTransactionalOffsetCommit`).
+    pub(super) fn check_txn_commit(&mut self, id: BrokerId, said: &TxnOffsets) -> Result<(), ErrorCode> {
+        let (Some(who), GroupId::Named(group)) = (said.who.as_deref(), self.world.group_of(said.consumer)) else {
+            return Ok(());
+        };
+        if !self.world.coordinates(id, group) {
+            return Err(ErrorCode::NotCoordinator);
+        }
+        match self.world.coordinated(id, group) {
+            _ if !self.world.topic.fences.generation => Ok(()),
+            Some(known) => {
+                said.offsets.iter().try_for_each(|(partition, _)| known.check_txn_commit(who, *partition).map_err(code))
+            }
+            None if who.generation >= 0 => Err(ErrorCode::IllegalGeneration),
+            None => {
+                self.group_is(id, group, Coordinated::empty(self.world.tick));
+                Ok(())
+            }
+        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! What happens next by itself, and time passing.
 
 use super::{
-    Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants, PartitionState,
-    Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
+    Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants,
+    PRODUCER_ID_CHECK_MS, PartitionState, Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
 };
 use crate::command::{LogSettings, Polls, Schedule};
 use crate::event::{EventKind, Subject};
@@ -82,6 +82,8 @@ pub(super) enum Due {
     OffsetStable(ConsumerIndex),
     /// A coordinator forgets old committed offsets.
     OffsetExpiry(BrokerId),
+    /// A replica forgets producers that have been silent.
+    ProducerExpiry(BrokerId),
     /// A fetch of the metadata is answered with nothing.
     MetadataWaitOver {
         controller: ControllerId,
@@ -249,7 +251,9 @@ impl World {
             Due::Register(broker) | Due::Heartbeat(broker) | Due::Learn(broker) | Due::RegularWork(broker) => {
                 Subject::Duties(broker)
             }
-            Due::Retention(broker) | Due::Cleaner(broker) | Due::Cleaned(broker) => Subject::Segments(broker),
+            Due::Retention(broker) | Due::Cleaner(broker) | Due::Cleaned(broker) | Due::ProducerExpiry(broker) => {
+                Subject::Segments(broker)
+            }
             Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
             Due::Member(consumer) => Subject::Member(consumer),
             Due::GroupTime { group, .. } => Subject::Group(group),
@@ -330,6 +334,10 @@ impl World {
                     soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));
                 }
             }
+        }
+        if IN_WORLDS && self.runs_by_itself() && soonest.could_be(broker.duties.up_since.plus_ms(PRODUCER_ID_CHECK_MS))
+        {
+            soonest.offer_if(self.producers_expire(broker, replica), Due::ProducerExpiry(id));
         }
         match &replica.role {
             Role::Leader(leading) => {
@@ -516,6 +524,7 @@ impl Acting<'_> {
             Due::Cleaned(broker) => self.end_cleaning(broker),
             Due::Retention(broker) => self.check_retention(broker),
             Due::OffsetExpiry(broker) => self.expire_offsets(broker),
+            Due::ProducerExpiry(broker) => self.expire_producers(broker),
             Due::Member(consumer) => self.member_acts(consumer),
             Due::GroupTime { broker, group } => self.group_time(broker, group),
             Due::Transacting(producer) => self.transacting_acts(producer),

@@ -1,8 +1,10 @@
 //! What a follower does: it asks, cuts what its leader does not have, copies what it gets, and believes the mark as far
 //! as it holds the records. Source: `AbstractFetcherThread`.
 
+use super::producers::refusal_of;
 use super::{
-    Acting, Asked, Asking, Body, Broker, ErrorCode, FETCH_BACKOFF_MS, Fetched, Following, Part, Replica, Role, World,
+    Acting, Asked, Asking, Body, Broker, ErrorCode, FETCH_BACKOFF_MS, Fetched, Following, Part, Replica, Role,
+    StoredBatch, World,
 };
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId, Tick};
@@ -109,20 +111,19 @@ impl Acting<'_> {
         let mut wrote = false;
         for batch in &fetched.batches {
             let Some(broker) = self.world.brokers.get(&id) else { return };
-            match copy_batch(broker.log.log_end(), batch.base_offset(), batch.last_offset()) {
-                Copy::WouldLeaveAHole if !continues => {}
+            let fails = match copy_batch(broker.log.log_end(), batch.base_offset(), batch.last_offset()) {
+                Copy::WouldLeaveAHole if !continues => false,
                 Copy::Append | Copy::WouldLeaveAHole => {
-                    continues = true;
-                    self.roll_for(id, batch);
-                    self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
-                    wrote = true;
+                    (continues, wrote) = (true, true);
+                    self.append_copy(id, batch).is_err()
                 }
-                Copy::HaveIt => {}
-                Copy::Overlaps => {
-                    // The partition has failed here; only another leadership lets it be tried again.
-                    self.emit(EventKind::AskLater { request, until: None });
-                    return;
-                }
+                Copy::HaveIt => false,
+                Copy::Overlaps => true,
+            };
+            if fails {
+                // The partition has failed here; only another leadership lets it be tried again.
+                self.emit(EventKind::AskLater { request, until: None });
+                return;
             }
         }
         self.learn_marks(id, fetched);
@@ -131,6 +132,15 @@ impl Acting<'_> {
             let until = self.world.tick.plus_ms(i64::from(slow_ms));
             self.emit(EventKind::AskLater { request, until: Some(until) });
         }
+    }
+
+    /// Appends a batch at the offsets that its leader gave it.
+    pub(super) fn append_copy(&mut self, id: BrokerId, batch: &Arc<StoredBatch>) -> Result<(), ErrorCode> {
+        let refusal = self.world.brokers.get(&id).and_then(|broker| refusal_of(broker.judge_copy(batch)));
+        refusal.map_or(Ok(()), Err)?;
+        self.roll_for(id, batch);
+        self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
+        Ok(())
     }
 
     fn learn_marks(&mut self, id: BrokerId, fetched: &Fetched) {

@@ -20,6 +20,7 @@ use crate::rules::last_stable_offset::AbortedTxn;
 use crate::rules::partition::Partition;
 use crate::rules::partition_fetch::{FetchOutcome, FollowerFetch};
 use crate::rules::producer_append::Verdict;
+use crate::state::Produced;
 use crate::transactions::MarkerError;
 use std::sync::Arc;
 
@@ -169,20 +170,19 @@ impl World {
 
 impl Acting<'_> {
     /// A produce request: append, maybe commit, answer now or later.
-    pub(super) fn produce(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        sent: &Arc<StoredBatch>,
-        acks: Acks,
-        timeout_ms: u32,
-    ) {
-        match self.ask_first(id, request, sent, acks, timeout_ms) {
-            First::Append => {}
-            First::Waits => return,
-            First::Refuse(error) => return self.answer_produce(id, request, acks, Err(error)),
+    pub(super) fn produce(&mut self, id: BrokerId, produced: &Produced) {
+        match self.ask_first(id, produced) {
+            First::Append => self.append_and_answer(id, produced, false),
+            First::Waits => {}
+            First::Refuse(error) => self.answer_produce(id, produced.request, produced.acks, Err(error)),
         }
-        match self.take_batch(id, sent, acks) {
+    }
+
+    /// `is_guarded`: the transaction's coordinator has agreed, and no marker has arrived since it was asked.
+    pub(super) fn append_and_answer(&mut self, id: BrokerId, produced: &Produced, is_guarded: bool) {
+        let Produced { request, acks, timeout_ms, .. } = *produced;
+        let checked = produced.offsets.as_deref().map_or(Ok(()), |said| self.check_txn_commit(id, said));
+        match checked.and_then(|()| self.take_guarded_batch(id, &produced.batch, acks, is_guarded)) {
             Err(error) => self.answer_produce(id, request, acks, Err(error)),
             Ok((base, answer)) => {
                 match answer {
@@ -201,8 +201,9 @@ impl Acting<'_> {
     pub(super) fn produce_parts(&mut self, id: BrokerId, request: MessageId, parts: &[Part]) {
         let (mut answers, mut waits, mut written, mut is_held) = (Vec::new(), Vec::new(), Vec::new(), false);
         for Part { partition, body } in parts {
-            let Body::Produce { batch, acks, timeout_ms } = body else { continue };
-            let taken = match self.on(*partition, |acting| acting.ask_first(id, request, batch, *acks, *timeout_ms)) {
+            let Some(produced) = self.world.produced(request, body) else { continue };
+            let Produced { batch, acks, timeout_ms, .. } = &produced;
+            let taken = match self.on(*partition, |acting| acting.ask_first(id, &produced)) {
                 First::Append => self.on(*partition, |acting| acting.take_batch(id, batch, *acks)),
                 First::Refuse(error) => Err(error),
                 First::Waits => {
@@ -243,6 +244,16 @@ impl Acting<'_> {
         sent: &Arc<StoredBatch>,
         acks: Acks,
     ) -> Result<(Offset, Answer), ErrorCode> {
+        self.take_guarded_batch(id, sent, acks, false)
+    }
+
+    fn take_guarded_batch(
+        &mut self,
+        id: BrokerId,
+        sent: &Arc<StoredBatch>,
+        acks: Acks,
+        is_guarded: bool,
+    ) -> Result<(Offset, Answer), ErrorCode> {
         let (leader, leading) = self.world.leading(id).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let blind = self.world.in_current_epoch(leader, sent);
         let sent = blind.as_ref().unwrap_or(sent);
@@ -255,7 +266,7 @@ impl Acting<'_> {
         if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
             return Err(ErrorCode::InvalidRecord);
         }
-        let judged = self.world.judge_producer(leader, sent);
+        let judged = self.world.judge_producer(leader, sent, is_guarded);
         if let Verdict::Duplicate(cached) = judged {
             let answer = may_acknowledge(acks, cached.last_offset, leader.high_watermark);
             let (base, records) = (cached.first_offset, sent.names.clone());

@@ -25,8 +25,8 @@ impl World {
         let log = bootstrap(settings);
         let image = Image::of(&log, PartitionId::FIRST);
         let (storage, elr, lag_max_ms) = (settings.storage, settings.elr, settings.lag_max_ms);
-        let transaction_version = settings.transaction_version;
-        self.topic = Topic { storage, elr, lag_max_ms, transaction_version, ..Topic::default() };
+        let ClusterSettings { transaction_version, transaction_checks, .. } = *settings;
+        self.topic = Topic { storage, elr, lag_max_ms, transaction_version, transaction_checks, ..Topic::default() };
         for id in (1..=settings.brokers).map(BrokerId) {
             self.brokers.insert(id, Broker::begin(id, &image, settings));
         }
@@ -80,9 +80,9 @@ impl World {
                 if lost_power {
                     world.ledger.given_up.insert(Premise::NoPowerLoss);
                 }
-                world.at_replica(id, |at| {
+                world.at_replica_now(id, |at, now_ms| {
                     if lost_power {
-                        at.cut(if is_meant { log_end } else { at.disk.flushed });
+                        at.cut(if is_meant { log_end } else { at.disk.flushed }, now_ms);
                     }
                     at.forget();
                 });
@@ -108,7 +108,7 @@ impl World {
         match at {
             Endpoint::Broker(id) => {
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
-                self.on_each(|world| world.at_replica(id, Replica::load));
+                self.on_each(|world| world.at_replica_now(id, Replica::load));
             }
             Endpoint::Controller(id) => self.at_controller(id, |at| {
                 at.process = Process::Up;
@@ -389,18 +389,29 @@ impl Replica {
         self.epochs.assign(leading.epoch, leading.epoch_start);
         self.role = Role::Leader(leading.clone());
         self.alter_partition = Asking::Idle;
+        // A real follower sets it after every fetch, even where it doesn't move.
+        self.set_high_watermark(self.high_watermark);
+    }
+
+    /// Readers no longer wait for the transactions whose markers are before it.
+    pub(super) fn set_high_watermark(&mut self, to: Offset) {
+        self.high_watermark = to;
+        self.producers.open.high_watermark_updated(to);
+        self.first_unstable = self.producers.open.first_unstable();
     }
 
     /// Nothing at `end` or above is left, in the log or in what is said of it.
-    pub(super) fn cut(&mut self, end: Offset) {
+    pub(super) fn cut(&mut self, end: Offset, now_ms: i64) {
         self.log.truncate(end);
         let end = end.min(self.log.log_end());
         self.epochs.truncate_from_end(end);
-        self.high_watermark = self.high_watermark.min(end);
         self.disk.flushed = self.disk.flushed.min(end);
         self.disk.checkpointed = self.disk.checkpointed.min(end);
         self.compaction.cut(end);
-        self.rebuild_producers();
+        self.rebuild_producers(now_ms);
+        if self.high_watermark >= end {
+            self.set_high_watermark(end);
+        }
     }
 
     /// What was in memory is gone. The mark in the checkpoint is what is left of the mark.
@@ -412,9 +423,10 @@ impl Replica {
     }
 
     /// A new process loads the log, and drops an epoch that began at its end (`LogLoader.load`).
-    fn load(&mut self) {
+    fn load(&mut self, now_ms: i64) {
         self.epochs.truncate_from_end(self.log.log_end());
-        self.restart_producers();
+        self.restart_producers(now_ms);
+        self.set_high_watermark(self.high_watermark);
     }
 
     /// The partition's folder is gone.
@@ -424,6 +436,6 @@ impl Replica {
         self.disk = Disk { slow_ms: self.disk.slow_ms, ..Disk::default() };
         self.compaction = Compaction::default();
         self.producers = ProducerState::default();
-        self.high_watermark = Offset::ZERO;
+        self.set_high_watermark(Offset::ZERO);
     }
 }

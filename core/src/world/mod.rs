@@ -21,6 +21,8 @@ mod due;
 mod epoch_end;
 mod faults;
 mod follower;
+#[cfg(feature = "cli")]
+pub(crate) mod harness;
 mod hash;
 mod leader;
 mod machines;
@@ -59,7 +61,6 @@ pub use cleaning::CLEANING_MS;
 pub use offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
 pub use readers::Turn;
-pub use transactions::TIMED_OUT_CHECK_MS;
 pub use watch::Watch;
 
 use crate::command::Schedule;

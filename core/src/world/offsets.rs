@@ -21,7 +21,7 @@ use crate::rules::acknowledge::Answer;
 use crate::rules::offset_expiry::{OffsetOwner, next_expiry_check, offset_expires_at};
 use crate::rules::producer_state::Content;
 use crate::rules::storage::{AfterCommit, after_commit};
-use crate::state::TxnOffsets;
+use crate::state::{InTransaction, Produced, TxnOffsets};
 use crate::transactions::{CommittedOffset, GroupOffsets};
 use litemap::LiteMap;
 use std::collections::BTreeSet;
@@ -310,25 +310,27 @@ impl Acting<'_> {
 }
 
 impl Acting<'_> {
-    /// `TxnOffsetCommit`: the offsets are written now, and count once the transaction commits. The member's generation
-    /// is checked as for any commit.
-    pub(super) fn commit_txn_offsets(&mut self, id: BrokerId, request: MessageId, said: &TxnOffsets) {
-        let group = self.world.group_of(said.consumer);
-        let Some(home) = self.world.partition_of_group(group) else { return };
-        let checked = match (&said.who, group) {
-            (Some(who), GroupId::Named(group)) => {
-                said.offsets.iter().try_for_each(|(partition, _)| self.check_commit(id, group, who, *partition))
-            }
-            _ => Ok(()),
-        };
+    /// `TxnOffsetCommit`: the offsets are written like any other batch of the transaction, and count once it commits.
+    pub(super) fn commit_txn_offsets(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        transaction: InTransaction,
+        said: &Arc<TxnOffsets>,
+    ) {
+        let Some(home) = self.world.group_partition(said.consumer) else { return };
         let mut batch = self.world.offset_records(said.consumer, &said.offsets);
         batch.batch.attributes = batch.batch.attributes.with_transactional();
         (batch.batch.producer_id, batch.batch.producer_epoch) = (said.producer.id, said.producer.epoch);
-        let timeout_ms = u32::try_from(OFFSETS_COMMIT_TIMEOUT_MS).unwrap_or(u32::MAX);
-        self.on(home, |acting| match checked {
-            Ok(()) => acting.produce(id, request, &Arc::new(batch), Acks::All, timeout_ms),
-            Err(error) => acting.answer_produce(id, request, Acks::All, Err(error)),
-        });
+        let produced = Produced {
+            request,
+            batch: Arc::new(batch),
+            acks: Acks::All,
+            timeout_ms: u32::try_from(OFFSETS_COMMIT_TIMEOUT_MS).unwrap_or(u32::MAX),
+            transaction: Some(transaction),
+            offsets: Some(Arc::clone(said)),
+        };
+        self.on(home, |acting| acting.produce(id, &produced));
     }
 
     /// A transaction with offsets in the partition that is shown has committed: its offsets are its group's now.

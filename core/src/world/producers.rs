@@ -7,10 +7,9 @@ use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset, ProducerEpoch, ProducerId, ProducerIdAndEpoch, ProducerIndex, Tick};
 use crate::log::logged_batch;
 use crate::rules::producer_append::{Origin, Verdict, check_batch};
-use crate::rules::producer_expiry::{Expiry, expiry};
 use crate::rules::producer_sequences::{OutOfOrder, Sequences};
 use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
-use crate::rules::verification::Verification;
+use crate::rules::regular_check::next_check;
 use crate::transactions::IN_WORLDS;
 use std::sync::Arc;
 
@@ -21,7 +20,7 @@ pub const PRODUCER_ID_CHECK_MS: i64 = 600_000;
 
 impl StoredBatch {
     /// What it says of its producer; nothing if that isn't idempotent.
-    pub(super) fn logged(&self) -> Option<LoggedBatch> {
+    pub(crate) fn logged(&self) -> Option<LoggedBatch> {
         if IN_WORLDS { logged_batch(&self.batch).ok().flatten() } else { None }
     }
 
@@ -29,7 +28,7 @@ impl StoredBatch {
         ProducerIdAndEpoch { id: self.batch.producer_id, epoch: self.batch.producer_epoch }
     }
 
-    fn numbered(&self, producer: ProducerIdAndEpoch, first: i32) -> StoredBatch {
+    pub(crate) fn numbered(&self, producer: ProducerIdAndEpoch, first: i32) -> StoredBatch {
         let mut numbered = self.clone();
         (numbered.batch.producer_id, numbered.batch.producer_epoch) = (producer.id, producer.epoch);
         numbered.batch.base_sequence = first;
@@ -81,72 +80,59 @@ impl Replica {
     pub(super) fn note_producer(&mut self, batch: &StoredBatch) {
         if let Some(logged) = batch.logged() {
             self.producers.update(&logged);
+            self.drop_guards(logged.producer);
         } else if self.producers.is_in_use() {
             self.producers.reach(batch.next_offset());
         }
+        self.first_unstable = self.producers.open.first_unstable();
     }
 
     /// The log was cut: what isn't in a snapshot is read again.
-    pub(super) fn rebuild_producers(&mut self) {
-        self.read_producers(ProducerState::clone);
+    pub(super) fn rebuild_producers(&mut self, now_ms: i64) {
+        self.read_producers(ProducerState::clone, now_ms);
     }
 
     /// A new process has loaded the log. Of what was in memory, only the snapshots are left.
-    pub(super) fn restart_producers(&mut self) {
+    pub(super) fn restart_producers(&mut self, now_ms: i64) {
         let bases: Vec<Offset> = self.log.segments.iter().map(|segment| segment.base).collect();
-        self.read_producers(|producers| producers.restarted(&bases));
+        self.read_producers(|producers| producers.restarted(&bases), now_ms);
     }
 
-    fn read_producers(&mut self, left: impl FnOnce(&ProducerState) -> ProducerState) {
+    fn read_producers(&mut self, left: impl FnOnce(&ProducerState) -> ProducerState, now_ms: i64) {
         if self.producers.is_in_use() {
             let logged: Vec<LoggedBatch> = self.log.batches().filter_map(|batch| batch.logged()).collect();
             self.producers = left(&self.producers);
-            // Who has expired is forgotten when somebody looks.
-            self.producers.rebuild(&logged, self.log.log_end(), 0, PRODUCER_ID_EXPIRATION_MS);
+            self.producers.rebuild(&logged, self.log.log_end(), now_ms, PRODUCER_ID_EXPIRATION_MS);
         }
     }
-}
 
-impl Broker {
-    /// When it last looked which producers have expired.
-    fn looked_for_expired(&self, now: Tick) -> i64 {
-        let up_for = now.0 - self.duties.up_since.0;
-        now.0 - up_for % PRODUCER_ID_CHECK_MS
+    /// Whether a follower may append the batch. Its leader has made all the other checks.
+    pub(super) fn judge_copy(&self, batch: &StoredBatch) -> Verdict {
+        let Some(LoggedBatch { producer, content: Content::Data(batch), .. }) = batch.logged() else {
+            return Verdict::Append;
+        };
+        check_batch(self.producers.producers.get(&producer), batch, Origin::Replication, None, false)
     }
 }
 
 impl World {
-    /// Appends a batch to a replica.
-    pub(super) fn write(&mut self, id: BrokerId, batch: &Arc<StoredBatch>) {
-        let now = self.tick;
-        self.at_broker(id, |at| {
-            if at.producers.is_in_use() {
-                let looked = at.looked_for_expired(now);
-                at.replica.producers.remove_expired(looked, PRODUCER_ID_EXPIRATION_MS);
-            }
-            at.replica.write(batch);
-        });
+    /// The first regular check that will forget a producer, if none of them writes again.
+    pub(super) fn producers_expire(&self, broker: &Broker, replica: &Replica) -> Option<Tick> {
+        let at = Tick(replica.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS)? - broker.clock_ahead_ms);
+        Some(next_check(broker.duties.up_since, PRODUCER_ID_CHECK_MS, at.max(self.tick)))
     }
 
     /// May this leader append the batch, as far as its producer goes?
-    pub(super) fn judge_producer(&self, leader: &Broker, sent: &StoredBatch) -> Verdict {
+    pub(super) fn judge_producer(&self, leader: &Broker, sent: &StoredBatch, is_guarded: bool) -> Verdict {
         let Some(LoggedBatch { producer, content: Content::Data(batch), .. }) = sent.logged() else {
             return Verdict::Append;
         };
-        let looked = leader.looked_for_expired(self.tick);
-        let is_known = |entry: &&_| expiry(entry, looked, PRODUCER_ID_EXPIRATION_MS) != Expiry::Forget;
-        let entry = leader.producers.producers.get(&producer).filter(is_known);
         // Offsets in a transaction are not numbered.
         let is_numbered = batch.first_sequence >= 0 && self.topic.fences.sequence;
         let origin = if is_numbered { Origin::Client } else { Origin::Coordinator };
-        let verification = Verification {
-            since_ms: self.tick.0,
-            epoch: batch.epoch,
-            lowest_sequence: batch.first_sequence,
-            supports_epoch_bump: self.topic.transaction_version.supports_epoch_bump(),
-        };
-        // Whoever appends it has asked the transaction's coordinator, if that was needed.
-        check_batch(entry, batch, origin, batch.transactional.then_some(verification), true)
+        let ProducerState { producers, verifications, .. } = &leader.producers;
+        let is_verified = is_guarded || !self.topic.transaction_checks.verifies_partitions;
+        check_batch(producers.get(&producer), batch, origin, verifications.get(&producer).copied(), is_verified)
     }
 
     /// As a leader that does not look at epochs takes a batch from the past: as the current producer's.
@@ -186,6 +172,15 @@ impl World {
 }
 
 impl Acting<'_> {
+    /// A broker's regular check for producers that have been silent for too long.
+    pub(super) fn expire_producers(&mut self, id: BrokerId) {
+        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let expires = broker.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS);
+        if expires.is_some_and(|at_ms| at_ms <= self.world.now_at(broker)) {
+            self.emit(EventKind::ProducersExpired { broker: id });
+        }
+    }
+
     /// A program that begins gets a new producer id: nobody can tell what it sends from what was never sent.
     pub(super) fn ask_for_producer_id(&mut self, id: ProducerIndex) {
         let Some(settings) = self.world.producers.get(&id).map(|producer| producer.settings).filter(|_| IN_WORLDS)

@@ -7,7 +7,6 @@ use crate::groups::GroupRequest;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick};
 use crate::random::{Purpose, draw};
 use crate::rules::quorum_voting::QuorumMessage;
-use crate::transactions::TransactionRequest;
 use std::sync::Arc;
 
 impl Acting<'_> {
@@ -90,13 +89,7 @@ fn kind_of(body: &Body) -> MessageKind {
             MessageKind::LeaveGroup => MessageKind::LeaveGroupResponse,
             _ => MessageKind::GroupHeartbeatResponse,
         },
-        Body::Transaction { said, .. } => match **said {
-            TransactionRequest::InitProducerId(_) => MessageKind::InitProducerId,
-            TransactionRequest::AddPartitions { .. } | TransactionRequest::VerifyPartition { .. } => {
-                MessageKind::AddPartitionsToTxn
-            }
-            TransactionRequest::EndTxn(_) => MessageKind::EndTxn,
-        },
+        Body::Transaction { said, .. } => said.kind(),
         Body::TransactionResponse { request, .. } => match request.kind {
             MessageKind::InitProducerId => MessageKind::InitProducerIdResponse,
             MessageKind::EndTxn => MessageKind::EndTxnResponse,

@@ -1,22 +1,23 @@
 //! What a partition's leader has to do with transactions: it asks the coordinator before the first batch of one, writes
 //! the markers that end them, and knows how far committed reads may go.
 
-use super::{Acting, Body, ErrorCode, Replica, StoredBatch, Wants, World};
+use super::{Acting, Body, ErrorCode, Replica, Role, StoredBatch, Wants, World};
 use crate::bytes::{ControlRecord, Record, RecordBatch};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, Offset, ProducerIndex, RecordId, TopicName, TransactionalId,
+    BrokerId, ConsumerIndex, Endpoint, MessageId, Offset, ProducerId, ProducerIndex, RecordId, Tick, TopicName,
+    TransactionalId,
 };
 use crate::rules::acknowledge::Answer;
 use crate::rules::end_txn_marker::{MarkerVerdict, check_marker};
-use crate::rules::last_stable_offset::{AbortedTxn, Unstable, last_stable_offset};
+use crate::rules::last_stable_offset::{AbortedTxn, last_stable_offset};
 use crate::rules::producer_append::Origin;
 use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
-use crate::state::{CoordinatedTransaction, HeldBatch};
+use crate::state::{CoordinatedTransaction, HeldBatch, InTransaction, Produced};
 use crate::transactions::{
     BeforeAppend, IN_WORLDS, MarkerError, TransactionAnswer, TransactionError, TransactionRequest, TransactionSupport,
-    TxnMarker, before_append, told_to_producer,
+    TransactionVersion, TxnMarker, before_append, told_to_producer,
 };
 use std::sync::Arc;
 
@@ -34,22 +35,40 @@ pub(super) enum First {
     Refuse(ErrorCode),
 }
 
+/// Why a marker was not written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MarkerRefused {
+    /// It belongs to an older transaction, or comes from an older coordinator.
+    Fenced(MarkerVerdict),
+    /// The broker doesn't lead, or too few replicas are in sync.
+    NotNow,
+}
+
 impl Replica {
     /// Up to where the fate of every transaction is known.
     #[must_use]
     pub fn last_stable_offset(&self) -> Offset {
-        if !IN_WORLDS {
-            return self.high_watermark;
-        }
-        last_stable_offset(self.first_unstable().map(|(first, _)| first), self.high_watermark).offset()
+        last_stable_offset(self.first_unstable.map(|(first, _)| first), self.high_watermark).offset()
     }
 
-    /// The first offset of the earliest transaction that committed reads wait for, and why they do.
-    #[must_use]
-    pub fn first_unstable(&self) -> Option<(Offset, Unstable)> {
-        let mut open = self.producers.open.clone();
-        open.high_watermark_updated(self.high_watermark);
-        open.first_unstable()
+    /// Keeps a batch while the coordinator is asked, and notes the verification that it waits for.
+    pub(super) fn hold(&mut self, held: &Arc<HeldBatch>, now_ms: i64) {
+        let Role::Leader(leading) = &mut self.role else { return };
+        leading.held.push(Arc::clone(held));
+        if let Some(LoggedBatch { producer, content: Content::Data(batch), .. }) = held.produced.batch.logged() {
+            let bumps = held.produced.transaction.is_some_and(|transaction| transaction.support.adds_partition());
+            self.producers.begin_verification(producer, batch, bumps, now_ms);
+        }
+    }
+
+    /// If an append has ended this producer's verification, the batches that wait for it can't rely on it any more.
+    pub(super) fn drop_guards(&mut self, producer: ProducerId) {
+        if let Role::Leader(leading) = &mut self.role
+            && !self.producers.verifications.contains_key(&producer)
+        {
+            let of_producer = leading.held.iter_mut().filter(|held| held.produced.batch.batch.producer_id == producer);
+            of_producer.for_each(|held| Arc::make_mut(held).is_guarded = false);
+        }
     }
 
     /// The aborted transactions that reach into these offsets.
@@ -71,6 +90,18 @@ impl Replica {
 }
 
 impl StoredBatch {
+    /// The control batch that ends a transaction.
+    pub(crate) fn of_marker(marker: TxnMarker, coordinator_epoch: i32, now: Tick) -> StoredBatch {
+        let control = match marker.aborts {
+            true => ControlRecord::Abort { coordinator_epoch },
+            false => ControlRecord::Commit { coordinator_epoch },
+        };
+        let mut batch = RecordBatch::of_records(vec![control.record(Offset::ZERO, now.0)]);
+        batch.attributes = batch.attributes.with_transactional().with_control();
+        (batch.producer_id, batch.producer_epoch) = (marker.producer.id, marker.producer.epoch);
+        StoredBatch { batch, names: vec![MARKER] }
+    }
+
     /// What a program with this isolation level gets to see.
     pub(crate) fn is_for_reader(&self, aborted: &[AbortedTxn]) -> bool {
         let is_in = |row: &AbortedTxn| {
@@ -96,47 +127,58 @@ impl World {
         known.iter().find(|(_, known)| waits(known)).map(|(id, _)| *id)
     }
 
-    fn support(&self) -> TransactionSupport {
-        // Clients are of the same version as their cluster.
-        TransactionSupport::of_produce(if self.topic.transaction_version.supports_epoch_bump() { 12 } else { 11 })
+    /// Clients are of the same version as their cluster.
+    pub(super) fn in_transaction(&self, id: TransactionalId) -> InTransaction {
+        let version = if self.topic.transaction_version.supports_epoch_bump() { 12 } else { 11 };
+        InTransaction { id, support: TransactionSupport::of_produce(version) }
+    }
+
+    /// What a `Produce` request asks of a leader.
+    pub(super) fn produced(&self, request: MessageId, body: &Body) -> Option<Produced> {
+        let Body::Produce { batch, acks, timeout_ms } = body else { return None };
+        let id = match request.from {
+            Endpoint::Producer(producer) => self.producers.get(&producer).and_then(|at| at.settings.transactional_id),
+            _ => None,
+        };
+        let transaction = id.filter(|_| IN_WORLDS).map(|id| self.in_transaction(id));
+        let (batch, acks, timeout_ms) = (Arc::clone(batch), *acks, *timeout_ms);
+        Some(Produced { request, batch, acks, timeout_ms, transaction, offsets: None })
     }
 }
 
 impl Acting<'_> {
     /// Whether a transactional batch may be appended to the partition that is shown, or the coordinator is asked first.
-    pub(super) fn ask_first(
-        &mut self,
-        at: BrokerId,
-        request: MessageId,
-        batch: &Arc<StoredBatch>,
-        acks: Acks,
-        timeout_ms: u32,
-    ) -> First {
-        let Endpoint::Producer(producer) = request.from else { return First::Append };
-        let id = self.world.producers.get(&producer).and_then(|producer| producer.settings.transactional_id);
-        let (Some(id), Some((leader, _))) = (id.filter(|_| IN_WORLDS), self.world.leading(at)) else {
+    pub(super) fn ask_first(&mut self, at: BrokerId, produced: &Produced) -> First {
+        let verifies = self.world.topic.transaction_checks.verifies_partitions;
+        let transaction = produced.transaction.filter(|is| IN_WORLDS && (verifies || is.support.adds_partition()));
+        let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.world.leading(at)) else {
             return First::Append;
         };
-        let blind = self.world.in_current_epoch(leader, batch);
-        let batch = blind.as_ref().unwrap_or(batch);
-        let Some(LoggedBatch { producer, content: Content::Data(data), .. }) = batch.logged() else {
-            return First::Append;
+        let batch = self.world.in_current_epoch(leader, &produced.batch).unwrap_or_else(|| Arc::clone(&produced.batch));
+        let data = match batch.logged().map(|logged| logged.content) {
+            Some(Content::Data(data)) if data.transactional => data,
+            _ => return First::Append,
         };
-        if before_append(leader.producers.producers.get(&producer), data) != BeforeAppend::AskCoordinator {
-            return First::Append;
+        let (producer, partition) = (batch.identity(), self.world.shown());
+        match before_append(leader.producers.producers.get(&producer.id), data) {
+            BeforeAppend::Nothing => return First::Append,
+            BeforeAppend::Refuse => return First::Refuse(ErrorCode::InvalidProducerEpoch),
+            BeforeAppend::AskCoordinator => {}
         }
         let home = self.world.partition_of_transaction(id);
         let Some(coordinator) = home.and_then(|home| self.world.coordinator(home)) else {
             return First::Refuse(ErrorCode::NotEnoughReplicas);
         };
-        let held = HeldBatch { request, batch: Arc::clone(batch), acks, timeout_ms, asked: None };
+        let held = HeldBatch { produced: Produced { batch, ..produced.clone() }, asked: None, is_guarded: true };
         let trigger = self.trigger;
         self.emit_then(EventKind::BatchHeld { broker: at, held: Arc::new(held) });
-        self.park(at, request, Wants::Coordinator, timeout_ms.into());
-        let (producer, partition) = (batch.identity(), self.world.shown());
-        let version = self.world.topic.transaction_version;
-        let said = if self.world.support().adds_partition() {
-            TransactionRequest::AddPartitions { producer, partitions: [partition].into(), version }
+        self.park(at, produced.request, Wants::Coordinator, produced.timeout_ms.into());
+        let said = if support.adds_partition() {
+            TransactionRequest::AddPartitions {
+                producer,
+                partitions: [partition].into(),
+                version: TransactionVersion::V2,
+            }
         } else {
             TransactionRequest::VerifyPartition { producer, partition }
         };
@@ -150,49 +192,46 @@ impl Acting<'_> {
         let Some((_, leading)) = self.world.leading(at) else { return };
         let asked = |held: &&Arc<HeldBatch>| held.asked.is_some_and(|asked| asked.request == question);
         let Some(held) = leading.held.iter().find(asked).cloned() else { return };
-        let (request, acks) = (held.request, held.acks);
+        let Produced { request, acks, transaction: Some(transaction), .. } = held.produced else { return };
         self.emit_then(EventKind::BatchReleased { broker: at, request });
-        if let Err(error) = answer {
-            let told = code_of(told_to_producer(self.world.support(), error));
-            return self.answer_produce(at, request, acks, Err(told));
-        }
-        match self.take_batch(at, &held.batch, acks) {
-            Ok((base, Answer::WaitFor(mark))) => {
-                self.park(at, request, Wants::HighWatermark { base, mark }, held.timeout_ms.into());
+        match answer {
+            Ok(_) => self.append_and_answer(at, &held.produced, held.is_guarded),
+            Err(error) => {
+                self.answer_produce(at, request, acks, Err(code_of(told_to_producer(transaction.support, error))));
             }
-            Ok((base, _)) => self.answer_produce(at, request, acks, Ok(base)),
-            Err(error) => self.answer_produce(at, request, acks, Err(error)),
         }
-        self.serve_waiting_fetches(at);
     }
 
     /// A coordinator has the end of a transaction written into the partition that is shown.
     pub(super) fn marker_asked(&mut self, at: BrokerId, request: MessageId, marker: TxnMarker, coordinator_epoch: i32) {
-        let Some((leader, _)) = self.world.leading(at) else {
-            return self.marker_written(at, request, Err(MarkerError::Retriable));
-        };
-        let TxnMarker { producer, aborts, version } = marker;
-        let entry = leader.producers.producers.get(&producer.id);
-        let verdict = check_marker(entry, producer.epoch, coordinator_epoch, version.level(), Origin::Coordinator);
-        if verdict != MarkerVerdict::Append {
-            return self.marker_written(at, request, Err(MarkerError::Fenced));
-        }
-        let control = match aborts {
-            true => ControlRecord::Abort { coordinator_epoch },
-            false => ControlRecord::Commit { coordinator_epoch },
-        };
-        let mut batch = RecordBatch::of_records(vec![control.record(Offset::ZERO, self.world.tick.0)]);
-        batch.attributes = batch.attributes.with_transactional().with_control();
-        (batch.producer_id, batch.producer_epoch) = (producer.id, producer.epoch);
-        let batch = Arc::new(StoredBatch { batch, names: vec![MARKER] });
-        match self.take_batch(at, &batch, Acks::All) {
+        match self.take_marker(at, marker, coordinator_epoch) {
             Ok((base, Answer::WaitFor(mark))) => {
                 self.park(at, request, Wants::HighWatermark { base, mark }, MARKER_TIMEOUT_MS);
             }
             Ok(_) => self.marker_written(at, request, Ok(())),
-            Err(_) => self.marker_written(at, request, Err(MarkerError::Retriable)),
+            Err(MarkerRefused::Fenced(_)) => self.marker_written(at, request, Err(MarkerError::Fenced)),
+            Err(MarkerRefused::NotNow) => self.marker_written(at, request, Err(MarkerError::Retriable)),
         }
         self.serve_waiting_fetches(at);
+    }
+
+    /// Writes a marker, if this broker leads and may. Says where, and when the coordinator is answered.
+    pub(super) fn take_marker(
+        &mut self,
+        at: BrokerId,
+        marker: TxnMarker,
+        coordinator_epoch: i32,
+    ) -> Result<(Offset, Answer), MarkerRefused> {
+        let (leader, _) = self.world.leading(at).ok_or(MarkerRefused::NotNow)?;
+        let entry = leader.producers.producers.get(&marker.producer.id);
+        let (epoch, version) = (marker.producer.epoch, marker.version.level());
+        match check_marker(entry, epoch, coordinator_epoch, version, Origin::Coordinator) {
+            MarkerVerdict::Append => {
+                let batch = StoredBatch::of_marker(marker, coordinator_epoch, self.world.tick);
+                self.take_batch(at, &Arc::new(batch), Acks::All).map_err(|_| MarkerRefused::NotNow)
+            }
+            fenced => Err(MarkerRefused::Fenced(fenced)),
+        }
     }
 
     /// The marker is committed, or won't be. With it, the offsets of the transaction count.

@@ -9,6 +9,7 @@ use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerIndex, Tick, TopicName, TransactionalId};
 use crate::rules::acknowledge::Answer;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
+use crate::rules::regular_check::next_check;
 use crate::state::CoordinatedTransaction;
 use crate::transactions::{
     Act, IN_WORLDS, MarkerError, ProducerIds, Transaction, TransactionAnswer, TransactionCoordinator, TransactionError,
@@ -17,9 +18,6 @@ use crate::transactions::{
 use litemap::LiteMap;
 use std::collections::VecDeque;
 use std::sync::Arc;
-
-/// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
-pub const TIMED_OUT_CHECK_MS: i64 = 10_000;
 
 impl World {
     /// The partition of `__transaction_state` that keeps this id, if there is such a topic.
@@ -83,13 +81,14 @@ impl World {
     /// When this broker next does something for a transactional id by itself.
     pub(crate) fn transaction_due(&self, at: BrokerId) -> Option<(Tick, TransactionalId)> {
         let up_since = self.brokers.get(&at)?.duties.up_since;
+        let next_look = |from| next_check(up_since, self.topic.transaction_checks.timed_out_check_ms.into(), from);
         let due = |(id, coordinated): (&TransactionalId, &Arc<CoordinatedTransaction>)| {
             let writes = || self.partition_of_transaction(*id).is_some_and(|home| self.writes(at, home).0);
             let times_out = coordinated.transaction.times_out().map(|due| {
-                let look = next_look(up_since, due.max(self.tick));
+                let look = next_look(due.max(self.tick));
                 // One that it can't write down now, it aborts at its next look.
                 let in_vain = look == self.tick && !writes();
-                if in_vain { next_look(up_since, self.tick.plus_ms(1)) } else { look }
+                if in_vain { next_look(self.tick.plus_ms(1)) } else { look }
             });
             let writes_again = coordinated.unwritten.as_ref().map(|(at, _)| *at);
             let is_led = |partition: &PartitionId| {
@@ -101,12 +100,6 @@ impl World {
         };
         self.transactions_of(at)?.iter().filter_map(due).min()
     }
-}
-
-/// The coordinator's first regular look at `from` or later.
-fn next_look(up_since: Tick, from: Tick) -> Tick {
-    let looks = (from.0 - up_since.0 + TIMED_OUT_CHECK_MS - 1) / TIMED_OUT_CHECK_MS;
-    up_since.plus_ms(looks.max(1) * TIMED_OUT_CHECK_MS)
 }
 
 /// What has come of a record.

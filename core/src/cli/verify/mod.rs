@@ -19,6 +19,7 @@ mod partition;
 mod producer;
 mod retention;
 mod row;
+mod sent;
 mod transactions;
 mod varints;
 

@@ -239,10 +239,21 @@ impl Fingerprinted for Broker {
 
 impl Fingerprinted for Replica {
     fn feed(&self, into: &mut Fingerprint) {
-        let Replica { log, high_watermark, epochs, role, disk, compaction, alter_partition, producers } = self;
+        let Replica {
+            log,
+            high_watermark,
+            epochs,
+            role,
+            disk,
+            compaction,
+            alter_partition,
+            producers,
+            first_unstable: _,
+        } = self;
         log.feed(into);
         // The log says the rest.
         producers.producers.values().for_each(|entry| into.count(entry.batches.len()));
+        producers.verifications.values().for_each(|verification| verification.feed(into));
         high_watermark.feed(into);
         into.count(epochs.entries().len());
         for entry in epochs.entries() {

@@ -2,6 +2,7 @@
 
 use crate::fingerprint::{Fingerprint, Fingerprinted};
 use crate::ids::ProducerIdAndEpoch;
+use crate::rules::verification::Verification;
 use crate::state::{Body, CoordinatedTransaction, HeldBatch, Transacting, TransactionAsk, TxnOffsets};
 use crate::transactions::{TransactionError, TransactionRequest};
 
@@ -81,8 +82,16 @@ impl Fingerprinted for CoordinatedTransaction {
 
 impl Fingerprinted for HeldBatch {
     fn feed(&self, into: &mut Fingerprint) {
-        self.request.feed(into);
-        self.batch.feed(into);
+        self.produced.request.feed(into);
+        self.produced.batch.feed(into);
+        into.flag(self.is_guarded);
+    }
+}
+
+impl Fingerprinted for Verification {
+    fn feed(&self, into: &mut Fingerprint) {
+        into.number(self.epoch.0);
+        into.number(self.lowest_sequence);
     }
 }
 
