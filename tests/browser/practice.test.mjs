@@ -277,11 +277,11 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
       await element.waitFor();
       const isThere = () => element.evaluate((wanted) => wanted === document.activeElement);
       // What was pressed last may still lead the focus elsewhere, a moment later.
-      for (let tabs = 0; tabs < 160 && !(await isThere() && await isThere()); tabs += 1) {
+      for (let tabs = 0; !(await isThere() && await isThere()); tabs += 1) {
+        assert.ok(tabs < 160, "Tab leads there");
         await page.keyboard.press("Tab");
       }
-      assert.ok(await isThere(), "Tab leads there");
-      await page.keyboard.press("Enter");
+      await element.press("Enter");
     };
     const steps = await through(page, { press, route });
     assert.equal(steps.length, count, steps.join(" "));
