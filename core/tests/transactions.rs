@@ -6,8 +6,11 @@ use expect_test::{Expect, expect};
 use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::frame::{Window, of_world};
+use kafka_lab::ids::{PartitionId, ProducerIndex, TopicName};
 use kafka_lab::timeline::Run;
+use kafka_lab::transactions::ProducerStep;
 use kafka_lab::words::{describe, story};
+use kafka_lab::world::World;
 use std::fmt::Write;
 
 /// What happens after `mark here`, without what brokers and readers do all the time, and the first log in the end.
@@ -59,18 +62,18 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
               1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
               1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
               1200 Producer p2 asks to commit its transaction.
-              1201 Broker 1 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1201 Broker 1 has decided to commit x1's transaction. Each partition gets a marker.
               1201 Broker 1 notes that x1's transaction is over. Every partition has its marker.
               1202 Partition 0: Consumer c1 reads offsets 0 and 1. Its position is now 2, the next offset it will read.
-              1202 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
-              1202 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
+              1202 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is meant for its program.
+              1202 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is meant for its program.
               1202 Producer p2 has no transaction open.
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: a
               1: b
               2: commit marker
-              position of consumer c1: 3
-              position of consumer c2: 3
+              consumer c1's position: 3
+              consumer c2's position: 3
         "#]],
     );
 }
@@ -87,19 +90,19 @@ fn a_zombie_is_refused() {
               1001 Broker 1 notes that x1 has a transaction open.
               1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
               1100 Producer p3 asks for a producer id.
-              1101 Broker 1 has decided: x1's transaction is aborted. Each of its partitions gets a marker.
+              1101 Broker 1 has decided to abort x1's transaction. Each partition gets a marker.
               1101 Broker 1 notes that x1's transaction is over. Every partition has its marker.
-              1102 Partition 0: Consumer c1 skips from offset 0 to 2, because nothing in between is for its program.
-              1102 Partition 0: Consumer c2 skips from offset 1 to 2, because nothing in between is for its program.
-              1203 Broker 1 gives x1 producer id 0, epoch 2.
+              1102 Partition 0: Consumer c1 skips from offset 0 to 2, because nothing in between is meant for its program.
+              1102 Partition 0: Consumer c2 skips from offset 1 to 2, because nothing in between is meant for its program.
+              1203 Broker 1 assigns producer id 0, epoch 2 to x1.
               1204 Producer p3 has no transaction open.
               1602 Partition 0: Producer p2 gives up on record p2.2 (INVALID_PRODUCER_EPOCH).
-              1602 Producer p2 can only abort its transaction now: INVALID_PRODUCER_EPOCH.
+              1602 Producer p2 now has to abort its transaction: INVALID_PRODUCER_EPOCH.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: aborted: a
               1: abort marker
-              position of consumer c1: 2
-              position of consumer c2: 2
+              consumer c1's position: 2
+              consumer c2's position: 2
         "#]],
     );
 }
@@ -114,17 +117,17 @@ fn what_takes_too_long_is_aborted() {
               1001 Broker 1 notes that x1 has a transaction open.
               1002 Partition 0: Consumer c2 reads offset 0. Its position is now 1, the next offset it will read.
               1102 Partition 0: Consumer c2 reads offset 1. Its position is now 2, the next offset it will read.
-             70000 Broker 1 has decided: x1's transaction is aborted. Each of its partitions gets a marker.
+             70000 Broker 1 has decided to abort x1's transaction. Each partition gets a marker.
              70000 Broker 1 notes that x1's transaction is over. Every partition has its marker.
              70001 Partition 0: Consumer c1 reads offset 1. Its position is now 2, the next offset it will read.
-             70001 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is for its program.
-             70001 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is for its program.
+             70001 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is meant for its program.
+             70001 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is meant for its program.
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: aborted: a
               1: b
               2: abort marker
-              position of consumer c1: 3
-              position of consumer c2: 3
+              consumer c1's position: 3
+              consumer c2's position: 3
         "#]],
     );
 }
@@ -143,16 +146,16 @@ fn what_was_decided_outlasts_its_coordinator() {
               1000 Producer p2 begins a transaction.
               1004 Broker 2 notes that x1 has a transaction open.
               1600 Producer p2 asks to commit its transaction.
-              1603 Broker 2 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1603 Broker 2 has decided to commit x1's transaction. Each partition gets a marker.
               1604 Producer p2 has no transaction open.
-             10126 Broker 3 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+             10126 Broker 3 has decided to commit x1's transaction. Each partition gets a marker.
              10130 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
-             10130 Partition 0: Consumer c1 skips from offset 1 to 2, because nothing in between is for its program.
+             10130 Partition 0: Consumer c1 skips from offset 1 to 2, because nothing in between is meant for its program.
              10132 Broker 3 notes that x1's transaction is over. Every partition has its marker.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: a
               1: commit marker
-              position of consumer c1: 2
+              consumer c1's position: 2
         "#]],
     );
 }
@@ -170,14 +173,14 @@ fn offsets_count_with_their_transaction() {
               1100 Producer p2 begins a transaction.
               1101 Broker 1 notes that x1 has a transaction open.
               1300 Producer p2 asks to commit its transaction.
-              1301 Broker 1 has decided: x1's transaction is committed. Each of its partitions gets a marker.
+              1301 Broker 1 has decided to commit x1's transaction. Each partition gets a marker.
               1301 Broker 1 notes that x1's transaction is over. Every partition has its marker.
               1302 Producer p2 has no transaction open.
             Partition 0, led by broker 1: offset 0, high watermark 1.
               0: a
-              position of consumer c1: 1
-              committed offset of consumer c1: 1
-              position of consumer c2: 1
+              consumer c1's position: 1
+              consumer c1's committed offset: 1
+              consumer c2's position: 1
         "#]],
     );
 }
@@ -201,6 +204,56 @@ fn a_consumer_that_restarts_during_a_commit_reads_nothing_again() {
 fn a_delayed_commit_ends_the_next_transaction_only_under_version_1() {
     assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v1.lab")), [0, 2]);
     assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v2.lab")), [0]);
+}
+
+/// Broker 1 coordinates, and broker 2 leads the partition. p1's batch is still on its way when p1 gives up on it.
+fn late_batch(cluster: &str, producer: &str, then: &str) -> World {
+    let parsed = Script::parse(&format!(
+        "cluster brokers=2 replication.factor=1 partitions=2 transaction.state.log.num.partitions=1 {cluster}\n\
+         producer p1 transactional.id=x1 linger.ms=0 request.timeout.ms=1000 {producer}\nwait 100\n\
+         hold p1-2\ntransaction p1 begin\nsend p1 partition=1 value=late\n{then}\nwait 500\n"
+    ));
+    assert_eq!(parsed.problems, []);
+    let run = Run::play(&parsed.script);
+    assert_eq!(run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_))), None);
+    run.end().showing(PartitionId { topic: TopicName::FIRST, index: 1 })
+}
+
+/// The last stable offset and the log end.
+fn ends(world: &World) -> (i64, i64) {
+    let (leader, _) = world.leader().expect("it leads");
+    (leader.last_stable_offset().0, leader.log.log_end().0)
+}
+
+/// KIP-890. The log has the abort marker, and the late batch only if that was let in.
+#[test]
+fn a_late_batch_hangs_only_under_version_1_without_verification() {
+    let after = |cluster: &str| {
+        let then = "wait 1500\ntransaction p1 abort\nwait 500\nrelease p1-2\nwait 120000";
+        ends(&late_batch(cluster, "delivery.timeout.ms=1000", then))
+    };
+    assert_eq!(after("transaction.version=1 transaction.partition.verification.enable=false"), (1, 2));
+    assert_eq!(after("transaction.version=1"), (1, 1));
+    assert_eq!(after("transaction.partition.verification.enable=false"), (0, 0));
+}
+
+/// The coordinator has confirmed the partition, but the abort marker reaches the leader first (`VerificationGuard`).
+#[test]
+fn a_marker_that_overtakes_the_verification_stops_the_batch() {
+    let then = "wait 900\nhold 1-2\nrelease p1-2\nwait 600\ntransaction p1 abort\nwait 100\n\
+                deliver write-markers.1-2.1\nrelease 1-2";
+    assert_eq!(ends(&late_batch("transaction.version=1", "delivery.timeout.ms=1000", then)), (1, 1));
+}
+
+/// Otherwise the rest of the transaction would count without that batch.
+#[test]
+fn a_transaction_cannot_commit_after_a_batch_was_given_up() {
+    for producer in ["delivery.timeout.ms=1000", "retries=1"] {
+        let world = late_batch("", producer, "send p1 partition=0 value=other\ntransaction p1 commit\nwait 5000");
+        let step = world.producers[&ProducerIndex(1)].transacting.as_ref().map(|at| at.step());
+        assert!(matches!(step, Some(ProducerStep::AbortableError(_))), "{producer}: {step:?}");
+        assert_eq!(ends(&world.showing(PartitionId::FIRST)), (0, 1), "{producer}");
+    }
 }
 
 fn offsets_read(script: &str) -> Vec<i64> {

@@ -81,6 +81,7 @@ impl Acting<'_> {
         let Some(producer) = self.world.producers.get(&id) else { return };
         for records in producer.overdue(self.world.tick) {
             self.emit(EventKind::SendFailed { producer: id, records, error: ErrorCode::RequestTimedOut });
+            self.transaction_failed(id, ErrorCode::RequestTimedOut);
         }
         self.resolve_sequences(id);
         self.send_again(id);
@@ -125,6 +126,7 @@ impl Acting<'_> {
             }
             AfterFailure::RetriesSpent => {
                 self.emit(EventKind::SendFailed { producer: id, records, error });
+                self.transaction_failed(id, error);
             }
             AfterFailure::TooOld => {
                 self.emit(EventKind::SendFailed { producer: id, records, error });

@@ -110,7 +110,7 @@ impl Harness {
         Some(*answer)
     }
 
-    /// `Produce`, with `acks=1`. If the world is played by hand, the transaction's coordinator agrees without being asked.
+    /// `Produce`, with `acks=1`. Under `schedule hand`, the transaction's coordinator always agrees.
     pub(crate) fn produce(
         &mut self,
         partition: PartitionId,

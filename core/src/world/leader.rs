@@ -139,8 +139,10 @@ impl World {
                 // The mark is inside a batch, and batches are read whole.
                 batches if batches.is_empty() => Judged::NothingYet,
                 batches => {
-                    let aborted = if reader == Reader::ReadCommitted { leader.aborted(from, end) } else { Vec::new() };
-                    Judged::Records(batches, aborted)
+                    // Kafka lists them up to its next index entry, which in a short log is the log end
+                    // (`LocalLog.addAbortedTransactions`).
+                    let aborted = (reader == Reader::ReadCommitted).then(|| leader.aborted(from, log.log_end));
+                    Judged::Records(batches, aborted.unwrap_or_default())
                 }
             },
         }
