@@ -21,4 +21,5 @@ mod reencode;
 mod settings;
 mod timers;
 mod transaction_stories;
+mod transaction_worlds;
 mod verify;

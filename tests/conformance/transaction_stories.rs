@@ -25,7 +25,7 @@ const REQUEST: MessageId = MessageId {
 };
 
 /// The batches of a partition's folder, as they lie on the disk.
-fn batches(partition: &str) -> Vec<Vec<u8>> {
+pub(crate) fn batches(partition: &str) -> Vec<Vec<u8>> {
     let logs = sorted(&folder("kafka-4.3.1").join(partition));
     let logs = logs.iter().filter(|path| path.extension().is_some_and(|end| end == "log"));
     let of_log = |path| {
@@ -36,7 +36,7 @@ fn batches(partition: &str) -> Vec<Vec<u8>> {
     logs.flat_map(of_log).collect()
 }
 
-fn decoded(bytes: &[u8]) -> RecordBatch {
+pub(crate) fn decoded(bytes: &[u8]) -> RecordBatch {
     RecordBatch::decode(bytes).expect("a batch")
 }
 
