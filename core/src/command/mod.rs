@@ -3,6 +3,7 @@
 //! One command a line. [`Display`](std::fmt::Display) prints a command as [`parse`] reads it.
 
 mod aging;
+mod clients;
 mod complete;
 mod membership;
 mod parse;
@@ -12,6 +13,9 @@ mod words;
 pub use crate::rules::acknowledge::Acks;
 pub use crate::rules::unasked_election::ElectionType;
 pub use aging::{CleanupPolicy, LogChange, LogSettings};
+pub use clients::{
+    AUTO_COMMIT_MS, ConsumerSettings, MAX_IN_FLIGHT, METADATA_MAX_AGE_MS, OffsetReset, Polls, ProducerSettings,
+};
 pub use complete::{Known, complete};
 pub use membership::{GroupProtocol, Membership, RemoteAssignor, Strategies};
 pub(crate) use parse::read_partition;
@@ -20,7 +24,6 @@ pub use words::{COMMANDS, CommandHelp};
 
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Rack, TopicName,
-    TransactionalId,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -30,8 +33,11 @@ use crate::rules::transaction_checks::TransactionChecks;
 use crate::rules::truncation_rule::TruncationRule;
 pub use crate::transactions::TransactionVersion;
 
-/// The version of the language that this engine speaks.
+/// The version of the language that scripts are printed in, and that a text is read in unless it names another.
 pub const VERSION: u32 = 1;
+
+/// The same language, but producers have Kafka's defaults: they are idempotent, and they retry.
+pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
 
 /// A parsed script: what a run is made of.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -373,9 +379,6 @@ impl ClusterSettings {
     }
 }
 
-/// The default of `metadata.max.age.ms`.
-pub const METADATA_MAX_AGE_MS: u32 = 300_000;
-
 /// The default of `replica.lag.time.max.ms`.
 pub const LAG_MAX_MS: u32 = 30_000;
 
@@ -470,64 +473,10 @@ pub enum Schedule {
     ByHand,
 }
 
-/// The producer's settings that the world models, with Kafka's defaults, but for `retries` and idempotence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ProducerSettings {
-    pub acks: Acks,
-    pub linger_ms: u32,
-    /// A batch that has grown this large goes at once.
-    pub batch_size_bytes: u32,
-    /// How often a batch that failed is sent again. 0 unless it is chosen, so that one failure is one story; Kafka's
-    /// default is as often as `delivery.timeout.ms` allows.
-    pub retries: u32,
-    /// How long a batch is tried, from its first record on.
-    pub delivery_timeout_ms: u32,
-    /// How long one request may take.
-    pub request_timeout_ms: u32,
-    /// After this long it asks who leads, and which partitions there are, whether it has a reason to or not.
-    pub metadata_max_age_ms: u32,
-    /// `max.in.flight.requests.per.connection`: so many requests to a broker may wait for an answer.
-    pub max_in_flight: u32,
-    /// `enable.idempotence`: no batch is in the log twice. Off unless it is chosen; then `retries` is Kafka's default.
-    pub idempotence: bool,
-    /// `transactional.id`. With one the producer is idempotent, and writes in transactions only.
-    pub transactional_id: Option<TransactionalId>,
-    /// `transaction.timeout.ms`.
-    pub transaction_timeout_ms: u32,
-}
-
-impl ProducerSettings {
-    /// What `retries` is unless it is chosen.
-    pub(crate) fn default_retries(idempotence: bool) -> u32 {
-        if idempotence { i32::MAX.unsigned_abs() } else { 0 }
-    }
-}
-
 // Long names of settings, which scripts spell as Kafka does.
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
 const VERIFIES_PARTITIONS: &str = "transaction.partition.verification.enable";
 const TIMED_OUT_CHECK: &str = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
-
-/// The default of `max.in.flight.requests.per.connection`.
-pub const MAX_IN_FLIGHT: u32 = 5;
-
-impl Default for ProducerSettings {
-    fn default() -> Self {
-        ProducerSettings {
-            acks: Acks::All,
-            linger_ms: 5,
-            batch_size_bytes: 16_384,
-            retries: 0,
-            delivery_timeout_ms: 120_000,
-            request_timeout_ms: 30_000,
-            metadata_max_age_ms: METADATA_MAX_AGE_MS,
-            max_in_flight: MAX_IN_FLIGHT,
-            idempotence: false,
-            transactional_id: None,
-            transaction_timeout_ms: 60_000,
-        }
-    }
-}
 
 /// The settings of the topic that replication goes by. Defaults are Kafka's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -542,62 +491,4 @@ impl Default for TopicSettings {
     fn default() -> Self {
         TopicSettings { min_in_sync: 1, unclean_elections: false }
     }
-}
-
-/// The consumer's settings that the world models, with Kafka's defaults.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ConsumerSettings {
-    pub polls: Polls,
-    /// Where to begin without a committed offset, or outside the log.
-    pub auto_offset_reset: OffsetReset,
-    /// How many records one poll returns at most.
-    pub max_poll_records: u32,
-    /// How long the program works on each record before it polls again. Not a setting of Kafka's.
-    pub work_ms: u32,
-    /// What it folds the records into, if it does.
-    pub program: Option<Program>,
-    /// It reads the partitions that it was given (`assign()`), not the whole topic.
-    pub assigned: bool,
-    /// `auto.commit.interval.ms`, if `enable.auto.commit` is on. Here it is off unless it is chosen.
-    pub auto_commit_ms: Option<u32>,
-    /// `isolation.level` is `read_committed`.
-    pub reads_committed: bool,
-    /// None: it is a group of its own, and reads everything.
-    pub member: Option<Membership>,
-}
-
-/// The default of `auto.commit.interval.ms`.
-pub const AUTO_COMMIT_MS: u32 = 5_000;
-
-impl Default for ConsumerSettings {
-    fn default() -> Self {
-        ConsumerSettings {
-            polls: Polls::InALoop,
-            auto_offset_reset: OffsetReset::Latest,
-            max_poll_records: 500,
-            work_ms: 0,
-            program: None,
-            assigned: false,
-            auto_commit_ms: None,
-            reads_committed: false,
-            member: None,
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Polls {
-    InALoop,
-    ByHand,
-}
-
-/// `auto.offset.reset`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OffsetReset {
-    Earliest,
-    Latest,
-    /// The consumer stops with an error.
-    None,
-    /// The first record that is no older than this, in milliseconds (KIP-1106).
-    ByDuration(u64),
 }

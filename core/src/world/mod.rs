@@ -29,6 +29,7 @@ mod machines;
 mod members;
 mod offsets;
 mod partitioner;
+mod parts;
 mod producers;
 mod quorum;
 mod readers;
