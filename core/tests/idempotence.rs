@@ -1,6 +1,6 @@
 //! Idempotent producers: whatever gets lost on the way, each record is in the log once, and in order.
 
-use kafka_lab::command::Script;
+use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ProducerIndex};
 use kafka_lab::random::{Purpose, draw};
@@ -56,6 +56,28 @@ fn settings_are_those_that_kafka_allows() {
     }
     for refused in ["acks=1", "retries=0", "max.in.flight.requests.per.connection=6"] {
         assert_eq!(read(refused).problems.len(), 1, "{refused}");
+    }
+}
+
+/// As `ProducerConfig` resolves them (`config.jsonl`).
+#[test]
+fn version_2_has_kafkas_defaults_and_prints_as_version_1() {
+    let read = |version: &str, settings: &str| Script::parse(&format!("{version}\nproducer p1 {settings}"));
+    let resolved = |version: &str, settings: &str| {
+        let script = read(version, settings).script;
+        assert!(Script::parse(&script.to_string()).script.commands().eq(script.commands()), "{script}");
+        let Command::Producer { settings, .. } = script.lines[0].command else { panic!("{script}") };
+        (settings.idempotence, settings.retries)
+    };
+    let always = i32::MAX.unsigned_abs();
+    assert_eq!([resolved("", ""), resolved("version 1", "")], [(false, 0); 2]);
+    assert_eq!(resolved("version 2", ""), (true, always));
+    assert_eq!(resolved("version 2", "retries=0"), (false, 0));
+    for off in ["acks=1", "enable.idempotence=false max.in.flight.requests.per.connection=6"] {
+        assert_eq!(resolved("version 2", off), (false, always), "{off}");
+    }
+    for refused in ["enable.idempotence=true acks=1", "acks=1 max.in.flight.requests.per.connection=6"] {
+        assert_eq!(read("version 2", refused).problems.len(), 1, "{refused}");
     }
 }
 

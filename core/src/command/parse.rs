@@ -3,7 +3,6 @@
 mod line;
 mod problem;
 
-use super::VERSION;
 use super::aging::Millionths;
 use super::{
     AUTO_COMMIT_MS, Acks, BROKERS_MOST, ClusterSettings, Command, ConsumerSettings, ElectionType, IN_FLIGHT, Link,
@@ -12,6 +11,7 @@ use super::{
 use super::{CleanupPolicy, GroupProtocol, LogChange, Membership, RemoteAssignor, Strategies};
 use super::{OffsetReset, Polls, ProducerSettings, Racks, Schedule, Script, ScriptLine, TopicChange, TopicSettings};
 use super::{TIMED_OUT_CHECK, TransactionChecks, TransactionStep, TransactionVersion, VERIFIES_PARTITIONS};
+use super::{VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, Offset, PartitionId,
     ProducerIndex, Rack, TopicName, TransactionalId,
@@ -40,7 +40,7 @@ const LINES_MAX: usize = 20_000;
 
 pub(super) fn script(text: &str) -> Parsed {
     let mut script = Script { seed: 0, lines: Vec::new() };
-    let mut problems = Vec::new();
+    let (mut version, mut problems) = (VERSION, Vec::new());
     for (index, line) in lines(without_mark(text)).enumerate() {
         let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
         if index >= LINES_MAX {
@@ -48,7 +48,7 @@ pub(super) fn script(text: &str) -> Parsed {
             problems.push(Problem { line: number, column: 1, found: String::from("more lines"), expected });
             break;
         }
-        match read_line(line, number, &mut script.seed) {
+        match read_line(line, number, &mut version, &mut script.seed) {
             Ok(Some(command)) => script.lines.push(ScriptLine { number, command }),
             Ok(None) => {}
             Err(problem) => problems.push(*problem),
@@ -58,13 +58,14 @@ pub(super) fn script(text: &str) -> Parsed {
 }
 
 /// A command, nothing (an empty line, a comment, `version`, `seed`), or the first problem of the line.
-fn read_line(line: &str, number: u32, seed: &mut u64) -> Read<Option<Command>> {
+fn read_line(line: &str, number: u32, version: &mut u32, seed: &mut u64) -> Read<Option<Command>> {
     let tokens = tokens(line, number)?;
     let mut rest = Arguments::new(tokens, number, line);
     let Some(word) = rest.verb() else { return Ok(None) };
     let command = match word.as_str() {
         "version" => {
-            rest.fits(Expected::KnownVersion, |text| (text.parse() == Ok(VERSION)).then_some(()))?;
+            let is_known = |version: &u32| [VERSION, VERSION_WITH_IDEMPOTENCE].contains(version);
+            *version = rest.fits(Expected::KnownVersion, |text| text.parse().ok().filter(is_known))?;
             None
         }
         "seed" => {
@@ -76,7 +77,7 @@ fn read_line(line: &str, number: u32, seed: &mut u64) -> Read<Option<Command>> {
             let topic = if HAVE_TOPIC.contains(&word.as_str()) { topic_of(&mut rest)? } else { None };
             let has_partition = HAVE_PARTITION.contains(&word.as_str());
             let partition = if has_partition { partition(&mut rest, topic)? } else { None };
-            let command = command(&word, &mut rest)?;
+            let command = command(&word, &mut rest, *version)?;
             Some(match (partition, topic) {
                 (Some(partition), _) => Command::On { partition, command: Box::new(command) },
                 (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) },
@@ -136,7 +137,7 @@ fn partition_in(topic: TopicName, text: &str) -> Option<PartitionId> {
 }
 
 #[expect(clippy::too_many_lines, reason = "a list: every command stands in it once")]
-fn command(word: &str, rest: &mut Arguments) -> Read<Command> {
+fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
     Ok(match word {
         "cluster" => Command::Cluster(cluster(rest)?),
         "network" => Command::Network {
@@ -144,7 +145,7 @@ fn command(word: &str, rest: &mut Arguments) -> Read<Command> {
             jitter_ms: rest.number("jitter.ms", 0, 600_000)?.unwrap_or(0),
         },
         "link" => Command::Link { link: link(rest)?, latency_ms: rest.needed_number("latency.ms", 0, 600_000)? },
-        "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest)? },
+        "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest, version)? },
         "consumer" => Command::Consumer { id: consumer(rest)?, settings: consumer_settings(rest)? },
         "schedule" => Command::Schedule(rest.word(&["auto", "hand"], |word| match word {
             "auto" => Some(Schedule::Automatic),
@@ -368,7 +369,7 @@ fn read_kind(word: &str) -> Option<MessageKind> {
     MessageKind::ALL.into_iter().find(|kind| kind.word() == word)
 }
 
-fn producer_settings(rest: &mut Arguments) -> Read<ProducerSettings> {
+fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSettings> {
     let default = ProducerSettings::default();
     let linger_ms = rest.number("linger.ms", 0, 86_400_000)?.unwrap_or(default.linger_ms);
     let request_timeout_ms = rest.number("request.timeout.ms", 0, 86_400_000)?.unwrap_or(default.request_timeout_ms);
@@ -384,18 +385,23 @@ fn producer_settings(rest: &mut Arguments) -> Read<ProducerSettings> {
     let words: &'static [&'static str] = if transactional_id.is_some() { &["true"] } else { &["true", "false"] };
     let read = |word: &str| word.parse().ok().filter(|_| words.contains(&word));
     let chosen = if may_be_idempotent { rest.option("enable.idempotence", words, read)? } else { None };
-    let idempotence = transactional_id.is_some() || chosen.unwrap_or(default.idempotence);
-    // An idempotent producer waits for all replicas, tries again, and has five requests under way at most.
-    let (acks, retries_least, in_flight_most): (&[&str], _, _) =
-        if idempotence { (&["all"], 1, MAX_IN_FLIGHT.into()) } else { (&["all", "0", "1"], 0, i64::from(i32::MAX)) };
+    let has_kafkas_defaults = version >= VERSION_WITH_IDEMPOTENCE;
+    let is_required = transactional_id.is_some() || chosen == Some(true);
+    let is_default = has_kafkas_defaults && may_be_idempotent && chosen.is_none();
+    // An idempotent producer waits for all replicas, retries, and has at most five requests in flight. If it is only
+    // idempotent by default, other `acks` or `retries` switch that off (Kafka: `ProducerConfig`).
+    let (acks, retries_least): (&[&str], _) = if is_required { (&["all"], 1) } else { (&["all", "0", "1"], 0) };
+    let in_flight_most = if is_required || is_default { MAX_IN_FLIGHT.into() } else { i64::from(i32::MAX) };
     let retries = rest.number("retries", retries_least, i64::from(i32::MAX))?;
+    let retries = retries.unwrap_or(ProducerSettings::default_retries(is_required || has_kafkas_defaults));
+    let acks = rest.option("acks", acks, |word| read_acks(word).filter(|_| acks.contains(&word)))?;
+    let acks = acks.unwrap_or(default.acks);
+    let idempotence = is_required || is_default && acks == Acks::All && retries > 0;
     Ok(ProducerSettings {
-        acks: rest
-            .option("acks", acks, |word| read_acks(word).filter(|_| acks.contains(&word)))?
-            .unwrap_or(default.acks),
+        acks,
         linger_ms,
         batch_size_bytes: rest.number("batch.size", 0, 1_048_576)?.unwrap_or(default.batch_size_bytes),
-        retries: retries.unwrap_or(ProducerSettings::default_retries(idempotence)),
+        retries,
         delivery_timeout_ms: delivery_timeout_ms.unwrap_or(default.delivery_timeout_ms.max(once_ms)),
         request_timeout_ms,
         metadata_max_age_ms: rest

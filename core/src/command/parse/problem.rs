@@ -1,6 +1,6 @@
 //! What is wrong with a line of a script, and where.
 
-use crate::command::{COMMANDS, VERSION};
+use crate::command::{COMMANDS, VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::MessageKind;
 use std::fmt;
 
@@ -89,42 +89,40 @@ impl fmt::Display for Expected {
                 let words: Vec<&str> = COMMANDS.iter().map(|help| help.word).collect();
                 write!(f, "a command: {}", words.join(", "))
             }
-            Expected::KnownVersion => write!(f, "{VERSION}, the version that this engine speaks"),
+            Expected::KnownVersion => write!(f, "{VERSION} or {VERSION_WITH_IDEMPOTENCE}"),
             Expected::Number { least, most: i64::MAX } => write!(f, "a whole number, {least} or more"),
             Expected::Number { least, most } => write!(f, "a whole number from {least} to {most}"),
             Expected::Ratio => f.write_str("a number from 0 to 1, such as 0.5"),
             Expected::OneOf(words) => write!(f, "{}", words.join(" or ")),
             Expected::ProducerName => f.write_str("a producer, such as p1"),
             Expected::ConsumerName => f.write_str("a consumer, such as c1"),
-            Expected::BrokerNumber => f.write_str("a broker's number, 1 to 9"),
-            Expected::BrokerList => f.write_str("brokers' numbers with commas between them, each once, such as 2,3,1"),
+            Expected::BrokerNumber => f.write_str("a broker number from 1 to 9"),
+            Expected::BrokerList => f.write_str("comma-separated broker numbers, without repeats, such as 2,3,1"),
             Expected::MachineName => {
-                f.write_str("a broker's number, a controller, such as k1, or a member of a group, such as c1")
+                f.write_str("a broker number, a controller such as k1, or a group member such as c1")
             }
-            Expected::ProcessName => {
-                f.write_str("a broker's number, a controller, such as k1, or a client, such as p1")
-            }
+            Expected::ProcessName => f.write_str("a broker number, a controller such as k1, or a client such as p1"),
             Expected::GroupName => f.write_str("a consumer group, such as g1"),
             Expected::TransactionalId => f.write_str("a transactional id, such as x1"),
             Expected::Strategies => {
-                f.write_str("one or two of range, roundrobin, sticky and cooperative-sticky, with a comma between them")
+                f.write_str("one or two of range, roundrobin, sticky and cooperative-sticky, separated by a comma")
             }
             Expected::MessageKind => {
                 let words: Vec<&str> = MessageKind::ALL.iter().map(|kind| kind.word()).collect();
                 write!(f, "a kind of message: {}", words.join(", "))
             }
             Expected::TopicName => {
-                f.write_str("a topic's name: up to 32 letters, digits, `.`, `_` and `-`, such as orders")
+                f.write_str("a topic name: up to 32 letters, digits, `.`, `_` and `-`, such as orders")
             }
             Expected::RackList => {
-                f.write_str("the racks of all brokers with commas between them, up to 8 letters each, such as a,b,a")
+                f.write_str("one rack per broker, comma-separated, up to 8 letters each, such as a,b,a")
             }
             Expected::PartitionName => f.write_str("a partition, such as 0 or orders-0"),
             Expected::LinkName => f.write_str("a link, such as 2-1"),
             Expected::MessageName => f.write_str("a message, such as fetch.2-1.4"),
             Expected::Text => f.write_str("a word, or text in quotes"),
             Expected::Option(name) => write!(f, "{name}=…"),
-            Expected::ClosingQuote => f.write_str("a quote that ends the text"),
+            Expected::ClosingQuote => f.write_str("a closing quote"),
             Expected::Escape => f.write_str(r#"one of \" \\ \n \t \r \u{…}"#),
             Expected::EndOfLine => f.write_str("the end of the line"),
         }
