@@ -37,7 +37,7 @@ pub const LINK_VERSION: u32 = 2;
 /// The name that a run has in an address: `#/02/repair?run=2.5c1f0a77.zVY9…`.
 pub const RUN: &str = "run";
 /// What a reader is told where [`Opened::differs`].
-pub const DIFFERS: &str = "This link was made with another version of the lab. The cluster now acts differently in \
+pub const DIFFERS: &str = "This link was made with a different version of the lab. The cluster now acts differently in \
                            this run, so what you see may not be exactly what was shared.";
 /// A link's text may unpack to this much.
 const TEXT_BYTES_MOST: usize = 1 << 20;
@@ -387,13 +387,13 @@ impl fmt::Display for LinkProblem {
                 write!(f, "the link is damaged: its checksum is {found:08x}, expected {expected:08x}")
             }
             LinkProblem::KeptUntil { line, left_out } => {
-                write!(f, "its first {line} lines are whole and are played; {left_out} more are left out")
+                write!(f, "its first {line} lines are intact and will play; {left_out} more are left out")
             }
             LinkProblem::NoMoment { found } => write!(f, "found `{found}`; expected `at`, a moment and a picture"),
             LinkProblem::Line(problem) => problem.fmt(f),
-            LinkProblem::LineBeside(problem) => write!(f, "in the run beside it, {problem}"),
+            LinkProblem::LineBeside(problem) => write!(f, "in the comparison run, {problem}"),
             LinkProblem::BesideLeftOut => {
-                write!(f, "the run that it is compared with is damaged, so it is left out")
+                write!(f, "the comparison run is damaged, so it is left out")
             }
         }
     }

@@ -144,7 +144,7 @@ fn one_byte_encoding(bytes: &[u8]) -> Option<&'static str> {
     let is_text = !bytes.iter().any(|byte| byte.is_ascii_control() && !b"\t\n\r\x0c".contains(byte));
     is_text.then_some(match bytes.iter().any(|byte| (0x80..0xa0).contains(byte)) {
         true => "text in a Windows code page, such as Windows-1252",
-        false => "text in an encoding of one byte a letter, such as ISO 8859-1",
+        false => "text in a single-byte encoding, such as ISO 8859-1",
     })
 }
 
@@ -179,7 +179,7 @@ mod tests {
     fn another_encoding_is_named() {
         let expected = "expected text in UTF-8 or UTF-16; save the file as UTF-8";
         for (bytes, found) in [
-            (b"a\nb\xf6c".as_slice(), "line 2: found text in an encoding of one byte a letter, such as ISO 8859-1"),
+            (b"a\nb\xf6c".as_slice(), "line 2: found text in a single-byte encoding, such as ISO 8859-1"),
             (b"\x93a\x94", "line 1: found text in a Windows code page, such as Windows-1252"),
             (b"\xff\xfe\0\0a\0\0\0", "line 1: found text in UTF-32"),
             (b"\xff\xfea\0\n\0b", "line 2: found broken UTF-16"),

@@ -68,16 +68,13 @@ fn who_comes_after_retention_finds_the_log_start_further_on() {
     check(
         &late("earliest"),
         &expect![[r#"
-                70 s  Broker 1 begins a new segment at offset 5:
-                      segment.ms has passed since the last one began.
-               140 s  Broker 1 begins a new segment at offset 10:
-                      segment.ms has passed since the last one began.
-               330 s  Broker 1 deletes 2 segments:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 10, and the files are gone a minute later.
+                70 s  Broker 1 starts a new segment at offset 5 because the previous one is older than segment.ms.
+               140 s  Broker 1 starts a new segment at offset 10 because the previous one is older than segment.ms.
+               330 s  Broker 1 deletes 2 segments because the records are all older than retention.ms.
+                      The log now starts at offset 10, and the files will be removed a minute later.
                330 s  Consumer c1 restarts, and continues at offset 3.
-               330 s  Offset 3 isn't in the log, so consumer c1 moves to the log start, 10.
-                      That is what auto.offset.reset=earliest asks for.
+               330 s  Offset 3 isn't in the log, so consumer c1 moves to the log start, offset 10.
+                      That is what auto.offset.reset=earliest tells it to do.
             broker 1: 10 to 15, files 10
             c1: at 13, committed 3, read 9
         "#]],
@@ -89,16 +86,13 @@ fn or_it_goes_on_at_the_end() {
     check(
         &late("latest"),
         &expect![[r#"
-                70 s  Broker 1 begins a new segment at offset 5:
-                      segment.ms has passed since the last one began.
-               140 s  Broker 1 begins a new segment at offset 10:
-                      segment.ms has passed since the last one began.
-               330 s  Broker 1 deletes 2 segments:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 10, and the files are gone a minute later.
+                70 s  Broker 1 starts a new segment at offset 5 because the previous one is older than segment.ms.
+               140 s  Broker 1 starts a new segment at offset 10 because the previous one is older than segment.ms.
+               330 s  Broker 1 deletes 2 segments because the records are all older than retention.ms.
+                      The log now starts at offset 10, and the files will be removed a minute later.
                330 s  Consumer c1 restarts, and continues at offset 3.
-               330 s  Offset 3 isn't in the log, so consumer c1 moves to the high watermark, 15.
-                      That is what auto.offset.reset=latest asks for.
+               330 s  Offset 3 isn't in the log, so consumer c1 moves to the high watermark, offset 15.
+                      That is what auto.offset.reset=latest tells it to do.
             broker 1: 10 to 15, files 10
             c1: at 15, committed 3, read 6
         "#]],
@@ -110,20 +104,17 @@ fn or_it_stops() {
     check(
         &late("none"),
         &expect![[r#"
-                 0 s  Consumer c1 stops with a NoOffsetForPartitionException:
-                      it has no committed offset, and auto.offset.reset=none doesn't say where to begin.
+                 0 s  Consumer c1 stops with a NoOffsetForPartitionException.
+                      It has no committed offset, and auto.offset.reset=none doesn't say where to begin.
                  1 s  That can't be done:
                       consumer c1 has stopped; use `seek c1 offset=…` or `restart c1`.
-                70 s  Broker 1 begins a new segment at offset 5:
-                      segment.ms has passed since the last one began.
-               140 s  Broker 1 begins a new segment at offset 10:
-                      segment.ms has passed since the last one began.
-               330 s  Broker 1 deletes 2 segments:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 10, and the files are gone a minute later.
+                70 s  Broker 1 starts a new segment at offset 5 because the previous one is older than segment.ms.
+               140 s  Broker 1 starts a new segment at offset 10 because the previous one is older than segment.ms.
+               330 s  Broker 1 deletes 2 segments because the records are all older than retention.ms.
+                      The log now starts at offset 10, and the files will be removed a minute later.
                330 s  Consumer c1 restarts, and continues at offset 3.
-               330 s  Consumer c1 stops with an OffsetOutOfRangeException:
-                      the log doesn't have what it asks for, and auto.offset.reset=none doesn't let it look elsewhere.
+               330 s  Consumer c1 stops with an OffsetOutOfRangeException.
+                      The offset it wants isn't in the log, and auto.offset.reset=none doesn't let it look elsewhere.
                330 s  That can't be done:
                       consumer c1 has stopped; use `seek c1 offset=…` or `restart c1`.
             broker 1: 10 to 15, files 10
@@ -137,16 +128,13 @@ fn or_it_begins_with_what_is_young_enough() {
     check(
         &late("by_duration:PT3M"),
         &expect![[r#"
-                70 s  Broker 1 begins a new segment at offset 5:
-                      segment.ms has passed since the last one began.
-               140 s  Broker 1 begins a new segment at offset 10:
-                      segment.ms has passed since the last one began.
-               330 s  Broker 1 deletes 2 segments:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 10, and the files are gone a minute later.
+                70 s  Broker 1 starts a new segment at offset 5 because the previous one is older than segment.ms.
+               140 s  Broker 1 starts a new segment at offset 10 because the previous one is older than segment.ms.
+               330 s  Broker 1 deletes 2 segments because the records are all older than retention.ms.
+                      The log now starts at offset 10, and the files will be removed a minute later.
                330 s  Consumer c1 restarts, and continues at offset 3.
-               330 s  Offset 3 isn't in the log, so consumer c1 moves to the first record that is recent enough, at 15.
-                      That is what auto.offset.reset=by_duration:PT180.000S asks for.
+               330 s  Offset 3 isn't in the log, so consumer c1 moves to the first record that is recent enough, at offset 15.
+                      That is what auto.offset.reset=by_duration:PT180.000S tells it to do.
             broker 1: 10 to 15, files 10
             c1: at 15, committed 3, read 6
         "#]],
@@ -167,9 +155,8 @@ fn a_trickle_keeps_the_active_file_and_silence_does_not() {
     check(
         &format!("{begin}{trickle}wait 600000\nsend p1 key=ada value=+1\nwait 10\n"),
         &expect![[r#"
-               930 s  Broker 1 deletes a segment:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 12, and the files are gone a minute later.
+               930 s  Broker 1 deletes a segment because the records are all older than retention.ms.
+                      The log now starts at offset 12, and the files will be removed a minute later.
             broker 1: 12 to 13, files 12
         "#]],
     );
@@ -182,19 +169,13 @@ fn retention_by_size_leaves_more_than_the_limit() {
     check(
         &format!("{begin}{}wait 400000\n", "send p1 key=ada value=+1\nwait 20\n".repeat(12)),
         &expect![[r#"
-                 0 s  Broker 1 begins a new segment at offset 2:
-                      the last one is full.
-                 0 s  Broker 1 begins a new segment at offset 4:
-                      the last one is full.
-                 0 s  Broker 1 begins a new segment at offset 6:
-                      the last one is full.
-                 0 s  Broker 1 begins a new segment at offset 8:
-                      the last one is full.
-                 0 s  Broker 1 begins a new segment at offset 10:
-                      the last one is full.
-                30 s  Broker 1 deletes 3 segments:
-                      the rest is still at least retention.bytes.
-                      The log now starts at offset 6, and the files are gone a minute later.
+                 0 s  Broker 1 starts a new segment at offset 2 because the previous one is full.
+                 0 s  Broker 1 starts a new segment at offset 4 because the previous one is full.
+                 0 s  Broker 1 starts a new segment at offset 6 because the previous one is full.
+                 0 s  Broker 1 starts a new segment at offset 8 because the previous one is full.
+                 0 s  Broker 1 starts a new segment at offset 10 because the previous one is full.
+                30 s  Broker 1 deletes 3 segments because the remaining segments still add up to at least retention.bytes.
+                      The log now starts at offset 6, and the files will be removed a minute later.
             broker 1: 6 to 12, files 6 8 10
         "#]],
     );
@@ -251,12 +232,12 @@ fn a_commit_is_a_record_of_the_offsets_topic() {
           2: ada +50
           3: ada +50
           4: ada +50
-          position of consumer c1: 4
-          committed offset of consumer c1: 4
+          consumer c1's position: 4
+          consumer c1's committed offset: 4
         __consumer_offsets-0, led by broker 1: offsets 0 and 1, high watermark 2.
           0: c1/0 2
           1: c1/0 4
-        The metadata log, as controller k1 has it:
+        Controller k1's copy of the metadata log:
           0: controller k1
           1: broker 1 registers
           2: broker 2 registers

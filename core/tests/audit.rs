@@ -255,10 +255,10 @@ fn what_is_not_understood_has_its_place() {
     notes("Topic: a Partition: 0 Leader: 1 Replicas: 1,", "line 1: Skipped this line");
     notes("Topic: a Partition: 0 Leader: 1 Replicas: 1 2 Isr: 1 2", "line 1: Skipped this partition");
     notes("Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs: segment.ms=1,min.ins", "line 1: Part of this list");
-    notes("kafka-configs.sh --alter --topic a --add-config retention.ms=1", "line 1: This change wasn't applied");
+    notes("kafka-configs.sh --alter --topic a --add-config retention.ms=1", "line 1: The audit skipped this change");
     has("Configs for our producer:\nacks=0", "acks=0");
     let bare = "Topic: a TopicId: x PartitionCount: 1 ReplicationFactor: 3 Configs:";
-    notes(&format!("min.insync.replicas=2\n{bare}"), "line 1: This value is used, but");
+    notes(&format!("min.insync.replicas=2\n{bare}"), "line 1: The audit uses this value, but");
     let large = read(&"acks=1\n".repeat(BYTES_MOST / 7 + 1));
     assert!(large.topics.is_empty() && large.notes[0].says.contains("larger than 10 MB"));
 }

@@ -80,13 +80,12 @@ fn of_each_key_the_latest_stays_where_it_is() {
     check(
         &format!("{}{five}wait 20000\n", begin("")),
         &expect![[r#"
-            15 s  Broker 1 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 0 to 3.
-            16 s  Broker 1 has compacted its log.
-                  1 record is gone, and the others keep their offsets.
-        broker 1: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
-    "#]],
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 0 to 3.
+                16 s  Broker 1 has compacted its log.
+                      1 record is gone, and the others keep their offsets.
+            broker 1: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
+        "#]],
     );
 }
 
@@ -115,8 +114,7 @@ fn the_ratio_must_be_passed_and_not_met() {
     check(
         &script(""),
         &expect![[r#"
-                15 s  Broker 1 starts to compact its log:
-                      enough of it is dirty.
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 to 3.
                 16 s  Broker 1 has compacted its log.
                       There was nothing to remove.
@@ -126,13 +124,11 @@ fn the_ratio_must_be_passed_and_not_met() {
     check(
         &script(&sends(&[("ivy", "+9"), ("jon", "+10")])),
         &expect![[r#"
-                15 s  Broker 1 starts to compact its log:
-                      enough of it is dirty.
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 to 3.
                 16 s  Broker 1 has compacted its log.
                       There was nothing to remove.
-                31 s  Broker 1 starts to compact its log:
-                      enough of it is dirty.
+                31 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 4 to 7.
                 32 s  Broker 1 has compacted its log.
                       There was nothing to remove.
@@ -156,20 +152,18 @@ fn a_slow_reader_keeps_a_ghost() {
     check(
         &script,
         &expect![[r#"
-            15 s  Broker 1 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 0 and 1.
-            16 s  Broker 1 has compacted its log.
-                  1 record is gone, and the others keep their offsets.
-            91 s  Broker 1 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 2 to 5.
-            92 s  Broker 1 has compacted its log.
-                  4 records are gone, and the others keep their offsets.
-        broker 1: 5 bo +23 · 6 bo +24
-        c1: at 7, read 3, has ada 50, bo 24
-        c2: at 7, read 7, has bo 24
-    "#]],
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 0 and 1.
+                16 s  Broker 1 has compacted its log.
+                      1 record is gone, and the others keep their offsets.
+                91 s  Broker 1 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 2 to 5.
+                92 s  Broker 1 has compacted its log.
+                      4 records are gone, and the others keep their offsets.
+            broker 1: 5 bo +23 · 6 bo +24
+            c1: at 7, read 3, has ada 50, bo 24
+            c2: at 7, read 7, has bo 24
+        "#]],
     );
 }
 
@@ -182,14 +176,13 @@ fn only_null_deletes_and_a_key_is_needed() {
     check(
         &format!("{begin}{three}{rest}send p1 value=+5\nwait 20000\n"),
         &expect![[r#"
-             0 s  Producer p1 gives up on record p1.9 (INVALID_RECORD).
-            15 s  Broker 1 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 0 to 5.
-            16 s  Broker 1 has compacted its log.
-                  3 records are gone, and the others keep their offsets.
-        broker 1: 3 ada  · 4 bo null · 5 cy null · 6 dee +1 · 7 dee +2
-    "#]],
+                 0 s  Producer p1 gives up on record p1.9 (INVALID_RECORD).
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 0 to 5.
+                16 s  Broker 1 has compacted its log.
+                      3 records are gone, and the others keep their offsets.
+            broker 1: 3 ada  · 4 bo null · 5 cy null · 6 dee +1 · 7 dee +2
+        "#]],
     );
 }
 
@@ -205,21 +198,18 @@ fn what_is_not_compacted_goes_after_a_week() {
     check(
         &script("delete"),
         &expect![[r#"
-        604830 s  Broker 1 deletes a segment:
-                  even the newest record in there is older than retention.ms.
-                  The log now starts at offset 3, and the files are gone a minute later.
-        777630 s  Broker 1 deletes a segment:
-                  even the newest record in there is older than retention.ms.
-                  The log now starts at offset 4, and the files are gone a minute later.
-        broker 1: 
-        c1: at 4, read 0, has 
-    "#]],
+            604830 s  Broker 1 deletes a segment because the records are all older than retention.ms.
+                      The log now starts at offset 3, and the files will be removed a minute later.
+            777630 s  Broker 1 deletes a segment because the records are all older than retention.ms.
+                      The log now starts at offset 4, and the files will be removed a minute later.
+            broker 1: 
+            c1: at 4, read 0, has 
+        "#]],
     );
     check(
         &script("compact"),
         &expect![[r#"
-            172815 s  Broker 1 starts to compact its log:
-                      enough of it is dirty.
+            172815 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 to 2.
             172816 s  Broker 1 has compacted its log.
                       There was nothing to remove.
@@ -230,17 +220,14 @@ fn what_is_not_compacted_goes_after_a_week() {
     check(
         &script("compact,delete"),
         &expect![[r#"
-            172815 s  Broker 1 starts to compact its log:
-                      enough of it is dirty.
+            172815 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 to 2.
             172816 s  Broker 1 has compacted its log.
                       There was nothing to remove.
-            604801 s  Broker 1 deletes a segment:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 3, and the files are gone a minute later.
-            777601 s  Broker 1 deletes a segment:
-                      even the newest record in there is older than retention.ms.
-                      The log now starts at offset 4, and the files are gone a minute later.
+            604801 s  Broker 1 deletes a segment because the records are all older than retention.ms.
+                      The log now starts at offset 3, and the files will be removed a minute later.
+            777601 s  Broker 1 deletes a segment because the records are all older than retention.ms.
+                      The log now starts at offset 4, and the files will be removed a minute later.
             broker 1: 
             c1: at 4, read 0, has 
         "#]],
@@ -256,20 +243,18 @@ fn replicas_are_cleaned_apart_and_agree() {
     check(
         &script.replace("wipe 3", "crash 3\nwipe 3\nstart 3"),
         &expect![[r#"
-            15 s  Broker 1 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 0 to 3.
-            15 s  Broker 2 starts to compact its log:
-                  enough of it is dirty.
-                  It lists the latest offset of each key in offsets 0 to 3.
-            16 s  Broker 1 has compacted its log.
-                  1 record is gone, and the others keep their offsets.
-            16 s  Broker 2 has compacted its log.
-                  1 record is gone, and the others keep their offsets.
-        broker 1: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
-        broker 2: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
-        broker 3: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
-    "#]],
+                15 s  Broker 1 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 0 to 3.
+                15 s  Broker 2 starts compacting its log because enough of it is dirty.
+                      It lists the latest offset of each key in offsets 0 to 3.
+                16 s  Broker 1 has compacted its log.
+                      1 record is gone, and the others keep their offsets.
+                16 s  Broker 2 has compacted its log.
+                      1 record is gone, and the others keep their offsets.
+            broker 1: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
+            broker 2: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
+            broker 3: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
+        "#]],
     );
 }
 
@@ -278,10 +263,10 @@ fn records_are_not_deleted_on_request() {
     check(
         &format!("{}{}delete-records\n", begin(""), sends(&[("ada", "+50")])),
         &expect![[r#"
-             0 s  That can't be done:
-                  a topic with `cleanup.policy=compact` deletes no records on request; delete a key with `value=null`.
-        broker 1: 0 ada +50
-    "#]],
+                 0 s  That can't be done:
+                      you can't delete records from a topic with `cleanup.policy=compact`; delete a key with `value=null`.
+            broker 1: 0 ada +50
+        "#]],
     );
 }
 
@@ -296,12 +281,11 @@ fn an_unused_offset_expires() {
         &format!("{begin}{readers}{reads}wait 604800000\nwait 1200000\nrestart c1\n"),
         &expect![[r#"
             605400 s  Partition 0:
-                      Broker 1 forgets the committed offset of consumer c1, 1, because nobody has used it for 7 days.
+                      Broker 1 forgets offset 1, committed by consumer c1, because nobody has used it for 7 days.
             605400 s  Partition 0:
-                      Broker 1 forgets the committed offset of consumer c2, 1, because nobody has used it for 7 days.
+                      Broker 1 forgets offset 1, committed by consumer c2, because nobody has used it for 7 days.
             605400 s  __consumer_offsets-0:
-                      Broker 1 starts to compact its log:
-                      enough of it is dirty.
+                      Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 and 1.
             605401 s  __consumer_offsets-0:
                       Broker 1 has compacted its log.

@@ -157,7 +157,7 @@ fn nothing_is_wrong_with_folders_of_a_healthy_broker() {
 fn a_gap_is_explained_by_what_lies_beside_it() {
     let why = |opened: &Opened| opened.told.iter().map(|told| told.then.clone()).collect::<String>();
     let cleaned = one("05-compaction/edge/02-after-pass-2/cedge-0");
-    assert!(why(&cleaned).contains("aborted at 4"), "{:?}", cleaned.told);
+    assert!(why(&cleaned).contains("aborted at offset 4"), "{:?}", cleaned.told);
     let thinned = one("05-compaction/keys/04-after-clean-shutdown/ckeys-0");
     assert!(why(&thinned).contains("fewer records than offsets"), "{:?}", thinned.told);
     // The second of three segments taken away.
@@ -266,9 +266,9 @@ fn the_recovery_point_says_what_becomes_of_a_closed_segment() {
         let (_, then) = told(point, name);
         assert!(then.contains(words), "{point:?} {name}: {then}");
     };
-    says(None, closed, "if it stopped uncleanly before all of it was flushed");
-    says(Some("txn 0 28"), closed, "the recovery point, 28, so all of it was flushed");
-    says(Some("txn 0 27"), closed, "the recovery point, 27, so not all of it is known");
+    says(None, closed, "if an unclean stop left it partly unflushed");
+    says(Some("txn 0 28"), closed, "fully flushed segment before the recovery point, 28");
+    says(Some("txn 0 27"), closed, "the recovery point, 27, and may not be fully flushed");
     says(Some("txn 0 38"), "00000000000000000028.log", "truncates the log here");
     // Of a partition that it does not name nothing was flushed, for all that the broker knows.
     assert_eq!(told(Some("other 0 28"), closed).0, Some(Offset(0)));
@@ -281,7 +281,7 @@ fn two_replicas_that_parted_say_from_which_offset_and_what_would_be_cut() {
     let told = opened.told.iter().find(|told| told.kind == "diverged").expect("they parted");
     assert_eq!(told.offset, Some(Offset(10)));
     assert!(told.what.contains("leader epoch 2") && told.what.contains("leader epoch 3"), "{told:?}");
-    assert!(told.then.contains("cut its log at offset 10"), "{told:?}");
+    assert!(told.then.contains("truncate its log at offset 10"), "{told:?}");
     let window = opened.window(Ask::Window(Place::default()));
     assert_eq!(window.parts.iter().map(|part| part.side).collect::<Vec<_>>(), [0, 1]);
     assert_eq!(window.parts[0].differs, (10..14).map(Offset).collect::<Vec<_>>());

@@ -68,7 +68,7 @@ fn eager_members_let_go_of_everything() {
               12008 Partition 3: Consumer c1 gives up the partition.
               12008 Partition 4: Consumer c1 gives up the partition.
               12008 Partition 5: Consumer c1 gives up the partition.
-              12009 Group g1: all members have joined. Generation 2 begins.
+              12009 Group g1 has all its members now. Generation 2 begins.
               12011 Group g1 has a new assignment.
               12012 Consumer c1 has 3 partitions now.
               12012 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
@@ -94,18 +94,18 @@ fn cooperative_members_read_on() {
               10003 Group g1 is rebalancing, so all its members have to rejoin.
               12008 Consumer c1 learns that the group is rebalancing. It will rejoin at its next poll.
               12008 Consumer c1 asks to join group g1.
-              12009 Group g1: all members have joined. Generation 2 begins.
+              12009 Group g1 has all its members now. Generation 2 begins.
               12011 Group g1 has a new assignment.
               12012 Consumer c1 has 3 partitions now.
               12012 Partition 3: Consumer c1 gives up the partition.
               12012 Partition 4: Consumer c1 gives up the partition.
               12012 Partition 5: Consumer c1 gives up the partition.
-              12012 Consumer c2 gets no partition.
+              12012 Consumer c2 gets no partitions.
               12012 Consumer c1 asks to join group g1.
               12013 Group g1 is rebalancing, so all its members have to rejoin.
               15014 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
               15014 Consumer c2 asks to join group g1.
-              15015 Group g1: all members have joined. Generation 3 begins.
+              15015 Group g1 has all its members now. Generation 3 begins.
               15017 Group g1 has a new assignment.
               15018 Consumer c1 has 3 partitions now.
               15018 Consumer c2 has 3 partitions now.
@@ -133,16 +133,16 @@ fn a_cooperative_member_that_works_keeps_the_others_waiting() {
               10103 Group g1 is rebalancing, so all its members have to rejoin.
               12008 Consumer c1 learns that the group is rebalancing. It will rejoin at its next poll.
               15008 Consumer c1 asks to join group g1.
-              15009 Group g1: all members have joined. Generation 2 begins.
+              15009 Group g1 has all its members now. Generation 2 begins.
               20010 Group g1 has a new assignment.
               20011 Consumer c1 has 1 partition now.
               20011 Partition 1: Consumer c1 gives up the partition.
-              20011 Consumer c2 gets no partition.
+              20011 Consumer c2 gets no partitions.
               20011 Consumer c1 asks to join group g1.
               20012 Group g1 is rebalancing, so all its members have to rejoin.
               23013 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
               23013 Consumer c2 asks to join group g1.
-              23014 Group g1: all members have joined. Generation 3 begins.
+              23014 Group g1 has all its members now. Generation 3 begins.
               23016 Group g1 has a new assignment.
               23017 Consumer c1 has 1 partition now.
               23017 Consumer c2 has 1 partition now.
@@ -191,22 +191,22 @@ fn a_member_that_was_stuck_cannot_commit() {
              310008 Group g1 is rebalancing, so all its members have to rejoin.
              312008 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
              312008 Consumer c2 asks to join group g1.
-             312009 Group g1: all members have joined. Generation 2 begins.
+             312009 Group g1 has all its members now. Generation 2 begins.
              312011 Group g1 has a new assignment.
              312012 Consumer c2 has 1 partition now.
              312012 Partition 0: Consumer c2 gets the partition, and reads it from offset 0.
-             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. Its latest records will be read again.
+             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. The records it just read will be read again.
              370007 Consumer c1 asks to join group g1.
-             370007 Partition 0: Consumer c1 has lost the partition. Somebody else may be reading it already.
+             370007 Partition 0: Consumer c1 has lost the partition. Another consumer may already be reading it.
              370010 Group g1 is rebalancing, so all its members have to rejoin.
              372014 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
              372014 Consumer c2 asks to join group g1.
              372014 Partition 0: Consumer c2 gives up the partition.
-             372015 Group g1: all members have joined. Generation 3 begins.
+             372015 Group g1 has all its members now. Generation 3 begins.
              372017 Group g1 has a new assignment.
              372018 Consumer c1 has 1 partition now.
              372018 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
-             372018 Consumer c2 gets no partition.
+             372018 Consumer c2 gets no partitions.
             c1 has 0
             c2 has 
         "#]],
@@ -286,7 +286,7 @@ fn an_empty_group_begins_anew_in_the_other_protocol() {
               11200 Consumer c3 asks to join group g1.
               11210 Broker 1 now coordinates group g1.
               11230 Group g1 is rebalancing, so all its members have to rejoin.
-              14230 Group g1: all members have joined. Generation 1 begins.
+              14230 Group g1 has all its members now. Generation 1 begins.
               14250 Group g1 has a new assignment.
               14260 Consumer c3 has 1 partition now.
               14260 Partition 0: Consumer c3 gets the partition, and reads it from offset 0.
@@ -317,7 +317,7 @@ fn a_group_finds_new_partitions() {
              306009 Group g1 is rebalancing, so all its members have to rejoin.
              309008 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
              309008 Consumer c2 asks to join group g1.
-             309009 Group g1: all members have joined. Generation 2 begins.
+             309009 Group g1 has all its members now. Generation 2 begins.
              309011 Group g1 has a new assignment.
              309012 Consumer c1 has 1 partition now.
              309012 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
@@ -405,7 +405,7 @@ fn a_group_changes_its_protocol_online() {
               50026 Partition 1: Consumer c4 gets the partition, and reads it from offset 0.
               50030 Consumer c5 asks to join group g1.
               50033 Group g1 is now in epoch 6. Its members will get different partitions.
-              50036 Consumer c5 gets no partition.
+              50036 Consumer c5 gets no partitions.
               55027 Group g1 is now in epoch 6. Its members will get different partitions.
               55028 Consumer c4 learns which partitions it will get.
               55028 Consumer c4 has 2 partitions now.
@@ -426,7 +426,7 @@ fn a_group_changes_its_protocol_online() {
               71044 Consumer c5 asks to join group g1.
               71044 Partition 2: Consumer c5 gives up the partition.
               71044 Partition 3: Consumer c5 gives up the partition.
-              71045 Group g1: all members have joined. Generation 7 begins.
+              71045 Group g1 has all its members now. Generation 7 begins.
               71047 Group g1 has a new assignment.
               71048 Consumer c5 has 2 partitions now.
               71048 Partition 0: Consumer c5 gets the partition, and reads it from offset 0.

@@ -150,7 +150,7 @@ fn a_fork_says_what_differs_first() {
     let right = difference.right.and_then(|id| timeline.run(branch).event(id.0 as usize));
     assert_eq!(
         left.map(|event| story(event).to_string()).as_deref(),
-        Some("Broker 1 gets broker 2's fetch, from offset 1.")
+        Some("Broker 1 gets broker 2's fetch from offset 1.")
     );
     let lost = "The message “fetch from 1” from broker 2 to broker 1 is lost.";
     assert_eq!(right.map(|event| story(event).to_string()).as_deref(), Some(lost));
@@ -184,7 +184,8 @@ fn why_not_names_the_condition_and_who_touched_it() {
     assert_eq!(why("promised"), held(Some(0)));
     assert_eq!(why("read"), Reason::ItHas);
     let unread = |offset| Question::NotReadable { at: BrokerId(1), offset: Offset(offset) };
-    let words = "The high watermark is 0 and must reach 1. It is waiting for broker 2 to ask for an offset after 0.";
+    let words =
+        "The high watermark is 0 and must reach 1. The leader is waiting for broker 2 to ask for an offset after 0.";
     assert_eq!(because(Question::MarkStands, &held(Some(0))).to_string(), words);
     let promised = at_mark(&run, "promised");
     let explanation = explain(&promised, unread(0));
@@ -208,12 +209,12 @@ fn problems_name_their_place() {
          version 9\nlink 2-1 latency.ms=x\nschedule later\nsend p1 value=\"\\q\"",
         &expect![[r#"
             line 1, column 8: the line ends here; expected brokers=…
-            line 2, column 17: the line ends here; expected a quote that ends the text
+            line 2, column 17: the line ends here; expected a closing quote
             line 3, column 6: found `soon`; expected a whole number from 0 to 2592000000
             line 4, column 9: found `fetch.2.4`; expected a message, such as fetch.2-1.4
             line 5, column 10: found `now`; expected the end of the line
             line 6, column 6: found `c1`; expected a producer, such as p1
-            line 7, column 9: found `9`; expected 1, the version that this engine speaks
+            line 7, column 9: found `9`; expected 1 or 2
             line 8, column 10: found `latency.ms=x`; expected a whole number from 0 to 600000
             line 9, column 10: found `later`; expected auto or hand
             line 10, column 17: found `\q`; expected one of \" \\ \n \t \r \u{…}"#]],
@@ -387,7 +388,7 @@ fn a_frame_tells_the_table_and_what_the_last_record_did_to_it() {
     let said = |world: &World| describe(&of_world(world, Window::ALL));
     let told = |world: &World, words: &str| assert!(said(world).contains(words), "{}", said(world));
     told(&at_mark(&run, "empty"), "Its table (balances-v1): empty.\n");
-    told(&at_mark(&run, "folded"), "Its table (balances-v1): ada 50. The record at offset 0 changed ada.\n");
+    told(&at_mark(&run, "folded"), "Its table (balances-v1): ada 50. The record at offset 0 changed ada's row.\n");
     told(run.end(), "Its table (balances-v1): ada 50. The record at offset 1 didn't change ada.\n");
 }
 

@@ -170,7 +170,7 @@ fn one_request_carries_what_there_is_for_each_partition_of_a_broker() {
         fetch-response.2-1.1 3 records + high watermark
         fetch.1-2.2 fetch 2 partitions
         fetch.2-1.2 fetch 2 partitions
-        produce-response.2-p1.1 answer for 2 partitions
+        produce-response.2-p1.1 reply for 2 partitions
         produce-response.1-p1.1 stored at 0"#]]
     .assert_eq(&labels.collect::<Vec<_>>().join("\n"));
 }
@@ -286,7 +286,7 @@ fn five_requests_may_be_in_flight() {
     let sixth = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 6 });
     let told = kafka_lab::words::why_not(sixth, &explain(run.end(), sixth)).to_string();
     expect![[r#"
-        Its producer is waiting for the replies to 5 requests to broker 1, and sends nothing more until it has one.
+        Its producer is waiting for 5 replies from broker 1, and won't send anything more until one arrives.
         The message produce.p1-1.1 is on its way."#]]
     .assert_eq(&told.replace(". ", ".\n"));
     let answered = "deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\

@@ -27,13 +27,13 @@ fn a_moment_by_its_mark() {
             At 0 ms.
             Broker 1, leader: offset 0, high watermark 0.
               0: ada +50, not committed
-              position of consumer c1: 0
+              consumer c1's position: 0
             Broker 2, follower: offset 0, high watermark 0.
               0: ada +50, not committed
             ISR {1, 2}.
-            producer p1: acks=all, 1 record not confirmed yet.
+            producer p1: acks=all, 1 record not acknowledged yet.
             consumer c1: position 0, no commit yet.
-            The high watermark is min(1, 0) = 0. It waits for broker 2 to ask for an offset after 0.
+            The high watermark is min(1, 0) = 0. The leader is waiting for broker 2 to ask for an offset after 0.
         "#]],
         &expect![""],
     );
@@ -58,7 +58,7 @@ fn the_hash_and_the_causes() {
             2          0 ms  Command: schedule hand.
             3          0 ms  Messages now only arrive when you deliver them. [by 2]
             4          0 ms  Command: producer p1 acks=all linger.ms=0 batch.size=16384.
-            5          0 ms  Producer p1 starts, with acks=all. [by 4]
+            5          0 ms  Producer p1 starts with acks=all. [by 4]
             6          0 ms  Command: consumer c1 poll=hand auto.offset.reset=earliest max.poll.records=500 work.ms=0.
             7          0 ms  Consumer c1 starts at offset 0. [by 6]
             8          0 ms  Command: mark sent.
@@ -155,5 +155,5 @@ fn a_script_plays_the_same_however_it_was_saved() {
     let (exit, _, err) = play(b"# f\xfcr ada\nbroker 1\n");
     std::fs::remove_file(&path).ok();
     assert_eq!(exit, kafka_lab::cli::Exit::Usage);
-    assert!(err.contains("line 1: found text in an encoding of one byte a letter"), "{err}");
+    assert!(err.contains("line 1: found text in a single-byte encoding"), "{err}");
 }

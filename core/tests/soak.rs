@@ -57,7 +57,7 @@ fn found(soaked: &Soaked) -> Vec<(String, Vec<Premise>)> {
 
 #[test]
 fn what_the_leader_alone_commits_dies_with_it() {
-    let lost = "record p1.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_commit_rule(COMMIT_LEADER, CommitRule::LeaderOnly);
     let last = found(&wrong).pop();
     assert_eq!(last, Some((lost.to_owned(), vec![Premise::KafkasCommitRule])));
@@ -67,7 +67,7 @@ fn what_the_leader_alone_commits_dies_with_it() {
 
 #[test]
 fn a_majority_does_not_help_where_anybody_in_sync_may_lead() {
-    let lost = "record p1.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_commit_rule(COMMIT_MAJORITY, CommitRule::Majority);
     assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasCommitRule])));
     let kafkas = under_commit_rule(COMMIT_MAJORITY, CommitRule::InSyncReplicas);
@@ -86,7 +86,7 @@ fn waiting_for_all_replicas_stands_still_while_one_is_dead() {
 /// Truncation to the mark, and what KIP-101 mends of it.
 #[test]
 fn a_replica_that_cuts_to_its_mark_drops_what_was_acknowledged() {
-    let lost = "record p1.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_truncation_rule(TO_HIGH_WATERMARK, TruncationRule::ToHighWatermark);
     assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasTruncation])));
     for mended in [TruncationRule::Kip101, TruncationRule::Kip279, TruncationRule::Kip320] {
@@ -98,7 +98,7 @@ fn a_replica_that_cuts_to_its_mark_drops_what_was_acknowledged() {
 /// Two histories at one offset, and what KIP-279 mends.
 #[test]
 fn where_the_next_epoch_began_is_not_enough_when_leaders_change_fast() {
-    let differ = "brokers 1 and 2 have different batches at 0, before both high watermarks";
+    let differ = "brokers 1 and 2 have different batches at offset 0, before both high watermarks";
     let wrong = under_truncation_rule(KIP_101, TruncationRule::Kip101);
     assert!(found(&wrong).contains(&(differ.to_owned(), vec![Premise::KafkasTruncation])), "{:?}", found(&wrong));
     for mended in [TruncationRule::Kip279, TruncationRule::Kip320] {
@@ -110,7 +110,7 @@ fn where_the_next_epoch_began_is_not_enough_when_leaders_change_fast() {
 /// Followers of another epoch, and what KIP-320 mends.
 #[test]
 fn a_follower_of_an_old_epoch_is_counted_unless_it_is_refused() {
-    let lost = "record p1.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_truncation_rule(KIP_279, TruncationRule::Kip279);
     assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasTruncation])));
     let kafkas = under_truncation_rule(KIP_279, TruncationRule::Kip320);
@@ -120,7 +120,7 @@ fn a_follower_of_an_old_epoch_is_counted_unless_it_is_refused() {
 /// A setting is metadata, too: who has not heard of it acts on the old one.
 #[test]
 fn a_leader_that_has_not_heard_of_a_higher_minimum_commits_with_fewer() {
-    let lost = "record p2.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p2.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let found = found(&judge(&script(MINIMUM_NOT_HEARD)));
     assert_eq!(found, [(lost.to_owned(), vec![Premise::MinInSyncHeard])]);
 }
@@ -241,14 +241,14 @@ fn a_shortened_script_violates_the_same_and_needs_each_command() {
 
 #[test]
 fn who_has_no_replica_any_more_may_be_counted_for_eligible() {
-    let lost = "record p1.1 was acknowledged with acks=all at 0, but the leader doesn't have it";
+    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let found = found(&judge(&script(ELIGIBLE_WITHOUT_A_REPLICA)));
     assert_eq!(found, [(lost.to_owned(), vec![Premise::ElrOfReplicas])]);
 }
 
 #[test]
 fn a_leader_may_miss_that_a_follower_was_no_replica() {
-    let counted = "the leader thinks broker 3's log ends at 1, not 0";
+    let counted = "the leader thinks broker 3's log ends at offset 1, but it ends at 0";
     let found = found(&judge(&script(OUT_AND_BACK)));
     assert_eq!(found, [(counted.to_owned(), vec![Premise::NoReignMissed])]);
 }

@@ -98,7 +98,7 @@ test("picture and text are one document, which is undone, kept, and passed on by
   assert.match(await field.inputValue(), /acks=all.*partitions=12/s);
   await button(page, "Redo").tap();
 
-  for (const name of ["What follows", "Configuration", "Compare"]) {
+  for (const name of ["Consequences", "Configuration", "Compare"]) {
     await tab(page, name);
     if (name === "Compare") await button(page, "Starting design").tap();
     await axeFindsNothing(page, name);
@@ -160,7 +160,7 @@ test("a teacher's brief is embedded, and tells its host of promises and the deci
   await tab(teacher, "Edit the brief");
   const [, example] = readFileSync(join(ROOT, "BRIEFS.md"), "utf8").match(/```toml\n(.*?)```/s);
   await teacher.locator("#brief-text").fill(example);
-  await button(teacher, "Copy the HTML that embeds it").click();
+  await button(teacher, "Copy the embed code").click();
   await teacher.getByText("Copied.").waitFor();
   const html = await teacher.evaluate(() => navigator.clipboard.readText());
   await teacher.getByRole("link", { name: "Use this brief" }).click();
@@ -184,7 +184,7 @@ test("a teacher's brief is embedded, and tells its host of promises and the deci
   await attack(frame);
   await button(frame, "Write the decision record").click();
   await frame.locator(".trade-off textarea").first().fill("Scans are sent again anyway.");
-  await button(frame, "Send it to the course page").click();
+  await button(frame, "Submit to the course page").click();
   await page.waitForFunction(() => window.heard.decision.length > 0);
   const { promises, completed, decision } = await page.evaluate(() => window.heard);
   assert.deepEqual(promises.map(({ promises: [{ id, kept }], points, solved }) => [id, kept, points, solved]),

@@ -37,14 +37,14 @@ test("the question that the page begins with is answered with a run that plays",
   const [, record, faults, steps] =
     said.match(/^Record (m\d) was acknowledged and then lost: (\d+) failures?, (\d+) steps/) ?? [];
   assert.ok(record, said);
-  assert.match(await answer(page).innerText(), /Nothing simpler among [\d,]+ states/);
+  assert.match(await answer(page).innerText(), /No simpler run was found among [\d,]+ states/);
   const run = page.locator(".checker-part .checker-run, .checker-answer > .checker-run").first();
   assert.equal(await run.locator("li").count(), Number(steps));
   assert.equal(await run.locator("li.fault").count(), Number(faults));
   assert.equal(await run.locator(".step-sign", { hasText: "promised" }).count(), 1, "the moment of acknowledgement");
   assert.equal(await run.locator(".no-return").count(), 1);
   assert.equal(await page.locator(".stage-column .cell-lost").count(), 0, "nothing is lost before it is played");
-  await page.getByRole("button", { name: "Play it in the picture" }).click();
+  await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await page.keyboard.press("End");
   await page.locator(".stage-column .lost-word").waitFor();
@@ -61,7 +61,7 @@ test("while no run is on it the stage shows the settings", async () => {
   await knob(page, "min.insync.replicas", "1").check();
   await stands("ISR {1, 2}, min 1");
   await search(page);
-  await page.getByRole("button", { name: "Play it in the picture" }).click();
+  await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.keyboard.press("End");
   await page.locator(".stage-column .lost-word").waitFor();
   await knob(page, "replication.factor", "3").check();
@@ -87,8 +87,8 @@ test("what would have saved it is the answer to the turned question", async () =
     assert.ok(step >= 1 && step <= steps, said);
   }
   assert.equal(await kept.count(), await page.locator(".checker-turns").first().locator(".saved").count());
-  const faults = (await saved.innerText()).match(/no loss within (\d+) failure/)[1];
-  await saved.getByRole("button", { name: /Ask this/ }).click();
+  const faults = (await saved.innerText()).match(/no loss with up to (\d+) failure/)[1];
+  await saved.getByRole("button", { name: /Run this search/ }).click();
   await answer(page).waitFor({ state: "detached" }).catch(() => {});
   await headline(page);
   const said = await headline(page);
@@ -108,14 +108,14 @@ test("without one of its faults the same question is put again, and can be asked
   const told = /^without a working broker being declared dead\s+it still happens: (1 failure, \d+ steps)/;
   const [, cost] = said.match(told) ?? [];
   assert.ok(cost, said);
-  await without.first().getByRole("button", { name: /Ask this/ }).click();
+  await without.first().getByRole("button", { name: /Run this search/ }).click();
   await page.locator(".checker-answer h2", { hasText: cost }).waitFor();
   assert.ok(await knob(page, "without", "fence").isChecked(), "the form says what is left out");
   assert.match(await answer(page).innerText(), /Limits: .*4 leader epochs, no working brokers declared dead\./);
   const faults = await page.locator(".checker-answer > .checker-run .fault").allInnerTexts();
   assert.ok(faults.length > 0 && !faults.some((fault) => fault.includes("though it works")), String(faults));
   await page.getByRole("button", { name: "Link to this question" }).click();
-  const other = await openPage(browser, await page.getByLabel("The link").inputValue());
+  const other = await openPage(browser, await page.getByLabel("Link", { exact: true }).inputValue());
   await knob(other, "without", "fence").waitFor({ state: "attached" });
   assert.ok(await knob(other, "without", "fence").isChecked());
   assert.equal(await knob(other, "without", "crash").isChecked(), false);
@@ -136,7 +136,7 @@ test("without a run the answer is the number of states that were seen", async ()
   assert.doesNotMatch(text, /prove/i);
   await isDone(page);
   assert.match(await answer(page).innerText(), /Writes stop after 1 failure/);
-  await page.getByRole("button", { name: "Play this in the picture" }).click();
+  await page.getByRole("button", { name: "Watch this happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await closeClean(page);
 });
@@ -175,7 +175,7 @@ test("a link opens the same question, and what of it is wrong is said", async ()
   await knob(page, "acks", "1").check();
   await knob(page, "replication.factor", "2").check();
   await page.getByRole("button", { name: "Link to this question" }).click();
-  const address = await page.getByLabel("The link").inputValue();
+  const address = await page.getByLabel("Link", { exact: true }).inputValue();
   const other = await openPage(browser, address);
   await other.getByRole("button", { name: "Search", exact: true }).waitFor();
   const checked = (on) => on.locator("fieldset.knob input:checked").evaluateAll((all) =>
@@ -201,7 +201,7 @@ test("by keyboard alone: a knob, Enter, the answer has the focus, the run plays"
   await headline(page);
   await page.waitForFunction(() => document.activeElement?.matches(".checker-answer h2"));
   await page.keyboard.press("Tab");
-  assert.equal(await page.evaluate(() => document.activeElement.innerText), "Play it in the picture");
+  assert.equal(await page.evaluate(() => document.activeElement.innerText), "Watch it happen");
   await page.keyboard.press("Enter");
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await closeClean(page);
@@ -237,7 +237,7 @@ test("the matrix fills in on the page, and a cell leads to the run that decides 
   await loses.click();
   assert.ok((await headline(page)).includes(cost), `${said}; ${await headline(page)}`);
   await page.waitForFunction(() => document.activeElement?.matches(".checker-answer h2"));
-  await page.getByRole("button", { name: "Play it in the picture" }).waitFor();
+  await page.getByRole("button", { name: "Watch it happen" }).waitFor();
   await keeps.click();
   await page.locator(".checker-answer h2", { hasText: "No acknowledged record is lost" }).waitFor();
   assert.ok((await answer(page).innerText()).includes(`All ${states} states`), states);
@@ -250,19 +250,19 @@ test("scene 06 has the question for each rule of truncation", async () => {
     "the bounds are folded away");
   await search(page);
   assert.match(await headline(page), /^Record m0 was acknowledged and then lost: 2 failures/);
-  await page.getByRole("button", { name: "Play it in the picture" }).click();
+  await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await knob(page, "truncation", "kip-320").check();
   await page.getByText("You have changed the settings.").waitFor();
   await page.getByRole("button", { name: "Link to this question" }).click();
-  assert.match(await page.getByLabel("The link").inputValue(), /#\/06\/search\?.*truncation=kip-320/);
+  assert.match(await page.getByLabel("Link", { exact: true }).inputValue(), /#\/06\/search\?.*truncation=kip-320/);
   await closeClean(page);
 });
 
 for (const { width, theme } of LOOKS) {
   test(`axe finds nothing in an answer, and nothing is wider than the page: ${theme}, ${width}`, async () => {
     const page = await open("#/checker", { theme, width, reducedMotion: true });
-    await page.locator("summary", { hasText: "How far to look" }).click();
+    await page.locator("summary", { hasText: "Search limits" }).click();
     await search(page);
     await headline(page);
     await isDone(page);

@@ -32,7 +32,7 @@ async function fork(options = {}) {
 
 async function compared(options) {
   const page = await fork(options);
-  await page.getByRole("button", { name: "Compare both runs" }).click();
+  await page.getByRole("button", { name: "Compare the two runs" }).click();
   await twice(page);
   return page;
 }
@@ -188,7 +188,7 @@ test("a hook's two worlds are compared, and left again", async () => {
 
 test("on a phone it is A, B or the difference, one at a time, by touch", async () => {
   const page = await fork({ width: 390 });
-  await page.getByRole("button", { name: "Compare both runs" }).tap();
+  await page.getByRole("button", { name: "Compare the two runs" }).tap();
   await page.waitForFunction(() => document.querySelectorAll(".compare-side").length === 2);
   const seen = () => page.evaluate(() => [...document.querySelectorAll(".compare-side, .compare-now")]
     .map((part) => part.getBoundingClientRect().height > 40));

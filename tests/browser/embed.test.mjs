@@ -352,7 +352,7 @@ describe("messages", () => {
     const { page, frame } = await bareHost("tracer?panels=drawer");
     await frame.locator(".acts summary").first().click();
     await frame.locator(".acts-list").getByRole("button", { name: /^Send / }).first().click();
-    await frame.getByRole("button", { name: "Compare both runs" }).click();
+    await frame.getByRole("button", { name: "Compare the two runs" }).click();
     await frame.waitForFunction(() => document.querySelectorAll(".compare-side").length === 2);
     await say(page, ours("pause"));
     await say(page, ours("seek", { moment: 0 }));

@@ -95,7 +95,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(!answer.right);
     assert.match(answer.said, new RegExp(`^You said 1, 2, but it’s ${inSync}`));
-    assert.match(answer.said, /Not yet\. The leader only looks every 15 s/, "in the author's words");
+    assert.match(answer.said, /Not yet\. The leader only checks every 15 s/, "in the author's words");
     await closeClean(page);
   });
 
@@ -105,7 +105,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
     assert.match(answer.said, /^Right, it’s 1, 2\./);
-    assert.match(answer.said, /The event behind it: Broker 1 learns that the in-sync replicas are now 1, 2/);
+    assert.match(answer.said, /The deciding event: Broker 1 learns that the in-sync replicas are now 1, 2/);
     await closeClean(page);
   });
 
@@ -152,7 +152,7 @@ describe("a question about what comes of a record", () => {
     const { said, right } = await told(page);
     assert.ok(!right);
     assert.match(said, /^No, it is acknowledged/);
-    assert.match(said, /The event behind it:\s+Broker 1 learns that only broker 1 is in sync now\./);
+    assert.match(said, /The deciding event:\s+Broker 1 learns that only broker 1 is in sync now\./);
     await closeClean(page);
   });
 
@@ -212,7 +212,7 @@ describe("the question of the second beat's mark", () => {
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
     else assert.match(said, new RegExp(`You said ${answer}, but it’s ${leader}`));
-    assert.match(said, /The event behind it:\s+Broker 1 moves the high watermark/);
+    assert.match(said, /The deciding event:\s+Broker 1 moves the high watermark/);
   }
 
   test("rightly, with the mouse", async () => {
@@ -512,7 +512,7 @@ describe("the drawer", () => {
     await page.getByRole("tab", { name: "Script" }).click();
     assert.equal(await page.locator(".script-line[aria-current]").innerText(), "mark pull");
     await page.getByRole("button", { name: "Edit the script" }).click();
-    const text = page.getByRole("textbox", { name: "The run's script" });
+    const text = page.getByRole("textbox", { name: "Script for this run" });
     await text.fill(`${await text.inputValue()}\nsend p1 key=zoe value=+1\nfrobnicate\n`);
     assert.match(await page.locator(".problems").innerText(), /line \d+, column 1: found `frobnicate`/);
     await page.getByRole("button", { name: "Play this script" }).click();

@@ -123,8 +123,8 @@ test("of several things that can happen each is put to each version of the rule"
   const page = await open("#/06/build");
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();
   const verdict = page.locator(".stage-outcome .outcome-first");
-  const versions = ["cut at its high watermark", "ask where its epoch ended (KIP-101)",
-    "ask, and be told which epoch (KIP-279)", "name its epoch in every fetch (KIP-320)"];
+  const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
+    "ask for the end offset and its epoch (KIP-279)", "send its epoch with every fetch (KIP-320)"];
   const kept = new Map(versions.map((version) => [version, 0]));
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);

@@ -69,7 +69,7 @@ async function saved(page, link) {
 
 async function goTo(page, kind, text) {
   await page.getByLabel("Go to").selectOption({ label: kind });
-  await page.getByLabel("What to look for").fill(text);
+  await page.getByLabel("What to search for").fill(text);
   await page.getByRole("button", { name: "Go", exact: true }).click();
 }
 
@@ -190,7 +190,7 @@ test("a data folder is a table of its partitions, what is wrong first, and each 
   assert.equal(await verdict(page), "Nothing is wrong.");
   await part.getByRole("button", { name: "Save as text" }).click();
   const text = await saved(page, part.getByRole("link", { name: "kafka-lab.txt" }));
-  assert.match(text, /wrong: 1 of 4 partitions\n {2}plain-3: /);
+  assert.match(text, /problems in 1 of 4 partitions\n {2}plain-3: /);
   await page.getByRole("button", { name: "A torn segment" }).click();
   await part.waitFor({ state: "detached" });
   assert.deepEqual([page.diary.errors, page.diary.blocked], [[], []]);
@@ -202,7 +202,7 @@ test("of many hundred partitions one is found by a part of its name", async () =
   const part = await survey(page, dataFolder("many", 510));
   assert.equal(await part.locator("tbody tr").count(), 500);
   assert.match(await part.innerText(), /10 more partitions are not listed/);
-  await part.getByLabel("Part of a partition's name").fill("plain-50");
+  await part.getByLabel("Filter by partition name").fill("plain-50");
   await page.waitForFunction(() => document.querySelectorAll("[aria-label='Partitions'] tbody tr").length === 11);
   await close(page);
 });
@@ -225,7 +225,7 @@ test("a file can be dropped, and one that is no segment is said to be none", asy
   await drop(page, broken("truncated-in-header"));
   await page.locator(".segments-findings", { hasText: "The last 9 bytes" }).waitFor();
   await drop(page, broken("empty"), "00000000000000000000.timeindex");
-  assert.match(await page.getByRole("alert").innerText(), /a time index.*Choose that one/);
+  assert.match(await page.getByRole("alert").innerText(), /a time index.*Choose that file/);
   assert.equal((await findings(page)).length, 1, "the file that was open still is");
   await close(page);
 });
@@ -261,7 +261,7 @@ test("a whole folder is read as one log, with what lies beside it", async () => 
   await chooseFolder(page, join(FIXTURES, "09-corrupted/recovery/badindex/before"), "badindex-0");
   const [found] = await findings(page);
   assert.match(found.where, /00000000000000000000\.index · byte 8/);
-  assert.match(found.what, /both must ascend/);
+  assert.match(found.what, /both offset and position must increase/);
   await close(page);
 });
 
@@ -273,7 +273,8 @@ test("two folders lie side by side, what differs is marked, and can be listed al
   await isRead(page, "B: broker-2/epochs-0");
   const [found, atStake] = await findings(page);
   assert.match(atStake.what, /truncated to offset 10 and loses 4 records/);
-  assert.match(found.what, /Before offset 10,.* the same\..*leader epoch 2.*leader epoch 3.*cut its log at offset 10/s);
+  assert.match(found.what,
+    /Before offset 10,.* the same\..*leader epoch 2.*leader epoch 3.*truncate its log at offset 10/s);
   assert.equal(await page.locator(".differs-bar").count(), 4 + 5);
   assert.deepEqual(await page.locator(".segments-tape text.tape-name").allTextContents(), ["A", "B"]);
   await page.locator(".segments-findings button").first().click();
@@ -293,8 +294,8 @@ test("two folders lie side by side, what differs is marked, and can be listed al
 test("a compacted partition is cleaned on a copy, and lies beside it as it was", async () => {
   const page = await open();
   await chooseFolder(page, join(FIXTURES, "05-compaction/keys/00-before/ckeys-0"), "ckeys-0");
-  const settings = page.getByLabel("Settings that aren’t Kafka’s defaults");
-  const clean = page.getByRole("button", { name: "Clean a copy, and compare" });
+  const settings = page.getByLabel("Settings that differ from Kafka’s defaults");
+  const clean = page.getByRole("button", { name: "Compact a copy and compare" });
   await settings.fill("delete.retention=1");
   await clean.click();
   assert.match(await page.getByRole("alert").innerText(), /found "delete.retention", expected one of/);
@@ -344,11 +345,11 @@ test("one goes to an offset, a time, a key, a producer", async () => {
   await goTo(page, "producer id", "9");
   await isChosen(page, 35);
   await page.getByRole("button", { name: "Go", exact: true }).click();
-  assert.match(await page.getByRole("alert").innerText(), /There are no more/);
+  assert.match(await page.getByRole("alert").innerText(), /No more matches/);
   await goTo(page, "offset", "soon");
   assert.match(await page.getByRole("alert").innerText(), /Invalid offset: “soon”. Expected: a whole number/);
   await goTo(page, "offset", "4000");
-  await page.getByRole("alert").getByText("This log has no record at this offset or after it.").waitFor();
+  await page.getByRole("alert").getByText("This log has no record at or after this offset.").waitFor();
   await close(page);
 });
 
@@ -445,7 +446,7 @@ test("200 MB are read without holding them, the page stays quick, and reading ca
   await page.getByRole("button", { name: /Later/ }).click();
   await page.waitForFunction(() => !/ 0 to/.test(document.querySelector(".segments-tape svg").ariaLabel));
   await page.getByRole("button", { name: "Cancel" }).click();
-  await page.locator(".segments", { hasText: "read up to byte" }).waitFor();
+  await page.locator(".segments", { hasText: "reading up to byte" }).waitFor();
   const began = Date.now();
   await field.setInputFiles(path);
   await page.locator(".segments progress").waitFor();
@@ -504,7 +505,7 @@ test("nothing of a file is sent anywhere", async () => {
   await page.getByRole("alert").waitFor();
   // A letter that no text of the page has may need more of the typeface.
   assert.deepEqual(sent.filter((request) => !/^GET \S+\.woff2$/.test(request)), []);
-  assert.match(await page.locator("main").innerText(), /never leave it/);
+  assert.match(await page.locator("main").innerText(), /never leave your machine/);
   await close(page);
 });
 

@@ -111,7 +111,7 @@ test("a link that shows something else than when it was made says so", async () 
   const link = `2.${crc32c(text).toString(16).padStart(8, "0")}.t${Buffer.from(text).toString("base64url")}`;
   const page = await open(`${site.address}#/02/queue?run=${link}`);
   const said = await page.locator(".share-notes").innerText();
-  assert.match(said, /^This link was made with another version of the lab\./);
+  assert.match(said, /^This link was made with a different version of the lab\./);
   await closeClean(page);
 });
 

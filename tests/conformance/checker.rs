@@ -25,7 +25,7 @@ pub(crate) fn told_of_oracle() -> String {
     let files = ["states.csv", "levels.csv"].map(|name| folder("oracle").join(name).display().to_string());
     let (exit, told) = check(&["--oracle", &files[0], &files[1]]);
     assert_eq!(exit, Exit::Fine, "{told}");
-    told.lines().find_map(|line| line.strip_suffix(" rows equal")).expect("a count").to_owned()
+    told.lines().find_map(|line| line.strip_suffix(" rows match")).expect("a count").to_owned()
 }
 
 /// A copy of an oracle's file with one thing changed wherever it stands.
@@ -43,7 +43,7 @@ fn a_row_that_differs_is_told_with_its_place() {
     let (exit, told) = check(&["--oracle", &counts.display().to_string()]);
     assert_eq!(exit, Exit::Problems);
     assert!(told.contains("states.csv:2: distinct_states: expected 354, got 353"), "{told}");
-    assert!(told.contains("\n347 of 356 rows equal\n"), "{told}");
+    assert!(told.contains("\n347 of 356 rows match\n"), "{told}");
     // A level that is not there is missed, too.
     let last = "KafkaTruncateToHighWatermark,Replicas=2;LogSize=1;MaxRecords=1;MaxLeaderEpoch=1,12,";
     let text = std::fs::read_to_string(folder("oracle").join("levels.csv")).expect("an oracle's file");

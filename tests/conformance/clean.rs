@@ -210,7 +210,7 @@ fn what_can_t_be_done_is_refused_with_what_can() {
         (config("delete.retention.ms=4s"), "expected a whole number from 0 to"),
         (config("delete.retention=4"), "expected one of cleanup.policy, delete.retention.ms,"),
         (config("delete.retention.ms"), "expected NAME=VALUE"),
-        (config("cleanup.policy=delete"), "expected compact in it"),
+        (config("cleanup.policy=delete"), "expected it to include compact"),
         (config("log.cleaner.dedupe.buffer.size=1048576"), "above 1048576"),
         (vec!["--config", "min.compaction.lag.ms=2", "--config", "max.compaction.lag.ms=1"], "to be at least as large"),
         (vec!["--now", "1795359167"], "expected milliseconds: 1795359167000"),
@@ -223,9 +223,9 @@ fn what_can_t_be_done_is_refused_with_what_can() {
     let beside = folder.with_file_name("other-0");
     let above = folder.with_file_name("");
     for (folder, out, expected) in [
-        (&folder, &folder, "expected a new or an empty folder"),
-        (&folder, &beside, "expected another place"),
-        (&folder, &folder.join("cleaned"), "expected another place"),
+        (&folder, &folder, "expected a new or empty folder"),
+        (&folder, &beside, "expected a different path"),
+        (&folder, &folder.join("cleaned"), "expected a different path"),
         (&above, &out, "found a broker's data folder"),
         (&beside, &out, "cannot read"),
     ] {
@@ -251,7 +251,7 @@ fn a_damaged_log_is_told_with_its_place_and_nothing_is_written() {
     let torn = whole[..whole.len() - 5].to_vec();
     let again = [whole.as_slice(), &whole].concat();
     for (bytes, expected) in
-        [(flipped, "byte 190: CRC"), (torn, "bytes left"), (again, "expected ascending ones above 26")]
+        [(flipped, "byte 190: CRC"), (torn, "bytes left"), (again, "expected ascending offsets after 26")]
     {
         std::fs::write(&log, bytes).expect("a log");
         let out = place.0.join("after/ckeys-0");
@@ -275,13 +275,16 @@ fn the_mark_and_the_lag_hold_a_cleaning_back() {
         assert!(told.ends_with("Nothing was written (--dry-run).\n") && !out.exists(), "{told}");
         told
     };
-    assert!(told(&[]).contains("The next cleaning starts at offset 30."));
+    assert!(told(&[]).contains("The next pass starts at offset 30."));
     let young = told(&["--config", "min.compaction.lag.ms=30000"]);
     assert!(young.contains("The segment at offset 18 has records that are younger than"), "{young}");
     std::fs::write(folder.with_file_name("replication-offset-checkpoint"), "0\n1\nckeys 0 28\n").expect("a checkpoint");
     let behind = told(&[]);
-    assert!(behind.contains("The next cleaning starts at offset 27."), "{behind}");
-    assert!(behind.contains("at offset 28 a transaction is still open, or records are not replicated yet"), "{behind}");
+    assert!(behind.contains("The next pass starts at offset 27."), "{behind}");
+    assert!(
+        behind.contains("At offset 28, a transaction is still open or records haven't been replicated"),
+        "{behind}"
+    );
 }
 
 /// Whatever is wrong with a file, there is an answer. Zeros behind the entries of an index are passed over.

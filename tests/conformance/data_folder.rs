@@ -64,7 +64,7 @@ fn what_is_wrong_comes_first() {
     std::fs::remove_file(copy.0.join("plain-10/partition.metadata")).expect("the file goes");
     let ran = inspect(&[], &copy.0);
     assert_eq!(ran.exit, Exit::Problems, "{}", ran.out);
-    let from = ran.out.find("wrong: 2 of 4 partitions").expect("a verdict");
+    let from = ran.out.find("problems in 2 of 4 partitions").expect("a verdict");
     let lines: Vec<&str> = ran.out[from..].lines().collect();
     assert!(lines[1].starts_with("  plain-9: ") && lines[1].contains("wrong CRC"), "{}", lines[1]);
     assert!(lines[2].starts_with("  plain-10: ") && lines[2].contains("no topic id"), "{}", lines[2]);
@@ -84,8 +84,11 @@ fn each_fault_beside_the_partitions_is_told() {
     };
     let folder = |name: &'static str| move |copy: &Copy| std::fs::create_dir(copy.0.join(name)).expect("a folder");
     says(&folder("lost+found"), "lost+found: not a partition");
-    says(&|copy| copy.write("meta.properties", b"version=1\nnode.id=1\n"), "It can't start because of this file");
-    says(&|copy| copy.write("recovery-point-offset-checkpoint", b"0\n3\n"), "It continues without this data folder");
+    says(
+        &|copy| copy.write("meta.properties", b"version=1\nnode.id=1\n"),
+        "The broker can't start because of this file",
+    );
+    says(&|copy| copy.write("recovery-point-offset-checkpoint", b"0\n3\n"), "continues without this data folder");
     says(&|copy| copy.write("log-start-offset-checkpoint", b"0\n1\nplain x 5\n"), "treats these offsets as 0");
     says(&|copy| copy.write("cleaner-offset-checkpoint", b"0\n1\nplain x 5\n"), "its log cleaner stops");
     says(&|copy| copy.write("bootstrap.checkpoint", &[0; 400]), "A node reads this snapshot at every start");

@@ -86,12 +86,12 @@ fn prints_what_kafkas_tool_prints_of_the_files_beside_a_log() {
 fn says_what_is_wrong_with_an_index_and_where() {
     let indexes = index_cases();
     for (case, expected) in [
-        ("09-corrupted/index-offset-not-monotonic", "byte 8: offset: found 75, expected 101, the last of the batch"),
-        ("09-corrupted/index-position-wrong", "byte 12: position: found 3, expected where a whole batch"),
+        ("09-corrupted/index-offset-not-monotonic", "byte 8: offset: found 75, expected 101, the last offset in the"),
+        ("09-corrupted/index-position-wrong", "byte 12: position: found 3, expected the start of a complete"),
         ("09-corrupted/index-size-not-multiple-of-8", "byte 24: after the last entry: found 5 bytes"),
         ("09-corrupted/index-zero-offset-entry", "byte 14: after the last entry: found 08, expected zeros"),
         ("09-corrupted/timeindex-not-monotonic", "byte 12: timestamp: found 5, expected 1767227008060"),
-        ("09-corrupted/recovery/cut/before", "byte 36: position: found 788, expected where a whole batch"),
+        ("09-corrupted/recovery/cut/before", "byte 36: position: found 788, expected the start of a complete"),
         ("09-corrupted/recovery/zeros/before", "in the log beside it: byte 972: batch length: found 0, expected 14"),
         (
             "06-leader-epochs/epochs/09-below-high-watermark/broker-2",
@@ -185,7 +185,7 @@ fn says_what_is_wrong_and_where() {
         ("length-negative", "byte 374: batch length", "found -1"),
         ("length-too-large", "byte 366: tail", "found 956 bytes"),
         ("length-too-small", "byte 374: batch length", "found 10"),
-        ("offset-goes-back", "byte 366: offset", "found 1, expected one above 8"),
+        ("offset-goes-back", "byte 366: offset", "found 1, expected an offset after 8"),
         ("record-count-too-large", "byte 383: CRC", "expected 77469250"),
         ("truncated-mid-batch", "byte 550: tail", "found 398 bytes"),
         ("zero-tail", "byte 1330: batch length", "found 0, expected 14 or more"),

@@ -28,15 +28,15 @@ pub(crate) fn inspect(flags: &[&str], path: &Path) -> Ran {
 /// The folder, whether it is damaged, and what the broker did, in the words that say so.
 const REAL: &[(&str, Exit, &[&str])] = &[
     ("meta-snapshot/__cluster_metadata-0", Exit::Problems, &["can't start because of this one"]),
-    ("no-topic-id/orders-0", Exit::Problems, &["renames it to …-stray"]),
+    ("no-topic-id/orders-0", Exit::Problems, &["adds -stray to the name"]),
     ("old-format/orders-0", Exit::Fine, &["log end: 2"]),
-    ("index-position/orders-0", Exit::Problems, &["log end: 3", "No batch begins there", "builds the index again"]),
+    ("index-position/orders-0", Exit::Problems, &["log end: 3", "No batch begins there", "rebuilds the index"]),
     ("index-flushed/orders-0", Exit::Problems, &["keeps the index as it is, even after an unclean stop"]),
-    ("offset-back/orders-0", Exit::Problems, &["has to build one, and does not start"]),
-    ("epoch-checkpoint-cut/orders-0", Exit::Problems, &["without this data folder. If it has no other, it shuts down"]),
+    ("offset-back/orders-0", Exit::Problems, &["tries to build one and fails to start"]),
+    ("epoch-checkpoint-cut/orders-0", Exit::Problems, &["without this data folder, or shuts down if it has no other"]),
     ("magic-255/orders-0", Exit::Problems, &["truncates the log here", "1 record can still be read, at offset 2"]),
     ("idle/orders-0", Exit::Fine, &["findings: 0"]),
-    ("future-time/orders-0", Exit::Fine, &["the year 57971", "Taken as microseconds it is 2026-01-01"]),
+    ("future-time/orders-0", Exit::Fine, &["the year 57971", "microseconds, that would be 2026-01-01"]),
     ("same-names/a-0", Exit::Fine, &["nothing is wrong"]),
 ];
 
@@ -112,7 +112,7 @@ fn a_checkpoint_says_the_same_however_it_was_saved() {
         // It is read all the same; that a broker can't read it is one more finding for each file.
         let told = |line: &&str| line.contains("unreadable file") && line.contains("expected text in UTF-8");
         let rest = |out: &str| {
-            let is_sum = |line: &&str| line.starts_with("findings:") || line.trim_start().starts_with("wrong:");
+            let is_sum = |line: &&str| line.starts_with("findings:") || line.trim_start().starts_with("problems:");
             let lines = out.lines().filter(|line| !told(line) && !is_sum(line));
             lines.map(str::to_owned).collect::<Vec<_>>()
         };
@@ -120,7 +120,7 @@ fn a_checkpoint_says_the_same_however_it_was_saved() {
         assert_eq!(ran.out.lines().filter(told).count(), if is_told { 2 } else { 0 }, "{}", ran.out);
     }
     let broken = save(&|text| text.replace('0', "\u{f6}").chars().map(|letter| letter as u8).collect());
-    assert!(broken.out.contains("found text in an encoding of one byte a letter"), "{}", broken.out);
+    assert!(broken.out.contains("found text in a single-byte encoding"), "{}", broken.out);
 }
 
 #[test]

@@ -17,6 +17,13 @@ fn a_line_of_121_columns_is_too_wide_and_one_of_120_is_not() {
 }
 
 #[test]
+fn a_snapshot_may_be_wider_but_not_the_code_after_it() {
+    let wide = "x".repeat(121);
+    let code = format!("expect![[r#\"\n{wide}\n\"#]]\n{wide}\n");
+    assert_eq!(text::wide_lines("a.rs", &code), ["a.rs:4: 121 columns"]);
+}
+
+#[test]
 fn a_file_of_601_lines_is_too_long() {
     assert_eq!(text::long_files("a.rs", &"x\n".repeat(600)).len(), 0);
     assert_eq!(text::long_files("lab", &"x\n".repeat(601)).len(), 1);

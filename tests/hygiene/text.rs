@@ -1,6 +1,6 @@
 //! Rules that look at one file's text.
 
-use regex::Regex;
+use regex::{Captures, Regex};
 
 const COLUMNS_MAX: usize = 120;
 const LINES_MAX: usize = 600;
@@ -21,7 +21,10 @@ fn lines_with(pattern: &str, path: &str, text: &str) -> Vec<String> {
     numbered.map(|(index, line)| format!("{path}:{}: {}", index + 1, line.trim())).collect()
 }
 
+/// The text that a snapshot test expects is generated, so it is as wide as the product's sentences.
 pub(crate) fn wide_lines(path: &str, text: &str) -> Vec<String> {
+    let snapshot = Regex::new(r##"(?s)expect!\[\[r#"\n.*?"#\]\]"##).expect("a pattern of this file");
+    let text = snapshot.replace_all(text, |found: &Captures| "\n".repeat(found[0].matches('\n').count()));
     let numbered = text.lines().enumerate().filter(|(_, line)| is_code(path) && line.chars().count() > COLUMNS_MAX);
     numbered.map(|(index, line)| format!("{path}:{}: {} columns", index + 1, line.chars().count())).collect()
 }

@@ -4,7 +4,7 @@ use kafka_lab::design::units::count;
 use kafka_lab::design::{Basis, Design, Knob, Part};
 
 pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
-pub(super) const NEEDS_SCRIPT: &str = "The knobs need JavaScript.";
+pub(super) const NEEDS_SCRIPT: &str = "Changing the settings needs JavaScript.";
 pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
 pub(super) const SOLVED_MARK: &str = " (solved)";
 pub(super) const FIRST_BRIEF: &str = "Open the first brief";
@@ -29,7 +29,7 @@ pub(super) const SEARCHED: &str = " searched";
 pub(super) const LAST_TIME: &str = "Last attack: ";
 pub(super) const HOW_CHECKED: &str = "How it was checked";
 pub(super) const WATCH: &str = "Watch it happen";
-pub(super) const TO_KNOB: &str = "Show the knob";
+pub(super) const TO_KNOB: &str = "Show the setting";
 pub(super) const SHIP: &str = "Put it into production";
 pub(super) const TO_RECORD: &str = "Write the decision record";
 pub(super) const NEXT_BRIEF: &str = "Next brief";
@@ -44,7 +44,7 @@ pub(super) const ALL_KEPT: &str = "Every promise is kept.";
 pub(super) const SOLVED: &str = "Solved: every promise is kept, even after the surprise.";
 
 pub(super) const PICTURE: &str = "Your design";
-pub(super) const HINT: &str = "Each underlined setting is a knob. Select one to turn it.";
+pub(super) const HINT: &str = "Select any underlined setting to change it.";
 pub(super) const UNDO: &str = "Undo";
 pub(super) const REDO: &str = "Redo";
 pub(super) const START_OVER: &str = "Reset the design";
@@ -100,8 +100,8 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
         (Knob::MinInSync, _) => format!("at least {label} in sync"),
         (Knob::UncleanElections, _) => either("unclean elections", "clean elections"),
         (Knob::Cleanup, _) => format!("cleanup: {label}"),
-        (Knob::Retention, _) => format!("kept {label}"),
-        (Knob::DeleteRetention, _) => format!("tombstones {label}"),
+        (Knob::Retention, _) => format!("retention: {label}"),
+        (Knob::DeleteRetention, _) => format!("keep tombstones {label}"),
         (Knob::Brokers, _) => so_many("broker"),
         (Knob::BrokerSize, _) => format!("{label} machines"),
         (Knob::Zones, _) => so_many("zone"),
@@ -111,7 +111,7 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
         (Knob::Commit, _) => format!("commit {label}"),
         (Knob::Rebalance, _) => format!("rebalance: {label}"),
         (Knob::Static, _) => either("static members", "dynamic members"),
-        (Knob::MaxPollRecords, _) => so_many("record") + " a poll",
+        (Knob::MaxPollRecords, _) => so_many("record") + " per poll",
         (Knob::MaxPollInterval, _) => format!("poll within {label}"),
         (Knob::Upserts, _) => either("upserts", "inserts"),
     }
@@ -120,7 +120,7 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
 pub(super) const BACK: &str = "Back to the design";
 pub(super) const RUN: &str = "The run that breaks this promise";
 pub(super) const SCALED_DOWN: &str = "This run is a small model of your design. It uses a few example records, and \
-                                      only the partitions and brokers that matter here, so their numbers may differ.";
+                                      only the partitions and brokers that matter here, so the numbering may differ.";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
 
 pub(super) fn received(records: &[String]) -> String {
@@ -128,7 +128,7 @@ pub(super) fn received(records: &[String]) -> String {
 }
 
 pub(super) const PANELS: &str = "More about this design";
-pub(super) const FIGURES: &str = "What follows";
+pub(super) const FIGURES: &str = "Consequences";
 pub(super) const TEXT: &str = "As text";
 pub(super) const COMPARE: &str = "Compare";
 pub(super) const RECORD: &str = "Decision record";
@@ -136,33 +136,33 @@ pub(super) const CONFIGURATION: &str = "Configuration";
 pub(super) const PASTE: &str = "Paste a real cluster";
 pub(super) const EDIT: &str = "Edit the brief";
 
-pub(super) const FIGURE_HEADS: [&str; 3] = ["Open a row to see the working", "normally", "one broker down"];
+pub(super) const FIGURE_HEADS: [&str; 3] = ["Open a row to see the calculation", "normally", "one broker down"];
 pub(super) const SAME: &str = "the same";
 
 pub(super) fn basis(basis: Basis) -> String {
     match basis {
         Basis::Rule => "This follows from Kafka's rules.".to_owned(),
-        Basis::Run { within } => format!("Runs of the lab's engine agree with this formula to within {within}."),
-        Basis::RuleOfThumb => "This is a rule of thumb, which no run has checked.".to_owned(),
+        Basis::Run { within } => format!("The lab's simulations match this formula to within {within}."),
+        Basis::RuleOfThumb => "This is a rule of thumb. It hasn't been checked in a simulation.".to_owned(),
     }
 }
 
-pub(super) const TEXT_LABEL: &str = "The same design as text. Edit either one, and the other follows. Here you can \
-                                     also type values that the knobs don't offer.";
+pub(super) const TEXT_LABEL: &str = "The same design as text. Edit either one, and the other updates. Here you can \
+                                     also type values that the controls don't offer.";
 pub(super) const TEXT_WAITS: &str = "The picture shows the last version without errors.";
 
 pub(super) const PIN: &str = "Pin this design";
 pub(super) const PINNED: &str = "Pinned design";
-pub(super) const PINNED_WHY: &str = "Your design as it was when you pinned it. Turn some knobs to see what changes.";
+pub(super) const PINNED_WHY: &str = "Your design as it was when you pinned it. Change some settings to see the effect.";
 pub(super) const START: &str = "Starting design";
 pub(super) const OWN_DESIGNS: &str = "Your own";
 pub(super) const REFERENCES: &str = "Designs that work";
 pub(super) const TEMPTING: &str = "Tempting mistakes";
-pub(super) const NO_ONE_ANSWER: &str = "There is no single right answer. Choose a design to put next to yours.";
+pub(super) const NO_ONE_ANSWER: &str = "There is no single right answer. Choose a design to compare with yours.";
 pub(super) const YOURS: &str = "Your design";
-pub(super) const KNOBS_DIFFER: &str = "Knobs that differ";
+pub(super) const KNOBS_DIFFER: &str = "Settings that differ";
 pub(super) const FIGURES_DIFFER: &str = "What that changes";
-pub(super) const NO_DIFFERENCE: &str = "Every knob is in the same position.";
+pub(super) const NO_DIFFERENCE: &str = "All settings are the same.";
 pub(super) const TAKE: &str = "Put that design on the canvas";
 
 pub(super) const QUESTIONS: &str =
@@ -172,16 +172,16 @@ pub(super) const NOT_ANSWERED: &str = "Not answered.";
 pub(super) const PRINT: &str = "Print";
 pub(super) const SAVE_MARKDOWN: &str = "Save as Markdown";
 pub(super) const COPY_MARKDOWN: &str = "Copy as Markdown";
-pub(super) const HAND_IN: &str = "Send it to the course page";
+pub(super) const HAND_IN: &str = "Submit to the course page";
 pub(super) const HANDED_IN: &str = "Sent.";
 pub(super) const ANOTHER_WAY: &str = "Another way to do it";
-pub(super) const NEEDS_ATTACK: &str = "The record is written once this design has been attacked.";
+pub(super) const NEEDS_ATTACK: &str = "Attack this design first to get its decision record.";
 
 pub(super) fn card(scene: &str) -> String {
     format!("The card from scene {scene}: ")
 }
 
-pub(super) const FOR_KAFKA: &str = "For Kafka 4.3. Put in your own addresses.";
+pub(super) const FOR_KAFKA: &str = "For Kafka 4.3. Fill in your own addresses.";
 pub(super) const COPY: &str = "Copy";
 pub(super) const SAVE: &str = "Save";
 pub(super) const COPIED: &str = "Copied.";
@@ -202,7 +202,7 @@ pub(super) const WORST_FIRST: &str = "Risky settings, worst first";
 pub(super) const NO_FINDINGS: &str = "No attack succeeded against these settings.";
 pub(super) const ON_CANVAS: &str = "Topic on the canvas";
 pub(super) const SHOW_TOPIC: &str = "Show it on the canvas";
-pub(super) const HEALTH: &str = "Trouble at the time of this output";
+pub(super) const HEALTH: &str = "Problems when this output was captured";
 pub(super) const UNJUDGED: &str = "What couldn't be checked";
 pub(super) const ASSUMED: &str = "What was assumed";
 pub(super) const NOT_UNDERSTOOD: &str = "What wasn't used";
@@ -222,9 +222,9 @@ pub(super) fn in_topics(first: &[&str], more: usize) -> String {
 }
 
 pub(super) const EDIT_LABEL: &str = "Change the traffic, the promises or the surprise, or write a new problem for \
-                                     your class. Rates are in records a second, and a group's rate is what one \
+                                     your class. Rates are in records per second, and a group's rate is what one \
                                      consumer can process. The text gives away this brief's surprise and its \
                                      solutions.";
 pub(super) const USE_BRIEF: &str = "Use this brief";
 pub(super) const BRIEF_LINK: &str = "Copy a link to this brief";
-pub(super) const BRIEF_EMBED: &str = "Copy the HTML that embeds it";
+pub(super) const BRIEF_EMBED: &str = "Copy the embed code";

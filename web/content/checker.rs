@@ -5,18 +5,18 @@ use kafka_lab::worst_case::Knob;
 
 pub(crate) const LINK: &str = "break your settings";
 pub(crate) const HEADING: &str = "Break my settings";
-pub(crate) const LEAD: &str = "Choose a topic's settings and ask for the worst. The lab tries every sequence of steps \
+pub(crate) const LEAD: &str = "Choose a topic's settings and see the worst case. The lab tries every sequence of steps \
     and failures, simplest first, until an acknowledged record is lost or there is nothing left to try.";
 #[cfg(feature = "ssr")]
 pub(crate) const NEEDS_SCRIPT: &str = "The search runs in the page, so it needs a browser that supports WebAssembly.";
 
 pub(super) const QUESTION: &str = "The question";
 pub(super) const SETTINGS: &str = "Settings";
-pub(super) const HOW_FAR: &str = "How far to look";
+pub(super) const HOW_FAR: &str = "Search limits";
 pub(super) const SEARCH: &str = "Search";
 pub(super) const CANCEL: &str = "Cancel";
 pub(super) const LINK_TO_IT: &str = "Link to this question";
-pub(super) const NOT_UNDERSTOOD: &str = "Parts of this link can't be read. The readable settings are filled in.";
+pub(super) const NOT_UNDERSTOOD: &str = "Parts of this link can't be read. The readable settings have been applied.";
 pub(super) const NO_WORKER: &str = "The search has stopped: ";
 pub(super) const AGAIN: &str = "Try again";
 pub(super) const SEARCHING: &str = "Searching.";
@@ -26,7 +26,7 @@ pub(super) const CHANGED: &str = "You have changed the settings. Search again.";
 pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
     match knob {
         Knob::Replicas => ("replication.factor", "Copies of the partition, one per broker."),
-        Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or every replica in sync."),
+        Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or all in-sync replicas."),
         Knob::MinIsr => ("min.insync.replicas", "How many replicas must be in sync for a write with acks=all."),
         Knob::Unclean => ("unclean.leader.election.enable", "Can a replica that isn\u{2019}t in sync become leader?"),
         Knob::Elr => (
@@ -35,12 +35,12 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Truncation => ("truncation", "What a replica does first when the leader changes."),
         Knob::PowerLoss => ("power loss", "Can a crash lose records that weren\u{2019}t flushed to disk?"),
-        Knob::InSync => ("in sync at the start", "The others were declared dead, and haven\u{2019}t fetched since."),
-        Knob::Faults => ("failures", "How many things go wrong, at most."),
-        Knob::Records => ("records", "At most this many are written."),
-        Knob::Epochs => ("leader epochs", "At most this many, including the first."),
+        Knob::InSync => ("in sync at the start", "The rest were declared dead and haven\u{2019}t fetched since."),
+        Knob::Faults => ("failures", "The maximum number of failures in a run."),
+        Knob::Records => ("records", "The maximum number of records written."),
+        Knob::Epochs => ("leader epochs", "The maximum number of epochs, including the first."),
         Knob::Without => ("failures left out", "These never happen. Power loss has its own setting above."),
-        Knob::Harm => ("what counts", "What counts as harm."),
+        Knob::Harm => ("what counts", "The outcome to search for."),
     }
 }
 
@@ -48,16 +48,16 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
     let said = match (knob, value) {
         (Knob::PowerLoss, "false") => "no",
         (Knob::PowerLoss, "true") => "yes",
-        (Knob::Truncation, "high-watermark") => "cut at its high watermark",
+        (Knob::Truncation, "high-watermark") => "truncate at its high watermark",
         (Knob::Truncation, "kip-101") => "ask where its epoch ended (KIP-101)",
-        (Knob::Truncation, "kip-279") => "ask, and be told which epoch (KIP-279)",
-        (Knob::Truncation, "kip-320") => "name its epoch in every fetch (KIP-320)",
+        (Knob::Truncation, "kip-279") => "ask for the end offset and its epoch (KIP-279)",
+        (Knob::Truncation, "kip-320") => "send its epoch with every fetch (KIP-320)",
         (Knob::Without, "crash") => "process crashes",
         (Knob::Without, "fence") => "working brokers declared dead",
         (Knob::Without, "drop-follower") => "working followers dropped",
         (Knob::Without, "elect-preferred") => "preferred elections",
         (Knob::Harm, "lost") => "acknowledged, but the leader doesn\u{2019}t have it",
-        (Knob::Harm, "gone") => "acknowledged, but on no disk",
+        (Knob::Harm, "gone") => "acknowledged, but not on any disk",
         (Knob::Harm, "diverged") => "two replicas disagree about which record is committed at an offset",
         _ => value,
     };
@@ -65,10 +65,10 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
 }
 
 pub(super) const RESULT: &str = "The answer";
-pub(super) const PLAY: &str = "Play it in the picture";
-pub(super) const PLAY_STOP: &str = "Play this in the picture";
+pub(super) const PLAY: &str = "Watch it happen";
+pub(super) const PLAY_STOP: &str = "Watch this happen";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
-pub(super) const NOT_PLAYED: &str = "The lab can't play this run in the picture. It only exists in the checker.";
+pub(super) const NOT_PLAYED: &str = "The lab can't animate this run. It only exists in the checker.";
 pub(super) const RUN: &str = "The run";
 pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "promised";
@@ -76,23 +76,23 @@ pub(super) const NO_RETURN: (&str, &str) =
     ("The point of no return. After this, no leader will have ", " again unless something else fails.");
 pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each line repeats the search with one setting changed and the same number of \
-    failures. If there is a step below it, that is where this run would have gone differently.";
-pub(super) const SAVED_BY_NONE: &str = "No single setting.";
+    failures. A step shown below a line is where this run would have gone differently.";
+pub(super) const SAVED_BY_NONE: &str = "No single setting would have saved it.";
 pub(super) const SAVED_NOT: &str = "What would not have saved it";
 pub(super) const AT_STEP: &str = "At step ";
-pub(super) const WITHOUT: &str = "Without one of its failures";
+pub(super) const WITHOUT: &str = "Leaving out one kind of failure";
 pub(super) const WITHOUT_NOTE: &str =
-    "Each line is a new search without that kind of failure, and with the same number of others allowed.";
-pub(super) const SAVES: [&str; 2] = ["no loss within ", "no difference within "];
+    "Each line is a new search that leaves out one kind of failure but allows the same number in total.";
+pub(super) const SAVES: [&str; 2] = ["no loss with up to ", "no disagreement with up to "];
 pub(super) const SAVES_NOT: &str = "it still happens: ";
-pub(super) const NOT_KNOWN: &str = "not known: it took too much memory";
-pub(super) const ASK_THIS: &str = "Ask this";
+pub(super) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
+pub(super) const ASK_THIS: &str = "Run this search";
 pub(super) const STOPS: &str = "Can writes stop altogether?";
 pub(super) const STOPS_AFTER: &str = "Writes stop after ";
-pub(super) const LEADERLESS: &str = ": there is no leader, and none can be elected until a broker restarts.";
-pub(super) const NOBODY_ACKNOWLEDGES: &str = ": there is a leader, but no write succeeds until a broker restarts.";
-pub(super) const NOT_WITHIN: &str = "Not within ";
-pub(super) const GOES_ON: &str = "With that many failures and no restarts, a write can still succeed.";
+pub(super) const LEADERLESS: &str = ", because there is no leader and none can be elected until a broker restarts.";
+pub(super) const NOBODY_ACKNOWLEDGES: &str = ". There is a leader, but no write succeeds until a broker restarts.";
+pub(super) const NOT_WITHIN: &str = "No. The search allowed up to ";
+pub(super) const GOES_ON: &str = "Even with that many failures and no restarts, a write can still succeed.";
 pub(super) const STATES: &str = "States checked";
 pub(super) const STATES_NOTE: &str = "By number of failures, then by steps from the start.";
 pub(super) const MET: &str = "Also found: ";
@@ -100,16 +100,16 @@ pub(super) const CANCELLED: &str = "You cancelled the search before it found an 
 
 pub(super) fn found(harm: Harm, record: &str, cost: &str) -> String {
     match harm {
-        Harm::Lost => format!("Record {record} was acknowledged and then lost: {cost}."),
-        Harm::Gone => format!("Record {record} was acknowledged and is on no disk: {cost}."),
-        Harm::Diverged => format!("Two replicas disagree about which record is committed at an offset: {cost}."),
+        Harm::Lost => format!("Record {record} was acknowledged and then lost ({cost})."),
+        Harm::Gone => format!("Record {record} was acknowledged but isn't on any disk ({cost})."),
+        Harm::Diverged => format!("Two replicas disagree about which record is committed at an offset ({cost})."),
     }
 }
 
 pub(super) fn not_found(harm: Harm) -> String {
     let nothing = match harm {
         Harm::Lost => "No acknowledged record is lost",
-        Harm::Gone => "Every acknowledged record stays on a disk",
+        Harm::Gone => "Every acknowledged record stays on at least one disk",
         Harm::Diverged => "No two replicas disagree about which record is committed at an offset",
     };
     format!("{nothing} within these limits.")
@@ -120,7 +120,7 @@ pub(super) fn memory_full(mebibytes: u64) -> String {
 }
 
 pub(super) fn nothing_cheaper(seen: &str, bounds: &str) -> String {
-    format!("Nothing simpler among {seen} states. Limits: {bounds}.")
+    format!("No simpler run was found among {seen} states. Limits: {bounds}.")
 }
 
 pub(super) fn all_seen(seen: &str, bounds: &str) -> String {
@@ -128,12 +128,12 @@ pub(super) fn all_seen(seen: &str, bounds: &str) -> String {
 }
 
 pub(super) fn seen_so_far(found: &str, seen: &str, cost: &str) -> String {
-    format!("It had found {found} states by then and checked {seen} of them, up to {cost}, without any harm.")
+    format!("The search had found {found} states and checked {seen} of them, up to {cost}. None showed a problem.")
 }
 
 pub(super) mod matrix {
-    pub(crate) const HEADING: &str = "Every setting, every number of failures";
-    pub(crate) const TEXT: &str = "Each row is a search of its own on this page, with up to 3 failures, 1 record and 4 \
+    pub(crate) const HEADING: &str = "All settings, with up to 3 failures";
+    pub(crate) const TEXT: &str = "Each row runs a separate search in the page, with up to 3 failures, 1 record and 4 \
         leader epochs. All replicas are in sync at the start, and truncation works as in today\u{2019}s Kafka. With \
         acks=0 nothing is ever acknowledged, so nothing that was promised can be lost. Click a cell to see the run \
         that loses a record, or how many states were checked. Filling in everything takes a few minutes.";
@@ -146,7 +146,7 @@ pub(super) mod matrix {
     pub(crate) const WRITES: &str = "writes";
     pub(crate) const WRITES_LONG: &str = "writes continue";
     pub(crate) const WAITS: &str = "\u{b7}";
-    pub(crate) const NOT_KNOWN: &str = "unknown, the search ran out of memory";
+    pub(crate) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
     pub(crate) const FILL: &str = "Fill it in";
     pub(crate) const GO_ON: &str = "Resume";
     pub(crate) const CANCEL: &str = "Cancel";

@@ -1,30 +1,30 @@
 //! The words of the page about conformance. What was compared, and how often it agrees, is in the results.
 
-pub(crate) const LINK: &str = "compares with a real Kafka";
-pub(crate) const HEADING: &str = "Compared with a real Kafka";
+pub(crate) const LINK: &str = "compares with real Kafka";
+pub(crate) const HEADING: &str = "Compared with real Kafka";
 pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked Kafka the same questions. Here is \
-    every answer that was compared, and how to compare it again.";
+    every answer we compared, and how to repeat the comparison.";
 
-pub(super) const STORIES: &str = "The same stories, on a real cluster";
+pub(super) const STORIES: &str = "The same scenarios, on a real cluster";
 /// Before and behind the version, before and behind the date.
 pub(super) const PLAYED: [&str; 3] = [
     "Three brokers and three controllers running Apache Kafka ",
-    " executed the same scripts as the lab, with real crashes, frozen processes and cut \
-        connections. The last time was on ",
-    ". At each mark, both were asked who leads, who is in sync, what is in every log, and what the clients were told.",
+    " ran the same scripts as the lab, with real crashes, frozen processes and cut \
+        connections. The most recent run was on ",
+    ". At each marked point, we compared the leader, the in-sync replicas, every log, and the replies to clients.",
 ];
 pub(super) const SAME: &str = "match";
 pub(super) const OPEN: &str = "Open in the lab";
-pub(super) const AT_MARK: &str = "Mark";
+pub(super) const AT_MARK: &str = "Point";
 pub(super) const ASKED: &str = "About";
 pub(super) const ANSWERS: &str = "Matching answers";
 pub(super) const NEW_LEADER: &str = "New leader after";
 /// Between the time in Kafka and the time in the lab.
 pub(super) const IN_LAB: &str = " in Kafka, ";
 pub(super) const SECONDS_IN_LAB: &str = " in the lab";
-pub(super) const CLOCKS: &str = "Brokers send their heartbeats two seconds apart, so electing a new leader can take \
-    two seconds more or less. Times less than three seconds apart count as the same. If a new controller has to be \
-    elected first, the limit is nine seconds.";
+pub(super) const CLOCKS: &str = "Brokers send a heartbeat every two seconds, so the time to elect a leader can \
+    vary by two seconds. Times less than three seconds apart count as the same. If a new controller has to be \
+    elected first, the tolerance is nine seconds.";
 pub(super) const DIFFERENT: &str = "Known differences";
 pub(super) const NO_DIFFERENCE: &str = "There are none.";
 
@@ -56,25 +56,25 @@ pub(super) const KINDS: [(&str, &str, &str, &str); 3] = [
 
 /// What the files of answers are about, by their names.
 pub(super) const ABOUT: [(&str, &str); 21] = [
-    ("assignors", "who in a group reads which partitions"),
+    ("assignors", "which consumer in a group reads which partitions"),
     ("batches", "record batches, byte by byte"),
     ("cleaner", "what compaction keeps"),
     ("config", "which settings are accepted"),
     ("config-nodes", "broker and controller settings"),
     ("crc32c", "checksums"),
-    ("election", "who leads after a change"),
+    ("election", "which replica leads after a change"),
     ("epoch_cache", "where a leader epoch ends"),
     ("fetch", "what a fetch returns"),
     ("groups_classic", "consumer groups, classic protocol"),
-    ("groups_consumer", "consumer groups, the newer protocol"),
+    ("groups_consumer", "consumer groups, new protocol"),
     ("index", "offset and time indexes"),
     ("log_ops", "appending, truncating and reading"),
     ("murmur2", "which partition a key goes to"),
-    ("partition", "replicas in sync, and the high watermark"),
+    ("partition", "in-sync replicas and the high watermark"),
     ("producer", "sequence numbers and transactions"),
     ("retention", "which segments are deleted"),
     ("transactions", "transactional producers and their coordinator"),
-    ("varints", "variable-length numbers"),
+    ("varints", "variable-length integers"),
     ("states", "states of each model"),
     ("levels", "states after each step"),
 ];

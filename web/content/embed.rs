@@ -1,7 +1,7 @@
 //! What a frame says of itself.
 
-pub(super) const HEADING: &str = "There is no stage at this address";
-pub(super) const WANTED: &str = "The page around this frame asked for ";
+pub(super) const HEADING: &str = "There is nothing to show at this address";
+pub(super) const WANTED: &str = "The embedding page asked for ";
 pub(super) const EXPECTED: &str = "These are available:";
 pub(super) const ENGLISH_ONLY: (&str, &str) =
-    ("The page around this frame asked for the language \u{201c}", "\u{201d}. So far, the lab is only in English.");
+    ("The embedding page asked for the language \u{201c}", "\u{201d}. The lab is only available in English.");

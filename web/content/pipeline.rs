@@ -2,13 +2,13 @@
 
 pub(super) const SEARCH: &str = "Search";
 pub(super) const SEARCHING: &str = "Searching…";
-pub(super) const FAULTS: &str = "Failures in a run, at most (two take a few minutes)";
+pub(super) const FAULTS: &str = "Maximum failures per run (searching with two takes a few minutes)";
 
-pub(super) const KAFKA: &str = "Kafka with all three";
+pub(super) const KAFKA: &str = "Kafka with all three counters";
 pub(super) const NO_SEQUENCE: &str = "without sequence numbers";
 pub(super) const NO_EPOCH: &str = "without producer epochs";
 pub(super) const NO_GENERATION: &str = "without generations";
-pub(super) const VERSION_1: &str = "all three, but transaction.version=1";
+pub(super) const VERSION_1: &str = "all three, but with transaction.version=1";
 
 pub(super) const DUPLICATE: &str = "No duplicates";
 pub(super) const LOSS: &str = "Nothing lost";
@@ -17,7 +17,7 @@ pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
 pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
 pub(super) const IS_TORN: &str = "a result counts, but its order's offset was never committed.";
-pub(super) const IS_DIRTY: &str = "a reader of committed records has read a result that was aborted.";
+pub(super) const IS_DIRTY: &str = "a read_committed consumer has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
 pub(super) const LIST: &str = "What happens to each promise";
 
@@ -31,7 +31,7 @@ pub(super) const STEPS: &str = "steps";
 pub(super) const FAILS: &str = "The program had to abort a transaction.";
 pub(super) const DISCONNECTS: &str = "A connection broke, so a request was sent again, and both copies could arrive.";
 pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on.";
-pub(super) const REASSIGNED: &str = "The partition went to another member, but its former owner carried on.";
+pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on.";
 
 pub(super) const NOTE: &str =
     "Where it says “kept”, the lab has checked every state. Select “broken” to watch the shortest run.";

@@ -1,7 +1,7 @@
 //! The words on and around the stage and its transport.
 
 pub(crate) mod stage {
-    pub(crate) const LABEL: &str = "Stage. Arrow keys move between things, Enter selects, Escape leaves";
+    pub(crate) const LABEL: &str = "Picture. Arrow keys move between items, Enter selects, Escape exits";
     /// The value of an answer that is not given yet.
     pub(crate) const NOT_CHOSEN: &str = "nothing chosen yet";
     pub(crate) const PLAYS: &str = "Playing\u{2026}";
@@ -62,7 +62,7 @@ pub(crate) mod keys {
             KeyAction::Previous => "Previous event of the selected type",
             KeyAction::Start => "Go to the beginning",
             KeyAction::End => "Go to the end",
-            KeyAction::Compare => "Compare both runs side by side, or stop comparing",
+            KeyAction::Compare => "Compare the two runs side by side, or stop comparing",
             KeyAction::Fork => "Try something else from here, or go back to the lesson",
         }
     }

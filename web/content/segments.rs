@@ -2,13 +2,13 @@
 
 pub(crate) const LINK: &str = "Segments";
 pub(crate) const HEADING: &str = "Read a partition's files";
-pub(crate) const LEAD: &str = "A partition is a folder of segments, with indexes, snapshots and checkpoints beside \
-    them. Open one of yours, two to compare, or a broker\u{2019}s whole data folder. They are read on this machine and \
-    never leave it.";
+pub(crate) const LEAD: &str = "A partition is a folder of segments, plus indexes, snapshots and checkpoints. \
+    Open one partition, compare two, or load a broker\u{2019}s whole data folder. The files are read locally \
+    and never leave your machine.";
 
 pub(super) const CHOOSE_FOLDER: &str = "Choose a folder";
 pub(super) const CHOOSE: &str = "Choose files";
-pub(super) const DROP: &str = "or drop either anywhere on this page. These are from a real Kafka 4.3:";
+pub(super) const DROP: &str = "or drop them anywhere on this page. These examples come from a real Kafka 4.3 cluster:";
 
 /// The cases that ship with the site: name in the address, label, what it is, and where it is gathered from at build
 /// time: one folder, or two; or a single file.
@@ -17,21 +17,21 @@ pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
     (
         "compacted",
         "A compacted log",
-        "An example: a partition after three passes of compaction. The missing records were replaced by later ones \
+        "An example: a partition after three compaction passes. The missing records were replaced by later ones \
             with the same keys.",
         &["05-compaction/keys/03-after-pass-3/ckeys-0"],
     ),
     (
         "cleaning",
-        "Before and after a cleaning",
+        "Before and after compaction",
         "An example: the same partition before compaction and after three passes.",
         &["05-compaction/keys/00-before/ckeys-0", "05-compaction/keys/03-after-pass-3/ckeys-0"],
     ),
     (
         "diverged",
         "Two replicas that diverged",
-        "An example: broker 1 was killed with records that nobody else had. The others continued without it and wrote \
-            different records at the same offsets.",
+        "An example: when broker 1 was killed, it had records that no other broker had. The others continued \
+            without it and wrote different records at the same offsets.",
         &[
             "06-leader-epochs/epochs/05-diverged/broker-1/epochs-0",
             "06-leader-epochs/epochs/05-diverged/broker-2/epochs-0",
@@ -51,7 +51,7 @@ pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
     ),
 ];
 pub(super) const NO_RECORDS: (&str, &str) =
-    ("This is ", ". The records are in the .log file with the same name. Choose that one, or the whole folder.");
+    ("This is ", ". The records are in the .log file with the same name. Choose that file or the whole folder.");
 /// Files beside a segment, by their endings.
 pub(super) const BESIDE: [(&str, &str); 6] = [
     (".index", "an offset index"),
@@ -64,7 +64,7 @@ pub(super) const BESIDE: [(&str, &str); 6] = [
 pub(super) const NO_SEGMENT: &str = "None of these files is a segment. Choose a partition\u{2019}s folder. It has \
     files like 00000000000000000000.log in it.";
 pub(super) const NO_FILES: &str = "There were no files in what you dropped.";
-pub(super) const PARTITIONS: &str = "partitions found. Read";
+pub(super) const PARTITIONS: &str = "partitions found. Show";
 pub(super) const COMPARED_WITH: &str = "compared with";
 pub(super) const NOTHING_ELSE: &str = "nothing";
 
@@ -72,27 +72,27 @@ pub(super) const GATHERED: &str = "files found so far";
 
 pub(super) const DATA_FOLDER: &str = "Data folder";
 pub(super) const ALL_PARTITIONS: &str = "Partitions";
-pub(super) const PARTITION_COLUMNS: [&str; 5] = ["Partition", "Found", "Segments", "Bytes", "Offsets"];
-pub(super) const FILTER_PARTITIONS: &str = "Part of a partition's name";
+pub(super) const PARTITION_COLUMNS: [&str; 5] = ["Partition", "Findings", "Segments", "Bytes", "Offsets"];
+pub(super) const FILTER_PARTITIONS: &str = "Filter by partition name";
 pub(super) const OPEN_PARTITION: &str = "Choose a partition to open it below.";
 pub(super) const MORE_PARTITIONS: &str = "more partitions are not listed. Type part of a name to find one.";
 
 pub(super) const READING: &str = "Reading";
 pub(super) const OF: &str = "of";
 pub(super) const CANCEL: &str = "Cancel";
-pub(super) const READ_UP_TO: &str = "Cancelled: read up to byte";
+pub(super) const READ_UP_TO: &str = "Cancelled after reading up to byte";
 pub(super) const AGAIN: &str = "Try again";
 pub(super) const NO_WORKER: &str = "The part of the lab that reads files couldn\u{2019}t start: ";
 pub(super) const NO_EXAMPLE: &str = "The examples couldn\u{2019}t be loaded.";
 pub(super) fn unreadable(file: &str, position: u64) -> String {
     format!(
-        "The browser can no longer read {file}, at byte {position}. It may have been moved or changed. Choose it again."
+        "The browser couldn't read {file} at byte {position}. The file may have been moved or changed. Choose it again."
     )
 }
 
 pub(super) const FINDINGS: &str = "Findings";
 pub(super) const NOTHING_YET: &str = "Still reading.";
-pub(super) const MORE: &str = "more of the same kinds are not listed.";
+pub(super) const MORE: &str = "similar findings are not listed.";
 pub(super) const BYTE: &str = "byte";
 pub(super) const OFFSET: &str = "offset";
 pub(super) const SALVAGE: &str = "Save these records";
@@ -112,46 +112,47 @@ pub(super) const TAPE_NOTE: &str =
 pub(super) const TAPE_NOTE_TRANSACTIONS: &str = "A line shows a transaction, from its first record to its marker. It \
     is solid if the transaction was committed, dashed if it was aborted, and dotted if it is still open.";
 pub(super) const TAPE_NOTE_TWO: &str =
-    "A bar under a cell means that the other log doesn\u{2019}t have this record there.";
+    "A bar under a cell means that the other log doesn\u{2019}t have this record at that offset.";
 
 pub(super) const DIFFERS: &str = "different in the other log";
 
 pub(super) const GO_TO: &str = "Go to";
 pub(super) const GO: &str = "Go";
 pub(super) const IN: &str = "in";
-pub(super) const LOOKING: &str = "Looking, at byte";
-pub(super) const STOP_LOOKING: &str = "Stop looking";
-pub(super) const WANTED: &str = "What to look for";
+pub(super) const LOOKING: &str = "Searching at byte";
+pub(super) const STOP_LOOKING: &str = "Stop searching";
+pub(super) const WANTED: &str = "What to search for";
 /// What can be looked for: its name in the list, and what is expected.
 pub(super) const KINDS: [(&str, &str); 4] = [
     ("offset", "a whole number, for example 42"),
     ("time", "a UTC date, for example 2026-01-01T10:30, or milliseconds since 1970"),
-    ("key", "the whole key as text. Search again for the next one"),
+    ("key", "the whole key as text. Search again for the next match"),
     ("producer id", "a whole number, for example 4000. Search again for its next batch"),
 ];
 pub(super) const EXPECTED: &str = "Expected: ";
 pub(super) const NO_SUCH: [&str; 4] = [
-    "This log has no record at this offset or after it.",
-    "This log has no record from that time or later.",
+    "This log has no record at or after this offset.",
+    "This log has no record at or after this time.",
     "No record has exactly this key.",
     "This log has no batch from this producer.",
 ];
-pub(super) const NO_FURTHER: &str = "There are no more. Search again to start from the beginning.";
+pub(super) const NO_FURTHER: &str = "No more matches. Search again to start from the beginning.";
 
 pub(super) const BATCHES: &str = "Batches";
-pub(super) const COLUMNS: [&str; 7] = ["Byte", "Offsets", "Records", "Bytes", "Largest time", "Producer", "Attributes"];
+pub(super) const COLUMNS: [&str; 7] =
+    ["Byte", "Offsets", "Records", "Bytes", "Max timestamp", "Producer", "Attributes"];
 pub(super) const NO_PRODUCER: &str = "none";
 pub(super) const NO_TIME: &str = "none";
 pub(super) const MAGIC: &str = "magic";
 pub(super) const EPOCH: &str = "epoch";
-pub(super) const SEQUENCE: &str = "from";
+pub(super) const SEQUENCE: &str = "first sequence";
 pub(super) const BATCH_AT: &str = "Bytes at";
 pub(super) const BYTES: &str = "bytes";
 pub(super) const FIRST: &str = "The first";
 pub(super) const SHOWN: &str = "are shown.";
 pub(super) const LEFT_OUT: &str = "more records are not shown.";
 pub(super) const PROBLEM: &str = "The decoder stopped: ";
-pub(super) const TOTALS: [&str; 3] = ["batches", "records", "read on this machine, sent nowhere"];
+pub(super) const TOTALS: [&str; 3] = ["batches", "records", "read on this machine, never uploaded"];
 
 pub(super) const RECORDS: &str = "Records";
 pub(super) const RECORDS_NOTE: &str = "All matching records in the log, a hundred at a time.";
@@ -164,7 +165,7 @@ pub(super) const FILTER_TEXT: &str = "Text in key or value";
 pub(super) const ONLY_DIFFERENCES: &str = "only differences";
 pub(super) const LIST: &str = "List";
 pub(super) const NEXT_ONES: &str = "More records";
-pub(super) const NONE_FIT: &str = "No record matches.";
+pub(super) const NONE_FIT: &str = "No matching records.";
 pub(super) const LISTED: &str = "listed";
 pub(super) const NO_NUMBER: &str = "is not a whole number.";
 pub(super) const RECORD_COLUMNS: [&str; 6] = ["Offset", "Kind", "Time", "Producer", "Key", "Value"];
@@ -174,10 +175,10 @@ pub(super) const SEGMENTS: &str = "Segments";
 pub(super) const SEGMENT_COLUMNS: [&str; 8] =
     ["File", "Bytes", "Batches", "Records", "Offsets", "Time used for retention", "Offset index", "Time index"];
 pub(super) const RETENTION: &str =
-    "Retention by time deletes the oldest segment once its latest record is older than retention.ms.";
+    "Time-based retention deletes the oldest segment once its latest record is older than retention.ms.";
 pub(super) const COMPACTION: &str = "Compaction";
-pub(super) const CLEAN: &str = "Clean a copy, and compare";
-pub(super) const CLEAN_SETTINGS: &str = "Settings that aren\u{2019}t Kafka\u{2019}s defaults";
+pub(super) const CLEAN: &str = "Compact a copy and compare";
+pub(super) const CLEAN_SETTINGS: &str = "Settings that differ from Kafka\u{2019}s defaults";
 pub(super) const CLEAN_SETTINGS_AS: &str = "delete.retention.ms=4000";
 pub(super) const CLEAN_NOTE: &str =
     "For a compacted topic: shows what a broker\u{2019}s log cleaner would do now. Your files stay as they are.";
@@ -190,14 +191,14 @@ pub(super) const EPOCH_COLUMNS: [&str; 3] = ["Epoch", "Offsets of its batches", 
 pub(super) const TRANSACTIONS: &str = "Transactions";
 /// Under an open one; the second part leads to the scene about it.
 pub(super) const HANGS: (&str, &str) =
-    ("One of them is still open, and readers of committed records can't get past it. ", "Scene 08 shows why.");
-pub(super) const TRANSACTION_COLUMNS: [&str; 3] = ["Producer", "Offsets", "Ended"];
+    ("One transaction is still open, so read_committed consumers can't get past it. ", "Scene 08 shows why.");
+pub(super) const TRANSACTION_COLUMNS: [&str; 3] = ["Producer", "Offsets", "Status"];
 pub(super) const OUTCOMES: [&str; 3] = ["committed", "aborted", "still open"];
 pub(super) const PRODUCERS: &str = "Producers";
 pub(super) const PRODUCER_COLUMNS: [&str; 5] = ["Producer", "Epoch", "Last sequence", "Last offset", "In the snapshot"];
 pub(super) const SAME: &str = "the same";
 pub(super) const NOT_IN_LOG: &str = "not in this log";
-pub(super) const SNAPSHOT_AT: &str = "The snapshot was taken when the log ended at";
+pub(super) const SNAPSHOT_AT: &str = "The snapshot was taken at log end offset";
 pub(super) const MARKS: [&str; 5] = ["log start", "recovery point", "high watermark", "last stable offset", "log end"];
-pub(super) const ROWS_LEFT_OUT: &str = "more rows are left out.";
-pub(super) const NOT_READ: &str = "These files are not read:";
+pub(super) const ROWS_LEFT_OUT: &str = "more rows are not shown.";
+pub(super) const NOT_READ: &str = "These files were not read:";

@@ -3,8 +3,8 @@
 pub(crate) const LAB: &str = "Build your own Kafka";
 pub(crate) const SITE_TITLE: &str = "Build Kafka: the visual lab";
 #[cfg(feature = "ssr")]
-pub(crate) const SITE_DESCRIPTION: &str = "See how Apache Kafka works inside. A small Kafka runs in the page. Play it, \
-    pause it, step back, change something, and ask why anything happened.";
+pub(crate) const SITE_DESCRIPTION: &str = "See how Apache Kafka works internally. A small Kafka runs in the page. \
+    Play it, pause it, step back, change something, and ask why anything happened.";
 pub(crate) const SKIP: &str = "Skip to content";
 
 pub(crate) mod course {
@@ -18,12 +18,12 @@ pub(crate) mod course {
 
 pub(crate) mod front {
     pub(crate) const HEADING: &str = "Kafka is a log. Watch it run.";
-    pub(crate) const LEAD: &str =
-        "Every program needs data from the others. Connect them all, and count. Then put a log in the middle.";
+    pub(crate) const LEAD: &str = "Every program needs data from the others. Connect them all and count the \
+        connections. Then put a log in the middle.";
     pub(crate) const TIME: &str = "This is not a canned animation. A small Kafka runs in the page, and you see what it \
         really does. Play it, pause it, step back.";
     pub(crate) const WHY: &str =
-        "In a scene, click anything to see what happened, why, the bytes, and the line of code that decided it.";
+        "In a scene, click anything to see what happened and why, down to the bytes and the line of code.";
     pub(crate) const BEGIN: &str = "Start: ";
     /// Before the scene that was left.
     pub(crate) const GO_ON: &str = "Continue: ";
@@ -55,7 +55,7 @@ pub(crate) mod settings {
     pub(crate) const FORGOTTEN: &str = "Progress reset. ";
     pub(crate) const REMEMBER: &str = "Undo";
     pub(crate) const NOT_KEPT: &str =
-        "This browser doesn't let the page save anything, so your settings and progress are lost when you leave.";
+        "This browser doesn't let the page save anything, so your settings and progress will be lost when you leave.";
 }
 
 pub(crate) mod help {
@@ -78,7 +78,7 @@ pub(crate) mod notices {
 pub(crate) mod scene {
     pub(crate) const MINUTES: &str = "min";
     pub(crate) const BEATS: &str = "Steps";
-    pub(crate) const STAGE: &str = "Stage";
+    pub(crate) const STAGE: &str = "Picture";
     pub(crate) const PRACTICE: &str = "Your turn";
     pub(crate) const DEEPER: &str = "Go deeper";
     pub(crate) const BEGIN: &str = "Begin";
@@ -109,7 +109,7 @@ pub(crate) mod scene {
     pub(crate) const YOU_SAID: &str = "You said ";
     pub(crate) const IT_IS: &str = ", but it\u{2019}s ";
     pub(crate) const SHOWN: &str = "It\u{2019}s ";
-    pub(crate) const DECIDED: &str = "The event behind it: ";
+    pub(crate) const DECIDED: &str = "The deciding event: ";
     pub(crate) const ASK_AGAIN: &str = "Try again";
     pub(crate) const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
     pub(crate) const CHECK_FIRST: &str = "Press \u{201c}Check answer\u{201d} first.";
@@ -118,7 +118,8 @@ pub(crate) mod scene {
     pub(crate) const OFF_BY_ONE: &str = "That is the last record's offset. The answer is the offset after that record.";
     /// A number that can't be told at the moment.
     pub(crate) const UNKNOWN: &str = "not known yet";
-    pub(crate) const DONE: &str = "That was the last main step. Press Continue to try things yourself. ";
+    pub(crate) const DONE: &str =
+        "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
     pub(crate) const DEEPER_FIRST: &str = "Or go deeper first.";
 }
 
@@ -137,7 +138,7 @@ pub(crate) mod open_batch {
     pub(crate) const CHECKSUM: &str = "CRC";
     pub(crate) const CHANGED: &str = "Changed:";
     pub(crate) const NOTHING_CHANGED: &str = "Change the key or the value, and see which bytes change.";
-    pub(crate) const LEGEND: &str = "The CRC is the checksum. It doesn\u{2019}t cover the fields with a dashed frame.";
+    pub(crate) const LEGEND: &str = "The CRC is the checksum. It doesn\u{2019}t cover fields with a dashed outline.";
 }
 
 /// The copies of one of several partitions.
@@ -154,27 +155,27 @@ pub(crate) mod wires {
     pub(crate) const WITHOUT_LOG: &str =
         " connections, if each program that needs data asks every program that has it.";
     pub(crate) const WITH_LOG: &str = " connections. Each program only has to know about the log.";
-    pub(crate) const TAKE_OUT: &str = "Take it out again";
+    pub(crate) const TAKE_OUT: &str = "Remove the log";
 }
 
 pub(crate) mod hook {
     /// The field for a key, and what a record with it is worth.
     pub(crate) const KEY: &str = "Customer";
-    pub(crate) const TRY_KEY: &str = "Which partition gets an order";
+    pub(crate) const TRY_KEY: &str = "Which partition an order goes to";
     pub(crate) const VALUE: &str = "+10";
-    pub(crate) const LABEL: &str = "The same run in two worlds";
+    pub(crate) const LABEL: &str = "Two versions of the same run";
 }
 
 pub(crate) mod practice {
     pub(crate) const CHOOSE: &str = "Choose a rule";
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
-    pub(crate) const RULE: &str = "The function that decides here is ";
-    pub(crate) const HOLDS: &str = "Reached: ";
+    pub(crate) const RULE: &str = "This is decided by the function ";
+    pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
     pub(crate) const MISSED: &str = "Not kept: ";
     /// Before a goal that was reached at the start.
-    pub(crate) const NO_LONGER: &str = "No longer: ";
+    pub(crate) const NO_LONGER: &str = "No longer true: ";
     pub(crate) const LET_IT_END: &str = "This will count once the run has finished.";
     pub(crate) const KEPT: &str = "The promise is kept.";
     pub(crate) const BROKEN: &str = "The promise is broken.";
@@ -190,7 +191,7 @@ pub(crate) mod practice {
     pub(crate) const MOVES: &str = "moves";
     pub(crate) const WAITS: &str = " Waiting doesn\u{2019}t count.";
     pub(crate) const WAS_SHOWN: &str = "That is one solution. Start over and find your own.";
-    pub(crate) const COMMANDS: &str = "This solution's commands";
+    pub(crate) const COMMANDS: &str = "Commands for this solution";
     pub(crate) const WAYS: &str = "Solutions found: ";
     pub(crate) const SOLVED_BEFORE: &str = "You have solved this before.";
     pub(crate) const UNDO: &str = "Undo";
@@ -200,30 +201,30 @@ pub(crate) mod practice {
     pub(crate) const OF: &str = "of";
     pub(crate) const SHOW_ME: &str = "Show me";
     pub(crate) const CARD_KEPT: &str = "You've finished this scene. You can come back to this card at any time.";
-    pub(crate) const CARD_NOT_YET: &str = "Answer the last main step's question and this card is yours.";
+    pub(crate) const CARD_NOT_YET: &str = "Answer the question in the last main step to earn this card.";
 }
 
 pub(crate) mod sandbox {
     pub(crate) const HEADING: &str = "Sandbox";
     pub(crate) const BACK: &str = "Reset";
     pub(crate) const LEAD: &str =
-        "A cluster of your own. Anything that happens in a scene, you can do here, with buttons or commands.";
+        "A cluster of your own. Use buttons or commands to do anything that you've seen in a scene.";
     pub(crate) const TEXT: [&str; 3] = [
         "Open \u{201c}Change something here\u{201d} below the picture. Every change starts a new run, and you can \
             always undo it. To deliver messages yourself, type \u{201c}schedule hand\u{201d}.",
         "The full script is in the Script tab. Edit it, or paste another one, and play it.",
-        "You can open any moment of any scene here. A link to this moment contains the whole run, and nothing is sent \
+        "You can open any moment of any scene here. A link to a moment contains the whole run, and nothing is sent \
             anywhere.",
     ];
 }
 
 pub(crate) mod terminal {
-    pub(crate) const LABEL: &str = "A command";
+    pub(crate) const LABEL: &str = "Command";
     pub(crate) const SHORT: &str = "or type a command, such as: wait 1000";
     pub(crate) const LOG: &str = "Commands so far";
     pub(crate) const HELP: &str = "Enter runs the command and Tab completes it. The up and down arrow keys bring \
-        back earlier ones, and Esc clears the line. On an empty line, Tab moves to the next control. \
-        Point at a button to see its command.";
+        back earlier commands, and Esc clears the line. On an empty line, Tab moves to the next control. \
+        Hover over a button to see its command.";
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
     pub(crate) const WAIT: &str = "wait 1000";
@@ -233,13 +234,13 @@ pub(crate) mod terminal {
     pub(crate) const FOUND: &str = "found";
     pub(crate) const ENDS: &str = "the line ends here";
     pub(crate) const EXPECTED: &str = "expected";
-    pub(crate) const NO_COMMAND: &str = "There is no such command. Point at a button to see the command it runs.";
+    pub(crate) const NO_COMMAND: &str = "There is no such command. Hover over a button to see its command.";
 }
 
 pub(crate) mod sharing {
     pub(crate) const SHARE: &str = "Link to this moment";
     pub(crate) const SANDBOX: &str = "Open in the sandbox";
-    pub(crate) const ADDRESS: &str = "The link";
+    pub(crate) const ADDRESS: &str = "Link";
     pub(crate) const COPIED: &str = "Copied.";
     pub(crate) const COPY_IT: &str = "Copy it from here.";
     pub(crate) const NOT_WHOLE: &str = "This link is damaged. We've restored as much as we could.";
@@ -264,7 +265,7 @@ pub(crate) mod compare {
     pub(crate) const NOW: &str = "What is different now";
     pub(crate) const NOW_SAME: &str = "At this moment, both runs look the same.";
     pub(crate) const ABOUT: &str = "Where";
-    pub(crate) const LIST: &str = "Where each thing first differed";
+    pub(crate) const LIST: &str = "First difference for each item";
     pub(crate) const IN_STEP: &str =
         "Both runs are at the same point in time. When something happens in only one of them, the other waits.";
     pub(crate) const MORE: &str = "more";
@@ -303,8 +304,8 @@ pub(crate) mod drawer {
     pub(crate) const BYTES_HEX: &str = "Hex";
     pub(crate) const BYTES_VALUE: &str = "Value";
     pub(crate) const CODE_HINT: &str = "No rule decided this event. Step forward, or pick another event.";
-    pub(crate) const CODE_LINE: &str = "this line decided";
-    pub(crate) const SCRIPT_LABEL: &str = "The run's script";
+    pub(crate) const CODE_LINE: &str = "decided by this line";
+    pub(crate) const SCRIPT_LABEL: &str = "Script for this run";
     pub(crate) const SCRIPT_EDIT: &str = "Edit the script";
     pub(crate) const SCRIPT_READ: &str = "Back to the script";
     pub(crate) const SCRIPT_PLAY: &str = "Play this script";
@@ -313,7 +314,7 @@ pub(crate) mod drawer {
 
 pub(crate) mod space_time {
     pub(crate) const LABEL: &str =
-        "Space-time diagram. Arrow keys move between events, Enter jumps to the event, Escape leaves";
+        "Space-time diagram. Arrow keys move between events, Enter jumps to the event, Escape exits";
     pub(crate) const WHY: &str = "Why?";
     pub(crate) const EARLIER: &str = "Earlier";
     pub(crate) const LATER: &str = "Later";
@@ -334,7 +335,7 @@ pub(crate) mod metrics {
 pub(crate) mod acting {
     pub(crate) const LABEL: &str = "Change something here";
     pub(crate) const BACK: &str = "Back to the lesson";
-    pub(crate) const COMPARE: &str = "Compare both runs";
+    pub(crate) const COMPARE: &str = "Compare the two runs";
     pub(crate) const FORKED: &str = "Your own run, from event ";
     pub(crate) const OWN_SCRIPT: &str = "This is a separate run. The lesson is unchanged.";
     /// Alone, and beside who does it.
@@ -351,12 +352,12 @@ pub(crate) mod acting {
     pub(crate) const BEGIN: &str = "begin a transaction";
     pub(crate) const ONCE_MORE: &str = "again";
     pub(crate) const ABORT: &str = "abort";
-    pub(crate) const LOSE_REPLY: &str = "drop its next reply";
+    pub(crate) const LOSE_REPLY: &str = "drop the next reply to it";
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";
     pub(crate) const KEEP: &str = "keep records after they are read";
-    pub(crate) const DELETE: &str = "delete records once they are committed";
+    pub(crate) const DELETE: &str = "delete records once a consumer commits";
     pub(crate) const TIME: &str = "time";
     pub(crate) const PASSES: &str = "wait 100 ms";
     pub(crate) const LET_PASS: &str = "Wait 100 ms";
@@ -388,7 +389,7 @@ pub(crate) mod acting {
     pub(crate) const THAW: &str = "thaw";
     pub(crate) const FENCE: &str = "fence";
     pub(crate) const SLOW_DISK: &str = "slow its disk";
-    pub(crate) const FAST_DISK: &str = "restore its disk";
+    pub(crate) const FAST_DISK: &str = "restore its disk speed";
     pub(crate) const WIPE: &str = "wipe its disk";
     pub(crate) const SYNC: &str = "flush its disk";
     pub(crate) const LEARN: &str = "fetch metadata";
@@ -413,8 +414,8 @@ pub(crate) mod acting {
     pub(crate) const DIFFERS: &str = "First difference in your run: ";
     /// Where the same happens at another time.
     pub(crate) const YOURS_AT: &str = "In your run, that happens at";
-    pub(crate) const BEFORE_AT: &str = "and without your change at";
+    pub(crate) const BEFORE_AT: &str = "but without your change it happens at";
     pub(crate) const BEFORE: &str = "Without your change: ";
     pub(crate) const NOT_BEFORE: &str = "Without your change, that doesn't happen.";
-    pub(crate) const NOT_YOURS: &str = "First difference: in your run, this doesn't happen. ";
+    pub(crate) const NOT_YOURS: &str = "The first difference is an event that is missing from your run. ";
 }

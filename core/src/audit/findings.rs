@@ -111,7 +111,7 @@ impl Audit {
             if guessed > 0 {
                 let some =
                     if guessed < seen.len() { format!(" for {}", count(guessed, "topic")) } else { String::new() };
-                finding.verdict.says += &format!(" This setting is only assumed{some}, so check it.");
+                finding.verdict.says += &format!(" This setting is a guess{some}, so check it.");
             }
             finding
         };

@@ -131,23 +131,23 @@ pub enum PackedFault {
 impl PackedFault {
     fn found(self) -> &'static str {
         match self {
-            PackedFault::Start => "another start",
-            PackedFault::Ends => "an end inside the stream",
+            PackedFault::Start => "different first bytes",
+            PackedFault::Ends => "a stream that ends early",
             PackedFault::Header => "a header that is not allowed",
-            PackedFault::Checksum => "another checksum",
-            PackedFault::Block => "a block that does not unpack",
-            PackedFault::Size => "a size that its bytes cannot have",
+            PackedFault::Checksum => "a different checksum",
+            PackedFault::Block => "a block that can't be unpacked",
+            PackedFault::Size => "an impossible size",
         }
     }
 
     fn expected(self) -> &'static str {
         match self {
-            PackedFault::Start => "the format's own first bytes",
+            PackedFault::Start => "the format's magic bytes",
             PackedFault::Ends => "the rest of the stream",
-            PackedFault::Header => "a header as Kafka writes and reads it",
+            PackedFault::Header => "a header that Kafka accepts",
             PackedFault::Checksum => "the checksum of the bytes",
             PackedFault::Block => "a whole block",
-            PackedFault::Size => "a size that its bytes can have",
+            PackedFault::Size => "a size that matches the data",
         }
     }
 }
@@ -207,9 +207,9 @@ impl Fault {
             Fault::Crc { computed, .. } => format!("{computed:08x}"),
             Fault::UnknownCompression { .. } => "0 to 4 (none, gzip, snappy, lz4, zstd)".to_owned(),
             Fault::CompressionTooNew { .. } => "none, gzip, snappy or lz4 in a message set".to_owned(),
-            Fault::CodecLeftOut { .. } => "no compression (this build reads none)".to_owned(),
+            Fault::CodecLeftOut { .. } => "no compression (this build has no codecs)".to_owned(),
             Fault::RecordLength { read_bytes, .. } => {
-                format!("{read_bytes} bytes, as its fields have")
+                format!("{read_bytes} bytes, the total of its fields")
             }
             Fault::LeftOver { .. } => "the end of the batch".to_owned(),
             Fault::Packed { fault, .. } => fault.expected().to_owned(),

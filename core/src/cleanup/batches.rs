@@ -62,7 +62,7 @@ impl Batches {
         let before = self.last.map_or(-1, |(_, before)| before.0);
         let (found, last) = (batch.base_offset(), batch.last_offset());
         if found.0 <= before || last < found || last.0 == i64::MAX {
-            let found = format!("found {found} to {last}, expected ascending ones above {before}");
+            let found = format!("found {found} to {last}, expected ascending offsets after {before}");
             return Err(self.damaged(format!("byte {at}: offsets: {found}")));
         }
         self.last = Some((at, batch.last_offset()));

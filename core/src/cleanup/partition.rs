@@ -42,7 +42,7 @@ impl Partition {
         names.sort();
         if let Some(swap) = names.iter().find(|name| name.ends_with(".swap")) {
             return Err(Stop::usage(format!(
-                "found {swap}, expected no unfinished cleaning: a broker that starts here finishes it"
+                "found {swap}, left by an unfinished cleaner run; start a broker on this folder to finish it"
             )));
         }
         let offsets = |kind| {
@@ -55,13 +55,13 @@ impl Partition {
         }
         if topic == METADATA_TOPIC {
             return Err(Stop::usage(
-                "found the metadata log, expected a compacted topic: Kafka keeps snapshots of this one instead",
+                "found the metadata log, expected a compacted topic; Kafka snapshots the metadata log instead",
             ));
         }
         if let Some(base) = bases.iter().find(|base| !names.contains(&segment_file(**base, "index"))) {
             return Err(Stop::usage(format!(
-                "found no {}, expected every file of the folder: without them nobody knows which transactions were \
-                 aborted. Copy the whole folder, or start a broker on it, which makes them again",
+                "found no {}, expected a complete folder. Without that file, you can't tell which transactions were \
+                 aborted. Copy the whole folder, or start a broker on it, which rebuilds the missing files",
                 segment_file(*base, "index")
             )));
         }

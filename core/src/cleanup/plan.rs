@@ -101,7 +101,7 @@ fn stored(partition: &Partition, base: Offset, folder: &mut impl Folder) -> Outc
     let time_index = TimeIndex::decode(base, &time_index)
         .map_or(time_index.len() as u64, |index| entries(index.entries().len(), TIME_ENTRY_BYTES));
     let aborted = TransactionIndex::decode(&aborted).map_err(|problem| {
-        let what_to_do = "a broker that starts on the folder without this file's .index makes both again";
+        let what_to_do = "delete this segment's .index and start a broker on the folder to rebuild both files";
         Stop::file(folder.path(&segment_file(base, "txnindex")), format!("{problem}; {what_to_do}"))
     })?;
     Ok(StoredSegment {

@@ -115,7 +115,7 @@ impl Settings {
         let broker = check(Scope::Broker, given.broker).map_err(|_| {
             Stop::usage(format!(
                 "found no room for the offset map, expected {THREADS} of 1 or more, and {DEDUPE_BUFFER} \
-                 above 1048576 for each of them"
+                 above 1048576 per thread"
             ))
         })?;
         check_policy(&topic)?;
@@ -152,7 +152,7 @@ fn check_policy(topic: &Chosen) -> Outcome<()> {
     match topic.given("cleanup.policy") {
         Some(Value::List(policies)) if !policies.iter().any(|policy| policy == "compact") => {
             let found = policies.join(",");
-            Err(Stop::usage(format!("found cleanup.policy={found}, expected compact in it: no other topic is cleaned")))
+            Err(Stop::usage(format!("found cleanup.policy={found}, expected it to include compact")))
         }
         _ => Ok(()),
     }
@@ -182,7 +182,7 @@ fn expected(kind: Kind) -> String {
         Kind::Long(of) => limit(i64::MAX, of),
         Kind::Ratio => "a number from 0 to 1, such as 0.5".to_owned(),
         Kind::List(known) | Kind::FilledList(known) if !known.is_empty() => {
-            format!("{}, with commas between them", known.join(" or "))
+            format!("{}, separated by commas", known.join(" or "))
         }
         other => format!("{other}"),
     }

@@ -74,7 +74,7 @@ impl<F: Folder> SegmentStore for Files<'_, F> {
         if writing.append(&left.header, size_bytes).is_err() {
             let (last, base) = (left.header.last_offset(), writing.base_offset());
             let problem =
-                format!("offset {last}: found it in a segment that begins at {base}, expected it to fit there");
+                format!("offset {last}: found it out of range for its segment, which starts at offset {base}");
             return Err(match &self.reading {
                 Some(reading) => reading.damaged(problem),
                 None => Stop::file(self.folder.path(&segment_file(base, "log")), problem),

@@ -31,12 +31,12 @@ pub(super) fn tell(name: &str, plan: &Plan, settings: &Settings, cleaned: &Clean
     }
     if cleaned.map_was_full {
         lines.push(format!(
-            "The offset map was full after {}. The next cleaning does the rest; with a larger \
-             log.cleaner.dedupe.buffer.size, one would do.",
+            "The offset map was full after {}. The next pass does the rest; with a larger \
+             log.cleaner.dedupe.buffer.size, one pass would be enough.",
             amount(cleaned.keys as u64, "key", "keys")
         ));
     }
-    lines.push(format!("The next cleaning starts at offset {}.", cleaned.next_dirty));
+    lines.push(format!("The next pass starts at offset {}.", cleaned.next_dirty));
     lines.extend(end(plan));
     lines.extend(worth(plan, settings));
     lines
@@ -45,7 +45,7 @@ pub(super) fn tell(name: &str, plan: &Plan, settings: &Settings, cleaned: &Clean
 /// Tells why there is nothing to clean.
 pub(super) fn tell_nothing(name: &str, plan: &Plan) -> Vec<String> {
     let nothing = match plan.first_dirty {
-        FirstDirty::Checkpoint(end) => format!("{name}: nothing to clean. It is clean up to offset {end}."),
+        FirstDirty::Checkpoint(end) => format!("{name}: nothing to clean. Everything before offset {end} is clean."),
         _ => format!("{name}: nothing to clean."),
     };
     [nothing].into_iter().chain(end(plan)).collect()
@@ -61,16 +61,16 @@ fn removed(counts: &Counts) -> Vec<String> {
         (counts.aborted_records, "record of an aborted transaction", "records of aborted transactions"),
         (
             counts.expired_tombstones,
-            "tombstone, kept for delete.retention.ms until now",
-            "tombstones, kept for delete.retention.ms until now",
+            "tombstone whose delete.retention.ms has passed",
+            "tombstones whose delete.retention.ms has passed",
         ),
         (
             counts.expired_markers,
-            "transaction marker, kept for delete.retention.ms until now",
-            "transaction markers, kept for delete.retention.ms until now",
+            "transaction marker whose delete.retention.ms has passed",
+            "transaction markers whose delete.retention.ms has passed",
         ),
         (counts.records_without_key, "record without a key", "records without a key"),
-        (counts.gone_batches, "batch that was empty after that", "batches that were empty after that"),
+        (counts.gone_batches, "batch that ended up empty", "batches that ended up empty"),
     ];
     said(&lines)
 }
@@ -89,8 +89,8 @@ fn kept(counts: &Counts) -> Vec<String> {
         ),
         (
             counts.empty_batches,
-            "empty batch, because it is the last of its producer or of the cleaned part",
-            "empty batches, because they are the last of their producers or of the cleaned part",
+            "empty batch, because it is its producer's last, or the last in the cleaned part",
+            "empty batches, because each is its producer's last, or the last in the cleaned part",
         ),
     ];
     said(&lines)
@@ -120,8 +120,8 @@ fn end(plan: &Plan) -> Option<String> {
             Some(format!("The segment at offset {end} has records that are younger than min.compaction.lag.ms."))
         }
         FirstUncleanable::LastStableOffset(first) => Some(format!(
-            "The segment at offset {end} can't be cleaned yet: at offset {first} a transaction is still open, or \
-             records are not replicated yet."
+            "The segment at offset {end} can't be cleaned yet. At offset {first}, a transaction is still open or \
+             records haven't been replicated."
         )),
         FirstUncleanable::NothingDirty(_) => None,
     }
@@ -136,7 +136,7 @@ fn worth(plan: &Plan, settings: &Settings) -> Option<String> {
     let percent = plan.log.cleanable_bytes.saturating_mul(100).checked_div(total).unwrap_or(0);
     let least = f64::from(settings.min_dirty_millionths) / 1e6;
     Some(format!(
-        "A broker would not have started cleaning yet: {percent} % of the log was dirty, and \
-         min.cleanable.dirty.ratio asks for more than {least}."
+        "A broker would not have started cleaning yet: {percent}% of the log was dirty, but \
+         min.cleanable.dirty.ratio requires a ratio above {least}."
     ))
 }

@@ -18,8 +18,8 @@ type Outcome<T> = Result<T, Stop>;
 /// The command's arguments.
 #[derive(Debug, Args)]
 pub struct CleanArgs {
-    /// The folder of a compacted partition, like data/orders-0. The cleaning begins where cleaner-offset-checkpoint
-    /// beside it says, or at the log start without that file.
+    /// The folder of a compacted partition, like data/orders-0. Cleaning starts at the offset in the
+    /// cleaner-offset-checkpoint file next to the folder, or at the log start if there is no such file.
     folder: PathBuf,
     /// Where to write the cleaned folder, like after/orders-0: a new or empty folder. The new
     /// cleaner-offset-checkpoint is written beside it.
@@ -28,11 +28,11 @@ pub struct CleanArgs {
     /// When the cleaning takes place: milliseconds since 1970, or a UTC time like 2026-01-31T10:30. By default, now.
     #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
     now: Option<String>,
-    /// A topic or broker setting, like delete.retention.ms=4000. Repeat it for each one. The others keep Kafka's
-    /// defaults.
+    /// A topic or broker setting, like delete.retention.ms=4000. Repeat the option for each setting. All other
+    /// settings keep Kafka's defaults.
     #[arg(long, value_name = "NAME=VALUE")]
     config: Vec<String>,
-    /// Only say what would go and why.
+    /// Only report what would be removed, and why.
     #[arg(long)]
     dry_run: bool,
 }
@@ -43,7 +43,7 @@ pub(super) fn run(args: &CleanArgs, streams: &mut Streams<'_>) -> io::Result<Exi
         Err(stop) => return refuse(&stop, streams),
     };
     for name in &settings.idle {
-        writeln!(streams.err, "kafka-lab: --config: {name} makes no difference to a cleaning")?;
+        writeln!(streams.err, "kafka-lab: --config: {name} has no effect on cleaning")?;
     }
     let out = args.out.as_deref().filter(|_| !args.dry_run);
     match carry_out(&place, &settings, now_ms, out) {
@@ -104,8 +104,7 @@ impl Place {
                 return Err(usage("found no segment, expected a partition's folder, like orders-0"));
             }
             None => {
-                let why =
-                    "found a folder without topic and partition in its name, expected one like orders-0; rename it";
+                let why = "found a folder name with no topic and partition, expected one like orders-0; rename it";
                 return Err(usage(why));
             }
         };
@@ -179,8 +178,8 @@ fn check_target(out: &Path, place: &Place) -> Outcome<()> {
     if out.exists() {
         match std::fs::read_dir(out).map(Iterator::count) {
             Ok(0) => {}
-            Ok(count) => return refuse(format!("found {count} files in it, expected a new or an empty folder")),
-            Err(error) => return refuse(format!("expected a new or an empty folder: {error}")),
+            Ok(count) => return refuse(format!("found {count} files in it, expected a new or empty folder")),
+            Err(error) => return refuse(format!("expected a new or empty folder: {error}")),
         }
     }
     let absolute = out.canonicalize().or_else(|_| std::path::absolute(out)).map_err(cannot_read(out))?;
@@ -191,8 +190,8 @@ fn check_target(out: &Path, place: &Place) -> Outcome<()> {
     if is_inside || is_beside {
         let name = place.partition.name();
         return refuse(format!(
-            "found a place in or beside the folder that is read, where {CLEANER_CHECKPOINT} is that folder's own; \
-             expected another place, like after/{name}"
+            "found a path in or next to the input folder, which would share its {CLEANER_CHECKPOINT}; \
+             expected a different path, like after/{name}"
         ));
     }
     Ok(())

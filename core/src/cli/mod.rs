@@ -73,14 +73,13 @@ enum Command {
     Audit(AuditArgs),
     /// Search every schedule of a replication model.
     Check(CheckArgs),
-    /// Clean a compacted partition's folder once, as a broker's log cleaner would, and say what went and why.
+    /// Clean a compacted partition's folder once, as a broker's log cleaner would, and list what was removed and why.
     Clean(CleanArgs),
     /// Print log segments the way Kafka's own dump tool does.
     Dump(DumpArgs),
-    /// Say what is in a partition's folder, or in a broker's data folder, and what is wrong with it; or how two
-    /// partitions differ.
+    /// Show the contents and problems of a partition's folder or a broker's data folder, or compare two partitions.
     Inspect(InspectArgs),
-    /// Search for runs that break a transactional pipeline, with Kafka's fences or without.
+    /// Search for runs that break a transactional pipeline, with or without Kafka's fences.
     Pipeline(PipelineArgs),
     /// Play a script and print what happened.
     Run(RunArgs),

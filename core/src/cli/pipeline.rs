@@ -12,19 +12,19 @@ use std::ops::Range;
 /// Searches every schedule of a transactional pipeline for one that breaks a promise.
 #[derive(Debug, Args)]
 pub struct PipelineArgs {
-    /// What brokers ignore.
+    /// The fences that brokers ignore.
     #[arg(long, value_name = "FENCE", value_delimiter = ',')]
     without: Vec<Fence>,
     /// `transaction.version`.
     #[arg(long, value_name = "1 or 2", default_value_t = 2)]
     transaction_version: i16,
-    /// The most faults in a run.
+    /// The maximum number of faults in a run.
     #[arg(long, default_value_t = 1)]
     faults: u8,
     /// Prints the scripts, too.
     #[arg(long)]
     scripts: bool,
-    /// Instead of the search, plays long random runs: those of these seeds, as in 0..1000.
+    /// Instead of searching, plays a long random run for each seed in this range, such as 0..1000.
     #[arg(long, value_name = "A..B", value_parser = super::soak::seeds, conflicts_with = "faults")]
     seeds: Option<Range<u64>>,
 }
@@ -61,7 +61,7 @@ pub(super) fn run(args: &PipelineArgs, streams: &mut Streams<'_>) -> io::Result<
             }
         }
     }
-    writeln!(streams.out, "States: {}. Faults in a run: {} at most.", search.states(), args.faults)?;
+    writeln!(streams.out, "States: {}. Faults per run: at most {}.", search.states(), args.faults)?;
     Ok(if search.found().is_empty() { Exit::Fine } else { Exit::Problems })
 }
 
@@ -79,7 +79,7 @@ fn play(seeds: Range<u64>, fences: Fences, scripts: bool, streams: &mut Streams<
         }
         if !soaked.is_over {
             unfinished += 1;
-            writeln!(streams.out, "seed {seed}: not over in time")?;
+            writeln!(streams.out, "seed {seed}: did not finish in time")?;
             if scripts {
                 writeln!(streams.out, "\n{}", soaked.script)?;
             }
@@ -88,7 +88,7 @@ fn play(seeds: Range<u64>, fences: Fences, scripts: bool, streams: &mut Streams<
             writeln!(streams.err, "{runs} runs. To continue from here: --seeds {}..{}", seed + 1, seeds.end)?;
         }
     }
-    writeln!(streams.out, "{runs} runs with {faults} faults kept every promise. {results} results count.")?;
-    writeln!(streams.out, "Runs that weren't over in time: {unfinished}.")?;
+    writeln!(streams.out, "{runs} runs with {faults} faults kept every promise. Results that count: {results}.")?;
+    writeln!(streams.out, "Runs that didn't finish in time: {unfinished}.")?;
     Ok(Exit::Fine)
 }

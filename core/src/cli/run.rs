@@ -22,10 +22,10 @@ pub struct RunArgs {
     /// What happened, one sentence per event.
     #[arg(long)]
     story: bool,
-    /// The moment as text: the screen reader's view.
+    /// The chosen moment as text, as a screen reader would read it.
     #[arg(long)]
     frame: bool,
-    /// The world's hash at the moment.
+    /// The hash of the simulation's state at the chosen moment.
     #[arg(long)]
     hash: bool,
     /// Every event with its tick, its causes and its sentence.
@@ -85,7 +85,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         writeln!(streams.err, "kafka-lab: {}", link::DIFFERS)?;
     }
     if run.is_cut() {
-        writeln!(streams.err, "kafka-lab: the run is cut after {} events", run.len())?;
+        writeln!(streams.err, "kafka-lab: the run is cut off after {} events", run.len())?;
     }
     Ok(if problems.is_empty() && !run.is_cut() { Exit::Fine } else { Exit::Problems })
 }

@@ -11,16 +11,16 @@ use std::io::{self, Write};
 use std::ops::Range;
 use std::time::Instant;
 
-/// Plays the run of each seed and checks every step. Half of the runs give up a premise; what breaks there is counted.
+/// Plays one run per seed and checks every step. Half of the runs give up a premise, and their violations are counted.
 #[derive(Debug, Args)]
 pub struct SoakArgs {
-    /// The seeds, without the last one: 0..1000.
+    /// A range of seeds, such as 0..1000. The end is exclusive.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     seeds: Range<u64>,
     /// Steps per run; a step is one handler.
     #[arg(long, default_value_t = 200)]
     steps: u32,
-    /// After this many runs, say how far it is and which seed to continue from.
+    /// After this many runs, print the progress and the seed to continue from.
     #[arg(long, value_name = "RUNS", default_value_t = 10_000)]
     progress: u64,
 }
@@ -64,7 +64,7 @@ fn pace(tally: &Tally, began: Instant) -> u128 {
 fn tell_broken(soaked: &Soaked, found: &Found, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "seed {}, step {}: {}", soaked.seed, found.step, violation_words(found.violation))?;
     let given_up: Vec<Premise> = found.given_up.iter().collect();
-    writeln!(out, "given up, but not the reason: {}", listed(&given_up))?;
+    writeln!(out, "premises given up that aren't the cause: {}", listed(&given_up))?;
     let script = shorten(&soaked.script, found.violation.of(), true);
     writeln!(out, "this script reproduces it:\n\n{script}")
 }
@@ -83,9 +83,9 @@ fn tell_tally(tally: &Tally, began: Instant, out: &mut dyn Write) -> io::Result<
         tally.reached;
     writeln!(
         out,
-        "in them, a broker took the lead {leaders} times, another controller {controllers} times, {crashes} processes \
+        "a broker became leader {leaders} times, the controller changed {controllers} times, {crashes} processes \
         crashed,\nthe ISR changed {isr_changes} times, {appended} batches were written, {acknowledged} acknowledged,\n\
-        {read} polls read something, a replica cut its log {truncated} times, a member got a partition {assigned} times"
+        {read} polls read something, logs were truncated {truncated} times, a member got a partition {assigned} times"
     )?;
     if !tally.counts.is_empty() {
         writeln!(out, "\nOutside the premises:")?;

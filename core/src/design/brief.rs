@@ -122,7 +122,7 @@ impl Brief {
         if text.len() > BYTES_MOST {
             return Err(Problem {
                 line: None,
-                says: format!("a brief can have {BYTES_MOST} bytes; this one has {}", text.len()),
+                says: format!("a brief can be at most {BYTES_MOST} bytes; this one is {}", text.len()),
             });
         }
         let text = crate::text::lines(without_mark(text)).collect::<Vec<_>>().join("\n");
@@ -253,13 +253,13 @@ fn check_workload(workload: &Workload) -> Result<(), String> {
     check_names(&workload.groups.iter().map(|group| group.name.as_str()).collect::<Vec<_>>())?;
     for key in &workload.keys {
         within(
-            &format!("the hot percents of `{}` together", key.name),
+            &format!("the sum of the hot percentages for `{}`", key.name),
             key.hot.iter().copied().map(u64::from).sum(),
             0,
             100,
         )?;
         if key.values.unwrap_or(1) <= key.hot.len() as u64 {
-            return Err(format!("`{}` needs more values than it has hot ones", key.name));
+            return Err(format!("`{}` needs more values in total than hot values", key.name));
         }
     }
     Ok(())

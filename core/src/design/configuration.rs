@@ -45,7 +45,7 @@ impl ConfigFile {
 
     fn client(name: &str, purpose: &str) -> ConfigFile {
         let mut file = ConfigFile::properties(name, purpose);
-        file.explained("bootstrap.servers", SERVER, "An example: list a few of your own brokers.");
+        file.explained("bootstrap.servers", SERVER, "Example only. List a few of your own brokers.");
         file
     }
 
@@ -83,7 +83,7 @@ fn create_topic(design: &Design) -> ConfigFile {
     // Kafka refuses an assignment whose partitions have different numbers of replicas.
     let is_even = topic.assignment.iter().all(|ids| ids.len() == usize::from(topic.replication_factor));
     if is_even && !topic.assignment.is_empty() {
-        file.comment("replica-assignment: The brokers of each partition, with the preferred leader first.");
+        file.comment("replica-assignment: Each partition's brokers, with the preferred leader first.");
         words.push(format!("--replica-assignment {}", design.replica_assignment()));
     } else {
         for (option, knob) in [("partitions", Knob::Partitions), ("replication-factor", Knob::ReplicationFactor)] {
@@ -121,7 +121,7 @@ fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
     let in_sync = if brokers.len() < 3 { "1" } else { "2" };
     file.set(Scope::Broker, "transaction.state.log.min.isr", in_sync, "Lets transactions run on a single broker.");
     if design.cluster.elr {
-        file.comment("Eligible leader replicas are a feature flag. It is on in clusters created with 4.1 or later.");
+        file.comment("Eligible leader replicas have a feature flag. It is on for clusters created with 4.1 or later.");
     }
     file
 }
@@ -169,7 +169,7 @@ fn sending(design: &Design) -> String {
 fn formats(file: &mut ConfigFile, class: &str) {
     for half in ["key", "value"] {
         let name = format!("{half}.{}", class.to_ascii_lowercase());
-        let why = format!("An example: use the class that fits your {half}s.");
+        let why = format!("Example only. Use the class that fits your {half}s.");
         file.explained(&name, &format!("org.apache.kafka.common.serialization.String{class}"), &why);
     }
 }
@@ -180,7 +180,7 @@ fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> Confi
     formats(&mut file, "Deserializer");
     file.explained("group.id", &group.name, "Consumers with the same id share the partitions.");
     if group.is_static {
-        let why = "An example: each consumer needs its own id, and must keep it across restarts.";
+        let why = "Example only. Each consumer needs its own id, and must keep it across restarts.";
         file.explained("group.instance.id", "consumer-1", why);
     }
     let protocol = if group.rebalance == Rebalance::Consumer { "consumer" } else { "classic" };
@@ -212,7 +212,7 @@ fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {
     let purpose = format!("for the producer inside each consumer of {}", group.name);
     let mut file = ConfigFile::client(&format!("transactional-producer-{}", group.name), &purpose);
     formats(&mut file, "Serializer");
-    let why = "An example: each instance needs its own id, and should keep it across restarts.";
+    let why = "Example only. Each instance needs its own id, and should keep it across restarts.";
     file.explained("transactional.id", &format!("{}-1", group.name), why);
     file.in_code("call initTransactions() once, then put each poll's results and offsets in one transaction");
     file.comment(&match sink {

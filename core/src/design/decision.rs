@@ -116,7 +116,8 @@ fn zones(sizing: &Sizing) -> Pain {
         40 + share / 20_000,
         Knob::Zones,
         format!(
-            "Copying records between zones makes up {} of the bill. What would a zone outage cost you without it?",
+            "Copying records between zones makes up {} of the bill. What would a zone outage cost you without \
+             those copies?",
             percent(share)
         ),
     )
@@ -222,7 +223,7 @@ fn consumers(sizing: &Sizing) -> Vec<Pain> {
             pains.push((
                 (2 * u64::from(group.consumers)).min(64),
                 Knob::Rebalance,
-                format!("The whole {name} group stops whenever a consumer comes or goes. How often will that be?"),
+                format!("The whole {name} group stops whenever a consumer joins or leaves. How often will that be?"),
             ));
         }
     }

@@ -118,7 +118,7 @@ impl Knob {
             ),
             Knob::Partitions => (
                 "partitions",
-                "Each partition is read by one consumer of a group, so more partitions only help if you add consumers \
+                "Each partition is read by one consumer in a group, so more partitions only help if you add consumers \
                  too. Changing the number moves keys, which can make the load less even.",
                 COUNTS,
             ),
@@ -145,7 +145,7 @@ impl Knob {
             Knob::BrokerSize => ("size", "Each step doubles a broker's disk, network and price.", BrokerSize::WORDS),
             Knob::Zones => (
                 "zones",
-                "Data centres that fail separately. Traffic between them costs time and money.",
+                "Data centres that fail independently. Traffic between them costs time and money.",
                 &["1", "2", "3"],
             ),
             Knob::RackAware => (

@@ -418,7 +418,7 @@ mod tests {
         let event = follower.and_then(|id| run.event(usize::try_from(id.0).ok()?)).expect("there is one");
         assert_eq!(
             crate::words::story(event).to_string(),
-            "Broker 1 sends 1 record to broker 2, and its high watermark, 0."
+            "Broker 1 sends 1 record to broker 2, along with its high watermark, 0."
         );
         let leader = deciding_event(&run, Subject::HighWatermark(BrokerId(1)), run.len());
         let event = leader.and_then(|id| run.event(usize::try_from(id.0).ok()?)).expect("there is one");

@@ -45,7 +45,7 @@ impl PartitionMetadata {
         let topic_id = value(second).and_then(|topic_id| Uuid::read(&topic_id));
         match topic_id.filter(|topic_id| *topic_id != Uuid::ZERO) {
             Some(topic_id) => Ok(PartitionMetadata { version, topic_id }),
-            None => Err(FileProblem::text(2, "topic id", second, "topic_id: and the id of a topic")),
+            None => Err(FileProblem::text(2, "topic id", second, "topic_id: followed by a topic id")),
         }
     }
 }
@@ -89,10 +89,10 @@ mod tests {
                 topic",
             ),
             ("version: -1\ntopic_id: A", "line 1: version: found -1, expected 0 or more"),
-            ("version: 0", "line 2: topic id: found nothing, expected topic_id: and the id of a topic"),
+            ("version: 0", "line 2: topic id: found nothing, expected topic_id: followed by a topic id"),
             (
                 "version: 0\ntopic_id: A",
-                r#"line 2: topic id: found "topic_id: A", expected topic_id: and the id of a topic"#,
+                r#"line 2: topic id: found "topic_id: A", expected topic_id: followed by a topic id"#,
             ),
         ] {
             assert_eq!(PartitionMetadata::decode(text.as_bytes()).unwrap_err().to_string(), expected);

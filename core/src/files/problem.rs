@@ -146,7 +146,7 @@ impl From<bytes::Problem> for FileProblem {
             bytes::Fault::TooSmall { field, found, least } => (field.name(), FileFault::TooSmall { found, least }),
             bytes::Fault::LeftOver { bytes } => ("after the last entry", FileFault::LeftOver { bytes }),
             _ => {
-                let text = FileFault::Text { found: Some(problem.found()), expected: "an entry of an index" };
+                let text = FileFault::Text { found: Some(problem.found()), expected: "an index entry" };
                 ("entry", text)
             }
         };
@@ -172,5 +172,5 @@ impl From<OtherEncoding> for FileProblem {
 /// What the JSON reader says, with its line; its own words stand for what was found.
 #[cfg(feature = "json")]
 pub(super) fn json_problem(error: &serde_json::Error) -> FileProblem {
-    FileProblem::text(error.line(), "JSON", Some(&error.to_string()), "an object with the names that Kafka writes")
+    FileProblem::text(error.line(), "JSON", Some(&error.to_string()), "an object with the keys that Kafka writes")
 }

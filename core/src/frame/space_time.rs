@@ -351,9 +351,9 @@ mod tests {
     #[test]
     fn one_record_on_its_way_through_two_brokers() {
         let expected = expect![[r#"
-            Between producer p1, broker 1, broker 2.
+            Messages between producer p1, broker 1, broker 2.
             At 0.000 s:
-              Producer p1 starts, with acks=all.
+              Producer p1 starts with acks=all.
               Producer p1 puts ada +50 into its open batch.
               Producer p1 is told to flush.
               ada +50: producer p1 to broker 1, sent at 0.000 s, arrives at 0.010 s.
@@ -364,7 +364,7 @@ mod tests {
               Broker 1 now knows that broker 2 has no records yet.
               1 record + high watermark: broker 1 to broker 2, sent at 0.010 s, arrives at 0.020 s.
             10 ms later, at 0.020 s:
-              Broker 2 adds 1 record to its copy of the log, at the same offset 0.
+              Broker 2 adds 1 record to its copy of the log, also at offset 0.
               fetch from 1: broker 2 to broker 1, sent at 0.020 s, arrives at 0.030 s.
             10 ms later, at 0.030 s:
               Broker 1 now knows that broker 2 has everything before offset 1.
@@ -385,9 +385,9 @@ mod tests {
         let run = run("cluster brokers=2\nproducer p1 acks=1\nschedule hand\nsend p1 key=ada value=+50\nflush p1\n\
             drop produce.p1-1.1\nsend p1 key=bo value=+20\nflush p1\n");
         let expected = expect![[r#"
-            Between producer p1, broker 1, broker 2.
+            Messages between producer p1, broker 1, broker 2.
             At 0.000 s:
-              Producer p1 starts, with acks=1.
+              Producer p1 starts with acks=1.
               Producer p1 puts ada +50 into its open batch.
               Producer p1 is told to flush.
               ada +50: producer p1 to broker 1, sent at 0.000 s, lost at 0.000 s.

@@ -63,7 +63,7 @@ impl<'a> Report<'a> {
         match (wrong, unread.as_slice()) {
             (0, []) => "nothing is wrong".to_owned(),
             (0, unread) => format!("nothing is wrong in what was read; not read: {}", listed(unread)),
-            (wrong, _) => format!("wrong: {}", counted(wrong)),
+            (wrong, _) => format!("problems: {}", counted(wrong)),
         }
     }
 
@@ -122,7 +122,7 @@ impl<'a> Report<'a> {
                 Outcome::Open => ("open", None),
             };
             let last = last.map_or_else(String::new, |last| format!(" at {last}"));
-            let _ = writeln!(out, "  transaction of producer {} from {}: {ended}{last}", row.producer, row.first);
+            let _ = writeln!(out, "  producer {}'s transaction from offset {}: {ended}{last}", row.producer, row.first);
         }
         for row in &side.producers {
             let log = row.log.map_or_else(|| "not in this log".to_owned(), sequence);
@@ -130,7 +130,7 @@ impl<'a> Report<'a> {
             let _ = writeln!(out, "  producer {}: {log}{}", row.producer, snapshot.unwrap_or_default());
         }
         if side.left_out > 0 {
-            let _ = writeln!(out, "  {} more rows are left out", counted(side.left_out));
+            let _ = writeln!(out, "  {} more rows not shown", counted(side.left_out));
         }
         for name in &side.passed_over {
             let _ = writeln!(out, "  not read: {name}");
@@ -183,22 +183,22 @@ impl Compaction {
             }
             CleanerStop::Broken { file, position } => {
                 format!(
-                    "{file}, byte {position}, which it can't read: it gives up on the partition, so the \
-                     partition only grows"
+                    "{file}, byte {position}, which it can't read. It gives up on the partition, so the \
+                     log keeps growing"
                 )
             }
         };
         let mut lines = vec![
             format!(
-                "compaction: {cleaned}; {} can be cleaned next, {share} % of what the cleaner looks at (it starts \
-                above min.cleanable.dirty.ratio, 50 % by default)",
+                "compaction: {cleaned}; {} can be cleaned next, {share}% of what the cleaner considers (it runs \
+                when that share exceeds min.cleanable.dirty.ratio, 50% by default)",
                 of(*dirty_bytes, "byte")
             ),
-            format!("the cleaner stops at {stop}; {} from there on", of(*later_bytes, "byte")),
+            format!("the cleaner stops at {stop}; {} remain after that point", of(*later_bytes, "byte")),
         ];
         for (what, heavy) in [("group", groups), ("key", keys)] {
             lines.extend(heavy.iter().map(|Heavy { name, records, bytes }| {
-                format!("most written {what}: {name}, {}, {}", of(*records, "record"), of(*bytes, "byte"))
+                format!("most-written {what}: {name}, {}, {}", of(*records, "record"), of(*bytes, "byte"))
             }));
         }
         lines

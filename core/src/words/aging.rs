@@ -31,33 +31,31 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             at(id).say(" deletes everything before offset ").span(offset(*to)).say(". Its log now starts there.")
         }
         EventKind::SegmentRolled { broker: id, base, why } => {
-            at(id).say(" begins a new segment at offset ").span(offset(*base)).say(match why {
-                Roll::Stay | Roll::Size => ": the last one is full.",
-                Roll::Time => ": segment.ms has passed since the last one began.",
-                Roll::IndexFull => ": an index of the last one is full.",
-                Roll::OffsetsTooFar => {
-                    ": its offset is too far from the last segment's first offset for an index entry."
-                }
+            at(id).say(" starts a new segment at offset ").span(offset(*base)).say(match why {
+                Roll::Stay | Roll::Size => " because the previous one is full.",
+                Roll::Time => " because the previous one is older than segment.ms.",
+                Roll::IndexFull => " because one of the previous segment's indexes is full.",
+                Roll::OffsetsTooFar => " because the previous segment's index can't hold an offset that large.",
             })
         }
         EventKind::SegmentsDeleted { broker: id, files, to, why } => at(id)
             .say(match files.len() {
-                1 => String::from(" deletes a segment: "),
-                count => format!(" deletes {count} segments: "),
+                1 => String::from(" deletes a segment because "),
+                count => format!(" deletes {count} segments because "),
             })
             .say(match why {
-                Verdict::TooOld => "even the newest record in there is older than retention.ms.",
-                Verdict::TooLarge => "the rest is still at least retention.bytes.",
-                _ => "everything in there is before the log start.",
+                Verdict::TooOld => "the records are all older than retention.ms.",
+                Verdict::TooLarge => "the remaining segments still add up to at least retention.bytes.",
+                _ => "the log start has moved past every record there.",
             })
             .say(" The log now starts at offset ")
             .span(offset(*to))
-            .say(", and the files are gone a minute later."),
+            .say(", and the files will be removed a minute later."),
         EventKind::CleaningBegan { broker: id, cleaning, why } => at(id)
             .say(match why {
-                Cleaning::DirtyEnough => " starts to compact its log: enough of it is dirty.",
+                Cleaning::DirtyEnough => " starts compacting its log because enough of it is dirty.",
                 Cleaning::Overdue | Cleaning::Waits => {
-                    " starts to compact its log: some of it has waited for max.compaction.lag.ms."
+                    " starts compacting its log because some of it has been dirty for max.compaction.lag.ms."
                 }
             })
             .say(" It lists the latest offset of each key in ")

@@ -12,29 +12,29 @@ pub(super) fn what_around(wrong: &Wrong) -> String {
     match wrong {
         Wrong::BadFile { problem, .. } => format!("A broker can't read the file: {problem}."),
         Wrong::NoSegments { .. } => "The folder has no .log file.".to_owned(),
-        Wrong::NoTopicId => "The folder has no partition.metadata, which contains the topic's id.".to_owned(),
+        Wrong::NoTopicId => "The folder has no partition.metadata, the file with the topic's id.".to_owned(),
         Wrong::NoEpochs => "The folder has no leader-epoch-checkpoint, but its batches have leader epochs.".to_owned(),
         Wrong::NoOffsetInName => "The file ends in .log, but its name isn't an offset.".to_owned(),
         Wrong::NoMetadataSnapshot { log_start } => {
-            format!("The log begins at offset {log_start}, and no snapshot covers what came before.")
+            format!("The log begins at offset {log_start}, but no snapshot covers what came before.")
         }
         Wrong::SnapshotLacks(SnapshotPart::Header) => "The snapshot does not begin with a header.".to_owned(),
         Wrong::SnapshotLacks(SnapshotPart::Footer) => "The snapshot ends without a footer.".to_owned(),
         Wrong::FutureTime { time_ms, .. } => {
             let in_seconds = (EARLIEST_MS..LATEST_MS).contains(&(time_ms / 1000));
             let micros = match in_seconds {
-                true => format!(" Taken as microseconds it is {}.", iso_time(time_ms / 1000)),
+                true => format!(" Read as microseconds, that would be {}.", iso_time(time_ms / 1000)),
                 false => String::new(),
             };
-            format!("The latest record of this segment is from {}.{micros}", time_words(*time_ms))
+            format!("The latest record in this segment is dated {}.{micros}", time_words(*time_ms))
         }
         Wrong::NoPartition => "The folder's name isn't a partition's name, such as orders-0.".to_owned(),
         Wrong::NoMeta { .. } => "The data folder has no meta.properties.".to_owned(),
         Wrong::FoldersGone { first, partitions: 1 } | Wrong::FoldersLost { first, partitions: 1 } => {
-            format!("The broker's checkpoints name {first}, but there is no such folder.")
+            format!("The broker's checkpoints list {first}, but there is no such folder.")
         }
         Wrong::FoldersGone { first, partitions } | Wrong::FoldersLost { first, partitions } => format!(
-            "The broker's checkpoints name {} partitions whose folders are not here. The first is {first}.",
+            "The broker's checkpoints list {} partitions whose folders are missing. The first is {first}.",
             counted(*partitions)
         ),
         _ => String::new(),
@@ -46,17 +46,17 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
     let words = match wrong {
         Wrong::BadFile { then, starts_without, .. } => return then_bad(*then, *starts_without),
         Wrong::NoSegments { had_records: true } => {
-            "Its other files say that there were records. A broker recreates the partition, with no records. Backups \
+            "The other files show that it had records. A broker recreates the partition empty. Backups \
             and git often leave out files that end in .log."
         }
-        Wrong::NoSegments { had_records: false } => "A broker creates an empty one.",
+        Wrong::NoSegments { had_records: false } => "A broker creates an empty .log file.",
         Wrong::NoTopicId => {
-            "A KRaft broker treats the folder as a stray. It renames it to …-stray and creates an empty one, \
+            "A KRaft broker treats the folder as a stray. It adds -stray to the name and creates an empty folder, \
             which it can only fill from another replica. Write the file before the broker starts: `version: 0`, and on \
             a second line `topic_id: ` with the id that `kafka-topics.sh --describe` shows."
         }
         Wrong::NoEpochs => {
-            "A broker starts without it. Until there is a new leader epoch, replicas compare their logs by high \
+            "A broker still starts. Until there is a new leader epoch, replicas compare their logs by high \
             watermark, which can lose records."
         }
         Wrong::NoOffsetInName => {
@@ -65,33 +65,34 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
         }
         Wrong::NoPartition => {
             "A broker treats every folder in its data folder as a partition, and can't start because of this one. Move \
-            it elsewhere. If the data folder is the root of a disk, use a folder on that disk instead."
+            it elsewhere. If the data folder is the root of a disk, use a subfolder instead."
         }
         Wrong::NoMeta { is_kraft: true } => {
-            "A node does not start without it. Write it again with the ids of the node and the cluster, or format the \
+            "A node won't start without it. Recreate it with the node id and the cluster id, or format the \
             folder with `kafka-storage.sh format`."
         }
         Wrong::NoMeta { is_kraft: false } => {
-            "A KRaft broker does not start without it. One that uses ZooKeeper writes it when it starts."
+            "A KRaft broker won't start without this file. A ZooKeeper-based broker creates it at startup."
         }
         Wrong::FoldersGone { .. } => {
-            "These topics were being deleted. That takes a partition out of the other checkpoint first."
+            "Each missing partition belongs to a topic that was being deleted, and is already gone from \
+            recovery-point-offset-checkpoint."
         }
         Wrong::FoldersLost { .. } => {
-            "These replicas are lost here, with their records. A deleted topic would no longer be in this file. The \
-            broker creates them again, empty, and gets their records from other replicas if there are any."
+            "This broker has lost these replicas and their records. A deleted topic would no longer be in this file. \
+            The broker recreates the replicas empty, and fetches their records from other replicas if there are any."
         }
-        Wrong::NoMetadataSnapshot { .. } => "A node can't start with the folder like this.",
+        Wrong::NoMetadataSnapshot { .. } => "A node can't start with the folder in this state.",
         Wrong::SnapshotLacks(_) => "A node can't start because of this snapshot.",
         Wrong::FutureTime { segments, .. } => {
             let others = match segments {
                 0 => String::new(),
-                1 => " The segment after it stays as well.".to_owned(),
-                _ => format!(" The {} segments after it stay as well.", counted(*segments)),
+                1 => " The next segment is also kept.".to_owned(),
+                _ => format!(" The {} segments after it are also kept.", counted(*segments)),
             };
             return format!(
-                "Retention by time deletes the oldest segment first, and stops at the first whose latest record is not \
-                older than retention.ms. So it does not delete this one before that time.{others} retention.bytes \
+                "Time-based retention starts with the oldest segment, and stops at the first one whose latest record \
+                is within retention.ms. So this segment is kept until after that date.{others} retention.bytes \
                 still applies."
             );
         }
@@ -102,14 +103,14 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
 
 fn then_bad(then: Reaction, starts_without: bool) -> String {
     let then = match then {
-        Reaction::Stops => "It can't start because of this file.",
-        Reaction::LeavesFolder => "It continues without this data folder. If it has no other, it shuts down.",
-        Reaction::TakesZero => "It starts, and treats these offsets as 0 for every partition.",
-        Reaction::ReadsLog => "It deletes the file, and reads the log instead.",
-        Reaction::TakesWhole => "It reads the entries before this place, and skips the rest.",
-        Reaction::ServesNothing => "It starts, but can't load any of its partitions.",
-        Reaction::StopsCleaning => "It starts, but its log cleaner stops, so compacted topics only grow.",
+        Reaction::Stops => "The broker can't start because of this file.",
+        Reaction::LeavesFolder => "The broker continues without this data folder, or shuts down if it has no other.",
+        Reaction::TakesZero => "The broker starts, and treats these offsets as 0 for every partition.",
+        Reaction::ReadsLog => "The broker deletes the file and reads the log instead.",
+        Reaction::TakesWhole => "The broker reads the entries before this point and skips the rest.",
+        Reaction::ServesNothing => "The broker starts, but can't load any of its partitions.",
+        Reaction::StopsCleaning => "The broker starts, but its log cleaner stops, so compacted topics keep growing.",
     };
-    let without = if starts_without { " It starts without the file, and writes a new one." } else { "" };
+    let without = if starts_without { " Without the file, the broker starts and writes a new one." } else { "" };
     format!("{then}{without}")
 }

@@ -17,49 +17,49 @@ pub(super) fn what_beside(finding: &Finding) -> String {
         | Wrong::IndexLeadsNowhere { .. }
         | Wrong::TimeIndexOrder { .. }
         | Wrong::TimeIndexPoints { .. } => what_index(finding, &at),
-        Wrong::Unread(problem) => format!("The file is not as Kafka writes it: {problem}."),
+        Wrong::Unread(problem) => format!("The file isn't in Kafka's format: {problem}."),
         Wrong::EpochDiffers { batch, checkpoint: Some(checkpoint) } => {
-            format!("The checkpoint says that offset {at} is from leader epoch {checkpoint}. Its batch says {batch}.")
+            format!("The checkpoint says that offset {at} is from leader epoch {checkpoint}. The batch says {batch}.")
         }
         Wrong::EpochDiffers { batch, checkpoint: None } => {
-            format!("The checkpoint has no leader epoch for offset {at}. Its batch says {batch}.")
+            format!("The checkpoint has no leader epoch for offset {at}. The batch there says {batch}.")
         }
         Wrong::OpenTransaction { producer, log_end } => format!(
-            "Producer {producer} began a transaction at offset {at}, and no marker ends it. The log ends at {log_end}."
+            "Producer {producer} began a transaction at offset {at}, but no marker ends it. The log ends at {log_end}."
         ),
         Wrong::AbortNotListed { producer, marker } => format!(
-            "The marker at {marker} aborts what producer {producer} wrote, starting at offset {at}. No transaction \
-            index lists it."
+            "The marker at offset {marker} aborts producer {producer}'s transaction, which starts at offset {at}. \
+            No transaction index lists it."
         ),
         Wrong::ListedNotAborted { producer, marker } => format!(
             "The index says that producer {producer}'s transaction, which starts at offset {at}, was aborted. But the \
-            marker at {marker} commits it."
+            marker at offset {marker} commits it."
         ),
         Wrong::SnapshotDiffers { producer, snapshot, log, below } => {
             let below = below.map_or_else(String::new, |at| format!(" before offset {at}"));
             let log = log.map_or_else(
-                || format!("the log has no batch from it{below}"),
+                || format!("the log has no batch from that producer{below}"),
                 |log| format!("the log{below} says {}", sequence(log)),
             );
             format!("For producer {producer}, the snapshot says {}, but {log}.", sequence(*snapshot))
         }
-        Wrong::EmptyBetween => "The file has no bytes, and another segment follows.".to_owned(),
-        Wrong::NoLog => format!("There is an index for a segment that begins at {at}, and no log of that name."),
+        Wrong::EmptyBetween => "The file is empty, but another segment follows.".to_owned(),
+        Wrong::NoLog => format!("The segment starting at offset {at} has an index but no .log file."),
         Wrong::LogEndsBefore { says, log_end } => {
             let says = match says {
                 Says::LeaderEpoch => "The last leader epoch begins at",
                 Says::Snapshot => "A snapshot was taken when the log ended at",
-                Says::HighWatermark => "The high watermark was",
+                Says::HighWatermark => "The high watermark was at",
                 Says::RecoveryPoint => "The log was flushed to disk up to",
             };
-            format!("{says} {at}. The log ends at {log_end}.")
+            format!("{says} offset {at}, but the log now ends at {log_end}.")
         }
         Wrong::ComparedWithin { start, limit: None } => {
             format!("The logs begin at different offsets on disk. The lab compares them starting at offset {start}.")
         }
         Wrong::ComparedWithin { start, limit: Some(limit) } => {
             let last = limit.plus(-1);
-            format!("The lab compares offsets {start} to {last}, because it keeps a million records of each log.")
+            format!("The lab only compares offsets {start} to {last}, because its limit is a million records per log.")
         }
         _ => what_around(&finding.wrong),
     }
@@ -81,42 +81,42 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         | Wrong::IndexBeyond { .. }
         | Wrong::IndexLeadsNowhere { .. } => return then_index(wrong, recovery),
         Wrong::IndexLeftOver { .. } => {
-            "The file has room set aside, so its broker was running, and knew in memory how many entries count. When a \
-            log is cut, those that no longer count stay in the file until new ones overwrite them."
+            "The file has preallocated space, so its broker was running and tracked the valid entries in memory. \
+            When a log is truncated, stale entries stay in the file until new ones overwrite them."
         }
         Wrong::Unread(_) => "The lab skipped it and read the rest of the folder.",
         Wrong::EpochDiffers { .. } => {
-            "A follower that asks where an epoch ends is answered from the checkpoint, and would cut its log at the \
-            wrong offset."
+            "A leader uses the checkpoint to tell a follower where an epoch ends, so the follower would truncate its \
+            log at the wrong offset."
         }
         Wrong::OpenTransaction { .. } => {
-            "Consumers with isolation.level=read_committed wait at its first offset, even if there are records after \
-            it, and the log cleaner can't get past it. The coordinator aborts it after transaction.timeout.ms. If \
-            it is still open long after that, it hangs, and has to be aborted by hand."
+            "Consumers with isolation.level=read_committed stop at the transaction's first offset, even if more \
+            records follow, and so does the log cleaner. The coordinator aborts a transaction after \
+            transaction.timeout.ms. One that stays open much longer is hanging, and has to be aborted by hand."
         }
         Wrong::AbortNotListed { .. } => {
             "A broker uses the index to tell consumers what was aborted, so they would read these records as committed."
         }
-        Wrong::ListedNotAborted { .. } => "Consumers that only read committed records would skip these.",
+        Wrong::ListedNotAborted { .. } => "Consumers that only read committed records would skip this transaction.",
         Wrong::SnapshotDiffers { below: Some(_), .. } => {
-            "A broker goes back to this snapshot when its log is cut before the later ones, or when it reads the \
-            segment from here again after an unclean stop. If a producer has written nothing since, the broker could \
-            then treat its next batch as out of order, or a repeated one as new."
+            "A broker goes back to this snapshot if a truncation removes the later snapshots, or if it rereads the \
+            segment from here after an unclean stop. If a producer has written nothing since, the broker could then \
+            treat that producer's next batch as out of order, or a duplicate as new."
         }
         Wrong::SnapshotDiffers { below: None, .. } => {
             "After a clean stop a broker trusts the snapshot. It would treat a new batch from this producer as out \
-            of order, or a repeated one as new."
+            of order, or a duplicate as new."
         }
         Wrong::EmptyBetween => {
-            "Compaction may have emptied it, and keeps the file. In a log that is not compacted its records are lost."
+            "Compaction may have emptied this segment and kept the file. If the log isn't compacted, records were lost."
         }
-        Wrong::NoLog => "The segment's log is lost, or was not chosen. A broker that starts deletes such an index.",
+        Wrong::NoLog => "The .log file is lost, or wasn't selected. A broker deletes such an index at startup.",
         Wrong::LogEndsBefore { .. } => {
             "The end of the log was lost or truncated. A new leader or an unclean stop can cause a truncation like \
-            this. It also looks like this if the files were copied while the broker was running."
+            this. You also see this if the files were copied while the broker was running."
         }
         Wrong::ComparedWithin { limit: None, .. } => {
-            "Each replica deletes its own old segments, so they may begin at different offsets."
+            "Each replica deletes its own old segments, so the logs may begin at different offsets."
         }
         Wrong::ComparedWithin { limit: Some(_), .. } => "The logs may differ at other offsets.",
         _ => return then_around(wrong),
@@ -135,28 +135,28 @@ pub(crate) fn abort_command((topic, partition): (&str, i32), first: Offset) -> S
 fn then_gap(why: Why, is_one: bool) -> String {
     match why {
         Why::NeverCompacted => {
-            "The metadata log is never compacted, so what these records said is lost. A node still starts, and doesn't \
-            notice."
+            "The metadata log is never compacted, so the contents of these records are lost. A node still starts, and \
+            doesn't notice."
                 .to_owned()
         }
         Why::OneFile => {
-            "Compaction leaves gaps where later records replace those with the same key. If nothing was compacted, \
-            something was removed."
+            "Compaction leaves gaps where newer records replace older ones with the same key. If this log wasn't \
+            compacted, records were removed some other way."
                 .to_owned()
         }
         Why::Aborted { marker } => {
             let of = if is_one { "It is" } else { "They are" };
-            format!("{of} from the transaction aborted at {marker}. Compaction removes aborted records first.")
+            format!("{of} from the transaction aborted at offset {marker}. Compaction removes aborted records first.")
         }
         Why::CleanedTo { to } => {
-            format!("Compaction explains it: the broker's checkpoint says that it cleaned up to {to}.")
+            format!("Compaction explains it. The broker's checkpoint says that the log is clean up to offset {to}.")
         }
         Why::Thinned => {
-            "Compaction explains it: other batches of this log have fewer records than offsets too.".to_owned()
+            "Compaction explains it. Other batches in this log also have fewer records than offsets.".to_owned()
         }
         Why::NoSign => {
             "Nothing here explains it: no batch was thinned by compaction, no transaction was aborted, and no \
-            checkpoint says that this was cleaned. Compaction of whole batches leaves no other trace."
+            checkpoint says that this range was cleaned. But compaction can remove whole batches without a trace."
                 .to_owned()
         }
     }

@@ -26,9 +26,9 @@ pub(super) fn in_cluster(kind: &EventKind) -> Option<Sentence> {
 
 fn at_machines(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::Crashed { at: at @ Endpoint::Consumer(_), .. } => of(*at).say("'s process ends."),
+        EventKind::Crashed { at: at @ Endpoint::Consumer(_), .. } => of(*at).say(" crashes."),
         EventKind::Crashed { at, lost_power: false, .. } => {
-            of(*at).say(" crashes. Its process is gone, but the operating system still has what it wrote.")
+            of(*at).say(" crashes. Its process is gone, but the operating system still has the data it wrote.")
         }
         EventKind::Crashed { at, log_end, lost_power: true } => of(*at)
             .say(" loses power. Only what was on its disk is left, so its log now ends at offset ")
@@ -52,7 +52,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
         EventKind::MarkCheckpointed { broker: id, to } => {
             at(*id).say(" saves its ").span(high_watermark()).say(", ").span(offset(*to)).say(", to disk.")
         }
-        EventKind::ClockSet { broker: id, ahead_ms: 0 } => at(*id).say("'s clock is right again."),
+        EventKind::ClockSet { broker: id, ahead_ms: 0 } => at(*id).say("'s clock is correct again."),
         EventKind::ClockSet { broker: id, ahead_ms } => at(*id)
             .say("'s clock is ")
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
@@ -96,32 +96,32 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             .say(" will be lost."),
         EventKind::CommitRuleSet(rule) => say.say(match rule {
             CommitRule::LeaderOnly => "a record now counts as committed once the leader has it.",
-            CommitRule::Majority => "a record now counts as committed once a majority of the replicas has it.",
+            CommitRule::Majority => "a record now counts as committed once a majority of the replicas have it.",
             CommitRule::InSyncReplicas => "a record now counts as committed once every in-sync replica has it.",
             CommitRule::AllReplicas => "a record now counts as committed once every replica has it.",
         }),
         EventKind::TruncationRuleSet(rule) => say.say(match rule {
             TruncationRule::ToHighWatermark => {
-                "from now on, a replica with a new leader first cuts its log at its own high watermark."
+                "from now on, a replica with a new leader first truncates its log at its own high watermark."
             }
             TruncationRule::Kip101 => {
                 "from now on, a replica with a new leader first asks where its last epoch ended (KIP-101)."
             }
-            TruncationRule::Kip279 => "from now on, the leader's answer also says which epoch it is about (KIP-279).",
-            TruncationRule::Kip320 => "from now on, every fetch names its leader epoch (KIP-320).",
+            TruncationRule::Kip279 => "from now on, the leader's reply also says which epoch it refers to (KIP-279).",
+            TruncationRule::Kip320 => "from now on, every fetch includes the leader epoch (KIP-320).",
         }),
         EventKind::LeaderLearnt { client, leader: Some(leader), epoch } => {
             of(*client).say(" learns that ").span(broker(*leader)).say(format!(" leads in epoch {epoch}."))
         }
         EventKind::LeaderLearnt { client, leader: None, .. } => of(*client).say(" learns that there is no leader."),
-        EventKind::LeaderDoubted { client } => of(*client).say(" no longer knows who leads, and asks."),
+        EventKind::LeaderDoubted { client } => of(*client).say(" is no longer sure who the leader is, so it asks."),
         EventKind::PositionValidated { consumer } => {
             of((*consumer).into()).say(" learns that everything it has read is in the new leader's log.")
         }
         EventKind::TruncationDetected { consumer, from, to } => of((*consumer).into())
             .say(" has read ")
             .say(offsets(*to, from.plus(-1)))
-            .say(", but the new leader doesn't have those records. It goes back to offset ")
+            .say(", but that data isn't in the new leader's log. It goes back to offset ")
             .span(offset(*to))
             .say("."),
         _ => return None,
@@ -148,11 +148,11 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
             let waits = of((*controller).into()).say(" keeps ").span(endpoint(waiting.request.from)).say(" waiting");
             waits.say(match waiting.wants {
                 MetadataWants::Records { .. } | MetadataWants::Voter { .. } => ", because it has no new metadata yet.",
-                MetadataWants::Commit { .. } => " until a majority of the controllers has this change.",
+                MetadataWants::Commit { .. } => " until a majority of the controllers have this change.",
             })
         }
         EventKind::Registered { broker: id, epoch } => {
-            at(*id).say(" is registered, with broker epoch ").noun(Noun::Data, epoch).say(".")
+            at(*id).say(" is registered with broker epoch ").noun(Noun::Data, epoch).say(".")
         }
         EventKind::ControllerKnown { broker: id, controller } => {
             at(*id).say(" now talks to ").span(endpoint((*controller).into())).say(".")
@@ -240,7 +240,7 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
             at(*id).say(" drops an epoch that had no records. Its log ends at offset ").span(offset(*to)).say(".")
         }
         EventKind::LogTruncated { broker: id, from, to, point } => {
-            let cuts = at(*id).say(" cuts its log at offset ").span(offset(*to));
+            let cuts = at(*id).say(" truncates its log at offset ").span(offset(*to));
             let last = from.plus(-1);
             let gone = match last > *to {
                 true => format!(". The records at {} are gone.", offsets(*to, last)),
@@ -260,14 +260,12 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
             }
         }
         EventKind::IsrRefused { broker: id, .. } => {
-            at(*id).say(" learns that the controller rejects this change of the in-sync replicas.")
+            at(*id).say(" learns that the controller has refused its change to the in-sync replicas.")
         }
         EventKind::EpochEndTold { broker: id, ask_next: Some(epoch) } => {
             at(*id).say(format!(" has to ask about epoch {epoch} next."))
         }
-        EventKind::EpochEndTold { broker: id, ask_next: None } => {
-            at(*id).say(" knows where to continue, and can fetch.")
-        }
+        EventKind::EpochEndTold { broker: id, ask_next: None } => at(*id).say(" now knows where to resume fetching."),
         EventKind::FollowerSeen { leader, follower, .. } => {
             at(*leader).say(" sees ").span(broker(*follower)).say(" ask for the same offset again.")
         }
@@ -277,10 +275,10 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
 
 fn why_cut(point: TruncationPoint) -> &'static str {
     match point {
-        TruncationPoint::HighWatermark(Offset(_)) => " That is where its own high watermark was.",
+        TruncationPoint::HighWatermark(Offset(_)) => " The follower truncated at its own high watermark.",
         TruncationPoint::LeaderEnd(_) => " The leader has no more records from the same epoch.",
-        TruncationPoint::OwnEnd(_) => " The leader doesn't have the epochs after that.",
-        TruncationPoint::AskAgain(_) => " Earlier records may differ too, so it asks again.",
+        TruncationPoint::OwnEnd(_) => " The leader doesn't have any later epoch.",
+        TruncationPoint::AskAgain(_) => " Earlier records may differ too, so the follower asks again.",
         TruncationPoint::LogEnd(_) => "",
     }
 }

@@ -9,8 +9,8 @@ use super::names::counted;
 use super::relations::{at_stake, related, then_related};
 use crate::inspect::{Finding, Recovery, Wrong};
 
-const BOOTSTRAP: &str = "A node reads this snapshot at every start, and can't start because of it.";
-const KEEPS: &str = "Recovery keeps it, because the CRC is right. A consumer that reaches it stops with an error.";
+const BOOTSTRAP: &str = "A node reads this snapshot at every startup, and can't start while it is damaged.";
+const KEEPS: &str = "The CRC is valid, so recovery keeps the batch. A consumer that reaches it stops with an error.";
 
 /// Two pieces of text: what was found, and what was expected; what is made of it. `names` are those of the folders,
 /// where two are compared; `recovery`: what becomes of the segment that it is about.
@@ -37,30 +37,30 @@ fn then_cut(wrong: &Wrong, recovery: Recovery) -> String {
             return format!("{}A broker that starts after an unclean stop truncates the log here.", why(wrong));
         }
         Recovery::Closed => {
-            "It is in a closed segment. A broker only looks at one again if it stopped uncleanly before all of it was \
-            flushed. Then it truncates the log here and deletes the segments that follow. Otherwise consumers that \
-            reach this place get an error."
+            "The damage is in a closed segment. A broker only rechecks such a segment if an unclean stop left it \
+            partly unflushed. In that case, the broker truncates the log here and deletes the segments that follow. \
+            Otherwise, consumers that reach this point get an error."
         }
         Recovery::Unflushed { point } => {
             return format!(
-                "It is in a closed segment that goes past the recovery point, {point}, so not all of it is known to be \
+                "The damage is in a closed segment that extends past the recovery point, {point}, and may not be fully \
                 flushed. A broker that starts after an unclean stop truncates the log here and deletes the segments \
                 that follow."
             );
         }
         Recovery::Flushed { point } => {
             return format!(
-                "It is in a closed segment before the recovery point, {point}, so all of it was flushed. A broker does \
-                not look at it again, not even after an unclean stop. Consumers that reach this place get an error."
+                "The damage is in a closed, fully flushed segment before the recovery point, {point}. A broker never \
+                rechecks that segment, even after an unclean stop. Consumers that reach the damage get an error."
             );
         }
         Recovery::NoIndex => {
-            "The segment has no .index file, so a broker goes through it at every start, and truncates it here."
+            "The segment has no .index file, so a broker scans the segment at every startup and truncates it here."
         }
         Recovery::Metadata => {
-            "A node goes through the whole metadata log at every start. It truncates the log here, and forgets \
-            everything after it unless another controller still has it. The folders of topics that were created later \
-            are then renamed to …-stray."
+            "A node scans the whole metadata log at every startup. It truncates the log here, and forgets \
+            everything after this point unless another controller still has a copy. The folders of topics that were \
+            created later are then renamed to …-stray."
         }
         Recovery::Snapshot { is_latest } => return then_snapshot(wrong, is_latest),
         Recovery::Bootstrap => BOOTSTRAP,
@@ -71,13 +71,13 @@ fn then_cut(wrong: &Wrong, recovery: Recovery) -> String {
 /// How it may have come about.
 fn why(wrong: &Wrong) -> &'static str {
     match wrong {
-        Wrong::CutInHeader { .. } => "This is how a write ends when the power fails or the disk is full. ",
+        Wrong::CutInHeader { .. } => "This is what a write looks like when the power fails or the disk is full. ",
         Wrong::CutInBatch { .. } => "Either the write was interrupted or the length is wrong. ",
         Wrong::Zeros { to_end: true, .. } => {
-            "This is room that was set aside and never used, or a write that never reached the disk. "
+            "This is preallocated space that was never used, or a write that never reached the disk. "
         }
         Wrong::UnknownMagic { .. } => {
-            "A negative magic is read as the old format, whose CRC is elsewhere and so looks wrong. "
+            "A negative magic byte is read as the old format, which stores the CRC elsewhere, so the check fails. "
         }
         _ => "",
     }
@@ -85,14 +85,14 @@ fn why(wrong: &Wrong) -> &'static str {
 
 fn then_snapshot(wrong: &Wrong, is_latest: bool) -> String {
     let words = match (is_latest, wrong) {
-        (false, _) => "A node only reads its latest snapshot when it starts, so this one does no harm.",
+        (false, _) => "At startup, a node reads only its latest snapshot, so this one does no harm.",
         (true, Wrong::SnapshotLacks(crate::inspect::SnapshotPart::Footer)) => {
-            "A node assumes that what is there is the whole snapshot. Whatever came after it is missing from its \
+            "A node assumes that the snapshot is complete. Anything that was cut off is missing from the node's \
              metadata."
         }
         (true, _) => {
-            "A node reads its latest snapshot when it starts, and can't start because of this one. Without the file it \
-            only starts if the log still begins at offset 0."
+            "A node reads its latest snapshot when it starts, and can't start because of this one. Without the file, \
+            the node can only start if the log still begins at offset 0."
         }
     };
     words.to_owned()
@@ -100,12 +100,12 @@ fn then_snapshot(wrong: &Wrong, is_latest: bool) -> String {
 
 fn what(finding: &Finding) -> String {
     match &finding.wrong {
-        Wrong::Empty => "The file has no bytes.".to_owned(),
+        Wrong::Empty => "The file is empty.".to_owned(),
         Wrong::CutInHeader { left_bytes } => {
-            format!("The last {} are the beginning of a batch. Its header alone takes 61.", bytes(*left_bytes))
+            format!("The file ends {} into a batch. The header alone takes 61 bytes.", bytes(*left_bytes))
         }
         Wrong::CutInBatch { size_bytes, left_bytes } => format!(
-            "According to its length field, the batch here has {}, but the file ends after {}.",
+            "According to its length field, this batch is {} long, but the file only has {} of those bytes.",
             bytes(*size_bytes),
             counted(*left_bytes)
         ),
@@ -113,25 +113,25 @@ fn what(finding: &Finding) -> String {
             format!("The batch's length field says {found}. The minimum is {least}.")
         }
         Wrong::Zeros { bytes: zeros, to_end: true } => {
-            format!("The last {} of the file are zeros, where a batch should begin.", bytes(*zeros))
+            format!("The file ends with {} of zeros, where a batch should begin.", bytes(*zeros))
         }
         Wrong::Zeros { bytes: zeros, to_end: false } => {
-            format!("There are {} of zeros where a batch should begin, and other bytes after them.", bytes(*zeros))
+            format!("There are {} of zeros where a batch should begin, followed by other data.", bytes(*zeros))
         }
-        Wrong::Garbage { bytes: left } => format!("The last {} don't start like a batch.", bytes(*left)),
+        Wrong::Garbage { bytes: left } => format!("The last {} don't look like the start of a batch.", bytes(*left)),
         Wrong::UnknownMagic { found } => {
             format!("The batch's magic is {found} (byte {:02x}). Kafka writes 0, 1 or 2.", found.cast_unsigned())
         }
-        Wrong::OldMagic { magic } => format!("Messages of magic {magic} begin here, from before Kafka 0.11."),
+        Wrong::OldMagic { magic } => format!("Messages in a pre-0.11 format (magic {magic}) begin here."),
         Wrong::Crc { stored, computed } => {
-            format!("The batch's stored CRC is {stored:08x}, but its bytes give {computed:08x}.")
+            format!("The batch's stored CRC is {stored:08x}, but the computed CRC is {computed:08x}.")
         }
         Wrong::UnknownCodec { code } => {
-            format!("The batch's compression is number {code}. Kafka knows 0 to 4: none, gzip, snappy, lz4, zstd.")
+            format!("The batch's compression type is {code}. Kafka supports 0 to 4: none, gzip, snappy, lz4, zstd.")
         }
         Wrong::Compressed(problem) => format!("The batch's records can't be decompressed: {problem}."),
         Wrong::RecordCount { stated, read } => {
-            format!("The batch's header says {}, but there are {}.", records(*stated), counted(u64::from(*read)))
+            format!("The batch's header says {}, but the batch has {}.", records(*stated), counted(u64::from(*read)))
         }
         Wrong::Records(problem) => format!("The batch's records can't all be read: {problem}."),
         Wrong::OffsetBack { found, after } => format!("Offset {found} comes after offset {after}."),
@@ -139,17 +139,17 @@ fn what(finding: &Finding) -> String {
         Wrong::Gap { first, last, .. } if first == last => format!("Offset {first} is missing."),
         Wrong::Gap { first, last, .. } => format!("Offsets {first} to {last} are missing."),
         Wrong::TooLong { size_bytes } => {
-            format!("This batch has {}. The lab only reads batches up to 64 MiB.", bytes(*size_bytes))
+            format!("This batch is {}. The lab only reads batches up to 64 MiB.", bytes(*size_bytes))
         }
         Wrong::Unindexable { found, after } => format!(
-            "A broker can't build the offset index of this segment. Its entries must ascend, and after the one for \
-            offset {after} it needs one for offset {found}."
+            "A broker can't build this segment's offset index. Entries must be in ascending order, but offset \
+            {found} would have to follow offset {after}."
         ),
         Wrong::ReadableBehind { last, records: 1 } => {
-            format!("After the damage 1 record can still be read, at offset {last}.")
+            format!("Past the damage, 1 record can still be read, at offset {last}.")
         }
         Wrong::ReadableBehind { last, records } => format!(
-            "After the damage {} records can still be read, offsets {} to {last}.",
+            "Past the damage, {} records can still be read, at offsets {} to {last}.",
             counted(*records),
             finding.offset.unwrap_or(*last)
         ),
@@ -159,22 +159,22 @@ fn what(finding: &Finding) -> String {
 
 fn then(wrong: &Wrong, recovery: Recovery) -> String {
     let words = match wrong {
-        Wrong::Empty => "That is how a new segment begins.",
+        Wrong::Empty => "That is normal for a new segment.",
         Wrong::UnknownMagic { .. } => {
-            "The CRC does not cover this byte, so it may be all that is wrong. No consumer can read the batch. A \
-            broker keeps it, and continues after it."
+            "The CRC does not cover this byte, so the rest may be intact. No consumer can read the batch. A \
+            broker keeps it and moves on to the next batch."
         }
-        Wrong::OldMagic { .. } => "Kafka 4 still reads them from disk, and only writes magic 2.",
+        Wrong::OldMagic { .. } => "Kafka 4 still reads them from disk, but only writes magic 2.",
         Wrong::UnknownCodec { .. } | Wrong::Compressed(_) | Wrong::RecordCount { .. } | Wrong::Records(_) => KEEPS,
         Wrong::OffsetBack { .. } => {
-            "The CRC does not cover a batch's base offset. Kafka expects offsets to ascend, so a consumer may miss \
+            "The CRC does not cover a batch's base offset. Kafka expects offsets to increase, so a consumer may miss \
             records or get some twice."
         }
         Wrong::BelowName { .. } => {
             "The file was probably renamed. After an unclean stop, a broker can't start because of it. After a clean \
-            stop, it treats the log as empty. Rename it to the offset of its first batch."
+            stop, the broker treats the log as empty. Rename the file to match its first batch's offset."
         }
-        Wrong::TooLong { .. } => "It is skipped, and its CRC is not checked.",
+        Wrong::TooLong { .. } => "The lab skips it without checking its CRC.",
         Wrong::Unindexable { .. } => then_unindexable(recovery),
         Wrong::ReadableBehind { .. } => {
             "A consumer can't get past the damage, and a broker that truncates the log deletes these records. \
@@ -188,16 +188,16 @@ fn then(wrong: &Wrong, recovery: Recovery) -> String {
 fn then_unindexable(recovery: Recovery) -> &'static str {
     match recovery {
         Recovery::NoIndex => {
-            "The .index file is missing, so a broker has to build it at its next start, and does not start."
+            "The .index file is missing, so a broker will try to build it at startup and fail to start."
         }
-        Recovery::Metadata => "A node builds the index at every start. It empties this segment when it can't.",
+        Recovery::Metadata => "A node builds the index at every startup. If it can't, it empties this segment.",
         Recovery::Flushed { .. } => {
-            "A broker trusts the .index file that is there. Don't delete it: without it the broker has to build one, \
-            and does not start."
+            "A broker trusts the existing .index file. Don't delete it, or the broker will try to build a new one \
+            and fail to start."
         }
         _ => {
-            "A broker that finds no .index file has to build one, and does not start. If the file is there, the broker \
-            trusts it after a clean stop. After an unclean stop it empties this segment and deletes those that follow."
+            "A broker that finds no .index file tries to build one and fails to start. If the file exists, the broker \
+            trusts it after a clean stop. After an unclean stop, it empties this segment and deletes all later ones."
         }
     }
 }

@@ -87,7 +87,7 @@ fn rule_at_work(world: &World) -> Sentence {
             .say(" has caught up."),
         Advance::HeldBy { log_end: Some(known), .. } => {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
-            let is = is.say(". It waits for ").then(waits_for(Some(known)));
+            let is = is.say(". The leader is waiting for ").then(waits_for(Some(known)));
             is.say(" to ask for an offset after ").span(offset(known)).say(".")
         }
         Advance::AtTheEnd => the_mark
@@ -221,7 +221,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     lines.extend(super::transactions::producer_lines(producer));
     let waiting: usize = queues().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
     if waiting > 0 {
-        lines.push(Sentence::new().say(records(waiting)).say(" not confirmed yet"));
+        lines.push(Sentence::new().say(records(waiting)).say(" not acknowledged yet"));
     }
     let again: usize = queues().flat_map(|queue| &queue.again).map(|again| again.batch.names.len()).sum();
     if again > 0 {
@@ -401,7 +401,7 @@ pub fn describe(frame: &Frame) -> String {
 }
 
 fn describe_metadata(view: &MetadataView, text: &mut String) {
-    let _ = writeln!(text, "The metadata log, as controller {} has it:", view.of);
+    let _ = writeln!(text, "Controller {}'s copy of the metadata log:", view.of);
     for MetadataCell { offset, about, says, is_committed } in &view.records {
         let _ = writeln!(text, "  {offset}: {about} {says}{}", if *is_committed { "" } else { ", not committed" });
     }
@@ -416,7 +416,7 @@ pub fn describe_table(table: &TableView) -> String {
     let rows = if rows.is_empty() { String::from("empty") } else { rows.join(", ") };
     let last = table.folded.as_ref().map_or_else(String::new, |Folded { offset, key, changed }| {
         let did = if *changed { "changed" } else { "didn't change" };
-        format!(" The record at offset {offset} {did} {key}.")
+        format!(" The record at offset {offset} {did} {key}'s row.")
     });
     format!("table ({}): {rows}.{last}", table.program.word())
 }
@@ -453,7 +453,7 @@ fn describe_tape(tape: &Tape, text: &mut String) {
             ReaderMarkKind::Position => "position",
             ReaderMarkKind::Committed => "committed offset",
         };
-        let _ = writeln!(text, "  {kind} of consumer {}: {}", mark.consumer, mark.offset);
+        let _ = writeln!(text, "  consumer {}'s {kind}: {}", mark.consumer, mark.offset);
     }
 }
 

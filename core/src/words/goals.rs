@@ -30,11 +30,9 @@ pub fn quantity(quantity: &Quantity) -> Sentence {
         Quantity::DifferingRows(left, right) => {
             say("rows that differ between ").span(reader(*left)).say(" and ").span(reader(*right))
         }
-        Quantity::Parted(left, right) => say("first offset where the tables of ")
-            .span(reader(*left))
-            .say(" and ")
-            .span(reader(*right))
-            .say(" differ"),
+        Quantity::Parted(left, right) => {
+            say("first offset where ").span(reader(*left)).say("'s and ").span(reader(*right)).say("'s tables differ")
+        }
         Quantity::Acknowledged => say("acknowledged records"),
         other => of_cluster(other),
     }
@@ -67,15 +65,15 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::Readable => say("offset up to which consumers can read"),
         Quantity::MarkStood => {
             let stuck = say("longest time that the ").span(high_watermark());
-            stuck.say(" was stuck before the end of the log, in ms")
+            stuck.say(" was stuck short of the log end, in ms")
         }
-        Quantity::Controller => say("number of the active controller"),
+        Quantity::Controller => say("active controller's id"),
         Quantity::Quorum => say("a controller can be elected (1) or not (0)"),
         Quantity::Crashes => say("brokers that crashed or stopped"),
         Quantity::Killed => say("brokers that crashed"),
         Quantity::Down => say("brokers that are down now"),
         Quantity::TakesWrites => say("a write with acks=all would be accepted (1) or not (0)"),
-        Quantity::KnobsTurned => say("changed settings of the topic"),
+        Quantity::KnobsTurned => say("topic settings changed"),
         Quantity::WrongRules => say("rules that are not Kafka's"),
         Quantity::EpochEnd(id, epoch) => {
             say("where epoch ").noun(Noun::Data, epoch.to_string()).say(" ended in ").span(broker(*id)).say("'s log")
@@ -87,18 +85,18 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         }
         Quantity::Partition(id) => say("partition of ").span(writer(*id)).say("'s last record"),
         Quantity::End(id) => say("end of partition ").noun(Noun::Data, id),
-        Quantity::Newest(id) => say("newest offset of partition ").noun(Noun::Data, id),
+        Quantity::Newest(id) => say("latest offset in partition ").noun(Noun::Data, id),
         Quantity::Lag(id) => say("records that ").span(reader(*id)).say(" still has to read"),
         Quantity::Homes(key) => say("partitions with ").noun(Noun::Data, key).say("'s records"),
         Quantity::Partitions => say("partitions"),
-        Quantity::Directed => say("records that were sent to a partition by its number"),
+        Quantity::Directed => say("records sent with an explicit partition number"),
         Quantity::ByLibrdkafka(id) => {
             say("partition that librdkafka would choose for ").span(writer(*id)).say("'s last record")
         }
         Quantity::Stored => say("records in all partitions"),
         Quantity::Batches => say("batches in all partitions"),
-        Quantity::Requests(id) => say("requests with records from ").span(writer(*id)),
-        Quantity::Vanished => say("records that are gone, though no program was told"),
+        Quantity::Requests(id) => say("produce requests from ").span(writer(*id)),
+        Quantity::Vanished => say("records that were lost silently"),
         Quantity::OfGroup(of) => of.words(),
         // All others are worded above.
         _ => Sentence::new(),
@@ -168,7 +166,7 @@ fn compared(sentence: Sentence, right: &Right, value: Option<i64>) -> Sentence {
     let sentence = sentence.noun(Noun::Data, number(value));
     match right {
         Right::Number(_) => sentence,
-        Right::AtStart => sentence.say(", as at the start"),
+        Right::AtStart => sentence.say(", as it was at the start"),
         Right::Quantity(other) => {
             let mut sentence = sentence.say(" (");
             sentence.spans.extend(quantity(other).spans);
@@ -180,7 +178,7 @@ fn compared(sentence: Sentence, right: &Right, value: Option<i64>) -> Sentence {
 fn words_of(comparison: Comparison) -> &'static str {
     match comparison {
         Comparison::Equal => "",
-        Comparison::NotEqual => "other than ",
+        Comparison::NotEqual => "anything but ",
         Comparison::Less => "less than ",
         Comparison::AtMost => "at most ",
         Comparison::More => "more than ",
@@ -209,7 +207,7 @@ mod tests {
         let read = "records read by consumer c1: 3, should be at least 4 (acknowledged records)";
         assert_eq!(said("read c1 >= acknowledged", false, Some(3), Some(4)), read);
         assert_eq!(said("read c1 >= acknowledged", true, Some(4), Some(4)), "records read by consumer c1: 4");
-        let none = "first offset where the tables of consumer c1 and consumer c2 differ: none, should be more than 1";
+        let none = "first offset where consumer c1's and consumer c2's tables differ: none, should be more than 1";
         assert_eq!(said("parted c1.c2 > 1", false, None, Some(1)), none);
         assert_eq!(said("runs c1 orders", false, None, None), "consumer c1 should run orders");
     }

@@ -14,14 +14,14 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::MemberTurned { consumer, turn, member: is } => turned(member(consumer), *turn, is),
         EventKind::PartitionAssigned { consumer, unstable: true, .. } => {
-            member(consumer).say(" waits: an open transaction may still change the offset to start from.")
+            member(consumer).say(" waits, because an open transaction may still change its starting offset.")
         }
         EventKind::PartitionAssigned { consumer, position, .. } => {
             member(consumer).say(" gets the partition, and reads it from offset ").span(offset(*position)).say(".")
         }
         EventKind::PartitionRevoked { consumer, lost: false } => member(consumer).say(" gives up the partition."),
         EventKind::PartitionRevoked { consumer, lost: true } => {
-            member(consumer).say(" has lost the partition. Somebody else may be reading it already.")
+            member(consumer).say(" has lost the partition. Another consumer may already be reading it.")
         }
         EventKind::GroupTurned { broker: id, group, turn, coordinated } => {
             let at = Sentence::new().span(broker(*id));
@@ -30,21 +30,22 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
         EventKind::CommitRefused { consumer, error } => member(consumer)
             .say(" can't commit: ")
             .noun(Noun::Danger, error.name())
-            .say(". Its latest records will be read again."),
+            .say(". The records it just read will be read again."),
         EventKind::OffsetLoaded { broker: id, group, committed } => {
             let finds = Sentence::new().span(broker(*id)).say(" takes over group ").noun(Noun::Data, group);
             match committed {
                 Some((committed, _)) => finds.say(", which has committed offset ").span(offset(*committed)).say("."),
-                None => finds.say(", which has committed nothing here."),
+                None => finds.say(", which has no committed offset for this partition."),
             }
         }
         EventKind::OffsetExpired { broker: id, group, offset: committed } => {
-            let says = Sentence::new().span(broker(*id)).say(" forgets the committed offset of ");
+            let says = Sentence::new().span(broker(*id)).say(" forgets offset ").span(offset(*committed));
+            let says = says.say(", committed by ");
             let says = match group {
                 GroupId::Alone(consumer) => says.span(endpoint((*consumer).into())),
                 GroupId::Named(group) => says.say("group ").noun(Noun::Data, group),
             };
-            says.say(", ").span(offset(*committed)).say(", because nobody has used it for 7 days.")
+            says.say(", because nobody has used it for 7 days.")
         }
         _ => return None,
     })
@@ -55,13 +56,13 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
     match turn {
         MemberTurn::Joins => who.say(" asks to join group ").noun(Noun::Data, group).say("."),
         MemberTurn::Joined => {
-            who.say(" is in generation ").noun(Noun::Data, is.epoch).say(", and waits for its partitions.")
+            who.say(" is in generation ").noun(Noun::Data, is.epoch).say(" and is waiting for its partitions.")
         }
         MemberTurn::HasToJoin => who.say(" learns that the group is rebalancing. It will rejoin at its next poll."),
         MemberTurn::FindsPartitions => who.say(" learns of new partitions. It will rejoin at its next poll."),
         MemberTurn::HasToReconcile => who.say(" learns which partitions it will get."),
         MemberTurn::Settled => match is.owned.len() {
-            0 => who.say(" gets no partition."),
+            0 => who.say(" gets no partitions."),
             1 => who.say(" has 1 partition now."),
             several => who.say(format!(" has {several} partitions now.")),
         },
@@ -80,14 +81,14 @@ fn group_turned(at: Sentence, group: &str, turn: GroupTurn, is: &Coordinated) ->
     match (turn, is.state()) {
         (GroupTurn::Found, _) => at.say(" now coordinates group ").noun(Noun::Data, group).say("."),
         (GroupTurn::Deleted, _) => {
-            at.say(" deletes group ").noun(Noun::Data, group).say(", because nothing is left of it.")
+            at.say(" deletes group ").noun(Noun::Data, group).say(", because it has no members or offsets left.")
         }
-        (GroupTurn::Heard, _) => at.say(" has heard of group ").noun(Noun::Data, group).say("."),
+        (GroupTurn::Heard, _) => at.say(" checks on group ").noun(Noun::Data, group).say("."),
         (GroupTurn::Phase, GroupPhase::PreparingRebalance) => {
             says().say(" is rebalancing, so all its members have to rejoin.")
         }
         (GroupTurn::Phase, GroupPhase::CompletingRebalance) => {
-            says().say(": all members have joined. Generation ").noun(Noun::Data, is.epoch()).say(" begins.")
+            says().say(" has all its members now. Generation ").noun(Noun::Data, is.epoch()).say(" begins.")
         }
         (GroupTurn::Phase, GroupPhase::Stable) => says().say(" has a new assignment."),
         (GroupTurn::Phase, GroupPhase::Empty) => says().say(" has no members left."),
@@ -138,7 +139,7 @@ pub(super) fn refused(refusal: Refusal) -> String {
             format!("consumer {id} has stopped; use `seek {id} offset=…` or `restart {id}`")
         }
         Refusal::NoMember(id) => {
-            format!("consumer {id} is in no group, so it can't end by itself; use `restart {id}`")
+            format!("consumer {id} isn't in a group, so it can't be stopped or frozen; use `restart {id}`")
         }
         _ => String::from(
             "a group needs the topic __consumer_offsets; start the cluster with `offsets.topic.num.partitions=1`",

@@ -8,15 +8,15 @@ use crate::inspect::{Finding, Recovery, Wrong, iso_time};
 pub(super) fn what_index(finding: &Finding, at: &str) -> String {
     match &finding.wrong {
         Wrong::IndexSize { bytes: size, entry_bytes } => {
-            format!("The index has {}, which isn't a multiple of {entry_bytes}, the size of an entry.", bytes(*size))
+            format!("The index is {}, which isn't a multiple of {entry_bytes}, the size of an entry.", bytes(*size))
         }
         Wrong::IndexOrder { offset, position, after, after_position } => format!(
             "The entry says offset {offset} at byte {position}. The one before it says {after} at {after_position}, \
-            and both must ascend."
+            but both offset and position must increase."
         ),
         Wrong::IndexPoints { offset, position, found: Some(found) } => format!(
-            "The entry says that the batch at byte {position} ends with offset {offset}. The batch there ends with \
-            {found}."
+            "The entry says that the batch at byte {position} ends with offset {offset}, but it ends with \
+            offset {found}."
         ),
         Wrong::IndexPoints { offset, position, found: None } => {
             format!("The entry says that offset {offset} is in the batch at byte {position}. No batch begins there.")
@@ -38,12 +38,13 @@ pub(super) fn what_index(finding: &Finding, at: &str) -> String {
             format!("The last entry of the active segment's index does not lead to offset {at}.")
         }
         Wrong::TimeIndexOrder { offset, time_ms, after, after_ms } => format!(
-            "The entry says {} for offset {offset}. The one before it says {} for {after}, and both must ascend.",
+            "The entry says {} for offset {offset}. The previous one says {} for offset {after}, but both \
+            time and offset must increase.",
             iso_time(*time_ms),
             iso_time(*after_ms)
         ),
         Wrong::TimeIndexPoints { offset, time_ms, found_ms: Some(found) } => format!(
-            "The entry says {} for offset {offset}. The largest timestamp of the batch there is {}.",
+            "The entry says {} for offset {offset}. That batch's largest timestamp is {}.",
             iso_time(*time_ms),
             iso_time(*found)
         ),
@@ -60,20 +61,20 @@ pub(super) fn then_index(wrong: &Wrong, recovery: Recovery) -> String {
     match wrong {
         Wrong::IndexSize { .. } => format!("The log itself is fine. {again}"),
         Wrong::IndexOrder { .. } | Wrong::IndexPoints { .. } => format!(
-            "The log itself is fine, but a look-up through this entry begins at the wrong place and may miss records. \
+            "The log itself is fine, but a lookup that uses this entry starts in the wrong place and may miss records. \
             {again}"
         ),
         Wrong::TimeIndexOrder { .. } | Wrong::TimeIndexPoints { .. } => format!(
-            "The log itself is fine, but a look-up by time may miss records, and retention by time uses the index's \
+            "The log itself is fine, but a lookup by time may miss records, and time-based retention uses the index's \
             last entry. {again}"
         ),
         Wrong::IndexBeyond { .. } => {
-            format!("The log had these offsets when the index was written, so it has lost its end. {again}")
+            format!("The log had these offsets when the index was written, so its last records are lost. {again}")
         }
         Wrong::IndexLeadsNowhere { base, log_end } => format!(
-            "A broker that stopped cleanly looks for the end of the log from there. It thinks the log ends at {base} \
-            instead of {log_end} and reuses these offsets, or it does not start. Delete the .index file \
-            before the broker starts, and it builds the index again."
+            "After a clean stop, a broker uses that entry to find the log end. It either fails to start, or thinks the \
+            log ends at offset {base} instead of {log_end} and reuses the offsets in between. Delete the .index file \
+            before starting the broker, and it will rebuild the index."
         ),
         _ => String::new(),
     }
@@ -81,20 +82,20 @@ pub(super) fn then_index(wrong: &Wrong, recovery: Recovery) -> String {
 
 /// Whether a broker builds a segment's indexes again by itself, and how to have it do so.
 fn index_again(recovery: Recovery) -> String {
-    const DELETE: &str = "Delete the .index file while the broker is stopped, and it builds both indexes again.";
+    const DELETE: &str = "Delete the .index file while the broker is stopped, and it will rebuild both indexes.";
     match recovery {
-        Recovery::Metadata => "A node builds the indexes of the metadata log again at every start.".to_owned(),
+        Recovery::Metadata => "A node rebuilds the metadata log's indexes at every startup.".to_owned(),
         Recovery::Flushed { point } => format!(
-            "The segment is closed and before the recovery point, {point}, so a broker keeps the index as it is, even \
-            after an unclean stop. {DELETE}"
+            "The segment is closed and ends before the recovery point, {point}, so a broker keeps the index as it is, \
+            even after an unclean stop. {DELETE}"
         ),
         Recovery::Closed => format!(
-            "The segment is closed, so a broker only builds the index again if it stopped uncleanly before all of the \
-            segment was flushed. {DELETE}"
+            "The segment is closed, so a broker only rebuilds the index if an unclean stop left the \
+            segment partly unflushed. {DELETE}"
         ),
         Recovery::NoIndex => {
-            "The .index file is missing, so a broker builds both indexes at its next start.".to_owned()
+            "The .index file is missing, so a broker rebuilds both indexes the next time it starts.".to_owned()
         }
-        _ => format!("A broker builds the index again after an unclean stop. {DELETE}"),
+        _ => format!("A broker rebuilds the index after an unclean stop. {DELETE}"),
     }
 }

@@ -106,7 +106,7 @@ pub(crate) fn caption_of_groups(groups: &[GroupView]) -> Sentence {
     if let Some((partition, behind, reader)) = two {
         let behind = super::names::capital(say.span(endpoint(behind.into())));
         let partition = behind.say(" is still working on ").noun(Noun::Data, partition_name(partition));
-        return partition.say(", but it now belongs to ").span(endpoint(reader.into())).say(".");
+        return partition.say(", which now belongs to ").span(endpoint(reader.into())).say(".");
     }
     let alone: Vec<&GroupLane> = lanes().filter(|lane| lane.reader().is_none()).collect();
     match alone.as_slice() {
@@ -165,6 +165,6 @@ pub(super) fn describe_group(group: &GroupView, now: Tick, text: &mut String) {
     }
     if group.stopped_ms > 0 {
         let (stopped, rest) = stopped_words(group.stopped_ms);
-        let _ = writeln!(text, "  In all, {stopped} {rest}.");
+        let _ = writeln!(text, "  In total, {stopped} {rest}.");
     }
 }

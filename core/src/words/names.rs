@@ -144,13 +144,13 @@ pub(super) fn label_of_parts(parts: &[Part]) -> String {
     let of = format!("{} partitions", parts.len());
     match parts.first().map(|part| (&part.body, parts.iter().map(|part| records_of(&part.body)).sum())) {
         Some((Body::Produce { .. }, total)) => format!("{} for {of}", records(total)),
-        Some((Body::ProduceResponse { .. }, _)) => format!("answer for {of}"),
+        Some((Body::ProduceResponse { .. }, _)) => format!("reply for {of}"),
         Some((Body::Fetch { .. }, _)) => format!("fetch {of}"),
         Some((Body::FetchResponse { .. }, 0)) => MARK_ONLY.to_owned(),
         Some((Body::FetchResponse { .. }, total)) => format!("{}{AND_MARK}", records(total)),
-        Some((Body::OffsetCommit { .. }, _)) => format!("commit {of}"),
-        Some((Body::OffsetCommitResponse { .. }, _)) => format!("committed {of}"),
-        _ => format!("who leads {of}"),
+        Some((Body::OffsetCommit { .. }, _)) => format!("commit for {of}"),
+        Some((Body::OffsetCommitResponse { .. }, _)) => format!("committed for {of}"),
+        _ => format!("who leads {of}?"),
     }
 }
 
@@ -252,7 +252,7 @@ pub(crate) fn label(body: &Body) -> String {
         Body::AlterPartitionResponse { proposal, answer: AlterCheck::Accept, .. } => {
             format!("ISR {}", brokers(proposal.isr))
         }
-        Body::AlterPartitionResponse { .. } => "ISR change rejected".to_owned(),
+        Body::AlterPartitionResponse { .. } => "ISR change refused".to_owned(),
         body => label_of_quorum(body),
     }
 }

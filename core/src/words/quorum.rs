@@ -50,7 +50,7 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
             .span(endpoint(candidate.into()))
             .say(" in epoch ")
             .noun(Noun::Data, epoch)
-            .say(", and saves that to disk first."),
+            .say(", after saving the vote to disk."),
         QuorumTurn::BecameProspective => {
             of(id).say(" has waited long enough for a leader, and asks the others whether they would vote for it.")
         }
@@ -60,22 +60,22 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
         QuorumTurn::CountedVote { from, granted } => {
             of(id).say(if granted { " gets " } else { " doesn't get " }).span(endpoint(from.into())).say("'s vote.")
         }
-        QuorumTurn::GaveUp => of(id).say(" wouldn't be elected, so it waits."),
+        QuorumTurn::GaveUp => of(id).say(" can't win the election, so it waits."),
         QuorumTurn::BecameLeader => of(id).say(" is elected in epoch ").noun(Noun::Data, epoch).say("."),
         QuorumTurn::BecameFollower { leader } => {
             of(id).say(" follows ").span(endpoint(leader.into())).say(" in epoch ").noun(Noun::Data, epoch).say(".")
         }
-        QuorumTurn::Resigned => of(id).say(" hasn't heard from a majority for too long, so it stops leading."),
+        QuorumTurn::Resigned => of(id).say(" has gone too long without hearing from a majority, so it steps down."),
         QuorumTurn::LostLeader => {
             of(id).say(" learns that its leader has resigned, and will stand for election when its turn comes.")
         }
-        QuorumTurn::Reminded => of(id).say(" reminds the controllers that aren't fetching that it leads."),
+        QuorumTurn::Reminded => of(id).say(" announces its leadership again to controllers that aren't fetching."),
         QuorumTurn::ToldOfResignation => of(id).say(" tells the others that it no longer leads."),
         QuorumTurn::HeardResignation => of(id).say(" learns that another controller knows about its resignation."),
         QuorumTurn::NotedFetch { from } => {
             of(id).say(" notes how much of the metadata ").span(endpoint(from.into())).say(" has.")
         }
-        QuorumTurn::HeardLeader => of(id).say(" has heard from the controller that leads."),
+        QuorumTurn::HeardLeader => of(id).say(" has heard from the quorum leader."),
     }
 }
 
@@ -88,7 +88,7 @@ pub(super) fn said(message: &QuorumMessage) -> String {
         QuorumMessage::VoteResponse { granted: false, .. } => "not granted".to_owned(),
         QuorumMessage::BeginQuorumEpoch { epoch } => format!("I lead, epoch {epoch}"),
         QuorumMessage::EndQuorumEpoch { epoch, .. } => format!("I resign, epoch {epoch}"),
-        QuorumMessage::EndQuorumEpochResponse { epoch } => format!("heard, epoch {epoch}"),
+        QuorumMessage::EndQuorumEpochResponse { epoch } => format!("noted, epoch {epoch}"),
     }
 }
 

@@ -93,34 +93,34 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
             if *by == 1 { "is" } else { "are" }
         ),
         Relation::Diverged { cut: Some((side, cut)), .. } => format!(
-            "The two records at this offset are from different leader epochs. If {} followed the other, it would cut \
-            its log at offset {cut}, where their epochs stop matching, and fetch from there.",
+            "The two records at this offset are from different leader epochs. If {} followed the other, it would \
+            truncate its log at offset {cut}, where their epochs stop matching, and fetch from there.",
             name(usize::from(*side), names)
         ),
         Relation::Diverged { epochs: [a, b], .. } if a != b => {
             "The two records at this offset are from different leader epochs. \
-            The epochs don't show where a follower would cut its log."
+            The epochs don't show where a follower would truncate its log."
                 .to_owned()
         }
         Relation::Diverged { .. } => {
-            "A leader epoch never writes the same offset twice. So one of the files was changed or damaged, or they \
+            "No offset is written twice in one leader epoch. So either a file was changed or damaged, or the files \
             are from different partitions."
                 .to_owned()
         }
         Relation::Thinned { lack, .. } => lacks(lack),
         Relation::CleanedApart { lacks: [a, b] } => {
             format!(
-                "This is what replicas look like when they were cleaned at different times. A: {} B: {}",
+                "This is what replicas look like when they were compacted at different times. A: {} B: {}",
                 lacks(a),
                 lacks(b)
             )
         }
         Relation::OtherTopic => {
-            "They are from different topics, or the topic was deleted and created again in between. The lab doesn't \
+            "They are from different topics, or the topic was deleted and recreated in between. The lab doesn't \
             compare them."
                 .to_owned()
         }
-        Relation::Each { .. } => "Neither is an older copy or a compacted one of the other.".to_owned(),
+        Relation::Each { .. } => "Neither is an older or compacted copy of the other.".to_owned(),
     }
 }
 
@@ -131,11 +131,15 @@ fn of(records: u64) -> String {
 /// "Of these, 12 have a later record of the same key, 3 are from aborted transactions. That is what compaction does."
 fn lacks(lack: &Lack) -> String {
     let parts = [
-        (lack.superseded, "has a later record of the same key", "have a later record of the same key"),
+        (lack.superseded, "has a later record with the same key", "have a later record with the same key"),
         (lack.aborted, "is from an aborted transaction", "are from aborted transactions"),
         (lack.tombstones, "is a tombstone", "are tombstones"),
-        (lack.markers, "is a transaction's marker", "are markers of transactions"),
-        (lack.beyond, "may have had a later one that is gone too", "may have had later ones that are gone too"),
+        (lack.markers, "is a transaction marker", "are transaction markers"),
+        (
+            lack.beyond,
+            "may have been replaced by a record that is also gone",
+            "may have been replaced by records that are also gone",
+        ),
         (lack.unexplained, "is unexplained", "are unexplained"),
     ];
     let said: Vec<String> = parts
@@ -144,7 +148,7 @@ fn lacks(lack: &Lack) -> String {
         .map(|(count, one, many)| format!("{} {}", counted(*count), if *count == 1 { one } else { many }))
         .collect();
     let first =
-        lack.first_unexplained.map_or_else(String::new, |offset| format!(" The first of these was at {offset}."));
+        lack.first_unexplained.map_or_else(String::new, |offset| format!(" First unexplained: offset {offset}."));
     let verdict = if lack.unexplained == 0 { " That is what compaction does." } else { "" };
-    format!("Of these, {}.{verdict}{first}", said.join(", "))
+    format!("Of the missing records, {}.{verdict}{first}", said.join("; "))
 }

@@ -29,9 +29,9 @@ pub fn line_words(line: &Line) -> String {
 pub fn describe_space_time(window: &SpaceTimeWindow, run: &Run) -> String {
     let names: Vec<String> =
         window.endpoints.iter().map(|end| Sentence::new().span(endpoint(*end)).to_string()).collect();
-    let mut text = format!("Between {}.\n", names.join(", "));
+    let mut text = format!("Messages between {}.\n", names.join(", "));
     if window.more_before {
-        text.push_str("What came before is left out.\n");
+        text.push_str("Earlier events are not shown.\n");
     }
     let lines = window.lines.iter().map(|line| (line.sent, line_words(line) + "."));
     let marks = window.marks.iter().map(|mark| (mark.event, said(run, mark.event)));
@@ -49,7 +49,7 @@ pub fn describe_space_time(window: &SpaceTimeWindow, run: &Run) -> String {
         let _ = writeln!(text, "  {words}");
     }
     if window.more_after {
-        text.push_str("What came after is left out.\n");
+        text.push_str("Later events are not shown.\n");
     }
     text
 }

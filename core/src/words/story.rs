@@ -60,14 +60,14 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
         EventKind::ClusterStarted(ClusterSettings { brokers: 1, .. }) => {
-            say.span(broker(BrokerId(1))).say(" starts. It is the only one, and leads the partition.")
+            say.span(broker(BrokerId(1))).say(" starts. It is the only broker, so it leads the partition.")
         }
         EventKind::ClusterStarted(ClusterSettings {
             brokers, replication_factor, partitions: several @ 2.., ..
-        }) => say.noun(Noun::Data, brokers).say(" brokers start, with a topic of ").noun(Noun::Data, several).say(
+        }) => say.noun(Noun::Data, brokers).say(" brokers start. The topic has ").noun(Noun::Data, several).say(
             match replication_factor {
                 1 => String::from(" partitions. There is one copy of each."),
-                copies => format!(" partitions. There are {copies} copies of each, and the brokers share the lead."),
+                copies => format!(" partitions. There are {copies} copies of each, and the brokers share leadership."),
             },
         ),
         EventKind::ClusterStarted(ClusterSettings { brokers, replication_factor, .. }) => {
@@ -94,7 +94,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
             .say(" take ")
             .noun(Noun::Data, format!("{latency_ms} ms"))
             .say("."),
-        EventKind::ScheduleSet(Schedule::Automatic) => say.say("messages now arrive by themselves."),
+        EventKind::ScheduleSet(Schedule::Automatic) => say.say("messages now arrive automatically."),
         EventKind::ScheduleSet(Schedule::ByHand) => say.say("messages now only arrive when you deliver them."),
         EventKind::FencingSet(fences) => say.say(super::transactions::fencing(*fences)),
         EventKind::StorageSet(StorageRule::Keep) => {
@@ -127,7 +127,7 @@ fn request_words(kind: MessageKind) -> &'static str {
         MessageKind::OffsetCommit => "commit",
         MessageKind::BrokerRegistration => "registration",
         MessageKind::BrokerHeartbeat => "heartbeat",
-        MessageKind::FetchMetadata => "fetch of the metadata",
+        MessageKind::FetchMetadata => "metadata fetch",
         _ => "request",
     }
 }
@@ -139,15 +139,15 @@ fn client(end: Endpoint) -> Sentence {
 fn at_producers(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::StuckTo { producer, sticky } => client(Endpoint::Producer(*producer))
-            .say(" sends records without a key to partition ")
+            .say(" sends keyless records to partition ")
             .noun(Noun::Data, sticky.index)
             .say(" for now."),
         EventKind::ProducerAdded { producer, settings } => client(Endpoint::Producer(*producer))
-            .say(" starts, with ")
+            .say(" starts with ")
             .noun(Noun::Data, format!("acks={}", settings.acks))
             .say("."),
         EventKind::ProducerIdAssigned { producer, identity } => client(Endpoint::Producer(*producer))
-            .say(" numbers its batches as producer ")
+            .say(" stamps its batches with producer id ")
             .noun(Noun::Data, identity.id)
             .say(", epoch ")
             .noun(Noun::Data, identity.epoch)
@@ -163,8 +163,8 @@ fn at_producers(kind: &EventKind) -> Option<Sentence> {
                 1 => ends
                     .say(" before it has sent ")
                     .say(named_records(unsent))
-                    .say(". No other program has that record."),
-                _ => ends.say(" before it has sent ").say(named_records(unsent)).say(". No other program has them."),
+                    .say(". That record existed nowhere else."),
+                _ => ends.say(" before it has sent ").say(named_records(unsent)).say(". They existed nowhere else."),
             }
         }
         EventKind::FlushAsked { producer } => client(Endpoint::Producer(*producer)).say(" is told to flush."),
@@ -183,7 +183,7 @@ fn at_producers(kind: &EventKind) -> Option<Sentence> {
             .say(named_records(&again.batch.names))
             .say(" failed (")
             .span(error(*code))
-            .say("), so it will retry.")
+            .say("), so the producer will retry.")
             .say(may_be_stored(*code, &again.batch.names)),
         EventKind::SentWithoutAnswer { producer, records } => client(Endpoint::Producer(*producer))
             .say(" doesn't wait for a reply, so it forgets ")
@@ -233,20 +233,20 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
             .say(" isn't in the log, so ")
             .span(endpoint(Endpoint::Consumer(*consumer)))
             .say(match reset {
-                OffsetReset::Earliest => " moves to the log start, ",
-                OffsetReset::ByDuration(_) => " moves to the first record that is recent enough, at ",
-                OffsetReset::Latest | OffsetReset::None => " moves to the high watermark, ",
+                OffsetReset::Earliest => " moves to the log start, offset ",
+                OffsetReset::ByDuration(_) => " moves to the first record that is recent enough, at offset ",
+                OffsetReset::Latest | OffsetReset::None => " moves to the high watermark, offset ",
             })
             .span(offset(*to))
             .say(". That is what ")
             .noun(Noun::Data, format!("auto.offset.reset={reset}"))
-            .say(" asks for."),
+            .say(" tells it to do."),
         EventKind::ConsumerStopped { consumer, why: NoOffset::OutOfRange } => client(Endpoint::Consumer(*consumer))
-            .say(" stops with an OffsetOutOfRangeException: the log doesn't have what it asks for, and ")
+            .say(" stops with an OffsetOutOfRangeException. The offset it wants isn't in the log, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't let it look elsewhere."),
         EventKind::ConsumerStopped { consumer, why: NoOffset::NeverCommitted } => client(Endpoint::Consumer(*consumer))
-            .say(" stops with a NoOffsetForPartitionException: it has no committed offset, and ")
+            .say(" stops with a NoOffsetForPartitionException. It has no committed offset, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't say where to begin."),
         EventKind::AutoCommitted { consumer } => {
@@ -328,11 +328,11 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(named_records(names))
             .say(", at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
-            .say(". It recognises their sequence numbers, so it writes nothing."),
+            .say(". It recognises the sequence numbers, so it writes nothing."),
         EventKind::BatchCopied { broker: id, batch } => at(id)
             .say(" adds ")
             .say(records(batch.names.len()))
-            .say(" to its copy of the log, at the same ")
+            .say(" to its copy of the log, also at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
         EventKind::FollowerNoted { leader, follower, log_end, .. } => {
@@ -362,7 +362,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say("."),
         EventKind::RequestParked { broker: id, waiting } => parked(*id, waiting),
         EventKind::PartAnswered { broker: id, request, .. } => at(id)
-            .say(" is done with this part of ")
+            .say(" has finished this part of request ")
             .noun(Noun::Data, request)
             .say(". The other parts aren't done yet."),
         EventKind::OffsetCommitted { broker: id, consumer, offset: to } => at(id)
@@ -413,7 +413,7 @@ fn sent(message: &Message) -> Sentence {
         Body::Fetch { offset: from, .. } => {
             let asks = say.say(" asks ").span(to).say(" for records from offset ").span(offset(*from)).say(".");
             match (message.id.from, *from) {
-                (Endpoint::Broker(_), Offset::ZERO) => asks.say(" It has none yet."),
+                (Endpoint::Broker(_), Offset::ZERO) => asks.say(" Its own log is still empty."),
                 (Endpoint::Broker(_), _) => asks.say(" That counts as a receipt for everything before it."),
                 _ => asks,
             }
@@ -422,7 +422,7 @@ fn sent(message: &Message) -> Sentence {
             say.say(" asks ").span(to).say(" to save ").span(offset(*position)).say(" as its committed offset.")
         }
         Body::ProduceResponse { answer: Ok(base), .. } => {
-            say.say(" confirms to ").span(to).say(": stored at offset ").span(offset(*base)).say(".")
+            say.say(" confirms to ").span(to).say(" that its batch is stored at offset ").span(offset(*base)).say(".")
         }
         Body::FetchResponse { answer: Ok(fetched), .. } => {
             if let Some((epoch, end)) = fetched.diverging {
@@ -439,12 +439,12 @@ fn sent(message: &Message) -> Sentence {
             }
             let answers = match fetched.batches.as_slice() {
                 [] => say.say(" has nothing new for ").span(to).say(". It only sends its "),
-                batches => say.say(" sends ").say(records_in(batches)).say(" to ").span(to).say(", and its "),
+                batches => say.say(" sends ").say(records_in(batches)).say(" to ").span(to).say(", along with its "),
             };
             answers.span(high_watermark()).say(", ").span(offset(fetched.high_watermark)).say(".")
         }
         Body::ProduceResponse { answer: Err(code), .. } | Body::FetchResponse { answer: Err(code), .. } => {
-            say.say(" answers ").span(to).say(": ").span(error(*code)).say(".")
+            say.say(" answers ").span(to).say(" with ").span(error(*code)).say(".")
         }
         Body::OffsetCommitResponse { answer: Ok(_), .. } => say.say(" confirms the commit to ").span(to).say("."),
         Body::OffsetCommitResponse { answer: Err(code), .. } => {
@@ -452,8 +452,7 @@ fn sent(message: &Message) -> Sentence {
         }
         _ => {
             let label = message_label(message);
-            let verb = if label.ends_with('?') { " asks " } else { " tells " };
-            say.say(verb).span(to).say(": “").noun(Noun::Data, label).say("”.")
+            say.say(" sends “").noun(Noun::Data, label).say("” to ").span(to).say(".")
         }
     }
 }
@@ -465,18 +464,18 @@ fn sent_parts(say: Sentence, to: Span, parts: &[Part]) -> Sentence {
     match parts.first().map(|part| &part.body) {
         Some(Body::Produce { .. }) => {
             let say = say.say(" sends ").say(records(total)).say(" to ").span(to);
-            say.say(format!(", in one request with a batch for each of {count} partitions."))
+            say.say(format!(" in one request, with a batch for each of {count} partitions."))
         }
         Some(Body::Fetch { .. }) => {
-            say.say(" asks ").span(to).say(format!(" for what is new in {count} partitions, in one request."))
+            say.say(" asks ").span(to).say(format!(" for new records from {count} partitions, in one request."))
         }
         Some(Body::FetchResponse { .. }) if total == 0 => {
             say.say(" has nothing new for ").span(to).say(format!(" in {count} partitions."))
         }
         Some(Body::FetchResponse { .. }) => {
-            say.say(" sends ").say(records(total)).say(" to ").span(to).say(format!(", out of {count} partitions."))
+            say.say(" sends ").say(records(total)).say(" to ").span(to).say(format!(", from {count} partitions."))
         }
-        _ => say.say(" tells ").span(to).say(": “").noun(Noun::Data, label_of_parts(parts)).say("”."),
+        _ => say.say(" sends “").noun(Noun::Data, label_of_parts(parts)).say("” to ").span(to).say("."),
     }
 }
 
@@ -490,7 +489,7 @@ fn delivered(message: &Message) -> Sentence {
     match body {
         Body::Fetch { .. } if matches!(message.body, Body::Parts(_)) => to.span(from).say("'s fetch."),
         Body::Produce { .. } => to.span(from).say("'s batch."),
-        Body::Fetch { offset: at, .. } => to.span(from).say("'s fetch, from offset ").span(offset(*at)).say("."),
+        Body::Fetch { offset: at, .. } => to.span(from).say("'s fetch from offset ").span(offset(*at)).say("."),
         Body::OffsetCommit { .. } => to.span(from).say("'s commit."),
         Body::ProduceResponse { .. } | Body::FetchResponse { .. } | Body::OffsetCommitResponse { .. } => {
             to.span(from).say("'s reply.")
@@ -522,23 +521,21 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::NoSuchProducer(id) => format!("there is no producer {id}; add it with `producer {id}`"),
         Refusal::NoSuchConsumer(id) => format!("there is no consumer {id}; add it with `consumer {id}`"),
         Refusal::NoSuchPartition(id) => {
-            format!("there is no partition {id}; `topic {} partitions=…` adds some", id.topic)
+            format!("there is no partition {id}; `topic {} partitions=…` adds more", id.topic)
         }
         Refusal::NoSuchTopic(name) => format!("there is no topic {name}; `topic {name} partitions=3` creates it"),
         Refusal::TooFewBrokers(there) => {
-            format!(
-                "a broker has at most one replica of a partition, and there are {there} brokers; ask for fewer replicas"
-            )
+            format!("each replica needs its own broker, and the cluster only has {there}; ask for fewer replicas")
         }
         Refusal::AllFenced => {
             String::from("all brokers are fenced, so none could lead the new partitions; bring one back first")
         }
         Refusal::NoFewerPartitions(now) => {
-            format!("the topic already has {now} partitions, and partitions can't be taken away; ask for more")
+            format!("the topic's partition count is already {now}, and it can only go up; ask for more")
         }
-        Refusal::NobodyLeads => String::from("the partition has no leader now; wait until it has one"),
+        Refusal::NobodyLeads => String::from("the partition has no leader right now; wait until it has one"),
         Refusal::NotDeleted => String::from(
-            "a topic with `cleanup.policy=compact` deletes no records on request; delete a key with `value=null`",
+            "you can't delete records from a topic with `cleanup.policy=compact`; delete a key with `value=null`",
         ),
         Refusal::AboveHighWatermark(mark) => {
             format!("only committed records can be deleted, and the high watermark is {mark}")
@@ -559,7 +556,7 @@ pub fn refused(refusal: Refusal) -> String {
             )
         }
         Refusal::NotOnTheWay(message) => {
-            format!("no message {message} is on its way; it has arrived, was lost, or was never sent")
+            format!("message {message} isn't on its way; it has already arrived, was lost, or was never sent")
         }
         Refusal::NoController => String::from(
             "no controller is active; start one that is down, or begin the script with `cluster controllers=1`",
@@ -571,23 +568,23 @@ pub fn refused(refusal: Refusal) -> String {
             format!("{end} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
         }
         Refusal::Running(end) => format!("{end} is still running; use `crash {end}` or `stop {end}` first"),
-        Refusal::DoesNotLead(id) => format!("broker {id} isn't the leader, and only a leader does that"),
+        Refusal::DoesNotLead(id) => format!("broker {id} isn't the leader, and only the leader can do that"),
         Refusal::HasNoLeader(id) => {
-            format!("broker {id} doesn't know a leader to fetch from yet; it will learn of one from the metadata")
+            format!("broker {id} doesn't know which leader to fetch from yet; it will find out from the metadata")
         }
         Refusal::CannotKeep { flushed, log_end } => {
             format!("`keep` must be between {flushed}, where the flushed records end, and the log end, {log_end}")
         }
         Refusal::IsRegistered(id) => format!("broker {id} is already registered; it only registers when it starts"),
         Refusal::NothingToElect => String::from(
-            "the election would change nothing: the right broker already leads, or no broker that may lead is running",
+            "an election would change nothing; either the right broker already leads or no candidate is running",
         ),
         Refusal::NothingToReassign => {
-            String::from("the partition is already on these brokers, in this order; name others, or another order")
+            String::from("the partition is already on these brokers, in this order; change the brokers or the order")
         }
         Refusal::IsFenced(id) => format!("broker {id} is already fenced; its heartbeats will bring it back"),
         Refusal::NothingDue => {
-            String::from("nothing is due, now or later; send something, or let time pass with `wait`")
+            String::from("nothing is scheduled to happen; send something, or let time pass with `wait`")
         }
     }
 }

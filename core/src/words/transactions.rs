@@ -19,7 +19,7 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
         }
         EventKind::BatchHeld { broker: id, held } => Sentence::new()
             .span(broker(*id))
-            .say(" has ")
+            .say(" has received ")
             .say(records(held.produced.batch.names.len()))
             .say(". Before it writes, it asks the coordinator about the transaction."),
         EventKind::BatchReleased { broker: id, .. } => {
@@ -34,7 +34,7 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
             .span(offset(*from))
             .say(" to ")
             .span(offset(*to))
-            .say(", because nothing in between is for its program."),
+            .say(", because nothing in between is meant for its program."),
         _ => return None,
     })
 }
@@ -42,9 +42,9 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
 /// Which of the three counters brokers look at.
 pub(super) fn fencing(fences: Fences) -> String {
     let all = [
-        (fences.sequence, "a producer's sequence numbers"),
-        (fences.producer_epoch, "a producer's epoch"),
-        (fences.generation, "a group's generation"),
+        (fences.sequence, "sequence numbers"),
+        (fences.producer_epoch, "producer epochs"),
+        (fences.generation, "group generations"),
     ];
     let ignored: Vec<&str> = all.into_iter().filter(|(looks, _)| !looks).map(|(_, what)| what).collect();
     match ignored.as_slice() {
@@ -59,7 +59,7 @@ pub fn promise_words(promise: Promise) -> &'static str {
     match promise {
         Promise::NoDuplicate => "no order has two results",
         Promise::NoLoss => "no order is skipped",
-        Promise::NoTornTransaction => "a result only counts with its committed offset",
+        Promise::NoTornTransaction => "a result and its offset are committed together",
         Promise::NoDirtyRead => "nobody reads what was aborted",
     }
 }
@@ -78,10 +78,10 @@ fn turned(who: Sentence, is: &Transacting) -> Sentence {
         ProducerStep::Aborting => who.say(" aborts its transaction."),
         // This error only says that it has to abort. The reply before it has the reason.
         ProducerStep::AbortableError(TransactionError::TransactionAbortable) => {
-            who.say(" can only abort its transaction now.")
+            who.say(" now has to abort its transaction.")
         }
         ProducerStep::AbortableError(why) => {
-            who.say(" can only abort its transaction now: ").noun(Noun::Danger, why.name()).say(".")
+            who.say(" now has to abort its transaction: ").noun(Noun::Danger, why.name()).say(".")
         }
         ProducerStep::FatalError(why) => {
             who.say(" can't continue: ").noun(Noun::Danger, why.name()).say(". Its program has to end.")
@@ -95,14 +95,14 @@ fn coordinated_turned(at: Sentence, id: &str, is: &CoordinatedTransaction) -> Se
     match metadata.state {
         TransactionState::Empty if metadata.producer.epoch.0 < 0 => of_id(at.say(" now coordinates ")).say("."),
         TransactionState::Empty => {
-            of_id(at.say(" gives ")).say(" ").noun(Noun::Data, identity(metadata.producer)).say(".")
+            of_id(at.say(" assigns ").noun(Noun::Data, identity(metadata.producer)).say(" to ")).say(".")
         }
         TransactionState::Ongoing => of_id(at.say(" notes that ")).say(" has a transaction open."),
         TransactionState::PrepareCommit => {
-            of_id(at.say(" has decided: ")).say("'s transaction is committed. Each of its partitions gets a marker.")
+            of_id(at.say(" has decided to commit ")).say("'s transaction. Each partition gets a marker.")
         }
         TransactionState::PrepareAbort => {
-            of_id(at.say(" has decided: ")).say("'s transaction is aborted. Each of its partitions gets a marker.")
+            of_id(at.say(" has decided to abort ")).say("'s transaction. Each partition gets a marker.")
         }
         TransactionState::CompleteCommit | TransactionState::CompleteAbort => {
             of_id(at.say(" notes that ")).say("'s transaction is over. Every partition has its marker.")
@@ -117,7 +117,7 @@ pub(super) fn label(body: &Body) -> String {
         Body::Transaction { id, said } => match &**said {
             TransactionRequest::InitProducerId(_) => format!("I am {id}"),
             TransactionRequest::AddPartitions { .. } => "add this partition".to_owned(),
-            TransactionRequest::VerifyPartition { .. } => "is it in there?".to_owned(),
+            TransactionRequest::VerifyPartition { .. } => "partition added?".to_owned(),
             TransactionRequest::EndTxn(end) if end.aborts => "abort".to_owned(),
             TransactionRequest::EndTxn(_) => "commit".to_owned(),
         },
@@ -146,7 +146,7 @@ fn in_words(name: &str) -> String {
 pub(super) fn refused(refusal: Refusal) -> String {
     match refusal {
         Refusal::NotTransactional(id) => {
-            format!("producer {id} has no transactional id; add one that has, with `producer p9 transactional.id=x1`")
+            format!("producer {id} has no transactional id; add a producer with one: `producer p9 transactional.id=x1`")
         }
         Refusal::NotNow(id, step) => not_now(id, step),
         _ => String::from(
@@ -159,16 +159,16 @@ pub(super) fn refused(refusal: Refusal) -> String {
 fn not_now(id: ProducerIndex, step: ProducerStep) -> String {
     match step {
         ProducerStep::Uninitialized => {
-            format!("the program of producer {id} has ended; start another with `producer {id} transactional.id=x1`")
+            format!("producer {id}'s program has ended; start another with `producer {id} transactional.id=x1`")
         }
         ProducerStep::Initializing => format!("producer {id} is still waiting for its producer id; `wait 100` first"),
         ProducerStep::Ready => format!("producer {id} has no transaction open; use `transaction {id} begin` first"),
-        ProducerStep::InTransaction => format!("producer {id} has a transaction open already"),
+        ProducerStep::InTransaction => format!("producer {id} already has a transaction open"),
         ProducerStep::Committing | ProducerStep::Aborting => {
             format!("producer {id} is still ending its last transaction; `wait 100` first")
         }
         ProducerStep::AbortableError(why) => {
-            format!("producer {id} can only abort its transaction now ({}); use `transaction {id} abort`", why.name())
+            format!("producer {id} has to abort its transaction ({}); use `transaction {id} abort`", why.name())
         }
         ProducerStep::FatalError(why) => {
             format!("producer {id} can't continue ({}); use `crash {id}`, and start it again", why.name())
@@ -191,7 +191,7 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
     // A phone has room for one line, so the counter that matters to this producer comes first.
     let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
     let lines = match producer.settings.transactional_id {
-        Some(whose) => [format!("{epoch} of {whose}"), id],
+        Some(whose) => [format!("{epoch} for {whose}"), id],
         None if producer.sequences.next > 0 => [format!("{id}, sequence {}", producer.sequences.next - 1), epoch],
         None => [id, epoch],
     };

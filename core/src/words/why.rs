@@ -24,13 +24,13 @@ fn it(id: BrokerId) -> Sentence {
 pub fn question(question: Question) -> Sentence {
     let say = Sentence::new().say("Why ");
     match question {
-        Question::NotAcknowledged(record) => say.say("is record ").noun(Noun::Data, record).say(" not acknowledged?"),
+        Question::NotAcknowledged(record) => say.say("isn't record ").noun(Noun::Data, record).say(" acknowledged?"),
         Question::NotReadable { at, offset: asked } => {
             say.say("can't anyone read offset ").span(offset(asked)).say(" on ").span(broker(at)).say("?")
         }
-        Question::MarkStands => say.say("doesn't the ").span(high_watermark()).say(" move?"),
+        Question::MarkStands => say.say("isn't the ").span(high_watermark()).say(" moving?"),
         Question::ReadsNothing(id) => {
-            say.say("doesn't ").span(endpoint(Endpoint::Consumer(id))).say(" get any records?")
+            say.say("isn't ").span(endpoint(Endpoint::Consumer(id))).say(" getting any records?")
         }
         Question::NotInSync(id) => say.say("isn't ").span(broker(id)).say(" in the ISR?"),
         Question::NoLeader => say.say("does the partition have no leader?"),
@@ -54,7 +54,7 @@ fn it_has(question: Question) -> &'static str {
         Question::NotAcknowledged(_) => "it is acknowledged.",
         Question::NotReadable { .. } => "it is readable.",
         Question::MarkStands => "it has moved.",
-        Question::ReadsNothing(_) => "it has got some.",
+        Question::ReadsNothing(_) => "it has received records.",
         Question::NotInSync(_) => "it is in the ISR.",
         Question::NoLeader => "it has one.",
         Question::Fenced(_) => "it isn't fenced.",
@@ -69,17 +69,17 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
         Reason::InTheOpenBatch => say.say("it is still in its producer's open batch, so no broker has it."),
         Reason::WillBeSentAgain => say.say("its batch failed and will be sent again."),
         Reason::InFlight { waiting, leader, .. } => say
-            .say("its producer is waiting for the replies to ")
+            .say("its producer is waiting for ")
             .noun(Noun::Data, waiting)
-            .say(if *waiting == 1 { " request to " } else { " requests to " })
+            .say(if *waiting == 1 { " reply from " } else { " replies from " })
             .span(broker(*leader))
-            .say(", and sends nothing more until it has one."),
+            .say(", and won't send anything more until one arrives."),
         Reason::OnTheWay(message) => {
             let what = if message.kind.is_answer() { "'s reply" } else { "'s request" };
             of(message.from).say(what).say(" hasn't reached ").span(endpoint(message.to)).say(" yet.")
         }
         Reason::WithOthers(partition) => say
-            .say("it is stored, but the broker answers the whole request at once, and ")
+            .say("it is stored, but the broker sends one reply for the whole request, and ")
             .noun(Noun::Data, partition_name(*partition))
             .say(" isn't done yet."),
         Reason::NoAnswerWanted => {
@@ -96,7 +96,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             .say(". The request will be refused."),
         Reason::LedBefore { broker: id, epoch, now } => {
             let led = it(*id).say(" led in epoch ").noun(Noun::Data, epoch).say(" and doesn't know yet that epoch ");
-            led.noun(Noun::Data, now).say(" has begun. Nothing written to it is confirmed.")
+            led.noun(Noun::Data, now).say(" has begun. Nothing written to this broker will be acknowledged.")
         }
         Reason::NoOffset(consumer) => of(Endpoint::Consumer(*consumer))
             .say(" has stopped. It had no offset to read from, and ")
@@ -109,14 +109,14 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             };
             unended.span(offset(*begins)).say(match by {
                 Some(_) => ", isn't over. Consumers that only read committed records can't get past it.",
-                None => ", and its coordinator knows nothing of it, so no marker will ever end it. It hangs.",
+                None => ", but its coordinator doesn't know about it, so no marker will ever end it. It is hanging.",
             })
         }
         Reason::OffsetUnstable(consumer) => say
             .say("the offset where ")
             .span(endpoint(Endpoint::Consumer(*consumer)))
-            .say(" continues is part of a transaction that isn't over."),
-        Reason::NotPolled => say.say("there are records to read, but it hasn't polled since."),
+            .say(" should resume is part of a transaction that is still open."),
+        Reason::NotPolled => say.say("there are records to read, but the consumer hasn't polled for them yet."),
         _ => return None,
     })
 }
@@ -133,7 +133,7 @@ fn became(say: Sentence, fate: Fate) -> Sentence {
             let only = say.say("Only ").span(broker(id)).say(" has the record, at offset ").span(offset(offset_of));
             only.say(", but it isn't the leader")
         }
-        Fate::Nowhere => say.say("The record is in no log"),
+        Fate::Nowhere => say.say("The record isn't in any log"),
     }
     .say(".")
 }
@@ -160,9 +160,9 @@ fn of_offsets(reason: &Reason) -> Option<Sentence> {
         }
         Reason::NotInLeadersLog { broker: id, leader } => say
             .span(broker(*leader))
-            .say(" leads and doesn't have it there, so ")
+            .say(" is the leader and doesn't have the record at that offset, so ")
             .span(broker(*id))
-            .say(" will delete it once it follows."),
+            .say(" will delete it after becoming a follower."),
         Reason::AllCommitted => say.say("everything in the log is already committed."),
         _ => return None,
     })
@@ -170,7 +170,7 @@ fn of_offsets(reason: &Reason) -> Option<Sentence> {
 
 fn mark_below(wanted: Offset, mark: Offset, held_by: Option<Held>) -> Sentence {
     let waits = Sentence::new().say("the ").span(high_watermark()).say(" is ").span(offset(mark));
-    let waits = waits.say(" and must reach ").span(offset(wanted)).say(". It is waiting for ");
+    let waits = waits.say(" and must reach ").span(offset(wanted)).say(". The leader is waiting for ");
     match held_by {
         Some(Held { broker: id, log_end: Some(known) }) => {
             waits.span(broker(id)).say(" to ask for an offset after ").span(offset(known)).say(".")
@@ -194,7 +194,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
         Reason::NotCaughtUp { broker: id, end, registered_at } => it(*id)
             .say(" has to replay the metadata up to its own registration, at offset ")
             .span(offset(*registered_at))
-            .say(". It is at offset ")
+            .say(". So far it has reached offset ")
             .span(offset(*end))
             .say("."),
         Reason::HeartbeatDue(id) => it(*id).say(" is ready. The controller will learn that from its next heartbeat."),
@@ -203,7 +203,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
         }
         Reason::LeaderHasNotHeard(id) => it(*id).say(" is the new leader, but doesn't know it yet."),
         Reason::NobodyFit { would_do } => say
-            .say("no broker that is up is known to have every committed record. Bring back broker ")
+            .say("no running broker is known to have every committed record. Bring back broker ")
             .noun(Noun::Data, one_of(would_do))
             .say("."),
         Reason::NobodyCertain { must_return } => say
@@ -211,7 +211,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
             .say(if must_return.len() == 1 { "broker " } else { "brokers " })
             .noun(Noun::Data, list_of(must_return))
             .say(if must_return.len() == 1 { " is back" } else { " are back" })
-            .say(", the last known leader takes over with what it has."),
+            .say(", the last known leader will take over with whatever it has."),
         _ => return None,
     })
 }
@@ -229,7 +229,7 @@ fn of_members(reason: &Reason) -> Option<Sentence> {
         Reason::IsFenced(id) => it(*id).say(" is fenced, and a fenced broker can't be in the ISR."),
         Reason::ShuttingDown(id) => it(*id).say(" is stopping."),
         Reason::LeaderHasNotSeen { leader, broker: id } => {
-            it(*leader).say(" leads, and doesn't know yet that ").span(broker(*id)).say(" is back.")
+            it(*leader).say(" is the leader, but doesn't know yet that ").span(broker(*id)).say(" is back.")
         }
         Reason::LacksCommitted { broker: id, end, mark } => it(*id)
             .say(" is behind. It has everything before offset ")
@@ -242,17 +242,15 @@ fn of_members(reason: &Reason) -> Option<Sentence> {
         Reason::BelowEpochStart { broker: id, end, start } => it(*id)
             .say(" is behind. It has everything before offset ")
             .span(offset(*end))
-            .say(", but the leader's epoch began at ")
+            .say(", but the leader's epoch began at offset ")
             .span(offset(*start))
             .say("."),
-        Reason::MustFetch(id) => it(*id).say(" will join with its next fetch."),
+        Reason::MustFetch(id) => it(*id).say(" will join the ISR on its next fetch."),
         Reason::Proposed(id) => {
             let asked = say.say("the leader has asked the controller to let ").span(broker(*id));
-            asked.say(" join, and is waiting for the answer.")
+            asked.say(" join, and is waiting for the reply.")
         }
-        Reason::OtherChangeProposed => {
-            say.say("the leader is still waiting for the answer to another change of the ISR.")
-        }
+        Reason::OtherChangeProposed => say.say("the leader is still waiting for the reply to another ISR change."),
         _ => return None,
     })
 }
@@ -287,27 +285,27 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
         Obstacle::Parked { request, until } => say
             .say("the request ")
             .noun(Noun::Data, request)
-            .say(" waits at ")
+            .say(" will wait at ")
             .span(endpoint(request.to))
             .say(format!(" until {} at the latest.", at(until))),
         Obstacle::AwaitsAnswer { request, until } => of(request.from)
             .say(" is waiting for the reply to ")
             .noun(Noun::Data, request)
-            .say(format!(", which was lost. It gives up at {}.", at(until))),
+            .say(format!(", which was lost. It will give up at {}.", at(until))),
         Obstacle::Pauses { who, until } => of(who).say(format!(" will retry at {}.", at(until))),
         Obstacle::NotAsked { who, kind } => of(who).say(match kind {
-            MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch => " hasn't fetched since.",
-            MessageKind::BrokerRegistration => " hasn't asked to be registered.",
-            MessageKind::BrokerHeartbeat => " hasn't sent a heartbeat since.",
-            MessageKind::FetchMetadata => " hasn't fetched the metadata since.",
+            MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch => " hasn't sent its next fetch yet.",
+            MessageKind::BrokerRegistration => " hasn't tried to register yet.",
+            MessageKind::BrokerHeartbeat => " hasn't sent its next heartbeat yet.",
+            MessageKind::FetchMetadata => " hasn't fetched the latest metadata yet.",
             MessageKind::AlterPartition => " hasn't asked the controller again.",
-            _ => " hasn't asked.",
+            _ => " hasn't sent its request yet.",
         }),
         Obstacle::FormerStart { broker: id, until } => say
-            .say("the controller counts ")
+            .say("the controller considers ")
             .span(broker(id))
-            .say(format!("'s previous process as alive until {}, so its id is still taken.", at(until))),
-        Obstacle::Busy { who, until } => of(who).say(format!(" continues at {}.", at(until))),
+            .say(format!("'s previous process alive until {}, so its id is still taken.", at(until))),
+        Obstacle::Busy { who, until } => of(who).say(format!(" will resume at {}.", at(until))),
         Obstacle::AwaitsNews(end) => of(end).say(" was refused, and is waiting for new metadata. There is none yet."),
         Obstacle::Electing => say.say("the controllers are electing a leader among themselves."),
         Obstacle::Committing => say.say("this change hasn't reached a majority of the controllers yet."),

@@ -241,7 +241,7 @@ impl std::fmt::Display for NotUnderstood {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let NotUnderstood { name, found, expected } = self;
         if expected.is_empty() {
-            return write!(f, "{name}={found}: there is no such knob");
+            return write!(f, "{name}={found}: there is no such setting");
         }
         write!(f, "{name}={found}: expected {}", expected.join(", "))
     }

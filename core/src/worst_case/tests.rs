@@ -74,7 +74,7 @@ fn what_a_link_says_wrongly_is_said_and_left_as_it_was() {
     assert_eq!((asked.knobs.acks, asked.knobs.replicas), (Asked::default().knobs.acks, 1));
     let said: Vec<String> = problems.iter().map(ToString::to_string).collect();
     let expected =
-        ["acks=2: expected 0, 1, all", "min.insync.replicas=2: expected 1", "ackz=all: there is no such knob"];
+        ["acks=2: expected 0, 1, all", "min.insync.replicas=2: expected 1", "ackz=all: there is no such setting"];
     assert_eq!(said, expected);
 }
 

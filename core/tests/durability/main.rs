@@ -294,8 +294,8 @@ fn parts(question: &Question, run: &[(Action, State)], turn: Turn) -> Option<Str
 fn the_guard_that_says_no_is_named_with_its_step() {
     let base = Knobs::default();
     let to_mark = Knobs { truncation: TruncationRule::ToHighWatermark, elr: false, ..base };
-    let names_last = "it doesn\u{2019}t cut at its high watermark, 0. It fetches, and names epoch 0";
-    let asks_first = "it doesn\u{2019}t cut at its high watermark, 0. It first asks where epoch 0 ended";
+    let names_last = "it doesn\u{2019}t truncate at its high watermark, 0. It fetches, and names epoch 0";
+    let asks_first = "it doesn\u{2019}t truncate at its high watermark, 0. It first asks where epoch 0 ended";
     for (knobs, turn, expected) in [
         (
             Knobs { acks: Acks::Leader, ..base },

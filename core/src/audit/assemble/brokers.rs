@@ -25,7 +25,7 @@ impl<'a> Brokers<'a> {
                 _ if said.value.contains(['$', '{']) => notes.at(said.place, "Skipped a placeholder for a rack."),
                 Some(id) => {
                     if racks.insert(id, rack.clone()).is_some_and(|before| before != rack) {
-                        notes.at(said.place, format!("Broker {id} had another rack earlier. This one is used."));
+                        notes.at(said.place, format!("Broker {id} had a different rack earlier. The new one is used."));
                     }
                 }
                 None if facts.broker_ids.is_empty() => _ = zones.insert(rack),
@@ -45,7 +45,7 @@ impl<'a> Brokers<'a> {
         topic.design.cluster.brokers = racks.iter().map(|&(id, rack)| Broker { id, zone: zone(rack) }).collect();
         topic.design.cluster.rack_aware = is_aware;
         if !self.zones.is_empty() {
-            topic.assumed.push(format!("No racks other than {} are assumed.", listed(&self.zones)));
+            topic.assumed.push(format!("The cluster is assumed to have no racks besides {}.", listed(&self.zones)));
             topic.guessed.push(Knob::Zones);
         } else if self.racks.is_empty() {
             topic.assumed.push("The input names no racks, so all brokers are assumed to be in one zone.".to_owned());

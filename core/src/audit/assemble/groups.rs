@@ -74,7 +74,7 @@ fn read(name: &str, of: &GroupFacts, notes: &mut Notes) -> (Group, String) {
         (members == 0, "have one consumer"),
         (of.settings.is_empty() && of.rebalance.is_none(), "rebalance eagerly"),
         (of.settings.is_empty(), "poll with the default settings"),
-        (!group.is_static && !of.static_members.is_empty(), "have no static members (only some are)"),
+        (!group.is_static && !of.static_members.is_empty(), "have no static members (since not all are static)"),
         (true, "commit after the work"),
     ];
     let assumed = listed(assumed.into_iter().filter_map(|(applies, words)| applies.then_some(words)));

@@ -44,7 +44,7 @@ pub(super) fn topics(facts: &Facts, notes: &mut Notes) -> Vec<Topic> {
         ..TopicFacts::default()
     };
     if named.is_empty() && says_anything(facts) {
-        shared.assumed.insert(0, "The input names no topic, so this one is an example.".to_owned());
+        shared.assumed.insert(0, "The input names no topic, so an example topic is shown.".to_owned());
         named.insert("example", &example);
     } else {
         for (name, said) in &facts.nameless {

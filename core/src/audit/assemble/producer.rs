@@ -22,11 +22,11 @@ pub(super) fn add(topic: &mut Topic, facts: &Facts, notes: &mut Notes) {
             let differs =
                 |other: &Producer| Producer { partitioner: producer.partitioner, ..other.clone() } != *producer;
             if all.iter().any(|(of, other)| !is_transactional(of) && differs(other)) {
-                notes.at(of.place, "The producers differ. This one is used, because no other is less safe.");
+                notes.at(of.place, "The producers differ. This one is used, because it is the riskiest.");
             }
             topic.design.producer = producer.clone();
             let client = if of.is_librdkafka { "librdkafka" } else { "the Java client, 4.0 or later" };
-            format!("The producer in the input is assumed to write here, with keys, using {client}.")
+            format!("The producer in the input is assumed to write to this topic, with keys, using {client}.")
         }
         None => "Producers are assumed to use keys and the Java client's defaults: acks=all, with idempotence.".into(),
     };

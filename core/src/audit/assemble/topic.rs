@@ -34,7 +34,7 @@ pub(super) fn add(
         |knob: &Knob| of.described.as_ref().is_some_and(|shown| !of.is_old && !shown.contains_key(knob.name()));
     let inherited = defaults.get(Knob::MinInSync.name()).filter(|said| said.value != "1");
     if let Some(said) = inherited.filter(|_| is_left_out(&Knob::MinInSync)) {
-        notes.at(said.place, "This value is used, but a topic's description doesn't list it. Is it in effect?");
+        notes.at(said.place, "The audit uses this value, but a topic's description omits it. Is it in effect?");
     }
     let cleanup = topic.design.topic.cleanup;
     open.retain(|knob| match knob {
@@ -66,7 +66,7 @@ fn own<'a>(of: &'a TopicFacts, name: &str, notes: &mut Notes) -> Option<&'a Said
     if let (Some(one), Some(other), Some(last)) = (described, configured, last)
         && !one.value.eq_ignore_ascii_case(&other.value)
     {
-        notes.at(last.place, format!("An earlier output has another value for {name}. This one is used."));
+        notes.at(last.place, format!("An earlier output has a different value for {name}. The later value is used."));
     }
     last.or(created.filter(|_| of.described.is_none()))
 }
@@ -99,13 +99,13 @@ fn add_replicas(
         let thinnest = of.partitions.values().min_by_key(|partition| partition.replicas.len());
         if let Some(thinnest) = thinnest.filter(|_| is_stated && fewest != design.topic.replication_factor) {
             let has = count(fewest, "full replica");
-            notes.at(thinnest.place, format!("This partition has {has}, so that is used as the replication factor."));
+            notes.at(thinnest.place, format!("This partition has {has}, so that is taken as the replication factor."));
         }
         design.topic.replication_factor = fewest;
         open.retain(|knob| *knob != Knob::ReplicationFactor);
     }
     if partitions > PARTITIONS_MOST.into() {
-        assumed.push(format!("The canvas shows only {}, and places them itself.", count(PARTITIONS_MOST, "partition")));
+        assumed.push(format!("The canvas shows only {} and places them itself.", count(PARTITIONS_MOST, "partition")));
     } else if replicas.len() == partitions {
         design.topic.assignment = replicas;
     } else if is_shown {

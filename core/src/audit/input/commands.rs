@@ -67,7 +67,7 @@ impl Reader<'_> {
             "topics" if has("create") && next == Some(Kind::Failure) => {}
             "topics" if has("create") => return self.create(value("--topic")?, words),
             "topics" | "configs" if has("alter") || has("delete") => {
-                self.skip_output("This change wasn't applied. Add the output of --describe from after it.");
+                self.skip_output("The audit skipped this change. Run --describe again and add its output.");
             }
             "features" if elr_level.is_some() && !has("dry-run") => self.facts.elr = Some(elr_level == Some("=1")),
             _ if next.is_none_or(|next| next == Kind::Command) => {

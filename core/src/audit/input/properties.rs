@@ -58,7 +58,7 @@ impl Reader<'_> {
                 // Right below a topic's heading, it is an entry whose other columns were cut away.
                 let configured = self.facts.topics.get(topic).and_then(|topic| topic.configured.as_ref());
                 if configured.is_none_or(Settings::is_empty) {
-                    self.note("This line has no `sensitive=`, so it was read as a property, not as the topic's.");
+                    self.note("This line has no `sensitive=`, so it was read as a property, not as a topic setting.");
                 }
                 self.within = Within::Nothing;
             }

@@ -17,14 +17,14 @@ pub(super) struct L0Args {
     /// The module: `KafkaTruncateToHighWatermark`, `Kip101`, `Kip279`, `Kip320FirstTry`, `Kip320`.
     #[arg(long, value_parser = spec, required_unless_present = "oracle", requires = "constants")]
     spec: Option<Spec>,
-    /// How large: `Replicas=3;LogSize=2;MaxRecords=2;MaxLeaderEpoch=2`. Add `;SYMMETRY=Permutations(Replicas)` to count
-    /// states that differ only in which replica is which as one.
+    /// The model's size, such as `Replicas=3;LogSize=2;MaxRecords=2;MaxLeaderEpoch=2`. Add
+    /// `;SYMMETRY=Permutations(Replicas)` to merge states that differ only in which replica is which.
     #[arg(long, value_parser = constants, required_unless_present = "oracle", requires = "spec")]
     constants: Option<Constants>,
     /// Print a shortest run that breaks this invariant.
     #[arg(long, value_parser = invariant, value_name = "INVARIANT", requires = "spec")]
     trace: Option<Invariant>,
-    /// Files of states or of levels that TLC has counted: every row is counted again and compared.
+    /// Files with TLC's counts of states or levels. Every row is recounted and compared.
     #[arg(long, num_args = 1.., value_name = "FILE", conflicts_with_all = ["spec", "constants"])]
     oracle: Vec<PathBuf>,
 }

@@ -87,7 +87,7 @@ pub(super) fn run(files: &[PathBuf], streams: &mut Streams<'_>) -> io::Result<Ex
             }
         }
     }
-    writeln!(streams.out, "{equal} of {rows} rows equal")?;
+    writeln!(streams.out, "{equal} of {rows} rows match")?;
     Ok(if equal < rows { exit.max(Exit::Problems) } else { exit })
 }
 

@@ -26,7 +26,7 @@ pub(super) struct QuestionArgs {
     /// `unclean.leader.election.enable`
     #[arg(long, default_value_t = false, action = clap::ArgAction::Set)]
     unclean: bool,
-    /// How a replica deletes what its leader lacks: high-watermark, kip-101, kip-279 or kip-320.
+    /// How a replica truncates records that its leader doesn't have: high-watermark, kip-101, kip-279 or kip-320.
     #[arg(long, value_parser = truncation, default_value = "kip-320")]
     truncation: TruncationRule,
     /// Eligible leader replicas (KIP-966).
@@ -40,28 +40,28 @@ pub(super) struct QuestionArgs {
     initial_isr: Option<u8>,
     #[arg(long, default_value_t = 3)]
     max_faults: u8,
-    /// How many records are written at most.
+    /// The maximum number of records to write.
     #[arg(long, default_value_t = 1)]
     records: u8,
-    /// How many leader epochs there are at most.
+    /// The maximum number of leader epochs.
     #[arg(long, default_value_t = 4)]
     epochs: u8,
     /// The harm to look for: lost, gone or diverged.
     #[arg(long, value_parser = harm, default_value = "lost")]
     find: Harm,
-    /// Leave a guard of the protocol out, to see what it is for.
+    /// Leave out one of the protocol's guards, to see what it is for.
     #[arg(long, value_parser = guard, value_name = "GUARD")]
     without: Vec<Guard>,
-    /// A kind of fault that does not happen: crash, power-loss, fence, drop-follower or elect-preferred.
+    /// A kind of fault to leave out: crash, power-loss, fence, drop-follower or elect-preferred.
     #[arg(long, value_parser = fault, value_name = "FAULT")]
     without_fault: Vec<Fault>,
-    /// Search again with each setting changed, and without each kind of fault, for what would have saved the record.
+    /// Search again with each setting changed, and without each kind of fault, to see what would have saved the record.
     #[arg(long)]
     what_if: bool,
     /// Print the answer as JSON.
     #[arg(long, conflicts_with = "script")]
     json: bool,
-    /// Print the run as a script of commands, as a world has played it.
+    /// Print the run as a script of commands, as the simulator played it.
     #[arg(long)]
     script: bool,
 }

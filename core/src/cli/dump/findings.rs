@@ -30,7 +30,7 @@ pub(super) fn dump(file: &File, name: &str, out: &mut dyn Write, report: &mut Re
     }
     match inspector.totals().untold {
         0 => Ok(()),
-        more => writeln!(out, "{}: and {more} more of the same kinds", report.name),
+        more => writeln!(out, "{}: and {more} more like these", report.name),
     }
 }
 

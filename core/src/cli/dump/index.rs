@@ -45,7 +45,7 @@ pub(super) fn dump(
             mismatches.insert(offset, in_log);
             // Older versions wrote another offset of the batch, or a later one. A look-up finds its record too.
             if offset < first && *entry != [0; OFFSET_ENTRY_BYTES] {
-                let place = format!("the last of the batch at position {position}");
+                let place = format!("the last offset in the batch at position {position}");
                 report.tell(format_args!("byte {at}: offset: found {offset}, expected {in_log}, {place}"))?;
             }
         }

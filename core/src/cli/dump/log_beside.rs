@@ -49,16 +49,16 @@ impl fmt::Display for IndexStops {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             IndexStops::NoFile { suffix } => {
-                write!(f, "folder: found no {suffix} beside it, expected the segment's own")
+                write!(f, "folder: found no {suffix} beside it, expected one for this segment")
             }
             IndexStops::OutsideLog { at, position, log_bytes } => {
                 write!(f, "byte {at}: position: found {position}, expected 0 to {log_bytes}, the size of the log")
             }
             IndexStops::NoBatch { at, position } => {
-                write!(f, "byte {at}: position: found {position}, expected where a whole batch of the log begins")
+                write!(f, "byte {at}: position: found {position}, expected the start of a complete batch in the log")
             }
             IndexStops::InLog(problem) => write!(f, "in the log beside it: {problem}"),
-            IndexStops::Unreadable { at, why } => write!(f, "in the log beside it: byte {at}: cannot read on: {why}"),
+            IndexStops::Unreadable { at, why } => write!(f, "in the log beside it: byte {at}: cannot continue: {why}"),
         }
     }
 }

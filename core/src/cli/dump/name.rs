@@ -60,7 +60,7 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Refusal::Unknown => {
-                "file name: ignored, found no known kind, expected .log, .checkpoint, .index, .timeindex, \
+                "file name: ignored, found an unknown extension, expected .log, .checkpoint, .index, .timeindex, \
                  .txnindex or .snapshot"
             }
             Refusal::NoOffset => "file name: found no offset, expected a number before the first dot",

@@ -42,9 +42,9 @@ impl fmt::Display for DumpProblem {
             DumpProblem::Tail { at, bytes } => {
                 write!(f, "byte {at}: tail: found {bytes} bytes that aren't a full batch, expected the end of the file")
             }
-            DumpProblem::Unreadable { at, why } => write!(f, "byte {at}: cannot read on: {why}"),
+            DumpProblem::Unreadable { at, why } => write!(f, "byte {at}: cannot continue: {why}"),
             DumpProblem::OffsetBack { at, found, after } => {
-                write!(f, "byte {at}: offset: found {found}, expected one above {after}")
+                write!(f, "byte {at}: offset: found {found}, expected an offset after {after}")
             }
             DumpProblem::Record { at, offset, problem } => write!(f, "byte {at}, offset {offset}, {problem}"),
         }

@@ -87,7 +87,7 @@ impl Check {
         let Some(batch) = batch.filter(|_| found == entry.offset) else {
             errors.not_found.push((entry.offset, found));
             let place = at + 8;
-            return Ok(Some(format!("byte {place}: offset: found {}, expected the last of a batch", entry.offset)));
+            return Ok(Some(format!("byte {place}: offset: found {}, expected a batch's last offset", entry.offset)));
         };
         let max_ms = max_timestamp_ms(&batch)?;
         if before_ms >= entry.timestamp_ms {
@@ -99,7 +99,7 @@ impl Check {
         errors.mismatches.push((entry.timestamp_ms, max_ms));
         // Compaction takes records and leaves the header as it was: an index may be right where the tool complains.
         let (found, expected) = (entry.timestamp_ms, stated_max_timestamp_ms(&batch).unwrap_or(max_ms));
-        let complaint = format!("byte {at}: timestamp: found {found}, expected {expected}, the largest of the batch");
+        let complaint = format!("byte {at}: timestamp: found {found}, expected {expected}, the batch's largest");
         Ok(Some(complaint).filter(|_| found != expected))
     }
 }

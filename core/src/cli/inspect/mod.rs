@@ -23,8 +23,8 @@ pub(super) use files::now_ms;
 /// The command's arguments.
 #[derive(Debug, Args)]
 pub struct InspectArgs {
-    /// A partition's folder, like orders-0; or two to compare: leader and follower, before and after a cleaning. A
-    /// single .log or .checkpoint file will do too. Or a broker's whole data folder, for a line about each partition.
+    /// A partition's folder, like orders-0, or a single .log or .checkpoint file. Give two folders to compare them
+    /// (leader and follower, or before and after cleaning), or a broker's data folder to get one line per partition.
     #[arg(required = true, num_args = 1..=2)]
     folders: Vec<PathBuf>,
     /// Print one JSON object instead.
@@ -55,7 +55,7 @@ pub(super) fn run(args: &InspectArgs, streams: &mut Streams<'_>) -> io::Result<E
             Ok(Given::DataFolder) if args.folders.len() == 1 && args.export.is_none() => {
                 return data_folder::run(path, args.json, streams);
             }
-            Ok(Given::DataFolder) => "found a broker's data folder, expected a partition's folder in it".to_owned(),
+            Ok(Given::DataFolder) => "found a broker's data folder, expected one of its partition folders".to_owned(),
             Ok(Given::Nothing(why)) => why,
             Err(error) => format!("cannot read: {error}"),
         };
@@ -162,7 +162,7 @@ fn beside(name: &str) -> Option<&'static str> {
         "index" => "an offset index",
         "timeindex" => "a time index",
         "txnindex" => "an index of aborted transactions",
-        "snapshot" => "a snapshot of producers",
+        "snapshot" => "a producer snapshot",
         _ => return None,
     })
 }

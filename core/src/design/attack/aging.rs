@@ -75,7 +75,7 @@ pub(super) fn absence(sizing: &Sizing, hours: u16) -> Trial {
     ];
     let (knob, why) = match expires(sizing, hours) {
         true => (Knob::Retention, format!("Records are deleted after {}, read or not", retention(sizing))),
-        false => (Knob::Cleanup, "Compaction keeps only the last record of each key".to_owned()),
+        false => (Knob::Cleanup, "Compaction deletes each key's older records".to_owned()),
     };
     let verdict =
         Verdict::broken(Part::Topic, knob, format!("{why}, so a consumer that is away for {long} misses some."));

@@ -21,7 +21,7 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
     let (group, name) = (&groups[place], &groups[place].name);
     if sizing.lag_growth(group) == 0 {
         return calculated(&format!(
-            "At the peak, the busiest consumer is {} busy, in the {name} group.",
+            "At the peak, the busiest consumer (in the {name} group) is {} busy.",
             percent(busy(&place))
         ));
     }
@@ -75,7 +75,7 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
 /// More brokers only help if there are partitions for them.
 fn too_small(sizing: &Sizing, says: String) -> Verdict {
     match sizing.partitions_in_use() < sizing.design.cluster.brokers.len() {
-        true => Verdict::broken(Part::Topic, Knob::Partitions, format!("{says} Some brokers lead nothing.")),
+        true => Verdict::broken(Part::Topic, Knob::Partitions, format!("{says} Some brokers lead no partition.")),
         false => Verdict::broken(Part::Cluster, Knob::Brokers, says),
     }
 }
@@ -92,14 +92,14 @@ pub(super) fn fits(sizing: &Sizing) -> Verdict {
     if used > size.disk_bytes() {
         return too_small(
             sizing,
-            format!("The fullest broker needs {needs} of disk and has {disk}. Add capacity, or store less."),
+            format!("The fullest broker needs {needs} of disk but has {disk}. Add capacity, or store less."),
         );
     }
     if sizing.network() > size.network() {
         return too_small(
             sizing,
             format!(
-                "At the peak, the busiest broker needs {moves}/s of network and has {network}/s. Add capacity, or \
+                "At the peak, the busiest broker needs {moves}/s of bandwidth but has {network}/s. Add capacity, or \
                  send fewer bytes."
             ),
         );
@@ -165,7 +165,7 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
     let steps = [
         "The record waits in its batch for linger.ms.",
         &format!("Then it is sent, and the producer waits for {whom}."),
-        &format!("That took {}, and the limit is {limit_ms} ms.", time(ms)),
+        &format!("That took {}, but the limit is {limit_ms} ms.", time(ms)),
     ];
     Verdict::broken(part, knob, says).shown_by(script, &steps)
 }

@@ -15,15 +15,15 @@ use crate::groups::member::MemberTurn;
 use crate::ids::ConsumerIndex;
 
 pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
-    judge(skips(sizing, place), "The lab crashed a consumer after each step of its work, and it skipped nothing.")
+    judge(skips(sizing, place), "The lab crashed a consumer after each step of its work. No record was skipped.")
 }
 
 /// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
 pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     let group = &sizing.design.groups[place];
     if sizing.ignores_repeats(group) {
-        let held = "The lab crashed a consumer after each step of its work. It skipped nothing, and the upsert makes \
-                    repeats harmless.";
+        let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
+                    makes repeats harmless.";
         return Work::Done(judge(skips(sizing, place), held));
     }
     if sizing.is_atomic(group) {
@@ -58,7 +58,7 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
 }
 
 fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
-    let says = "A consumer that commits first and then crashes never processes those records.".to_owned();
+    let says = "A consumer that commits first and then crashes skips the records it just polled.".to_owned();
     let steps = [
         "The consumer polls a record and commits its offset.",
         "It crashes before the work is done.",
@@ -110,7 +110,7 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
     let Some(members) = members else {
         return Verdict::unknown(&format!(
             "The canvas plays deployments of up to {MEMBERS_MOST} consumers and {PARTITIONS_MOST} partitions. Scene \
-             07 takes larger ones."
+             07 handles larger ones."
         ));
     };
     let restarts = Restarts::OneByOne { pause_ms: 10_000 };
@@ -127,12 +127,12 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
     let stopped_ms = rolled.stopped_ms.unsigned_abs() / u64::from(partitions);
     let (consumers, rebalances) = (count(members, "consumer"), count(rolled.rebalances, "rebalance"));
     let says = format!(
-        "Restarting {consumers} one by one takes {rebalances} and stops the average partition for {} in all.",
+        "Restarting {consumers} one by one takes {rebalances} and stops the average partition for {} in total.",
         time(stopped_ms)
     );
     if stopped_ms <= u64::from(seconds) * 1_000 {
         return Verdict::kept(format!(
-            "{says} Checked with one run, in which a restart takes 10 s and the work between polls 2 s."
+            "{says} Checked with one run, in which a restart takes 10 s and work between polls takes 2 s."
         ));
     }
     let knob = if group.rebalance == Rebalance::Eager && !group.is_static { Knob::Rebalance } else { Knob::Static };

@@ -50,7 +50,7 @@ fn lost_replies(sizing: &Sizing, says: &str) -> Verdict {
     ];
     let steps = [
         "The producer sends two records.",
-        "The connection breaks while it waits for a reply, so it sends again.",
+        "The connection breaks while it waits for a reply, so it resends.",
         "Without sequence numbers, the broker stores the retries as new records, in whatever order they arrive.",
     ];
     Verdict::broken(Part::Producer, Knob::Idempotence, says.to_owned()).shown_by(script, &steps)
@@ -98,7 +98,7 @@ fn goes_apart(sizing: &Sizing, by: &str) -> Option<(Knob, String)> {
     let values = || (0..key.values.unwrap_or(u64::MAX).min(VALUES_TRIED)).map(|number| key.value(number));
     let in_java = |value: &str| partition_for_key(value.as_bytes(), partitions);
     if !key.keeps_together(by) && values().any(|value| in_java(&value) != in_java(&key.value(0))) {
-        return Some((Knob::Key, format!("Keyed by {}, one {by}'s records go to different partitions", key.name)));
+        return Some((Knob::Key, format!("With the {} key, one {by}'s records go to different partitions", key.name)));
     }
     values().filter(|_| sizing.hashes_differ()).find_map(|value| {
         let (java, other) = (in_java(&value)?, librdkafka_partition(value.as_bytes(), partitions)?);

@@ -33,9 +33,9 @@ pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
     let Hit { name, partitions, .. } = &hit;
     let (left, have) = (count(hit.left(), "copy"), if *partitions == 1 { "has" } else { "have" });
     let (state, ends) = match hit.left() {
-        0 => ("no copy left".to_owned(), "The record can't be written, because there is no leader."),
+        0 => ("no copies left".to_owned(), "The record can't be written, because there is no leader."),
         _ if design.producer.acks == Acks::All => (
-            format!("{left} left, and a write needs {needed}"),
+            format!("{left} left, but a write needs {needed}"),
             "The leader refuses the record, because too few replicas are in sync.",
         ),
         _ => (

@@ -100,7 +100,7 @@ impl Search {
         match self {
             Search::Loss { inquiry, .. } if inquiry.bytes() > BYTES_MOST => {
                 let states = count(inquiry.states(), "state");
-                Some(Verdict::unknown(&format!("The search ran out of memory after {states} without a loss.")))
+                Some(Verdict::unknown(&format!("The search ran out of memory after {states} without finding a loss.")))
             }
             Search::Loss { inquiry, replicas } => (!inquiry.advance(512)).then(|| {
                 let mut verdict = loss(inquiry);
@@ -149,7 +149,7 @@ fn loss(inquiry: &Inquiry) -> Verdict {
 fn weakest(knobs: &Knobs, failures: u8) -> (Part, Knob, &'static str) {
     match knobs {
         Knobs { replicas: 1, .. } => {
-            (Part::Topic, Knob::ReplicationFactor, "Its only copy is gone when the power fails.")
+            (Part::Topic, Knob::ReplicationFactor, "Its only copy is lost when the power fails.")
         }
         Knobs { acks: Acks::Leader, .. } => {
             (Part::Producer, Knob::Acks, "With acks=1, the leader replies before any follower has a copy.")
@@ -171,7 +171,7 @@ fn zombie(search: &PipelineSearch, group: usize) -> Verdict {
     let states = count(search.states(), "state");
     match search.found().first() {
         Some(found) => {
-            let says = "The transaction doesn't make each result count once.".to_owned();
+            let says = "Even with a transaction, a result can be lost or repeated.".to_owned();
             Verdict::broken(Part::Group(group), Knob::Commit, says).shown_by(found.script.to_string(), &[])
         }
         None => Verdict::kept(format!(

@@ -141,9 +141,9 @@ impl Sizing {
             normal: reading(self.network()),
             degraded: Some(reading(self.network_degraded())),
             how: format!(
-                "At the peak, producers write {peak}/s. A broker receives each partition that it has a copy of, and \
-                 sends those that it leads to {followers} and {groups}. For the busiest broker, in its busier \
-                 direction, that adds up to {busiest} of {peak}/s. When a broker is down, the next replica of each of \
+                "At the peak, producers write {peak}/s. A broker receives data for each partition that it hosts. If it \
+                 leads one, it sends that data to {followers} and {groups}. The busiest broker's traffic, in or \
+                 out, reaches {busiest} of {peak}/s. When a broker is down, the next replica of each of \
                  its partitions takes over, and also feeds the replacement."
             ),
             basis: Basis::RuleOfThumb,
@@ -207,7 +207,7 @@ impl Sizing {
     fn parallelism_figure(&self) -> Figure {
         let (used, all) = (self.partitions_in_use(), count(self.shares.len(), "partition"));
         Figure {
-            name: "Most consumers at work".to_owned(),
+            name: "Maximum active consumers".to_owned(),
             normal: Reading::fine(format!("{used} per group")),
             degraded: None,
             how: format!(
@@ -243,7 +243,7 @@ impl Sizing {
             how: format!(
                 "An empty broker has to copy up to {disk} from the other replicas. Each broker has {network}/s. \
                  Copying uses the bandwidth that average traffic leaves free, and the slowest transfer sets the time. \
-                 Without a second copy or spare network, it never finishes."
+                 Without a second copy or spare bandwidth, it never finishes."
             ),
             basis: Basis::RuleOfThumb,
         }
@@ -253,7 +253,7 @@ impl Sizing {
         let (records, sent) = (decimal(self.batch_hundredths(), 100), bytes(self.workload.record_bytes.into()));
         let compressed = match self.compressed_percent() {
             100 => "Nothing is compressed.".to_owned(),
-            left => format!("Every record after the first is compressed to {left}%, which assumes text such as JSON."),
+            left => format!("Every record after the first is compressed to {left}% of its size, assuming JSON text."),
         };
         Figure {
             name: "Stored size of a record".to_owned(),

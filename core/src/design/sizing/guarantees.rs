@@ -64,7 +64,7 @@ impl Sizing {
     fn order(&self) -> String {
         let topic = &self.design.topic;
         match self.key().filter(|key| key.values.is_some()) {
-            None if topic.partitions > 1 && self.key().is_some() => "none, every key differs".to_owned(),
+            None if topic.partitions > 1 && self.key().is_some() => "none, as all keys differ".to_owned(),
             None if topic.partitions > 1 => "none without a key".to_owned(),
             Some(_) if topic.partitions > 1 && self.hashes_differ() => "lost across clients".to_owned(),
             _ if self.retries_reorder() => "lost on a retry".to_owned(),
@@ -124,16 +124,16 @@ impl Sizing {
                 "Copies when acknowledged",
                 Reading::fine(copies_then),
                 None,
-                "With acks=all, a record is on at least min.insync.replicas brokers. With acks=1 it may only be on \
-                 the leader, and with acks=0 nowhere. With acks=all, it takes a failure just to get down to that \
-                 minimum, because every replica in sync must have the record."
+                "With acks=all, a record is on at least min.insync.replicas brokers. Every in-sync replica must \
+                 have it, so it takes a failure to get down to that minimum. With acks=1, a record may be \
+                 on just the leader, and with acks=0 on no broker at all."
                     .to_owned(),
             ),
             figure(
                 "Order",
                 Reading::fine(self.order()),
                 None,
-                "Only a partition has an order, so records stay in order if they have the same key and all producers \
+                "Order is per partition, so records stay in order if they have the same key and all producers \
                  hash it the same way. Without idempotence, a retry can land after a later record, unless only one \
                  request is in flight."
                     .to_owned(),

@@ -44,8 +44,8 @@ impl DataFolder {
     #[must_use]
     pub fn stop(&self) -> &'static str {
         match self.has_stopped {
-            true => "it stopped cleanly, so a broker that starts trusts every log as it is",
-            false => "it is running or did not stop cleanly, so a broker that starts goes through the last segments",
+            true => "it stopped cleanly, so on startup the broker trusts every log as it is",
+            false => "it is running or did not stop cleanly, so on startup the broker checks the last segments",
         }
     }
 
@@ -59,11 +59,11 @@ impl DataFolder {
             (0, false) => "nothing is wrong in what was read".to_owned(),
             (0, true) => "nothing is wrong with the partitions themselves".to_owned(),
             (wrong, _) => {
-                format!("wrong: {} of {}", counted(wrong), of(self.partitions.len() as u64, "partition"))
+                format!("problems in {} of {}", counted(wrong), of(self.partitions.len() as u64, "partition"))
             }
         };
         if wrong == 0 && in_part > 0 {
-            let _ = write!(said, "; in {} some files were not read", of(in_part, "partition"));
+            let _ = write!(said, "; some files in {} were not read", of(in_part, "partition"));
         }
         if self.unread > 0 {
             let _ = write!(said, "; not read: {}", of(self.unread, "partition"));
@@ -79,9 +79,9 @@ impl PartitionTold {
         let PartitionTold { name, wrong, notes, worst, passed_over, .. } = self;
         let aside = aside_in(name).map(|aside| match aside {
             Aside::Delete => "it is being deleted".to_owned(),
-            Aside::Future => "it is being copied from another data folder of the broker".to_owned(),
+            Aside::Future => "it is being copied from another of the broker's data folders".to_owned(),
             Aside::Stray => {
-                "a stray: the cluster's metadata does not know it, so the broker does not serve it".to_owned()
+                "a stray: the cluster's metadata does not list it, so the broker does not serve it".to_owned()
             }
         });
         let worst = worst.as_ref().map(|told| {

@@ -32,7 +32,7 @@ impl fmt::Display for No {
             No::Log { broker, record, what, does } => {
                 match what {
                     What::Kept => write!(f, "broker {broker} keeps m{record}")?,
-                    What::Cut => write!(f, "broker {broker} cuts m{record} from its log")?,
+                    What::Cut => write!(f, "broker {broker} drops m{record} from its log")?,
                     What::Copied => write!(f, "broker {broker} gets m{record}")?,
                     What::NotCopied => write!(f, "broker {broker} doesn\u{2019}t get m{record}")?,
                 }
@@ -99,16 +99,19 @@ impl fmt::Display for Does {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Does::Begins { mark, begins: BeginToFollow::CutToHighWatermark } => {
-                write!(f, "it cuts its log at its high watermark, {mark}")
+                write!(f, "it truncates its log at its high watermark, {mark}")
             }
             Does::Begins { mark, begins: BeginToFollow::AskForEndOf(epoch) } => {
                 write!(
                     f,
-                    "it doesn\u{2019}t cut at its high watermark, {mark}. It first asks where epoch {epoch} ended"
+                    "it doesn\u{2019}t truncate at its high watermark, {mark}. It first asks where epoch {epoch} ended"
                 )
             }
             Does::Begins { mark, begins: BeginToFollow::FetchNaming(epoch) } => {
-                write!(f, "it doesn\u{2019}t cut at its high watermark, {mark}. It fetches, and names epoch {epoch}")
+                write!(
+                    f,
+                    "it doesn\u{2019}t truncate at its high watermark, {mark}. It fetches, and names epoch {epoch}"
+                )
             }
             Does::Asks { leader, epoch, answer } => {
                 write!(f, "it asks broker {leader} where epoch {epoch} ended, and ")?;
