@@ -55,8 +55,7 @@ pub(super) fn Form(search: Search, base: Route, knobs: Vec<Knob>) -> impl IntoVi
 fn Row(search: Search, knob: Knob) -> impl IntoView {
     let (name, about) = words::of_knob(knob);
     let class = match knob {
-        Knob::Truncation => "knob knob-wide",
-        Knob::Without | Knob::Harm => "knob knob-wide knob-listed",
+        Knob::Truncation | Knob::Without | Knob::Harm => "knob knob-wide knob-listed",
         _ => "knob",
     };
     let choices = match knob {

@@ -8,9 +8,12 @@ use kafka_lab::ids::Endpoint;
 pub(crate) fn moves(script: &Script) -> usize {
     let mut ended = None;
     let mut is_move = |command: &Command| {
+        if matches!(command, Command::Wait { .. } | Command::Step { .. } | Command::Mark { .. } | Command::Flush { .. })
+        {
+            return false;
+        }
         let before = ended.take();
         match command {
-            Command::Wait { .. } | Command::Step { .. } | Command::Mark { .. } | Command::Flush { .. } => false,
             Command::Producer { id, .. } => before != Some(*id),
             Command::Crash { at: Endpoint::Producer(id), .. } => {
                 ended = Some(*id);
