@@ -58,7 +58,7 @@ fn what_a_fault_shows_is_gone_with_it() {
         ("cut 3-1 both=true\n", "heal 3-1 both=true\nwait 20000\n", "Between broker 1 and broker 3: cut."),
         ("cut 3-1\n", "heal 3-1\nwait 20000\n", "Between broker 1 and broker 3: cut from 3 to 1."),
         ("hold 1-3\n", "release 1-3\nwait 20000\n", "Between broker 1 and broker 3: held from 1 to 3."),
-        ("drop-next fetch 3-1\n", "wait 5000\n", "Between broker 1 and broker 3: loses the next fetch from 3 to 1."),
+        ("drop-next fetch 3-1\n", "wait 5000\n", "Between broker 1 and broker 3: drops the next fetch from 3 to 1."),
     ];
     for (fault, mended, said) in cases {
         // The metadata log keeps what was.

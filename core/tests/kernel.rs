@@ -389,7 +389,7 @@ fn a_frame_tells_the_table_and_what_the_last_record_did_to_it() {
     let told = |world: &World, words: &str| assert!(said(world).contains(words), "{}", said(world));
     told(&at_mark(&run, "empty"), "Its table (balances-v1): empty.\n");
     told(&at_mark(&run, "folded"), "Its table (balances-v1): ada 50. The record at offset 0 changed ada's row.\n");
-    told(run.end(), "Its table (balances-v1): ada 50. The record at offset 1 didn't change ada.\n");
+    told(run.end(), "Its table (balances-v1): ada 50. The record at offset 1 didn't change ada's row.\n");
 }
 
 /// The table of any moment is the fold of the records below the position.

@@ -41,7 +41,7 @@ test("the question that the page begins with is answered with a run that plays",
   const run = page.locator(".checker-part .checker-run, .checker-answer > .checker-run").first();
   assert.equal(await run.locator("li").count(), Number(steps));
   assert.equal(await run.locator("li.fault").count(), Number(faults));
-  assert.equal(await run.locator(".step-sign", { hasText: "promised" }).count(), 1, "the moment of acknowledgement");
+  assert.equal(await run.locator(".step-sign", { hasText: "acknowledged" }).count(), 1);
   assert.equal(await run.locator(".no-return").count(), 1);
   assert.equal(await page.locator(".stage-column .cell-lost").count(), 0, "nothing is lost before it is played");
   await page.getByRole("button", { name: "Watch it happen" }).click();
@@ -114,7 +114,7 @@ test("without one of its faults the same question is put again, and can be asked
   assert.match(await answer(page).innerText(), /Limits: .*4 leader epochs, no working brokers declared dead\./);
   const faults = await page.locator(".checker-answer > .checker-run .fault").allInnerTexts();
   assert.ok(faults.length > 0 && !faults.some((fault) => fault.includes("though it works")), String(faults));
-  await page.getByRole("button", { name: "Link to this question" }).click();
+  await page.getByRole("button", { name: "Link to this search" }).click();
   const other = await openPage(browser, await page.getByLabel("Link", { exact: true }).inputValue());
   await knob(other, "without", "fence").waitFor({ state: "attached" });
   assert.ok(await knob(other, "without", "fence").isChecked());
@@ -174,7 +174,7 @@ test("a link opens the same question, and what of it is wrong is said", async ()
   const page = await open();
   await knob(page, "acks", "1").check();
   await knob(page, "replication.factor", "2").check();
-  await page.getByRole("button", { name: "Link to this question" }).click();
+  await page.getByRole("button", { name: "Link to this search" }).click();
   const address = await page.getByLabel("Link", { exact: true }).inputValue();
   const other = await openPage(browser, address);
   await other.getByRole("button", { name: "Search", exact: true }).waitFor();
@@ -254,7 +254,7 @@ test("scene 06 has the question for each rule of truncation", async () => {
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await knob(page, "truncation", "kip-320").check();
   await page.getByText("You have changed the settings.").waitFor();
-  await page.getByRole("button", { name: "Link to this question" }).click();
+  await page.getByRole("button", { name: "Link to this search" }).click();
   assert.match(await page.getByLabel("Link", { exact: true }).inputValue(), /#\/06\/search\?.*truncation=kip-320/);
   await closeClean(page);
 });

@@ -94,8 +94,8 @@ describe("a question about brokers", () => {
     await page.waitForFunction(() => document.querySelectorAll('[data-key^="answer/"]').length === 2);
     const answer = await judged(page);
     assert.ok(!answer.right);
-    assert.match(answer.said, new RegExp(`^You said 1, 2, but it’s ${inSync}`));
-    assert.match(answer.said, /Not yet\. The leader only checks every 15 s/, "in the author's words");
+    assert.match(answer.said, new RegExp(`^No, it’s brokers ${inSync}. You said brokers 1, 2`));
+    assert.match(answer.said, /removed yet\. The leader only checks every 15 s/, "in the author's words");
     await closeClean(page);
   });
 
@@ -104,7 +104,7 @@ describe("a question about brokers", () => {
     for (const id of [1, 2]) await choice(page, id).tap();
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
-    assert.match(answer.said, /^Right, it’s 1, 2\./);
+    assert.match(answer.said, /^Right, it’s brokers 1, 2\./);
     assert.match(answer.said, /The deciding event: Broker 1 learns that the in-sync replicas are now 1, 2/);
     await closeClean(page);
   });
@@ -120,7 +120,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     const { leader } = await brokers(page);
     assert.equal(answer.right, leader === "2");
-    assert.match(answer.said, new RegExp(`^Right, it’s ${leader}`));
+    assert.match(answer.said, new RegExp(`^Right, it’s broker ${leader}`));
     await closeClean(page);
   });
 });
@@ -211,7 +211,7 @@ describe("the question of the second beat's mark", () => {
     assert.equal(await verdict(page).evaluate((it) => it.classList.contains("right")), right);
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
-    else assert.match(said, new RegExp(`You said ${answer}, but it’s ${leader}`));
+    else assert.match(said, new RegExp(`No, it’s ${leader}. You said ${answer}`));
     assert.match(said, /The deciding event:\s+Broker 1 moves the high watermark/);
   }
 
@@ -307,7 +307,7 @@ test("a mark that stays is answered with what told it", async () => {
   for (let press = 0; press < 2; press += 1) await more(page).click();
   await page.getByRole("button", { name: "Check answer" }).click();
   await verdict(page).waitFor();
-  assert.match(await verdict(page).innerText(), /You said 6, but it’s 5/);
+  assert.match(await verdict(page).innerText(), /No, it’s 5\. You said 6/);
   const told = /Broker 1 sends 1 record to broker 2, and its high watermark, 5/;
   assert.match(await verdict(page).innerText(), told);
   await closeClean(page);

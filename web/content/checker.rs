@@ -15,7 +15,7 @@ pub(super) const SETTINGS: &str = "Settings";
 pub(super) const HOW_FAR: &str = "Search limits";
 pub(super) const SEARCH: &str = "Search";
 pub(super) const CANCEL: &str = "Cancel";
-pub(super) const LINK_TO_IT: &str = "Link to this question";
+pub(super) const LINK_TO_IT: &str = "Link to this search";
 pub(super) const NOT_UNDERSTOOD: &str = "Parts of this link can't be read. The readable settings have been applied.";
 pub(super) const NO_WORKER: &str = "The search has stopped: ";
 pub(super) const AGAIN: &str = "Try again";
@@ -28,13 +28,17 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::Replicas => ("replication.factor", "Copies of the partition, one per broker."),
         Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or all in-sync replicas."),
         Knob::MinIsr => ("min.insync.replicas", "How many replicas must be in sync for a write with acks=all."),
-        Knob::Unclean => ("unclean.leader.election.enable", "Can a replica that isn\u{2019}t in sync become leader?"),
+        Knob::Unclean => {
+            ("unclean.leader.election.enable", "Can a replica that may be missing committed records lead?")
+        }
         Knob::Elr => (
             "eligible.leader.replicas.version",
             "Remembers replicas that dropped out but still have every committed record (KIP-966).",
         ),
         Knob::Truncation => ("truncation", "What a replica does first when the leader changes."),
-        Knob::PowerLoss => ("power loss", "Can a crash lose records that weren\u{2019}t flushed to disk?"),
+        Knob::PowerLoss => {
+            ("power loss", "Can a broker lose power, and with it the records that aren\u{2019}t on disk yet?")
+        }
         Knob::InSync => ("in sync at the start", "The rest were declared dead and haven\u{2019}t fetched since."),
         Knob::Faults => ("failures", "The maximum number of failures in a run."),
         Knob::Records => ("records", "The maximum number of records written."),
@@ -71,14 +75,13 @@ pub(super) const SANDBOX: &str = "Open in the sandbox";
 pub(super) const NOT_PLAYED: &str = "The lab can't animate this run. It only exists in the checker.";
 pub(super) const RUN: &str = "The run";
 pub(super) const FAULT: &str = "failure";
-pub(super) const PROMISED: &str = "promised";
-pub(super) const NO_RETURN: (&str, &str) =
-    ("The point of no return. After this, no leader will have ", " again unless something else fails.");
+pub(super) const PROMISED: &str = "acknowledged";
+pub(super) const NO_RETURN: (&str, &str) = ("From here on, ", " is lost unless another failure changes the leader.");
 pub(super) const SAVED: &str = "What would have saved it";
-pub(super) const SAVED_NOTE: &str = "Each line repeats the search with one setting changed and the same number of \
-    failures. A step shown below a line is where this run would have gone differently.";
+pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and the same number of \
+    failures. If a step is shown, that is where this run would have gone differently.";
 pub(super) const SAVED_BY_NONE: &str = "No single setting would have saved it.";
-pub(super) const SAVED_NOT: &str = "What would not have saved it";
+pub(super) const SAVED_NOT: &str = "Changes that would not have saved it";
 pub(super) const AT_STEP: &str = "At step ";
 pub(super) const WITHOUT: &str = "Leaving out one kind of failure";
 pub(super) const WITHOUT_NOTE: &str =
@@ -117,6 +120,10 @@ pub(super) fn not_found(harm: Harm) -> String {
 
 pub(super) fn memory_full(mebibytes: u64) -> String {
     format!("No answer: the search reached its memory limit ({mebibytes} MiB).")
+}
+
+pub(super) fn took(time: &str) -> String {
+    format!("The search took {time}.")
 }
 
 pub(super) fn nothing_cheaper(seen: &str, bounds: &str) -> String {

@@ -5,10 +5,10 @@ pub(super) const SEARCHING: &str = "Searching…";
 pub(super) const FAULTS: &str = "Maximum failures per run (searching with two takes a few minutes)";
 
 pub(super) const KAFKA: &str = "Kafka with all three counters";
-pub(super) const NO_SEQUENCE: &str = "without sequence numbers";
-pub(super) const NO_EPOCH: &str = "without producer epochs";
-pub(super) const NO_GENERATION: &str = "without generations";
-pub(super) const VERSION_1: &str = "all three, but with transaction.version=1";
+pub(super) const NO_SEQUENCE: &str = "Without sequence numbers";
+pub(super) const NO_EPOCH: &str = "Without producer epochs";
+pub(super) const NO_GENERATION: &str = "Without generations";
+pub(super) const VERSION_1: &str = "All three, but with transaction.version=1";
 
 pub(super) const DUPLICATE: &str = "No duplicates";
 pub(super) const LOSS: &str = "Nothing lost";
@@ -30,10 +30,13 @@ pub(super) const STEPS: &str = "steps";
 
 pub(super) const FAILS: &str = "The program had to abort a transaction.";
 pub(super) const DISCONNECTS: &str = "A connection broke, so a request was sent again, and both copies could arrive.";
+pub(super) const BATCH_TWICE: &str = "A connection broke, so a batch was sent again, and both copies could arrive.";
+pub(super) const END_TWICE: &str = "A connection broke, so the request to end a transaction was sent again. The copy \
+    that arrives late can end the next transaction before it is complete.";
 pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on.";
 pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on.";
 
 pub(super) const NOTE: &str =
     "Where it says “kept”, the lab has checked every state. Select “broken” to watch the shortest run.";
-pub(super) const NOT_MODELLED: &str =
-    "The pipeline handles two orders on one broker. Brokers don't fail here, and their replies arrive at once.";
+pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. Brokers don't fail here, and \
+    their replies arrive at once. Fetches aren't modelled, so reading an order just moves a consumer past it.";

@@ -101,13 +101,14 @@ pub(crate) mod scene {
     pub(crate) const ANSWER_FATE: &str = "Your answer (what happens to the record)";
     pub(crate) const ANSWER_WORD: &str = "Your answer";
     pub(crate) const BROKER: &str = "broker ";
+    pub(crate) const BROKERS: &str = "brokers ";
     pub(crate) const RIGHT: &str = "Right, it\u{2019}s ";
     /// Before a sentence.
     pub(crate) const YES: &str = "Right, ";
     pub(crate) const NO: &str = "No, ";
     /// Before a wrong answer, and behind it.
-    pub(crate) const YOU_SAID: &str = "You said ";
-    pub(crate) const IT_IS: &str = ", but it\u{2019}s ";
+    pub(crate) const YOU_SAID: &str = " You said ";
+    pub(crate) const WRONG: &str = "No, it\u{2019}s ";
     pub(crate) const SHOWN: &str = "It\u{2019}s ";
     pub(crate) const DECIDED: &str = "The deciding event: ";
     pub(crate) const ASK_AGAIN: &str = "Try again";
@@ -170,7 +171,7 @@ pub(crate) mod practice {
     pub(crate) const CHOOSE: &str = "Choose a rule";
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
-    pub(crate) const RULE: &str = "This is decided by the function ";
+    pub(crate) const RULE: &str = "The rule is implemented in ";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
     pub(crate) const MISSED: &str = "Not kept: ";
@@ -189,7 +190,7 @@ pub(crate) mod practice {
     pub(crate) const FEWER: &str = " It can be done in ";
     pub(crate) const MOVE: &str = "move";
     pub(crate) const MOVES: &str = "moves";
-    pub(crate) const WAITS: &str = " Waiting doesn\u{2019}t count.";
+    pub(crate) const WAITS: &str = " (Waits aren\u{2019}t counted as moves.)";
     pub(crate) const WAS_SHOWN: &str = "That is one solution. Start over and find your own.";
     pub(crate) const COMMANDS: &str = "Commands for this solution";
     pub(crate) const WAYS: &str = "Solutions found: ";
@@ -356,8 +357,8 @@ pub(crate) mod acting {
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";
-    pub(crate) const KEEP: &str = "keep records after they are read";
-    pub(crate) const DELETE: &str = "delete records once a consumer commits";
+    pub(crate) const KEEP: &str = "switch to a log";
+    pub(crate) const DELETE: &str = "switch to a queue";
     pub(crate) const TIME: &str = "time";
     pub(crate) const PASSES: &str = "wait 100 ms";
     pub(crate) const LET_PASS: &str = "Wait 100 ms";

@@ -32,7 +32,7 @@ pub const COMMANDS: [CommandHelp; 53] = [
     help("commit", "commit c1", "commits a consumer's position"),
     help("seek", "seek c1 offset=0", "moves a consumer's position"),
     help("close", "close c1", "closes a consumer, which leaves its group"),
-    help("restart", "restart c1", "restarts a consumer's process"),
+    help("restart", "restart c1", "restarts a consumer; for a broker, use stop and start"),
     help("deploy", "deploy c1 program=balances-v2", "runs a different program, which builds its table from the log"),
     help("storage", "storage keep", "sets what happens to records that have been read"),
     help("topic", "topic orders partitions=6", "creates a topic, or adds partitions to it, through the controller"),

@@ -85,8 +85,8 @@ mod tests {
             ("version: 0 \n", r#"line 1: version: found "version: 0 ", expected version: 0"#),
             (
                 "version: 0\ntopic_id: MOHBZky7Rx2QC46VaNtpgQ\t",
-                "line 2: topic id: found \"topic_id: MOHBZky7Rx2QC46VaNtpgQ\\t\", expected topic_id: and the id of a \
-                topic",
+                "line 2: topic id: found \"topic_id: MOHBZky7Rx2QC46VaNtpgQ\\t\", expected topic_id: followed by a \
+                topic id",
             ),
             ("version: -1\ntopic_id: A", "line 1: version: found -1, expected 0 or more"),
             ("version: 0", "line 2: topic id: found nothing, expected topic_id: followed by a topic id"),

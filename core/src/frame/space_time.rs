@@ -368,7 +368,7 @@ mod tests {
               fetch from 1: broker 2 to broker 1, sent at 0.020 s, arrives at 0.030 s.
             10 ms later, at 0.030 s:
               Broker 1 now knows that broker 2 has everything before offset 1.
-              Broker 1 moves the high watermark to 1, the smallest of the log end offsets 1, 1.
+              Broker 1 moves the high watermark to 1, the smallest of the log end offsets (1, 1).
               stored at 0: broker 1 to producer p1, sent at 0.030 s, arrives at 0.040 s.
             10 ms later, at 0.040 s:
               Producer p1 learns that its record is stored at offset 0.

@@ -72,7 +72,7 @@ impl Program {
                     return None;
                 }
                 (self.next, self.is_working, self.generation) = (Some(next), !fails, generation);
-                let (key, value) = (Some(next.to_string()), Some("result".to_owned()));
+                let (key, value) = (Some(next.to_string()), Some("done".to_owned()));
                 let send = Command::Send { producer, key, value };
                 let seek = Command::Seek { consumer: self.consumer, offset: Offset(next + 1) };
                 let end = step(if fails { TransactionStep::Abort } else { TransactionStep::Commit });

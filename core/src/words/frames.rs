@@ -221,7 +221,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     lines.extend(super::transactions::producer_lines(producer));
     let waiting: usize = queues().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
     if waiting > 0 {
-        lines.push(Sentence::new().say(records(waiting)).say(" not acknowledged yet"));
+        lines.push(Sentence::new().say(records(waiting)).say(" unacknowledged"));
     }
     let again: usize = queues().flat_map(|queue| &queue.again).map(|again| again.batch.names.len()).sum();
     if again > 0 {

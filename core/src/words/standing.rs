@@ -104,9 +104,7 @@ fn role(id: BrokerId, tape: &Tape) -> Sentence {
             (true, false) if knows_epoch => line.noun(Noun::Danger, format!("leads old epoch {}", belief.epoch)),
             (true, false) => line.noun(Noun::Danger, "thinks it leads"),
             (false, true) => line.noun(Noun::Follower, "follower"),
-            (false, false) if knows_epoch => {
-                line.noun(Noun::Follower, format!("epoch {}, follows {}", belief.epoch, belief.leader))
-            }
+            (false, false) if knows_epoch => line.noun(Noun::Follower, format!("still in epoch {}", belief.epoch)),
             (false, false) => line.noun(Noun::Follower, format!("still follows {}", belief.leader)),
         },
     }
@@ -156,7 +154,7 @@ pub fn wire_words(wire: &Wire) -> String {
             words.push(String::from("held"));
         }
         if let Some(kind) = direction.loses_next {
-            words.push(format!("loses the next {}", kind.word()));
+            words.push(format!("drops the next {}", kind.word()));
         }
         if let Some(latency) = direction.latency_ms {
             words.push(format!("{latency} ms"));

@@ -324,9 +324,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
         EventKind::DuplicateFound { broker: id, records: names, base } => at(id)
-            .say(" already has ")
-            .say(named_records(names))
-            .say(", at ")
+            .say(" already has this batch, at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
             .say(". It recognises the sequence numbers, so it writes nothing."),
         EventKind::BatchCopied { broker: id, batch } => at(id)
@@ -349,7 +347,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             match listed.as_slice() {
                 [_] => moves.say(", the end of its own log. No other replica counts."),
                 ends if smallest == Some(*to) => {
-                    moves.say(format!(", the smallest of the log end offsets {}.", ends.join(", ")))
+                    moves.say(format!(", the smallest of the log end offsets ({}).", ends.join(", ")))
                 }
                 ends => moves.say(format!(". The log end offsets are {}.", ends.join(", "))),
             }

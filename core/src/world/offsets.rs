@@ -345,6 +345,11 @@ impl Acting<'_> {
                 let is = in_log.committed(group, acting.world.shown()).map(|is| is.offset);
                 let was = acting.world.topic.committed.get(&group).copied();
                 if let Some(offset) = is.filter(|_| is != was) {
+                    // The log only names the group. The offset is told as that of the member who has the partition.
+                    let world = &*acting.world;
+                    let owns =
+                        |id: &ConsumerIndex| world.group_of(*id) == group && world.may_commit(*id, world.shown());
+                    let consumer = world.consumers.keys().copied().find(owns).unwrap_or(consumer);
                     acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset });
                 }
             });

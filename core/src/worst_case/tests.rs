@@ -112,7 +112,7 @@ fn what_would_have_helped_is_the_answer_to_the_turned_question() {
     assert!(turns.iter().any(saves), "{turns:?}");
     let left_out: Vec<&str> =
         turns.iter().filter(|turned| !turned.is_turn).map(|turned| turned.says.as_str()).collect();
-    assert!(left_out.contains(&"without a loss of power"), "{left_out:?}");
+    assert!(left_out.contains(&"without a power cut"), "{left_out:?}");
     let steps = verdict(&answers).run.as_ref().map_or(0, |run| run.steps.len() as u64);
     for turned in turns {
         let no = turned.no.as_ref().filter(|no| no.step < steps && no.says.ends_with('.'));

@@ -35,7 +35,7 @@ fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked) -> impl
             let _ = heading.focus();
         });
     }
-    let rests_on = format!("{} {}.", rests_on(&verdict, &asked), seconds(search.took_ms.get_untracked()));
+    let rests_on = format!("{} {}", rests_on(&verdict, &asked), words::took(&seconds(search.took_ms.get_untracked())));
     let run = verdict.run.as_ref().map(|run| {
         view! {
             <Actions lab script=run.script.clone() play=words::PLAY/>

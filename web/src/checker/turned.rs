@@ -26,7 +26,7 @@ pub(super) fn SearchedAgain(search: Search, harm: Harm) -> impl IntoView {
                 </Show>
                 <Show when=move || { how_many(saves_not) > 0 }>
                     <details class="checker-not">
-                        <summary>{move || format!("{}: {}", words::SAVED_NOT, counted(how_many(saves_not)))}</summary>
+                        <summary>{move || format!("{} ({})", words::SAVED_NOT, counted(how_many(saves_not)))}</summary>
                         <Turns search harm is_listed=saves_not/>
                     </details>
                 </Show>

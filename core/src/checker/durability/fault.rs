@@ -44,7 +44,7 @@ impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Fault::Crash => "a process crash",
-            Fault::PowerLoss => "a loss of power",
+            Fault::PowerLoss => "a power cut",
             Fault::Fence => "a working broker being declared dead",
             Fault::DropFollower => "a working follower being dropped",
             Fault::ElectPreferred => "a preferred election",

@@ -34,7 +34,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             format!("broker {broker} loses power, and its log now ends at offset {keep}")
         }
         Action::Restart(id) => format!("broker {id} restarts and registers"),
-        Action::Unfence(id) => format!("the controller counts broker {id} as alive again"),
+        Action::Unfence(id) => format!("the controller considers broker {id} alive again"),
         Action::Learn { broker, epoch } => format!("broker {broker} learns {}", news(after, broker, epoch)),
         Action::Produce(id) => format!("broker {id} writes m{}", before.next_record),
         Action::Fetch(id) => fetch(before, id),

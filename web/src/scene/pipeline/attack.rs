@@ -1,7 +1,8 @@
 //! The pipelines that are attacked, and what is known of each.
 
 use kafka_lab::command::TransactionVersion;
-use kafka_lab::pipeline::{Action, Found, Pipeline, PipelineSearch, Promise};
+use kafka_lab::ids::MessageKind;
+use kafka_lab::pipeline::{Action, Found, Pipeline, PipelineSearch, PipelineState, Promise};
 use kafka_lab::rules::fences::Fences;
 
 use super::words;
@@ -31,13 +32,17 @@ impl Attack {
     }
 
     pub(super) fn search(self, faults: u8) -> PipelineSearch {
+        PipelineSearch::new(self.pipeline(), faults)
+    }
+
+    fn pipeline(self) -> Pipeline {
         let fences = Fences {
             sequence: self != Attack::NoSequence,
             producer_epoch: self != Attack::NoEpoch,
             generation: self != Attack::NoGeneration,
         };
         let version = if self == Attack::Version1 { TransactionVersion::V1 } else { TransactionVersion::V2 };
-        PipelineSearch::new(Pipeline { fences, version }, faults)
+        Pipeline { fences, version }
     }
 }
 
@@ -61,15 +66,29 @@ pub(super) fn broken(promise: Promise) -> &'static str {
 }
 
 /// The failures in a run, a sentence for each.
-pub(super) fn causes(found: &Found) -> String {
-    let causes = found.actions.iter().filter_map(|action| match action {
-        Action::Fails(_) => Some(words::FAILS),
-        Action::Disconnects(_) => Some(words::DISCONNECTS),
-        Action::IsReplaced { restarted: true } => Some(words::RESTARTED),
-        Action::IsReplaced { restarted: false } => Some(words::REASSIGNED),
-        Action::Deliver(_) | Action::Works(_) => None,
-    });
-    causes.collect::<Vec<_>>().join(" ")
+pub(super) fn causes(attack: Attack, found: &Found) -> String {
+    let (mut state, mut causes) = (PipelineState::begin(attack.pipeline()), Vec::new());
+    for action in &found.actions {
+        causes.extend(match action {
+            Action::Fails(_) => Some(words::FAILS),
+            Action::Disconnects(_) => Some(sent_again(&state)),
+            Action::IsReplaced { restarted: true } => Some(words::RESTARTED),
+            Action::IsReplaced { restarted: false } => Some(words::REASSIGNED),
+            Action::Deliver(_) | Action::Works(_) => None,
+        });
+        state = state.after(*action).0;
+    }
+    causes.join(" ")
+}
+
+/// Names the request whose connection breaks, if it is the only one on its way.
+fn sent_again(state: &PipelineState) -> &'static str {
+    let kind = |action| if let Action::Deliver(request) = action { Some(request.kind) } else { None };
+    match state.enabled().into_iter().filter_map(kind).collect::<Vec<_>>()[..] {
+        [MessageKind::EndTxn] => words::END_TWICE,
+        [MessageKind::Produce] => words::BATCH_TWICE,
+        _ => words::DISCONNECTS,
+    }
 }
 
 /// What is known of a pipeline.

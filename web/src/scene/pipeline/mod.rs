@@ -6,7 +6,7 @@ mod attack;
 mod words;
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::pipeline::{Found, PipelineSearch, Promise};
+use kafka_lab::pipeline::{PipelineSearch, Promise};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
 use send_wrapper::SendWrapper;
@@ -116,10 +116,9 @@ fn matrix(lab: Lab, rows: &[Answer]) -> Option<AnyView> {
 }
 
 /// What the run has come to, once it was shown to its end.
-fn verdict(lab: Lab, attack: Attack, found: &Found) -> Option<AnyView> {
+fn verdict(lab: Lab, said: &str, causes: &str) -> Option<AnyView> {
     let is_over = lab.playback.moment().get() >= lab.playback.end().get();
-    let said = format!("{}: {}", attack.name(), attack::broken(found.promise));
-    let (said, causes) = (kafka_lab::words::sentence_case(said), attack::causes(found));
+    let (said, causes) = (said.to_owned(), causes.to_owned());
     is_over.then(|| view! { <p class="outcome-first broken">{said}</p><p>{causes}</p> }.into_any())
 }
 
@@ -129,9 +128,10 @@ fn cell(lab: Lab, answer: &Answer, promise: Promise) -> AnyView {
         Some(found) => {
             let (found, attack, (_, steps)) = (found.clone(), answer.attack, found.cost);
             let play = move |_| {
-                let found = found.clone();
+                let said = format!("{}: {}", attack.name(), attack::broken(promise));
+                let causes = attack::causes(attack, &found);
                 lab.open(&found.script.to_string(), true);
-                lab.set_outcome(Callback::new(move |()| verdict(lab, attack, &found)));
+                lab.set_outcome(Callback::new(move |()| verdict(lab, &said, &causes)));
             };
             let label = format!("{}, {}: {}. {}", attack::name_of(promise), attack.name(), words::BROKEN, words::WATCH);
             let title = format!("{} {steps} {}", words::WATCH, words::STEPS);

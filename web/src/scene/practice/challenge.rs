@@ -121,10 +121,10 @@ fn result(
         let acts = untrack(|| lab.acts_done());
         let moves = if acts == 1 { words::MOVE } else { words::MOVES };
         let could_be_fewer = usize::try_from(par).is_ok_and(|par| acts > par);
-        let fewer = if could_be_fewer { format!("{}{par}.", words::FEWER) } else { String::new() };
+        let fewer = if could_be_fewer { format!("{}{par}.{}", words::FEWER, words::WAITS) } else { String::new() };
         let found = asked.with_value(|(id, all)| all.iter().filter(|way| ways.is_found(id, way)).count());
-        let others = if found < count { ways_found(found, count) } else { String::new() };
-        format!("{}{acts} {moves}.{fewer}{} {others}", words::REACHED, words::WAITS).trim_end().to_owned()
+        let others = if count > 0 { ways_found(found, count) } else { String::new() };
+        format!("{}{acts} {moves}.{fewer} {others}", words::REACHED).trim_end().to_owned()
     };
     // Where the eyes are, too.
     Effect::new(move |was: Option<bool>| {

@@ -141,7 +141,7 @@ fn wordings(place: &Place) -> Vec<String> {
             vec![format!("{at} at {offset}, committed"), format!("{at} at {offset}"), at]
         }
         (false, false) => {
-            vec![format!("{at} at {offset}, {committed} committed {offset}"), format!("{at} at {offset}"), at]
+            vec![format!("{at} at {offset} \u{b7} {committed} committed {offset}"), format!("{at} at {offset}"), at]
         }
         (true, true) => Vec::new(),
     }
