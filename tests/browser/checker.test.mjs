@@ -35,7 +35,7 @@ test("the question that the page begins with is answered with a run that plays",
   await search(page);
   const said = await headline(page);
   const [, record, faults, steps] =
-    said.match(/^Record (m\d) was acknowledged and then lost: (\d+) failures?, (\d+) steps/) ?? [];
+    said.match(/^Record (m\d) was acknowledged and then lost \((\d+) failures?, (\d+) steps\)/) ?? [];
   assert.ok(record, said);
   assert.match(await answer(page).innerText(), /No simpler run was found among [\d,]+ states/);
   const run = page.locator(".checker-part .checker-run, .checker-answer > .checker-run").first();
@@ -187,7 +187,7 @@ test("a link opens the same question, and what of it is wrong is said", async ()
   const wrong = await open("#/checker?acks=2&min.insync.replicas=1&colour=red");
   const said = await wrong.getByRole("alert").innerText();
   assert.match(said, /acks=2: expected 0, 1, all/);
-  assert.match(said, /colour=red: there is no such knob/);
+  assert.match(said, /colour=red: there is no such setting/);
   assert.ok(await knob(wrong, "min.insync.replicas", "1").isChecked(), "the rest is read");
   await closeClean(wrong);
 });
@@ -249,7 +249,7 @@ test("scene 06 has the question for each rule of truncation", async () => {
   assert.deepEqual(await page.locator(".practice fieldset.knob:visible legend").allInnerTexts(), ["truncation"],
     "the bounds are folded away");
   await search(page);
-  assert.match(await headline(page), /^Record m0 was acknowledged and then lost: 2 failures/);
+  assert.match(await headline(page), /^Record m0 was acknowledged and then lost \(2 failures/);
   await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await knob(page, "truncation", "kip-320").check();

@@ -277,7 +277,7 @@ test("in words it says the same", async () => {
   await page.getByText("In words").click();
   await page.waitForFunction(() => document.querySelector(".spacetime-told").textContent !== "");
   const told = await page.locator(".spacetime-told").innerText();
-  assert.match(told, /^Between producer p1, broker 1, broker 2, consumer c1, consumer c2\./);
+  assert.match(told, /^Messages between producer p1, broker 1, broker 2, consumer c1, consumer c2\./);
   for (const label of await page.locator(".spacetime-svg .message").evaluateAll((all) =>
     all.map((one) => one.getAttribute("aria-label")))) assert.ok(told.includes(label), label);
   await closeClean(page);

@@ -308,7 +308,7 @@ test("a mark that stays is answered with what told it", async () => {
   await page.getByRole("button", { name: "Check answer" }).click();
   await verdict(page).waitFor();
   assert.match(await verdict(page).innerText(), /No, it’s 5\. You said 6/);
-  const told = /Broker 1 sends 1 record to broker 2, and its high watermark, 5/;
+  const told = /Broker 1 sends 1 record to broker 2, along with its high watermark, 5/;
   assert.match(await verdict(page).innerText(), told);
   await closeClean(page);
 });

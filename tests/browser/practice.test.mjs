@@ -218,7 +218,7 @@ test("the sandbox opens from a moment with what has happened so far, and the way
   await page.getByRole("button", { name: "Open in the sandbox" }).click();
   await page.getByRole("heading", { name: "Sandbox" }).waitFor();
   // The sandbox also shows what the course has not explained yet.
-  const logs = (text) => text.split("The metadata log")[0];
+  const logs = (text) => text.split("copy of the metadata log")[0];
   const records = (text) => logs(text).split("\n").filter((line) => /^ {2}\d+: /.test(line)).join();
   await page.waitForFunction((words) => document.querySelector(".stage-words").textContent.includes(words),
     words.split("\n").find((line) => /^ {2}2: /.test(line)));
@@ -308,5 +308,12 @@ test("the search of a pipeline counts its states, and a run that it found plays 
   await rows.nth(1).getByRole("button", { name: /No duplicates/ }).click();
   await page.locator(".track").press("End");
   await page.getByText("an order has two results").waitFor();
+  await page.getByText("a batch was sent again").waitFor();
+  const delayed = [[/Nothing lost/, "to end a transaction was sent again"], [/All or/, "an offset was sent again"]];
+  for (const [promise, cause] of delayed) {
+    await rows.last().getByRole("button", { name: promise }).click();
+    await page.locator(".track").press("End");
+    await page.getByText(cause).waitFor();
+  }
   await closeClean(page);
 });

@@ -119,7 +119,7 @@ test("a damaged folder gets the verdict that the program gives", async () => {
     const expected = lines.at(-1).trim();
     assert.equal((await verdict(page)).toLowerCase(), `${expected}.`, name);
   }
-  assert.match((await findings(page))[0].what, /from the year 57971/, "judged at the present time");
+  assert.match((await findings(page))[0].what, /dated the year 57971/, "judged at the present time");
   await close(page);
 });
 
@@ -174,7 +174,7 @@ test("a data folder is a table of its partitions, what is wrong first, and each 
   const page = await open();
   const part = await survey(page, dataFolder("data", 4));
   assert.match(await part.innerText(), /node 1 of cluster AAAAAAAAAAAAAAAAAAAAAg \(KRaft\); 4 partitions/);
-  assert.equal(await part.getByRole("status").first().innerText(), "Wrong: 1 of 4 partitions.");
+  assert.equal(await part.getByRole("status").first().innerText(), "Problems in 1 of 4 partitions.");
   const rows = part.locator("tbody tr");
   assert.match(await rows.first().innerText(), /^plain-3\s.*wrong CRC/);
   assert.equal(await page.locator(".segments-tape").count(), 0, "the example has gone");
@@ -223,7 +223,7 @@ test("a finding leads to its place, also where no batch can be read", async () =
 test("a file can be dropped, and one that is no segment is said to be none", async () => {
   const page = await open();
   await drop(page, broken("truncated-in-header"));
-  await page.locator(".segments-findings", { hasText: "The last 9 bytes" }).waitFor();
+  await page.locator(".segments-findings", { hasText: "ends 9 bytes into a batch" }).waitFor();
   await drop(page, broken("empty"), "00000000000000000000.timeindex");
   assert.match(await page.getByRole("alert").innerText(), /a time index.*Choose that file/);
   assert.equal((await findings(page)).length, 1, "the file that was open still is");
@@ -232,7 +232,7 @@ test("a file can be dropped, and one that is no segment is said to be none", asy
 
 test("examples ship with the site, and an address may name one", async () => {
   const page = await open("#/segments?example=torn");
-  assert.match((await findings(page))[0].what, /has 772 bytes.*ends after 398/);
+  assert.match((await findings(page))[0].what, /is 772 bytes long.*only has 398/);
   await page.getByRole("button", { name: "A compacted log" }).click();
   await page.locator(".segments-tape [data-key^='cell/']", { hasText: "k16" }).waitFor();
   assert.ok(await page.locator(".segments-tape .cell-gap").count() > 3, "gaps are drawn");

@@ -16,7 +16,7 @@ pub(super) const TORN: &str = "All or nothing";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
 pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
-pub(super) const IS_TORN: &str = "a result counts, but its order's offset was never committed.";
+pub(super) const IS_TORN: &str = "a result counts, but the committed offset isn't past its order.";
 pub(super) const IS_DIRTY: &str = "a read_committed consumer has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
 pub(super) const LIST: &str = "What happens to each promise";
@@ -33,8 +33,11 @@ pub(super) const DISCONNECTS: &str = "A connection broke, so a request was sent 
 pub(super) const BATCH_TWICE: &str = "A connection broke, so a batch was sent again, and both copies could arrive.";
 pub(super) const END_TWICE: &str = "A connection broke, so the request to end a transaction was sent again. The copy \
     that arrives late can end the next transaction before it is complete.";
+pub(super) const OFFSET_TWICE: &str = "A connection broke, so an offset was sent again. The copy that arrives late \
+    can join the next transaction and overwrite its newer offset.";
 pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on.";
-pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on.";
+pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on. \
+    Both can write results and offsets, and the offset written last wins.";
 
 pub(super) const NOTE: &str =
     "Where it says “kept”, the lab has checked every state. Select “broken” to watch the shortest run.";

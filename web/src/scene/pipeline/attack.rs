@@ -68,10 +68,10 @@ pub(super) fn broken(promise: Promise) -> &'static str {
 /// The failures in a run, a sentence for each.
 pub(super) fn causes(attack: Attack, found: &Found) -> String {
     let (mut state, mut causes) = (PipelineState::begin(attack.pipeline()), Vec::new());
-    for action in &found.actions {
+    for (at, action) in found.actions.iter().enumerate() {
         causes.extend(match action {
             Action::Fails(_) => Some(words::FAILS),
-            Action::Disconnects(_) => Some(sent_again(&state)),
+            Action::Disconnects(_) => Some(sent_again(&state, &found.actions[at..])),
             Action::IsReplaced { restarted: true } => Some(words::RESTARTED),
             Action::IsReplaced { restarted: false } => Some(words::REASSIGNED),
             Action::Deliver(_) | Action::Works(_) => None,
@@ -81,12 +81,14 @@ pub(super) fn causes(attack: Attack, found: &Found) -> String {
     causes.join(" ")
 }
 
-/// Names the request whose connection breaks, if it is the only one on its way.
-fn sent_again(state: &PipelineState) -> &'static str {
-    let kind = |action| if let Action::Deliver(request) = action { Some(request.kind) } else { None };
-    match state.enabled().into_iter().filter_map(kind).collect::<Vec<_>>()[..] {
-        [MessageKind::EndTxn] => words::END_TWICE,
-        [MessageKind::Produce] => words::BATCH_TWICE,
+/// Of the requests on a connection that breaks, names the last one that still arrives.
+fn sent_again(state: &PipelineState, later: &[Action]) -> &'static str {
+    let possible = state.enabled();
+    let kind = |action: &Action| if let Action::Deliver(request) = action { Some(request.kind) } else { None };
+    match later.iter().rev().filter(|action| possible.contains(action)).find_map(kind) {
+        Some(MessageKind::EndTxn) => words::END_TWICE,
+        Some(MessageKind::TxnOffsetCommit) => words::OFFSET_TWICE,
+        Some(MessageKind::Produce) => words::BATCH_TWICE,
         _ => words::DISCONNECTS,
     }
 }
