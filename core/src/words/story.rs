@@ -317,6 +317,9 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
 fn at_brokers(kind: &EventKind) -> Option<Sentence> {
     let at = |id: &BrokerId| Sentence::new().span(broker(*id));
     Some(match kind {
+        EventKind::BatchAppended { broker: id, batch } if batch.batch.attributes.is_control() => {
+            at(id).say(" writes a transaction marker at offset ").span(offset(batch.base_offset())).say(".")
+        }
         EventKind::BatchAppended { broker: id, batch } => at(id)
             .say(" writes ")
             .say(records(batch.names.len()))
