@@ -1,7 +1,9 @@
 # takes pictures of the built site at 390, 820 and 1440, light and dark
 # usage: ./lab shots [--full] [ROUTE…]
+#        ./lab shots --tour SCENE… [WIDTH…]
 #
 # ROUTE is 02, or '#/02?beat=1'; without one, every page is taken. --full takes the whole page, not one screen of it.
+# --tour reads each scene to its end and takes a picture at every stop, question, solution and myth.
 # The pictures go to tests/screenshots/.
 source tools/lib/common.sh
 source tools/lib/tools.sh
@@ -11,4 +13,5 @@ asked_for_help "$@" && { usage; exit; }
 need_browser_packages
 need_chromium
 site_is_fresh || build_site
+[[ ${1:-} != --tour ]] || exec node tests/browser/tour.mjs "${@:2}"
 exec node tests/browser/shots.mjs "$@"

@@ -1,0 +1,92 @@
+// Reads scenes from their opening to their card, and takes a picture wherever a reader stops, into tests/screenshots/.
+// usage: node tests/browser/tour.mjs SCENE… [WIDTH…]
+import { mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+import { ROOT, SIZES, THEMES, launch, openPage, startSite } from "./harness.mjs";
+
+const words = process.argv.slice(2);
+const scenes = words.filter((word) => !(word in SIZES));
+const chosen = words.filter((word) => word in SIZES);
+const widths = (chosen.length > 0 ? chosen : Object.keys(SIZES)).map(Number);
+
+/** Long enough for what comes late, and for the page to scroll to it. */
+const SETTLE_MS = 600;
+
+async function settle(page) {
+  await page.waitForTimeout(SETTLE_MS);
+  const isStill = () => document.querySelector(".transport-play")?.textContent.trim() !== "Pause";
+  await page.waitForFunction(isStill, null, { timeout: 120_000 });
+  await page.waitForTimeout(SETTLE_MS);
+}
+
+/** Presses without scrolling, so that the picture shows where the page itself has scrolled to. */
+const press = (button) => button.evaluate((element) => element.click());
+
+/** Gives the first answer that the controls offer. It is often wrong, and a wrong answer gets the longer reply. */
+async function answer(page) {
+  await press(page.locator(".ask-number button").first());
+  await press(page.getByRole("button", { name: "Check answer" }));
+}
+
+/** Presses what the open step offers to watch: each choice of "Build it", a challenge's solution, each myth. */
+async function watchAll(page, shoot) {
+  const offers = page.locator(".beat.open :is(.choices:has(+ .build-why), .myths) button")
+    .or(page.getByRole("button", { name: "Show a solution" }));
+  for (const button of await offers.all()) {
+    await button.scrollIntoViewIfNeeded();
+    await press(button);
+    await shoot();
+  }
+}
+
+async function tour(page, shoot) {
+  await shoot();
+  const opening = page.locator(".hook-controls .primary");
+  await press(opening);
+  await page.waitForFunction(() => [...document.querySelectorAll(".hook-outcome")].every((told) => told.textContent),
+    null, { timeout: 120_000 });
+  await shoot();
+  await press(page.locator(".prose .beat-controls a").first());
+  const on = page.locator(".beat.open .beat-controls :is(a, button)", { hasText: "Continue" });
+  const deeper = page.getByRole("link", { name: "go deeper first" });
+  for (;;) {
+    await shoot();
+    await watchAll(page, shoot);
+    if (await page.locator(".ask-controls").count() > 0) await answer(page);
+    else if (await deeper.isVisible()) await press(deeper);
+    else if (await on.count() > 0) await press(on);
+    else return;
+  }
+}
+
+const site = await startSite();
+const browser = await launch();
+let complaints = 0;
+for (const scene of scenes) {
+  await Promise.all(widths.map(async (width) => {
+    const folder = join(ROOT, "tests/screenshots", `tour-${scene}-${width}`);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(folder, { recursive: true });
+    const page = await openPage(browser, `${site.address}#/${scene}`, { width, reducedMotion: true });
+    let taken = 0;
+    await tour(page, async () => {
+      await settle(page);
+      const step = new URL(page.url()).hash.split(/[/?]/)[2] ?? "opening";
+      taken += 1;
+      for (const colorScheme of THEMES) {
+        await page.emulateMedia({ colorScheme });
+        await page.screenshot({ path: join(folder, `${String(taken).padStart(2, "0")}-${step}-${colorScheme}.png`) });
+      }
+    });
+    console.log(`tests/screenshots/tour-${scene}-${width}/: ${taken} stops`);
+    for (const line of [...page.diary.errors, ...page.diary.blocked]) {
+      complaints += 1;
+      console.error(`  ${scene} ${width}: ${line}`);
+    }
+    await page.context().close();
+  }));
+}
+await browser.close();
+await site.close();
+process.exit(complaints > 0 ? 1 : 0);
