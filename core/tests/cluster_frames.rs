@@ -41,7 +41,7 @@ fn tapes_stand_in_the_order_of_the_brokers_whoever_leads() {
     let ids = |frame: &Frame| frame.tapes.iter().map(|tape| tape.id.clone()).collect::<Vec<_>>();
     let (before, failed_over) = (after(""), after("crash 1\nwait 14000\n"));
     assert!(line(&before, 1).starts_with("Broker 1, leader, epoch 0: "), "{}", line(&before, 1));
-    assert!(line(&failed_over, 1).starts_with("Broker 1, crashed, fenced, not in sync: "), "{}", line(&failed_over, 1));
+    assert!(line(&failed_over, 1).starts_with("Broker 1, down, fenced, not in sync: "), "{}", line(&failed_over, 1));
     assert!(line(&failed_over, 2).starts_with("Broker 2, leader, epoch 1: "), "{}", line(&failed_over, 2));
     assert_eq!(ids(&before), ids(&failed_over));
 }
@@ -49,7 +49,7 @@ fn tapes_stand_in_the_order_of_the_brokers_whoever_leads() {
 #[test]
 fn what_a_fault_shows_is_gone_with_it() {
     let cases = [
-        ("crash 3\n", "start 3\nwait 20000\n", "crashed"),
+        ("crash 3\n", "start 3\nwait 20000\n", "down"),
         ("freeze 3\n", "thaw 3\nwait 20000\n", "frozen"),
         ("stop 3\nwait 5000\n", "start 3\nwait 20000\n", "stopped, fenced"),
         ("freeze 3\nwait 12000\n", "thaw 3\nwait 20000\n", "fenced"),

@@ -176,7 +176,7 @@ fn only_null_deletes_and_a_key_is_needed() {
     check(
         &format!("{begin}{three}{rest}send p1 value=+5\nwait 20000\n"),
         &expect![[r#"
-                 0 s  Producer p1 gives up on record p1.9 (INVALID_RECORD).
+                 0 s  Producer p1 gives up on 1 record (INVALID_RECORD).
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
                       It lists the latest offset of each key in offsets 0 to 5.
                 16 s  Broker 1 has compacted its log.

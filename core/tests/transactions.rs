@@ -65,8 +65,8 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
               1201 Broker 1 has decided to commit x1's transaction. Each partition gets a marker.
               1201 Broker 1 notes that x1's transaction is over. Every partition has its marker.
               1202 Partition 0: Consumer c1 reads offsets 0 and 1. Its position is now 2, the next offset it will read.
-              1202 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is meant for its program.
-              1202 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is meant for its program.
+              1202 Partition 0: Consumer c1 skips offset 2, where there is nothing for it to read.
+              1202 Partition 0: Consumer c2 skips offset 2, where there is nothing for it to read.
               1202 Producer p2 has no transaction open.
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: a
@@ -92,11 +92,11 @@ fn a_zombie_is_refused() {
               1100 Producer p3 asks for a producer id.
               1101 Broker 1 has decided to abort x1's transaction. Each partition gets a marker.
               1101 Broker 1 notes that x1's transaction is over. Every partition has its marker.
-              1102 Partition 0: Consumer c1 skips from offset 0 to 2, because nothing in between is meant for its program.
-              1102 Partition 0: Consumer c2 skips from offset 1 to 2, because nothing in between is meant for its program.
-              1203 Broker 1 assigns producer id 0, epoch 2 to x1.
+              1102 Partition 0: Consumer c1 skips offsets 0 and 1, where there is nothing for it to read.
+              1102 Partition 0: Consumer c2 skips offset 1, where there is nothing for it to read.
+              1203 Broker 1 assigns producer id 0, epoch 2, to x1.
               1204 Producer p3 has no transaction open.
-              1602 Partition 0: Producer p2 gives up on record p2.2 (INVALID_PRODUCER_EPOCH).
+              1602 Partition 0: Producer p2 gives up on 1 record (INVALID_PRODUCER_EPOCH).
               1602 Producer p2 now has to abort its transaction: INVALID_PRODUCER_EPOCH.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: aborted: a
@@ -120,8 +120,8 @@ fn what_takes_too_long_is_aborted() {
              70000 Broker 1 has decided to abort x1's transaction. Each partition gets a marker.
              70000 Broker 1 notes that x1's transaction is over. Every partition has its marker.
              70001 Partition 0: Consumer c1 reads offset 1. Its position is now 2, the next offset it will read.
-             70001 Partition 0: Consumer c1 skips from offset 2 to 3, because nothing in between is meant for its program.
-             70001 Partition 0: Consumer c2 skips from offset 2 to 3, because nothing in between is meant for its program.
+             70001 Partition 0: Consumer c1 skips offset 2, where there is nothing for it to read.
+             70001 Partition 0: Consumer c2 skips offset 2, where there is nothing for it to read.
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: aborted: a
               1: b
@@ -150,7 +150,7 @@ fn what_was_decided_outlasts_its_coordinator() {
               1604 Producer p2 has no transaction open.
              10126 Broker 3 has decided to commit x1's transaction. Each partition gets a marker.
              10130 Partition 0: Consumer c1 reads offset 0. Its position is now 1, the next offset it will read.
-             10130 Partition 0: Consumer c1 skips from offset 1 to 2, because nothing in between is meant for its program.
+             10130 Partition 0: Consumer c1 skips offset 1, where there is nothing for it to read.
              10132 Broker 3 notes that x1's transaction is over. Every partition has its marker.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: a

@@ -25,6 +25,9 @@ struct Settings {
     /// By beat: what it explains, as `kafka_lab::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
     introduces: BTreeMap<String, Vec<String>>,
+    /// What the course has explained before, but would only distract on this scene's stage.
+    #[serde(default)]
+    leaves_out: Vec<String>,
     /// By beat: what its question asks for.
     #[serde(default)]
     ask: BTreeMap<String, AskSettings>,
@@ -70,6 +73,8 @@ struct WorldSettings {
 pub(crate) struct Scene {
     pub(crate) text: SceneText,
     pub(crate) practice: Option<PracticeText>,
+    /// What the course has explained once everybody has read it.
+    explained: Terms,
 }
 
 /// Every scene under `folder`, by name, which is the order of the course. A scene that is no part of the course, as the
@@ -84,7 +89,7 @@ pub(crate) fn read(folder: &Path) -> Result<Vec<Scene>, String> {
     for path in folders {
         let read = scene(&path, terms).map_err(|problem| format!("{}: {problem}", path.display()))?;
         if read.text.slug.starts_with(|first: char| first.is_ascii_digit()) {
-            terms = read.text.beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms.after_scene());
+            terms = read.explained.after_scene();
         }
         scenes.push(read);
     }
@@ -99,8 +104,12 @@ fn scene(folder: &Path, terms: Terms) -> Result<Scene, String> {
     let terms = if slug.starts_with(|first: char| first.is_ascii_digit()) { terms } else { Terms::NONE };
     let mut beats = beats(folder, &script, &mut settings.ask)?;
     introduce(&mut beats, settings.introduces, terms)?;
-    let Settings { title, lead, hook, .. } = settings;
-    let hook = hook.map(|hook| hook_text(folder, hook, terms)).transpose()?;
+    let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
+    let Settings { title, lead, hook, leaves_out, .. } = settings;
+    let left_out: Vec<Term> = leaves_out.iter().map(|name| term_named(name)).collect::<Result<_, _>>()?;
+    let shown = |terms| left_out.iter().copied().fold(terms, Terms::without);
+    beats.iter_mut().for_each(|beat| beat.terms = shown(beat.terms));
+    let hook = hook.map(|hook| hook_text(folder, hook, shown(terms))).transpose()?;
     let programs = programs::read(folder, &mut beats, &marks(&script))?;
     let minutes = minutes::counted(&lead, hook.as_ref(), &beats, &programs, &script);
     let (parts, practice) = match practice::read(folder)? {
@@ -110,7 +119,13 @@ fn scene(folder: &Path, terms: Terms) -> Result<Scene, String> {
     if let Some(part) = parts.iter().find(|part| beats.iter().any(|beat| beat.id == part.id)) {
         return Err(format!("`{}` is the name of a beat and of a part", part.id));
     }
-    Ok(Scene { text: SceneText { slug, title, lead, minutes, hook, script, beats, programs, parts }, practice })
+    let text = SceneText { slug, title, lead, minutes, hook, script, beats, programs, parts };
+    Ok(Scene { text, practice, explained })
+}
+
+fn term_named(name: &str) -> Result<Term, String> {
+    let term = Term::ALL.into_iter().find(|term| term.name() == name);
+    term.ok_or_else(|| format!("`{name}` is no term: they are {:?}", Term::ALL.map(Term::name)))
 }
 
 /// A file of settings; the problem says which.
@@ -126,8 +141,7 @@ fn introduce(
 ) -> Result<(), String> {
     for beat in beats {
         for name in introduces.remove(&beat.id).unwrap_or_default() {
-            let term = Term::ALL.into_iter().find(|term| term.name() == name);
-            let term = term.ok_or_else(|| format!("`{name}` is no term: they are {:?}", Term::ALL.map(Term::name)))?;
+            let term = term_named(&name)?;
             if terms.contains(term) {
                 return Err(format!("`{}` introduces `{name}`, which the course has explained before", beat.id));
             }

@@ -223,9 +223,8 @@ pub(crate) mod terminal {
     pub(crate) const LABEL: &str = "Command";
     pub(crate) const SHORT: &str = "or type a command, such as: wait 1000";
     pub(crate) const LOG: &str = "Commands so far";
-    pub(crate) const HELP: &str = "Enter runs the command and Tab completes it. The up and down arrow keys bring \
-        back earlier commands, and Esc clears the line. On an empty line, Tab moves to the next control. \
-        Hover over a button to see its command.";
+    pub(crate) const HELP: &str =
+        "Tab completes a command, and the up arrow recalls earlier ones. Hover over a button to see its command.";
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
     pub(crate) const WAIT: &str = "wait 1000";
@@ -353,7 +352,7 @@ pub(crate) mod acting {
     pub(crate) const BEGIN: &str = "begin a transaction";
     pub(crate) const ONCE_MORE: &str = "again";
     pub(crate) const ABORT: &str = "abort";
-    pub(crate) const LOSE_REPLY: &str = "drop the next reply to it";
+    pub(crate) const LOSE_REPLY: &str = "lose its next reply";
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";

@@ -4,7 +4,7 @@
 use super::of_world::{self, Window, carried, tape};
 use super::standing::{Current, Health};
 use super::{FlyingMessage, ReaderMark, ReaderMarkKind, ReplicaRole, Tape, TapeId};
-use crate::ids::{Endpoint, Offset, PartitionId, TopicName};
+use crate::ids::{Endpoint, MessageId, Offset, PartitionId, TopicName};
 use crate::words;
 use crate::world::{Body, OnTheWay, World};
 
@@ -59,18 +59,31 @@ fn marks(world: &World) -> Vec<ReaderMark> {
 }
 
 /// What a client and a broker tell each other, a message for each lane that it is about.
-pub(super) fn flying(world: &World, travel: &OnTheWay) -> Vec<FlyingMessage> {
+pub(super) fn flying(world: &World, tapes: &[Tape], travel: &OnTheWay) -> Vec<FlyingMessage> {
     let message = &travel.message;
     let is_client = |end| matches!(end, Endpoint::Producer(_) | Endpoint::Consumer(_));
     if !is_client(message.id.from) && !is_client(message.id.to) {
         return Vec::new();
     }
     let of = |(partition, body): (PartitionId, &Body)| FlyingMessage {
-        lane: Some(partition),
+        lane: match body {
+            Body::Transaction { .. } | Body::TransactionResponse { .. } => coordinators_lane(tapes, message.id),
+            _ => Some(partition),
+        },
         label: words::label(body),
         routine: message.routine || words::says_nothing_new(body),
         records: carried(body),
         ..of_world::flying(world, travel)
     };
     message.parts().map(of).collect()
+}
+
+/// Where a message to or from a transaction coordinator is drawn: at its own log, else at any that its broker leads.
+fn coordinators_lane(tapes: &[Tape], message: MessageId) -> Option<PartitionId> {
+    let is_its = |tape: &&Tape| tape.led_by.is_some_and(|id| [message.from, message.to].contains(&id.into()));
+    let lanes = tapes.iter().filter(is_its).filter_map(|tape| match tape.id {
+        TapeId::Partition(partition) => Some(partition),
+        TapeId::Broker(_) | TapeId::File(_) => None,
+    });
+    lanes.min_by_key(|partition| partition.topic != TopicName::TRANSACTIONS)
 }

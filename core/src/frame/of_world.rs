@@ -14,7 +14,9 @@ use crate::event::PendingSend;
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, RecordId, TopicName};
 use crate::records::OffsetCommit;
 use crate::words;
-use crate::world::{Body, Broker, Consumer, Controller, OnTheWay, Process, Producer, Queue, Role, StoredBatch, World};
+use crate::world::{
+    Body, Broker, Consumer, Controller, Message, OnTheWay, Process, Producer, Queue, Role, StoredBatch, World,
+};
 
 /// The offsets that a frame shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,15 +44,17 @@ pub fn of_world(world: &World, window: Window) -> Frame {
     if let Some(frame) = groups::frame(world) {
         return frame;
     }
+    let tapes = lanes::tapes(world, window);
+    let messages = travels(world).into_iter().flat_map(|travel| lanes::flying(world, &tapes, travel)).collect();
     Frame {
         tick: world.tick,
-        tapes: lanes::tapes(world, window),
+        tapes,
         groups: Vec::new(),
         actors: actors(world),
         wires: Vec::new(),
         metadata: metadata::view(world),
         topic: None,
-        messages: travels(world).into_iter().flat_map(|travel| lanes::flying(world, travel)).collect(),
+        messages,
         caption: match world.partitions_of_users().len() {
             1 => words::caption(world),
             _ => words::caption_of_partitions(world),
@@ -306,9 +310,19 @@ pub(super) fn flying(world: &World, travel: &OnTheWay) -> FlyingMessage {
         label: words::message_label(message),
         sent: travel.sent,
         due: moves.then_some(travel.due),
-        routine: message.is_quiet(),
+        routine: message.is_quiet() && !will_find_records(world, message),
         records: carried(&message.body),
     }
+}
+
+/// Whether it is a fetch for records that its broker already has. That is news, however often it was asked before.
+fn will_find_records(world: &World, message: &Message) -> bool {
+    let (Body::Fetch { offset, .. }, Endpoint::Broker(to)) = (&message.body, message.id.to) else { return false };
+    let leader = world.leading(to).map(|(leader, _)| leader);
+    leader.is_some_and(|leader| match message.id.from {
+        Endpoint::Broker(_) => *offset < leader.log.log_end(),
+        _ => *offset < leader.high_watermark,
+    })
 }
 
 /// The records that a message carries.

@@ -355,7 +355,7 @@ mod tests {
             At 0.000 s:
               Producer p1 starts with acks=all.
               Producer p1 puts ada +50 into its open batch.
-              Producer p1 is told to flush.
+              Producer p1 is told to send its open batch now.
               ada +50: producer p1 to broker 1, sent at 0.000 s, arrives at 0.010 s.
               fetch from 0: broker 2 to broker 1, sent at 0.000 s, arrives at 0.010 s.
             10 ms later, at 0.010 s:
@@ -389,10 +389,10 @@ mod tests {
             At 0.000 s:
               Producer p1 starts with acks=1.
               Producer p1 puts ada +50 into its open batch.
-              Producer p1 is told to flush.
+              Producer p1 is told to send its open batch now.
               ada +50: producer p1 to broker 1, sent at 0.000 s, lost at 0.000 s.
               Producer p1 puts bo +20 into its open batch.
-              Producer p1 is told to flush.
+              Producer p1 is told to send its open batch now.
               bo +20: producer p1 to broker 1, sent at 0.000 s, has not arrived.
         "#]];
         expected.assert_eq(&described(&run, 60, false));

@@ -1,8 +1,8 @@
 //! What a reader has been told the meaning of. A lesson leaves the rest off its stage; everywhere else all is shown.
 
-use super::{CellState, Frame, FrameDifference, Membership, ReaderMarkKind, Tape, TapeMark};
+use super::{CellState, Frame, FrameDifference, Membership, ReaderMarkKind, Tape, TapeId, TapeMark};
 use crate::event::EventKind;
-use crate::ids::Endpoint;
+use crate::ids::{Endpoint, TopicName};
 use crate::words::{Noun, actor_line_term, without_high_watermark};
 
 /// Something on a stage that means nothing until it has been explained.
@@ -48,6 +48,8 @@ pub enum Term {
     ProducerEpoch,
     /// What a producer and its coordinator say of a transaction.
     Transaction,
+    /// The transaction coordinator's own log.
+    TransactionLog,
 }
 
 impl Term {
@@ -57,7 +59,7 @@ impl Term {
         matches!(self, Term::MetadataLog | Term::MetadataTape)
     }
 
-    pub const ALL: [Term; 25] = [
+    pub const ALL: [Term; 26] = [
         Term::Position,
         Term::CommittedOffset,
         Term::Leader,
@@ -83,6 +85,7 @@ impl Term {
         Term::ProducerId,
         Term::ProducerEpoch,
         Term::Transaction,
+        Term::TransactionLog,
     ];
 
     /// As a scene names it.
@@ -114,6 +117,7 @@ impl Term {
             Term::ProducerId => "producer id",
             Term::ProducerEpoch => "producer epoch",
             Term::Transaction => "transaction",
+            Term::TransactionLog => "transaction log",
         }
     }
 }
@@ -135,6 +139,11 @@ impl Terms {
     #[must_use]
     pub fn with(self, term: Term) -> Terms {
         Terms(self.0 | Terms::bit(term))
+    }
+
+    #[must_use]
+    pub fn without(self, term: Term) -> Terms {
+        Terms(self.0 & !Terms::bit(term))
     }
 
     /// What later scenes show of it.
@@ -160,7 +169,7 @@ impl Frame {
     /// Whether each tape is a partition's.
     #[must_use]
     pub fn has_lanes(&self) -> bool {
-        self.tapes.iter().any(|tape| matches!(tape.id, super::TapeId::Partition(_)))
+        self.tapes.iter().any(|tape| matches!(tape.id, TapeId::Partition(_)))
     }
 
     /// Leaves out what none of these terms is for.
@@ -169,6 +178,8 @@ impl Frame {
             return;
         }
         let knows = |term| terms.contains(term);
+        let is_coordinators = |id: &TapeId| matches!(id, TapeId::Partition(id) if id.topic == TopicName::TRANSACTIONS);
+        self.tapes.retain(|tape| knows(Term::TransactionLog) || !is_coordinators(&tape.id));
         self.tapes.iter_mut().for_each(|tape| tape.keep_to(terms));
         self.metadata = self.metadata.take().filter(|_| knows(Term::MetadataTape));
         self.topic = self.topic.filter(|_| knows(Term::MinInSyncReplicas));
@@ -226,6 +237,7 @@ pub fn term_of_event(kind: &EventKind) -> Option<Term> {
                 false => Some(Term::Batch),
             }
         }
+        EventKind::EpochEndTold { .. } => Some(Term::LeaderEpoch),
         EventKind::RequestGivenUp { request, .. } => {
             matches!(request.to, Endpoint::Controller(_)).then_some(Term::Controller)
         }
@@ -237,7 +249,7 @@ pub fn term_of_event(kind: &EventKind) -> Option<Term> {
         | EventKind::CommitConfirmed { .. } => Some(Term::CommittedOffset),
         EventKind::HighWatermarkAdvanced { .. } | EventKind::HighWatermarkLearned { .. } => Some(Term::HighWatermark),
         EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => Some(Term::ConsumerGroup),
-        EventKind::ProducerIdAssigned { .. } | EventKind::ProducersExpired { .. } => Some(Term::ProducerEpoch),
+        EventKind::ProducerIdAssigned { .. } | EventKind::ProducersExpired { .. } => Some(Term::ProducerId),
         EventKind::ProducerTurned { .. }
         | EventKind::TransactionTurned { .. }
         | EventKind::BatchHeld { .. }

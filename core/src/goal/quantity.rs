@@ -119,6 +119,8 @@ pub enum Quantity {
     Directed,
     /// How many records of a partition a reader of committed records can get.
     Visible(PartitionId),
+    /// The same of those with this key.
+    VisibleOf(PartitionId, String),
     /// How many records a consumer has read that were aborted, before or since.
     ReadAborted(ConsumerIndex),
     /// How many of the records that a reader of committed ones can get say the same as an earlier one.
@@ -154,6 +156,8 @@ impl Quantity {
             Some((BrokerId(left.parse().ok()?), BrokerId(right.parse().ok()?)))
         };
         let row = |(name, key): (&str, &str)| Some(Quantity::Row(consumer_of(name)?, key.to_owned()));
+        let visible_of =
+            |(id, key): (&str, &str)| Some(Quantity::VisibleOf(crate::command::read_partition(id)?, key.to_owned()));
         match word {
             "log-start" => broker().map(Quantity::LogStart),
             "high-watermark" => broker().map(Quantity::HighWatermark),
@@ -183,6 +187,7 @@ impl Quantity {
             "end" => crate::command::read_partition(whose).map(Quantity::End),
             "newest" => crate::command::read_partition(whose).map(Quantity::Newest),
             "visible" => crate::command::read_partition(whose).map(Quantity::Visible),
+            "visible-of" => whose.rsplit_once('.').and_then(visible_of),
             "read-aborted" => consumer().map(Quantity::ReadAborted),
             "lag" => consumer().map(Quantity::Lag),
             "homes" => Some(Quantity::Homes(whose.to_owned())),
@@ -263,6 +268,7 @@ impl Quantity {
             Quantity::Partitions => Some(counted(world.partitions_of_users().len())),
             Quantity::Directed => Some(counted(partitions::directed(sight))),
             Quantity::Visible(id) => Some(counted(transactions::how_many_visible(world, *id))),
+            Quantity::VisibleOf(id, key) => Some(counted(transactions::how_many_visible_of(world, *id, key))),
             Quantity::ReadAborted(id) => Some(counted(transactions::read_aborted(sight, *id))),
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => transactions::undecided(world),
@@ -420,6 +426,7 @@ impl fmt::Display for Quantity {
             Quantity::End(id) => write!(f, "end {id}"),
             Quantity::Newest(id) => write!(f, "newest {id}"),
             Quantity::Visible(id) => write!(f, "visible {id}"),
+            Quantity::VisibleOf(id, key) => write!(f, "visible-of {id}.{key}"),
             Quantity::ReadAborted(id) => write!(f, "read-aborted {id}"),
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),

@@ -15,6 +15,10 @@ pub(super) fn how_many_visible(world: &World, partition: PartitionId) -> usize {
     visible(world, partition).count()
 }
 
+pub(super) fn how_many_visible_of(world: &World, partition: PartitionId, key: &str) -> usize {
+    visible(world, partition).filter(|record| record.key.as_deref() == Some(key.as_bytes())).count()
+}
+
 /// How many visible records say the same as an earlier one.
 pub(super) fn duplicates(world: &World) -> usize {
     let in_partition = |partition| {

@@ -2,11 +2,13 @@
 
 use super::names::{broker, brokers, endpoint, high_watermark, list_of, offset, offsets, partition_name};
 use super::time::duration;
-use super::{Noun, Sentence};
+use super::{Noun, Sentence, Span};
 use crate::command::LogChange;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, Offset, PartitionId};
+use crate::frame::Term;
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
+use crate::rules::election::Registration;
 use crate::rules::truncation::TruncationPoint;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::world::{MetadataRecord, MetadataWants};
@@ -17,6 +19,10 @@ fn at(id: BrokerId) -> Sentence {
 
 fn of(end: Endpoint) -> Sentence {
     Sentence::new().span(endpoint(end))
+}
+
+fn in_epoch(epoch: LeaderEpoch) -> Span {
+    Span::Noun(Noun::Aside(Term::LeaderEpoch), format!(" in epoch {epoch}"))
 }
 
 /// What happened, if it is of this kind.
@@ -58,7 +64,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
         EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
-            .say(" will next check its in-sync replicas at ")
+            .say(" will next look for lagging replicas at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {
@@ -111,7 +117,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             TruncationRule::Kip320 => "from now on, every fetch includes the leader epoch (KIP-320).",
         }),
         EventKind::LeaderLearnt { client, leader: Some(leader), epoch } => {
-            of(*client).say(" learns that ").span(broker(*leader)).say(format!(" leads in epoch {epoch}."))
+            of(*client).say(" learns that ").span(broker(*leader)).say(" leads").span(in_epoch(*epoch)).say(".")
         }
         EventKind::LeaderLearnt { client, leader: None, .. } => of(*client).say(" learns that there is no leader."),
         EventKind::LeaderDoubted { client } => of(*client).say(" is no longer sure who the leader is, so it asks."),
@@ -131,14 +137,14 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
 fn in_metadata(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::MetadataAppended { controller, record, .. } => {
-            of((*controller).into()).say(" writes: ").say(record_in_words(record)).say(".")
+            of((*controller).into()).say(" writes: ").then(record_in_words(record)).say(".")
         }
         EventKind::MetadataCommitted { controller, to } => {
             let knows = of((*controller).into()).say(" knows that a majority has the metadata before offset ");
             knows.span(offset(*to)).say(".")
         }
         EventKind::MetadataReplayed { broker: id, record, .. } => {
-            at(*id).say(" learns from the metadata: ").say(record_in_words(record)).say(".")
+            at(*id).say(" learns from the metadata: ").then(record_in_words(record)).say(".")
         }
         EventKind::MetadataCaughtUp { broker: id } => at(*id).say(" has caught up with the metadata."),
         EventKind::HeartbeatNoted { controller, broker: id, .. } => {
@@ -152,7 +158,8 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
             })
         }
         EventKind::Registered { broker: id, epoch } => {
-            at(*id).say(" is registered with broker epoch ").noun(Noun::Data, epoch).say(".")
+            let epoch = format!(" with broker epoch {epoch}");
+            at(*id).say(" is registered").noun(Noun::Aside(Term::MetadataLog), epoch).say(".")
         }
         EventKind::ControllerKnown { broker: id, controller } => {
             at(*id).say(" now talks to ").span(endpoint((*controller).into())).say(".")
@@ -189,8 +196,8 @@ pub(crate) fn metadata_label(record: &MetadataRecord, partition: PartitionId) ->
 }
 
 /// "broker 2 is fenced", "broker 2 leads in epoch 1, in sync: 2, 3".
-fn record_in_words(record: &MetadataRecord) -> String {
-    match record {
+fn record_in_words(record: &MetadataRecord) -> Sentence {
+    Sentence::new().say(match record {
         MetadataRecord::LeaderChange { controller, epoch } => {
             format!("controller {controller} leads the quorum in epoch {epoch}")
         }
@@ -201,39 +208,42 @@ fn record_in_words(record: &MetadataRecord) -> String {
         MetadataRecord::BrokerRegistrationChange { broker, fenced: true, .. } => format!("broker {broker} is fenced"),
         MetadataRecord::BrokerRegistrationChange { broker, .. } => format!("broker {broker} is unfenced"),
         MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
-            let leads = match partition.leader {
-                Some(leader) => format!("broker {leader} leads in epoch {}", partition.leader_epoch),
-                None => format!("no leader, epoch {}", partition.leader_epoch),
-            };
-            let recovering = if partition.recovering { ", recovering" } else { "" };
-            let elr = if partition.elr.is_empty() {
-                String::new()
-            } else {
-                format!(", eligible: {}", list_of(&partition.elr))
-            };
-            let moves = if partition.adding.is_empty() && partition.removing.is_empty() {
-                String::new()
-            } else {
-                format!(", adding: {}, removing: {}", list_of(&partition.adding), list_of(&partition.removing))
-            };
-            format!("{leads}, in sync: {}{elr}{recovering}{moves}", list_of(&partition.isr))
+            return partition_in_words(partition);
         }
-        MetadataRecord::Config(topic) => format!(
-            "min.insync.replicas={}, unclean.leader.election.enable={}",
-            topic.min_in_sync, topic.unclean_elections
-        ),
+        MetadataRecord::Config(topic) => {
+            let unclean = format!(", unclean.leader.election.enable={}", topic.unclean_elections);
+            let floor = Sentence::new().say(format!("min.insync.replicas={}", topic.min_in_sync));
+            return floor.noun(Noun::Aside(Term::UncleanElections), unclean);
+        }
         MetadataRecord::LogConfig(log) => LogChange::from(*log).to_string().trim_start().to_owned(),
+    })
+}
+
+fn partition_in_words(partition: &Registration) -> Sentence {
+    let leads = partition.leader.map_or_else(|| "no leader".to_owned(), |leader| format!("broker {leader} leads"));
+    let mut said = Sentence::new().say(leads).span(in_epoch(partition.leader_epoch));
+    said = said.say(format!(", in sync: {}", list_of(&partition.isr)));
+    if !partition.elr.is_empty() {
+        said = said.noun(Noun::Aside(Term::EligibleLeaderReplicas), format!(", eligible: {}", list_of(&partition.elr)));
     }
+    if partition.recovering {
+        said = said.noun(Noun::Aside(Term::MetadataLog), ", recovering");
+    }
+    if !partition.adding.is_empty() || !partition.removing.is_empty() {
+        said =
+            said.say(format!(", adding: {}, removing: {}", list_of(&partition.adding), list_of(&partition.removing)));
+    }
+    said
 }
 
 fn in_roles(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::BecameLeader { broker: id, leading } => at(*id)
-            .say(format!(" is now the leader. Its epoch, {}, begins at offset ", leading.epoch))
-            .span(offset(leading.epoch_start))
-            .say("."),
+        EventKind::BecameLeader { broker: id, leading } => {
+            let begins = format!(" Its epoch, {}, begins at offset {}.", leading.epoch, leading.epoch_start);
+            at(*id).say(" is now the leader.").noun(Noun::Aside(Term::LeaderEpoch), begins)
+        }
         EventKind::BecameFollower { broker: id, following } => {
-            at(*id).say(" now follows ").span(broker(following.leader)).say(format!(", in epoch {}.", following.epoch))
+            at(*id).say(" now follows ").span(broker(following.leader)).span(in_epoch(following.epoch)).say(".")
         }
         EventKind::LostRole { broker: id } => at(*id).say(" neither leads nor follows for now."),
         EventKind::LogTruncated { broker: id, from, to, .. } if from == to => {
@@ -246,7 +256,11 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
                 true => format!(". The records at {} are gone.", offsets(*to, last)),
                 false => ". The record there is gone.".to_owned(),
             };
-            cuts.say(gone).say(why_cut(*point))
+            let why = why_cut(*point);
+            match point {
+                TruncationPoint::HighWatermark(_) => cuts.say(gone).say(why),
+                _ => cuts.say(gone).noun(Noun::Aside(Term::LeaderEpoch), why),
+            }
         }
         EventKind::IsrProposed { broker: id, isr } => at(*id)
             .say(" asks the controller to change the in-sync replicas to ")
@@ -275,7 +289,7 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
 
 fn why_cut(point: TruncationPoint) -> &'static str {
     match point {
-        TruncationPoint::HighWatermark(Offset(_)) => " The follower truncated at its own high watermark.",
+        TruncationPoint::HighWatermark(Offset(_)) => " That offset was its own high watermark.",
         TruncationPoint::LeaderEnd(_) => " The leader has no more records from the same epoch.",
         TruncationPoint::OwnEnd(_) => " The leader doesn't have any later epoch.",
         TruncationPoint::AskAgain(_) => " Earlier records may differ too, so the follower asks again.",

@@ -113,6 +113,11 @@ fn knows_too_much(world: &World, replicas: &[KnownReplica]) -> bool {
 fn built_from_log(world: &World) -> Option<Sentence> {
     let mut tables = world.consumers.values().filter_map(|reader| Some((reader.id, reader.folded.as_ref()?.offset)));
     let (first, to) = tables.next()?;
+    if tables.clone().map(|(_, other)| other).eq([to]) {
+        return Some(
+            Sentence::new().say("Both tables are built from the records up to offset ").span(offset(to)).say("."),
+        );
+    }
     let built = Sentence::new().span(endpoint(Endpoint::Consumer(first)));
     let built = built.say("'s table is built from the records up to offset ").span(offset(to));
     let built = tables.fold(built, |said, (next, to)| {
@@ -212,7 +217,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     let has_ended = |world: &World| world.producers.get(&producer.id).is_some_and(|there| there.ended);
     // The next record that it is given is a new program's.
     if producer.ended && world.partitions_of_users().into_iter().all(|id| has_ended(&world.showing(id))) {
-        return vec![Sentence::new().noun(Noun::Danger, "its program has ended")];
+        return vec![Sentence::new().noun(Noun::Danger, "not running")];
     }
     let settings = producer.settings;
     let mut lines: Vec<Sentence> = belief(world, &producer.leader).into_iter().collect();
@@ -227,7 +232,8 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     if again > 0 {
         lines.push(Sentence::new().say("will resend ").say(records(again)));
     }
-    if let Some(error) = producer.failed {
+    let is_said = |name: &str| lines.iter().any(|line| line.to_string().ends_with(name));
+    if let Some(error) = producer.failed.filter(|error| !is_said(error.name())) {
         lines.push(Sentence::new().say("failed: ").noun(Noun::Danger, error.name()));
     }
     lines
@@ -261,7 +267,7 @@ pub fn controller_lines(controller: &Controller) -> Vec<Sentence> {
         Process::Frozen => say.noun(Noun::Danger, "frozen"),
         Process::Down { clean: false } => say.noun(Noun::Danger, "crashed"),
         Process::Down { clean: true } => say.noun(Noun::Danger, "stopped"),
-        Process::Up if controller.is_active() => say.say("active"),
+        Process::Up if controller.is_active() => say.say(ACTIVE),
         Process::Up => say.say("standby"),
     };
     let decides = controller.process == Process::Up && controller.is_active();
@@ -310,7 +316,8 @@ fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
         all => format!("reads {} partitions", all.len()),
     };
     let behind = (lag > 0).then(|| Sentence::new().noun(Noun::Danger, format!("{lag}{BEHIND}")));
-    [Sentence::new().say(reads)].into_iter().chain(behind).collect()
+    let isolation = consumer.settings.reads_committed.then(|| Sentence::new().say(READS_COMMITTED));
+    isolation.into_iter().chain([Sentence::new().say(reads)]).chain(behind).collect()
 }
 
 const BEHIND: &str = " behind";
@@ -321,6 +328,7 @@ const NO_COMMIT: &str = "no commit yet";
 const NO_OFFSET: &str = "no offset committed";
 const OLD_EPOCH: &str = "still in epoch ";
 const CONTROLLER_EPOCH: &str = "epoch ";
+const ACTIVE: &str = "active";
 const UNCLEAN: &str = "unclean elections ";
 const METADATA: &str = "metadata: ";
 const READS_COMMITTED: &str = "read_committed";
@@ -338,6 +346,7 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
         (NO_COMMIT, Term::CommittedOffset),
         (NO_OFFSET, Term::CommittedOffset),
         (OLD_EPOCH, Term::LeaderEpoch),
+        (ACTIVE, Term::MetadataLog),
         (CONTROLLER_EPOCH, Term::MetadataLog),
         (UNCLEAN, Term::UncleanElections),
         (METADATA, Term::MetadataLog),

@@ -21,6 +21,7 @@ mod names;
 #[cfg(feature = "cli")]
 mod promises;
 mod quorum;
+mod refusals;
 #[cfg(feature = "codecs")]
 mod relations;
 mod roles;
@@ -50,13 +51,15 @@ pub use names::{counted, message_label, partition_name, sentence_case};
 pub(crate) use names::{label, says_nothing_new, without_high_watermark};
 #[cfg(feature = "cli")]
 pub use promises::{premise_words, property_words, violation_words};
+pub use refusals::refused;
 pub use space_time::{describe_space_time, line_words};
 pub use standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
-pub use story::{refused, story};
+pub use story::story;
 pub use time::{clock, duration};
 pub use transactions::promise_words;
 pub use why::{because, question, remedy, why_not};
 
+use crate::frame::{Term, Terms};
 use crate::ids::BrokerId;
 use std::fmt;
 
@@ -74,6 +77,8 @@ pub enum Noun {
     Danger,
     /// A record, an offset, a number: data, set in the monospace.
     Data,
+    /// Words that a sentence can do without, and that mean nothing until this term has been explained.
+    Aside(Term),
 }
 
 /// A piece of a sentence.
@@ -132,6 +137,13 @@ impl Sentence {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.spans.is_empty()
+    }
+
+    /// Leaves out the asides that none of these terms is for.
+    #[must_use]
+    pub fn keep_to(mut self, terms: Terms) -> Self {
+        self.spans.retain(|span| !matches!(span, Span::Noun(Noun::Aside(term), _) if !terms.contains(*term)));
+        self
     }
 
     /// The first of several sentences.

@@ -1,7 +1,7 @@
 //! How things are called.
 
 use super::{Noun, Sentence, Span};
-use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, RecordId, TopicName};
+use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, TopicName};
 use crate::rules::alter_partition_check::AlterCheck;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::world::{Body, ControllerError, ErrorCode, HeartbeatAnswer, Message, Part, StoredBatch};
@@ -58,24 +58,20 @@ pub(super) fn metadata_records(count: usize) -> String {
     }
 }
 
-/// "record p1.1", "records p1.1 to p1.3".
-pub(super) fn named_records(records: &[RecordId]) -> String {
-    match records {
-        [] => String::from("no record"),
-        [only] => format!("record {only}"),
-        [first, .., last] if are_in_a_row(records) => format!("records {first} to {last}"),
-        [first, last] => format!("records {first} and {last}"),
-        [first, others @ ..] => format!("record {first} and {} others", others.len()),
-    }
-}
-
-/// Of one producer, and none between them that went elsewhere.
-fn are_in_a_row(records: &[RecordId]) -> bool {
-    records.windows(2).all(|two| matches!(two, [a, b] if a.producer == b.producer && a.count + 1 == b.count))
+/// "1st", "12th", "23rd".
+pub(super) fn ordinal(number: u32) -> String {
+    let ending = match (number % 100, number % 10) {
+        (11..=13, _) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        (_, 3) => "rd",
+        _ => "th",
+    };
+    format!("{number}{ending}")
 }
 
 pub(super) fn text(text: Option<&str>) -> &str {
-    text.unwrap_or("null")
+    text.map_or("null", |text| if text.is_empty() { "\"\"" } else { text })
 }
 
 /// "ada +50": a record's key and value.
@@ -188,7 +184,18 @@ fn carried(batches: &[Arc<StoredBatch>]) -> String {
     }
 }
 
-/// The same of what it says of one partition.
+/// "ada +50", "3 records".
+pub(super) fn label_of_batch(batch: &StoredBatch) -> String {
+    match batch.batch.records.as_slice() {
+        [only] => {
+            let text = |bytes: &Option<_>| bytes.as_ref().map(|bytes: &bytes::Bytes| crate::frame::readable(bytes));
+            key_and_value(text(&only.key).as_deref(), text(&only.value).as_deref())
+        }
+        several => records(several.len()),
+    }
+}
+
+/// What a message says of one partition.
 pub(crate) fn label(body: &Body) -> String {
     match body {
         Body::Group { said, .. } => super::groups::request_label(said),
@@ -200,13 +207,7 @@ pub(crate) fn label(body: &Body) -> String {
         | Body::TxnOffsetCommit { .. }
         | Body::TxnOffsetCommitResponse { .. } => super::transactions::label(body),
         Body::Parts(parts) => label_of_parts(parts),
-        Body::Produce { batch, .. } => match batch.batch.records.as_slice() {
-            [only] => {
-                let text = |bytes: &Option<_>| bytes.as_ref().map(|bytes: &bytes::Bytes| crate::frame::readable(bytes));
-                key_and_value(text(&only.key).as_deref(), text(&only.value).as_deref())
-            }
-            several => records(several.len()),
-        },
+        Body::Produce { batch, .. } => label_of_batch(batch),
         Body::ProduceResponse { answer: Ok(base), .. } => format!("stored at {base}"),
         Body::Fetch { offset, .. } => format!("fetch from {offset}"),
         Body::FetchResponse { answer: Ok(fetched), .. } => match fetched.batches.as_slice() {

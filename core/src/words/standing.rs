@@ -94,7 +94,8 @@ fn role(id: BrokerId, tape: &Tape) -> Sentence {
         };
     };
     match (standing.health, standing.belief) {
-        (Health::Crashed, _) => line.noun(Noun::Danger, if standing.fenced { "crashed, fenced" } else { "crashed" }),
+        // It may have crashed or lost power.
+        (Health::Crashed, _) => line.noun(Noun::Danger, if standing.fenced { "down, fenced" } else { "down" }),
         (Health::Stopped, _) => line.noun(Noun::Danger, if standing.fenced { "stopped, fenced" } else { "stopped" }),
         _ if !knows_leader => line,
         (_, None) => line.say("no leader known"),

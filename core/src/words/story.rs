@@ -1,12 +1,14 @@
 //! Each event as a sentence, with its real numbers.
 
-use super::names::{broker, capital, endpoint, error, high_watermark, key_and_value, named_records, offset, offsets};
-use super::names::{label_of_parts, message_label, records, records_of};
+use super::names::{broker, capital, endpoint, error, high_watermark, key_and_value, offset, offsets};
+use super::names::{label_of_batch, label_of_parts, message_label, records, records_of};
+use super::refusals::refused;
 use super::roles::roles_in;
 use super::time::duration;
 use super::{Noun, Sentence, Span};
 use crate::command::{ClusterSettings, Command, OffsetReset, Schedule};
-use crate::event::{Event, EventKind, Refusal};
+use crate::event::{Event, EventKind};
+use crate::frame::Term;
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, RecordId, TopicName};
 use crate::rules::fold::Fold;
 use crate::rules::storage::StorageRule;
@@ -147,47 +149,45 @@ fn at_producers(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, format!("acks={}", settings.acks))
             .say("."),
         EventKind::ProducerIdAssigned { producer, identity } => client(Endpoint::Producer(*producer))
-            .say(" stamps its batches with producer id ")
+            .say(" now uses producer id ")
             .noun(Noun::Data, identity.id)
-            .say(", epoch ")
-            .noun(Noun::Data, identity.epoch)
+            .noun(Noun::Aside(Term::ProducerEpoch), format!(", epoch {}", identity.epoch))
             .say("."),
         EventKind::RecordAccumulated { producer, record } => client(Endpoint::Producer(*producer))
             .say(" puts ")
             .noun(Noun::Data, key_and_value(record.key.as_deref(), record.value.as_deref()))
             .say(" into its open batch."),
         EventKind::ProducerEnded { producer, unsent } => {
-            let ends = client(Endpoint::Producer(*producer)).say("'s program ends");
+            let ends = client(Endpoint::Producer(*producer)).say("'s program ends abruptly");
             match unsent.len() {
-                0 => ends.say(". Its open batch was empty."),
-                1 => ends
-                    .say(" before it has sent ")
-                    .say(named_records(unsent))
-                    .say(". That record existed nowhere else."),
-                _ => ends.say(" before it has sent ").say(named_records(unsent)).say(". They existed nowhere else."),
+                0 => ends.say("."),
+                1 => ends.say(", with 1 record unsent. That record existed nowhere else."),
+                several => ends.say(format!(", with {several} records unsent. They existed nowhere else.")),
             }
         }
-        EventKind::FlushAsked { producer } => client(Endpoint::Producer(*producer)).say(" is told to flush."),
+        EventKind::FlushAsked { producer } => {
+            client(Endpoint::Producer(*producer)).say(" is told to send its open batch now.")
+        }
         EventKind::Acknowledged { producer, records, base } => {
             client(Endpoint::Producer(*producer)).say(" learns that ").say(stands(records, *base)).say(".")
         }
         EventKind::SendFailed { producer, records, error: code } => client(Endpoint::Producer(*producer))
             .say(" gives up on ")
-            .say(named_records(records))
+            .say(super::names::records(records.len()))
             .say(" (")
             .span(error(*code))
             .say(").")
             .say(may_be_stored(*code, records)),
         EventKind::SendWillBeRetried { producer, again, error: code } => client(Endpoint::Producer(*producer))
             .say("'s write of ")
-            .say(named_records(&again.batch.names))
+            .noun(Noun::Data, label_of_batch(&again.batch))
             .say(" failed (")
             .span(error(*code))
             .say("), so the producer will retry.")
             .say(may_be_stored(*code, &again.batch.names)),
         EventKind::SentWithoutAnswer { producer, records } => client(Endpoint::Producer(*producer))
             .say(" doesn't wait for a reply, so it forgets ")
-            .say(named_records(records))
+            .say(if records.len() == 1 { "the record" } else { "the records" })
             .say("."),
         _ => return None,
     })
@@ -289,7 +289,7 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
                     applies.say(" goes from ").noun(Noun::Data, from).say(" to ").noun(Noun::Data, to).say(".")
                 }
                 (None, Some(to)) => applies.say(" starts at ").noun(Noun::Data, to).say("."),
-                (_, None) => applies.say(" is removed."),
+                (_, None) => applies.say("'s row is removed."),
             }
         }
         EventKind::RowLeft { consumer, offset: at, key, why } => client(Endpoint::Consumer(*consumer))
@@ -318,7 +318,8 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
     let at = |id: &BrokerId| Sentence::new().span(broker(*id));
     Some(match kind {
         EventKind::BatchAppended { broker: id, batch } if batch.batch.attributes.is_control() => {
-            at(id).say(" writes a transaction marker at offset ").span(offset(batch.base_offset())).say(".")
+            let marker = super::transactions::marker_in(batch);
+            at(id).say(format!(" writes {marker} at offset ")).span(offset(batch.base_offset())).say(".")
         }
         EventKind::BatchAppended { broker: id, batch } => at(id)
             .say(" writes ")
@@ -374,9 +375,9 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say("'s committed offset."),
         EventKind::RequestGivenUp { request, error: ErrorCode::NetworkException, .. } => Sentence::new()
             .span(endpoint(request.from))
-            .say(" has lost its connection to ")
+            .say("'s connection to ")
             .span(endpoint(request.to))
-            .say(format!(" and gives up on its {}.", request_words(request.kind))),
+            .say(format!(" is gone, so its {} has failed.", request_words(request.kind))),
         EventKind::RequestGivenUp { request, .. } => Sentence::new()
             .span(endpoint(request.from))
             .say(format!(" stops waiting for the reply to its {}.", request_words(request.kind))),
@@ -509,83 +510,4 @@ fn stands(records: &[RecordId], base: Offset) -> String {
 
 fn records_in(batches: &[std::sync::Arc<StoredBatch>]) -> String {
     records(batches.iter().map(|batch| batch.names.len()).sum())
-}
-
-/// Why a command could not be done, without a full stop.
-#[must_use]
-#[expect(clippy::too_many_lines, reason = "a list: every refusal stands in it once")]
-pub fn refused(refusal: Refusal) -> String {
-    match refusal {
-        Refusal::NoCluster => String::from("there is no cluster yet; start one with `cluster brokers=2`"),
-        Refusal::ClusterExists => String::from("there is already a cluster; a script can only have one"),
-        Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` creates brokers 1 to 3"),
-        Refusal::NoSuchProducer(id) => format!("there is no producer {id}; add it with `producer {id}`"),
-        Refusal::NoSuchConsumer(id) => format!("there is no consumer {id}; add it with `consumer {id}`"),
-        Refusal::NoSuchPartition(id) => {
-            format!("there is no partition {id}; `topic {} partitions=…` adds more", id.topic)
-        }
-        Refusal::NoSuchTopic(name) => format!("there is no topic {name}; `topic {name} partitions=3` creates it"),
-        Refusal::TooFewBrokers(there) => {
-            format!("each replica needs its own broker, and the cluster only has {there}; ask for fewer replicas")
-        }
-        Refusal::AllFenced => {
-            String::from("all brokers are fenced, so none could lead the new partitions; bring one back first")
-        }
-        Refusal::NoFewerPartitions(now) => {
-            format!("the topic's partition count is already {now}, and it can only go up; ask for more")
-        }
-        Refusal::NobodyLeads => String::from("the partition has no leader right now; wait until it has one"),
-        Refusal::NotDeleted => String::from(
-            "you can't delete records from a topic with `cleanup.policy=compact`; delete a key with `value=null`",
-        ),
-        Refusal::AboveHighWatermark(mark) => {
-            format!("only committed records can be deleted, and the high watermark is {mark}")
-        }
-        Refusal::ConsumerStopped(..) | Refusal::NoMember(_) | Refusal::NoCoordinator => super::groups::refused(refusal),
-        Refusal::NotTransactional(_) | Refusal::NoTransactions | Refusal::NotNow(..) => {
-            super::transactions::refused(refusal)
-        }
-        Refusal::ProducerExists(id) => format!("there is already a producer {id}; use another number"),
-        Refusal::ConsumerExists(id) => format!("there is already a consumer {id}; use another number"),
-        Refusal::LeaderDoesNotFetch(id) => {
-            format!("broker {id} is the leader, so it has nobody to fetch from; `fetch` is for followers")
-        }
-        Refusal::AlreadyAsked(request) => {
-            format!(
-                "{} is still waiting for the reply to {request}; `wait 100` first, or deliver or drop it",
-                request.from
-            )
-        }
-        Refusal::NotOnTheWay(message) => {
-            format!("message {message} isn't on its way; it has already arrived, was lost, or was never sent")
-        }
-        Refusal::NoController => String::from(
-            "no controller is active; start one that is down, or begin the script with `cluster controllers=1`",
-        ),
-        Refusal::NoSuchController(id) => {
-            format!("there is no controller {id}; `cluster controllers=3` creates controllers k1 to k3")
-        }
-        Refusal::NotRunning(end) => {
-            format!("{end} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
-        }
-        Refusal::Running(end) => format!("{end} is still running; use `crash {end}` or `stop {end}` first"),
-        Refusal::DoesNotLead(id) => format!("broker {id} isn't the leader, and only the leader can do that"),
-        Refusal::HasNoLeader(id) => {
-            format!("broker {id} doesn't know which leader to fetch from yet; it will find out from the metadata")
-        }
-        Refusal::CannotKeep { flushed, log_end } => {
-            format!("`keep` must be between {flushed}, where the flushed records end, and the log end, {log_end}")
-        }
-        Refusal::IsRegistered(id) => format!("broker {id} is already registered; it only registers when it starts"),
-        Refusal::NothingToElect => String::from(
-            "an election would change nothing; either the right broker already leads or no candidate is running",
-        ),
-        Refusal::NothingToReassign => {
-            String::from("the partition is already on these brokers, in this order; change the brokers or the order")
-        }
-        Refusal::IsFenced(id) => format!("broker {id} is already fenced; its heartbeats will bring it back"),
-        Refusal::NothingDue => {
-            String::from("nothing is scheduled to happen; send something, or let time pass with `wait`")
-        }
-    }
 }

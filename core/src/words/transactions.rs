@@ -1,12 +1,13 @@
 //! What happens in transactions.
 
-use super::names::{broker, endpoint, offset, records};
+use super::names::{broker, endpoint, offsets, records};
 use super::{Noun, Sentence};
 use crate::event::{EventKind, Refusal};
-use crate::ids::{ProducerIdAndEpoch, ProducerIndex};
+use crate::frame::Term;
+use crate::ids::{MessageKind, ProducerIdAndEpoch, ProducerIndex};
 use crate::pipeline::Promise;
 use crate::rules::fences::Fences;
-use crate::state::{Body, CoordinatedTransaction, Producer, Transacting};
+use crate::state::{Body, CoordinatedTransaction, Producer, StoredBatch, Transacting};
 use crate::transactions::{IN_WORLDS, ProducerStep, TransactionError, TransactionRequest, TransactionState};
 
 pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
@@ -30,11 +31,7 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
         }
         EventKind::RecordsSkipped { consumer, from, to } => Sentence::new()
             .span(endpoint((*consumer).into()))
-            .say(" skips from offset ")
-            .span(offset(*from))
-            .say(" to ")
-            .span(offset(*to))
-            .say(", because nothing in between is meant for its program."),
+            .say(format!(" skips {}, where there is nothing for it to read.", offsets(*from, to.plus(-1)))),
         _ => return None,
     })
 }
@@ -64,9 +61,10 @@ pub fn promise_words(promise: Promise) -> &'static str {
     }
 }
 
-/// "producer id 7, epoch 1".
-fn identity(is: ProducerIdAndEpoch) -> String {
-    format!("producer id {}, epoch {}", is.id, is.epoch)
+/// "a commit marker", of a control batch. The last byte of its record's key is the type.
+pub(super) fn marker_in(batch: &StoredBatch) -> &'static str {
+    let kind = batch.batch.records.first().and_then(|record| record.key.as_deref()?.last());
+    if kind == Some(&0) { "an abort marker" } else { "a commit marker" }
 }
 
 fn turned(who: Sentence, is: &Transacting) -> Sentence {
@@ -95,7 +93,9 @@ fn coordinated_turned(at: Sentence, id: &str, is: &CoordinatedTransaction) -> Se
     match metadata.state {
         TransactionState::Empty if metadata.producer.epoch.0 < 0 => of_id(at.say(" now coordinates ")).say("."),
         TransactionState::Empty => {
-            of_id(at.say(" assigns ").noun(Noun::Data, identity(metadata.producer)).say(" to ")).say(".")
+            let assigns = at.say(" assigns producer id ").noun(Noun::Data, metadata.producer.id);
+            let epoch = format!(", epoch {},", metadata.producer.epoch);
+            of_id(assigns.noun(Noun::Aside(Term::ProducerEpoch), epoch).say(" to ")).say(".")
         }
         TransactionState::Ongoing => of_id(at.say(" notes that ")).say(" has a transaction open."),
         TransactionState::PrepareCommit => {
@@ -116,13 +116,15 @@ pub(super) fn label(body: &Body) -> String {
     match body {
         Body::Transaction { id, said } => match &**said {
             TransactionRequest::InitProducerId(_) => format!("I am {id}"),
-            TransactionRequest::AddPartitions { .. } => "add this partition".to_owned(),
+            TransactionRequest::AddPartitions { .. } => "add a partition".to_owned(),
             TransactionRequest::VerifyPartition { .. } => "partition added?".to_owned(),
             TransactionRequest::EndTxn(end) if end.aborts => "abort".to_owned(),
             TransactionRequest::EndTxn(_) => "commit".to_owned(),
         },
-        Body::TransactionResponse { answer: Ok(Some(is)), .. } => identity(*is),
-        Body::TransactionResponse { answer: Ok(None), .. }
+        Body::TransactionResponse { request, answer: Ok(Some(is)) } if request.kind == MessageKind::InitProducerId => {
+            format!("producer id {}", is.id)
+        }
+        Body::TransactionResponse { answer: Ok(_), .. }
         | Body::WriteTxnMarkersResponse { answer: Ok(()), .. }
         | Body::TxnOffsetCommitResponse { answer: Ok(()), .. } => "ok".to_owned(),
         Body::TransactionResponse { answer: Err(error), .. } => refused(*error),
@@ -188,16 +190,15 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
     if !IN_WORLDS || is == ProducerIdAndEpoch::NONE {
         return Vec::new();
     }
-    // A phone has room for one line, so the counter that matters to this producer comes first.
     let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
     let lines = match producer.settings.transactional_id {
         Some(whose) => [format!("{epoch} for {whose}"), id],
         None if producer.sequences.next > 0 => [format!("{id}, sequence {}", producer.sequences.next - 1), epoch],
         None => [id, epoch],
     };
-    let mut lines = Vec::from(lines.map(|line| Sentence::new().say(line)));
+    let [first, last] = lines.map(|line| Sentence::new().say(line));
     let say = Sentence::new();
-    lines.extend(producer.transacting.as_deref().and_then(|at| match at.step() {
+    let state = producer.transacting.as_deref().and_then(|at| match at.step() {
         ProducerStep::Uninitialized | ProducerStep::Initializing | ProducerStep::Ready => None,
         ProducerStep::InTransaction => Some(say.say("in a transaction")),
         ProducerStep::Committing => Some(say.say("committing")),
@@ -207,6 +208,7 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
         }
         ProducerStep::AbortableError(why) => Some(say.say("has to abort: ").noun(Noun::Danger, why.name())),
         ProducerStep::FatalError(why) => Some(say.say("can't continue: ").noun(Noun::Danger, why.name())),
-    }));
-    lines
+    });
+    // A phone has room for one line, so what matters most comes first.
+    [first].into_iter().chain(state).chain([last]).collect()
 }

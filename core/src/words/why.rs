@@ -19,12 +19,15 @@ fn it(id: BrokerId) -> Sentence {
     Sentence::new().span(broker(id))
 }
 
-/// The question, as a heading: "Why is record p1.1 not acknowledged?"
+/// The question, as a heading: "Why isn't p1's 2nd record acknowledged?"
 #[must_use]
 pub fn question(question: Question) -> Sentence {
     let say = Sentence::new().say("Why ");
     match question {
-        Question::NotAcknowledged(record) => say.say("isn't record ").noun(Noun::Data, record).say(" acknowledged?"),
+        Question::NotAcknowledged(record) => {
+            let whose = say.say("isn't ").noun(Noun::Producer, record.producer);
+            whose.say(format!("'s {} record acknowledged?", super::names::ordinal(record.count)))
+        }
         Question::NotReadable { at, offset: asked } => {
             say.say("can't anyone read offset ").span(offset(asked)).say(" on ").span(broker(at)).say("?")
         }

@@ -15,5 +15,6 @@ pub fn noun_class(noun: Noun) -> &'static str {
         Noun::Transaction => "noun transaction",
         Noun::Danger => "noun danger",
         Noun::Data => "noun data",
+        Noun::Aside(_) => "",
     }
 }

@@ -1,5 +1,7 @@
 //! What the player must know of one event: when it happened, and what it is to the eye.
 
+use std::sync::Arc;
+
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::shows_groups;
 use kafka_lab::groups::GroupTurn;
@@ -93,7 +95,13 @@ impl Beat {
             let is_unseen = is_unseen || has_transactions && is_backstage(event);
             Beat { routine: beat.routine || is_known || is_unseen, ..beat }
         });
-        beats.collect()
+        let mut beats: Vec<Beat> = beats.collect();
+        for reply in 0..beats.len() {
+            if !beats[reply].routine {
+                follow_fetch(&run.events()[..=reply], &mut beats);
+            }
+        }
+        beats
     }
 
     /// The event, at a tick of its run or of two runs in step.
@@ -101,6 +109,23 @@ impl Beat {
     pub fn of(event: &Event, tick: Tick, sides: Sides) -> Self {
         let Event { kind: happened, .. } = event;
         Beat { tick, kind: kind(happened), routine: happened.is_bookkeeping(), message: message(happened), sides }
+    }
+}
+
+/// A fetch that repeats an earlier one is routine, unless it finds records: without it, they would seem to be pushed.
+/// `events` end with what may be its reply.
+fn follow_fetch(events: &[Arc<Event>], beats: &mut [Beat]) {
+    let Some((Event { kind: EventKind::MessageSent { message, .. }, tick, .. }, before)) =
+        events.split_last().map(|(last, before)| (&**last, before))
+    else {
+        return;
+    };
+    let Body::FetchResponse { request, answer: Ok(fetched) } = &message.body else { return };
+    let of_request = |place: &usize| beats[*place].message == Some(*request);
+    let mut same_tick = (0..before.len()).rev().take_while(|place| before[*place].tick == *tick);
+    let Some(arrived) = same_tick.find(of_request).filter(|_| !fetched.batches.is_empty()) else { return };
+    if let Some(sent) = (0..arrived).rfind(of_request) {
+        (beats[sent].routine, beats[arrived].routine) = (false, false);
     }
 }
 
@@ -113,7 +138,7 @@ fn is_backstage(event: &Event) -> bool {
         | EventKind::MessageDelivered { message }
         | EventKind::MessageDropped { message } => is_broker(message.id.from) && is_broker(message.id.to),
         EventKind::TransactionTurned { .. } => false,
-        EventKind::BatchHeld { .. } | EventKind::BatchReleased { .. } => true,
+        EventKind::BatchHeld { .. } | EventKind::BatchReleased { .. } | EventKind::FlushAsked { .. } => true,
         _ => event.partition.is_some_and(|partition| partition.topic.is_internal()),
     }
 }

@@ -15,7 +15,7 @@ use leptos::prelude::*;
 use super::beat::{BeatKind, Moment};
 use super::player::{Player, PlayerCommand};
 use super::reel::Reel;
-use crate::stage::{Asks, Question, Subject};
+use crate::stage::{Question, Subject};
 
 /// A moment that no run comes to.
 const NOWHERE: Moment = Moment(usize::MAX);
@@ -400,19 +400,15 @@ impl Open {
         self.held_at.get() != NOWHERE || self.question.with(Option::is_some)
     }
 
-    /// Whether it asks where logs part, or will. It may, as long as it has not come.
-    fn asks_for_border(self) -> bool {
+    /// Whether it asks for a place on a tape, or will. It may, as long as it has not come.
+    fn asks_for_place(self) -> bool {
         self.held_at.get() != NOWHERE
-            && self.question.with(|asked| {
-                let is_border =
-                    |(asked, ..): &(Question, Moment, _)| matches!(asked.on_tape(), Some((_, Asks::Border)));
-                asked.as_ref().is_none_or(is_border)
-            })
+            && self.question.with(|asked| asked.as_ref().is_none_or(|(asked, ..)| asked.on_tape().is_some()))
     }
 }
 
 /// What would give an answer away is not drawn: the rule in words, which records a producer has put together, and where
-/// logs differ while a border is looked for.
+/// logs differ while an offset is looked for.
 fn frame_of(
     (reel, moment): (ReadSignal<Reel>, ReadSignal<Moment>),
     open: Open,
@@ -424,7 +420,7 @@ fn frame_of(
         let mut frame = reel.with(|reel| reel.frame_at(now, unfolded.get()));
         frame.keep_to(terms.get());
         let differs = frame.tapes.iter().any(|tape| tape.parts_at.is_some());
-        let hides_border = differs && open.asks_for_border();
+        let hides_border = differs && open.asks_for_place();
         if hides_border {
             frame.tapes.iter_mut().for_each(|tape| tape.parts_at = None);
         }

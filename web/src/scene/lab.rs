@@ -9,7 +9,7 @@ use kafka_lab::goal::Sight;
 use kafka_lab::ids::EventId;
 use kafka_lab::link::{self, At, LinkProblem, Shared, SharedBeside};
 use kafka_lab::timeline::{BranchId, Run, Timeline};
-use kafka_lab::words::{self, Noun};
+use kafka_lab::words::{self, Noun, Sentence};
 use kafka_lab::world::{Recording, World};
 
 use super::compare;
@@ -235,7 +235,13 @@ impl Lab {
         can_tell(event, self.playback.known_terms())
     }
 
-    /// The same once the handler at work has finished, turned to the partition whose replicas are on the stage.
+    /// That sentence, without what the reader has not been told yet.
+    #[must_use]
+    pub fn story(self, event: &Event) -> Sentence {
+        words::story(event).keep_to(self.playback.known_terms())
+    }
+
+    /// The world once the handler at work has finished, turned to the partition whose replicas are on the stage.
     #[must_use]
     pub fn settled_world_on_stage(self) -> World {
         let run = self.run();

@@ -2,7 +2,6 @@
 //! stands still. All that is on the stage is there to be read, too, but not read out at every step.
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::words;
 use leptos::prelude::*;
 
 use super::lab::Lab;
@@ -59,7 +58,7 @@ fn happened(lab: Lab, from: Moment, to: Moment, most: usize) -> String {
     let between = run.events().get(from.0..to.0).unwrap_or_default();
     let seen = between.iter().rev().filter(|event| !event.kind.is_bookkeeping());
     let known = seen.filter(|event| untrack(|| lab.can_tell(event)));
-    let mut said: Vec<String> = known.take(most).map(|event| words::story(event).to_string()).collect();
+    let mut said: Vec<String> = known.take(most).map(|event| untrack(|| lab.story(event)).to_string()).collect();
     said.reverse();
     said.join(" ")
 }

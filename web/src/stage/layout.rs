@@ -218,7 +218,13 @@ impl Layout {
     /// Those that are meant, in their order. Returns their bottom.
     fn stack_actors(&mut self, frame: &Frame, mut y: f64, are_meant: impl Fn(&Actor) -> bool) -> f64 {
         for actor in frame.actors.iter().filter(|actor| are_meant(actor)) {
-            let height = if is_controller(actor) { self.metrics.controller_row } else { self.metrics.consumer_row };
+            let Metrics { controller_row, consumer_row, .. } = *self.metrics;
+            let height = match (is_controller(actor), frame.metadata.is_some() || actor.lines.len() > 1) {
+                (true, true) => controller_row,
+                // One line needs less room.
+                (true, false) => controller_row.min(consumer_row),
+                (false, _) => consumer_row,
+            };
             self.actors.push(ActorRow { id: actor.id, top: y, bottom: y + height });
             y += height;
         }

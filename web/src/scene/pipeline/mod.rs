@@ -64,6 +64,7 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
             <div role="status" aria-busy=move || is_searching.get().to_string()>
                 {move || rows.with(|rows| matrix(lab, rows))}
             </div>
+            <p class="note">{words::PROMISES}</p>
             <p class="note">{words::NOTE} " " {words::NOT_MODELLED}</p>
         </div>
     }

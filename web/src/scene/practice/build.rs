@@ -21,11 +21,19 @@ struct Picked {
     stage: Stage,
     choice: RwSignal<Option<usize>>,
     trouble: RwSignal<usize>,
+    /// Why what is picked comes out as it does.
+    why: RwSignal<Vec<Inline>>,
 }
 
 #[component]
 pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
-    let picked = Picked { stage: Stage::new(lab), choice: RwSignal::new(None), trouble: RwSignal::new(0) };
+    let (choice, why) = (RwSignal::new(None), RwSignal::new(Vec::new()));
+    let picked = Picked { stage: Stage::new(lab), choice, trouble: RwSignal::new(0), why };
+    // Under the choices: above the picture, it would push that out of view.
+    let explained = move || {
+        let end = picked.stage.end()?;
+        why.with(|why| (!why.is_empty()).then(|| view! { <p>{inlines(why, &end)}</p> }))
+    };
     let promise: Arc<[GoalText]> = text.promise.into();
     let sight = Sight::new(&lab.lesson(), 0);
     let names = text.choices.iter().map(|choice| choice.name.clone()).collect::<Vec<_>>();
@@ -58,7 +66,8 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
             {blocks(&text.text, &sight)}
             {troubles}
             <Group label=words::CHOOSE names chosen=picked.choice pick=choose/>
-            {move || rule_note(lab, &text.rule)}
+            <div class="build-why" role="status">{move || explained()}</div>
+            {move || choice.get().and_then(|_| rule_note(lab, &text.rule))}
         </div>
     }
 }
@@ -106,25 +115,23 @@ impl Picked {
         let trouble = untrack(|| self.trouble.get());
         let Some(script) = choice.scripts.get(trouble) else { return };
         let (promise, best) = (Arc::clone(promise), choice.kafka.then_some(best));
-        let why = choice.why.get(trouble).cloned().unwrap_or_default();
+        self.why.set(choice.why.get(trouble).cloned().unwrap_or_default());
         let outcome = move |end: Sight| {
-            // On narrow screens it comes over what is chosen from.
-            look_at(".choices:last-of-type [aria-pressed=true]", ".choices:last-of-type");
-            verdict(&promise, best, &why, &end)
+            look_at(".choices:has(+ .build-why) [aria-pressed=true]", ".build-why");
+            verdict(&promise, best, &end)
         };
         self.stage.show(script, Callback::new(outcome));
     }
 }
 
-/// What came of it: whether the promise is kept and why, and each part of it with its numbers. `best`: what is said of
+/// What came of it: whether the promise is kept, and each part of it with its numbers. `best`: what is said of
 /// the choice that always keeps it.
-fn verdict(promise: &[GoalText], best: Option<&'static str>, why: &[Inline], end: &Sight) -> AnyView {
+fn verdict(promise: &[GoalText], best: Option<&'static str>, end: &Sight) -> AnyView {
     let goal = goal_of(promise);
     let kept = goal.is_reached(end, end);
     // A test holds that every other version breaks in one run at least.
     let more = best.or(kept.then_some(words::NOT_ALWAYS));
     let said = if kept { words::KEPT } else { words::BROKEN };
     let class = if kept { "outcome-first kept" } else { "outcome-first broken" };
-    let why = (!why.is_empty()).then(|| view! { <p>{inlines(why, end)}</p> });
-    view! { <p class=class>{said} {more}</p> {why} {goals_at(promise, &goal, (end, end), &Standing::Over)} }.into_any()
+    view! { <p class=class>{said} {more}</p> {goals_at(promise, &goal, (end, end), &Standing::Over)} }.into_any()
 }

@@ -94,7 +94,7 @@ impl Stage {
     }
 
     /// What it has come to, once all of it was shown.
-    fn end(self) -> Option<Sight> {
+    pub(super) fn end(self) -> Option<Sight> {
         let is_over = self.lab.playback.moment().get() >= self.lab.playback.end().get();
         self.sights().filter(|_| is_over).map(|(_, now)| now)
     }

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};
 use crate::player::Moment;
-use crate::scene::page::look_at;
+use crate::scene::page::{look_at, make_room};
 use crate::scene::question::{Verdict, stage_question};
 use crate::stage::Question;
 
@@ -16,6 +16,7 @@ impl Steps {
         let question = stage_question(&self.quantity(beat)?, &self.sight(at))?;
         let judge = Callback::new(move |answer| self.judge(beat, Some(answer)));
         self.lab.playback.ask(question.clone(), at, judge);
+        make_room();
         Some(question)
     }
 
@@ -34,7 +35,7 @@ impl Steps {
         self.lab.playback.withdraw_question();
         self.read(beat, piece);
         // What is said to the answer, and the way on.
-        look_at(".ask", ".beat.open .beat-controls");
+        look_at(".ask", ".beat.open");
     }
 
     fn quantity(self, beat: usize) -> Option<Quantity> {

@@ -139,7 +139,9 @@ const HANDLE: f64 = 130.0;
 
 fn around_cell(answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
     let cell = layout.cell_bounds(row, Offset(answer.candidate));
-    let area = Bounds { x: -3.0, y: -3.0, width: cell.width + 6.0, height: cell.height + 6.0 };
+    // On a phone the readers' words are right under the cells.
+    let below = if layout.size == SizeClass::Phone { 0.0 } else { 3.0 };
+    let area = Bounds { x: -3.0, y: -3.0, width: cell.width + 6.0, height: cell.height + 3.0 + below };
     let shape = Shape::new(KEY.to_owned(), point(cell.x, cell.y), "answer").rect(area, 4.0, "answer-outline");
     if answer.is_chosen {
         return shape;

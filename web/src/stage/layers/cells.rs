@@ -12,6 +12,9 @@ use crate::stage::subject::Subject;
 use crate::stage::text;
 
 const RADIUS: f64 = 2.5;
+/// From a cell's middle to the baselines of its key and its value.
+const KEY_UP: f64 = 5.0;
+const VALUE_DOWN: f64 = 13.0;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -54,7 +57,7 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         CellKind::Record => record(shape, tape, cell, area, layout),
         CellKind::Tombstone => tombstone(shape, cell, area, layout),
         CellKind::Aborted => {
-            let strike = format!("M4 {}H{}", n(area.height / 2.0 + 1.0), n(area.width - 4.0));
+            let strike = format!("M4 {}H{}", n(area.height / 2.0), n(area.width - 4.0));
             record(shape, tape, cell, area, layout).path(strike, "aborted-strike")
         }
         CellKind::CommitMarker => marker(shape, "C", area),
@@ -70,15 +73,11 @@ pub(super) fn is_asleep(tape: &Tape) -> bool {
     tape.standing.as_ref().is_some_and(|standing| !matches!(standing.health, Health::Running | Health::Stopping))
 }
 
-/// From a cell's top to what is lost behind a log's end: the end's words stand over it.
-pub(super) const LOST_TOP: f64 = 16.0;
-
-/// The place of what is lost behind a log's end: beside the end's bracket, and under its words.
+/// The place of what is lost behind a log's end: beside the end's bracket.
 fn behind_end(cell: Bounds) -> Bounds {
     const BRACKET: f64 = 10.5;
     const LEAST: f64 = 36.0;
-    let width = (cell.width - BRACKET).max(LEAST);
-    Bounds { x: cell.x + BRACKET, y: cell.y + LOST_TOP, width, height: cell.height - LOST_TOP }
+    Bounds { x: cell.x + BRACKET, width: (cell.width - BRACKET).max(LEAST), ..cell }
 }
 
 /// Half a pixel in, so that a hairline lies on whole pixels.
@@ -98,7 +97,7 @@ fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds, layout: &Layout)
     }
     let value = cell.value.as_deref().map_or("null", |value| short_state(tape, value));
     key_text(shape, cell, area, layout).text(Line {
-        at: point(area.width - padding(layout), area.height - 9.0),
+        at: point(area.width - padding(layout), area.height / 2.0 + VALUE_DOWN),
         anchor: Anchor::End,
         style: TextStyle::Bold,
         class: "cell-value",
@@ -124,7 +123,7 @@ fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
 fn key_text(shape: Shape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
     let Some(key) = cell.key.as_deref() else { return shape };
     shape.text(Line {
-        at: point(padding(layout), 16.0),
+        at: point(padding(layout), area.height / 2.0 - KEY_UP),
         anchor: Anchor::Start,
         style: TextStyle::Small,
         class: "cell-key",

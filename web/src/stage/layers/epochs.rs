@@ -8,6 +8,9 @@ use crate::stage::layout::{Layout, SizeClass, TapeRow};
 use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::stage::text;
 
+/// Closer to a band's end, its words would run into the next one's.
+const BETWEEN: f64 = 4.5;
+
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     layout.rows(frame).flat_map(|(tape, row)| bands(tape, row, layout)).collect()
 }
@@ -30,7 +33,8 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         let mut shape = Shape::new(key, point(left, row.epoch_top), "epoch")
             .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), "epoch-band");
         // A band of one narrow cell has room for less.
-        for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch), band.epoch.to_string()] {
+        let right = if end < tape.log_end { right - BETWEEN } else { right };
+        for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch)] {
             if let Some(x) = free_place(&words, left.max(seen_from), right, row.epoch_top + drop, &taken) {
                 shape = shape.text(line(words, x - left, drop));
                 break;
@@ -63,6 +67,5 @@ fn free_place(words: &str, left: f64, right: f64, y: f64, taken: &[Bounds]) -> O
             Some(mark) => x = mark.right() + 5.0,
         }
     }
-    // Closer to the band's end they would touch the next one's.
-    (x + text::width_px(words, TextStyle::Small) <= right - 2.0).then_some(x)
+    (x + text::width_px(words, TextStyle::Small) <= right).then_some(x)
 }

@@ -10,7 +10,7 @@ use crate::stage::layout::{Layout, SizeClass};
 use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 
 const HEIGHT: f64 = 5.0;
-const PHONE_ROOM: f64 = 70.0;
+const PHONE_ROOM: f64 = 56.0;
 /// From one line under the name to the next.
 const LINE_PX: f64 = 15.0;
 

@@ -2,7 +2,6 @@
 
 use kafka_lab::frame::{Frame, Membership, ReplicaRole, Tape, TapeId, Term};
 
-use super::cells::LOST_TOP;
 use super::{n, tape_key};
 use crate::stage::labels;
 use crate::stage::layout::{LOG_END_WORDS_X, Layout, TapeRow};
@@ -83,7 +82,7 @@ pub(super) fn own_flag(tape: &Tape, layout: &Layout) -> (String, Flies) {
     let at = layout.border_x(mark);
     let before = (Flies::Right, layout.border_x(answer) - at - CLEAR);
     let behind = (Flies::Left, at - layout.scroll_px - layout.metrics.tape_x);
-    for said in [words.clone(), mark.to_string()] {
+    for said in [words.clone(), words.replace("high watermark", "mark"), mark.to_string()] {
         if let Some((flies, _)) = [before, behind].into_iter().find(|(_, room)| flag_width(&said) <= *room) {
             return (said, flies);
         }
@@ -118,17 +117,22 @@ pub(crate) fn high_watermark(tape: &Tape, row: &TapeRow, layout: &Layout) -> Sha
 pub(crate) fn last_stable(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option<Shape> {
     let last_stable = tape.last_stable.filter(|offset| *offset < tape.high_watermark)?;
     let words = format!("last stable {last_stable}");
-    let width = text::width_px(&words, TextStyle::Small);
     let at = point(layout.border_x(last_stable), row.cell_top);
-    // At the beginning of a log there is no room before it.
-    let is_first = at.x - width < layout.metrics.tape_x;
-    let (words_x, anchor) = if is_first { (5.0, Anchor::Start) } else { (-5.0, Anchor::End) };
-    let has_room = !is_first || layout.border_x(tape.high_watermark) - at.x > width + 10.0;
-    let shown = if has_room { words.clone() } else { String::new() };
+    // Before it, or else between it and the flag.
+    let before = (Anchor::End, at.x - layout.scroll_px - layout.metrics.tape_x);
+    let behind = (Anchor::Start, layout.border_x(tape.high_watermark) - at.x - 10.0);
+    let mut places = [words.clone(), format!("stable {last_stable}")].into_iter().flat_map(|said| {
+        let width = text::width_px(&said, TextStyle::Small);
+        [before, behind].into_iter().filter(move |(_, room)| width <= *room).map(move |(at, _)| (at, said.clone()))
+    });
+    let (anchor, shown) = places.next().unwrap_or((Anchor::Start, String::new()));
+    let is_first = anchor == Anchor::Start;
+    let (words_x, width) = (if is_first { 5.0 } else { -5.0 }, text::width_px(&shown, TextStyle::Small).max(17.0));
     let shape = Shape::new(format!("last-stable/{}", tape_key(&tape.id)), at, "last-stable")
         .path(format!("M0 -{}V{}", n(FLAG_HEIGHT), n(layout.metrics.cell_height + 2.0)), "last-stable-bar")
         .text(Line {
-            at: point(words_x, -FLAG_BASELINE - 2.0),
+            // Above the brackets of batches.
+            at: point(words_x, -FLAG_BASELINE - 4.0),
             anchor,
             style: TextStyle::Small,
             class: "last-stable-words",
@@ -152,14 +156,13 @@ fn log_end(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
     // No higher than the cells: flags stand on them, and readers under them.
     let bracket = format!("M3 1H9V{}H3", n(height - 1.0));
     let shape = Shape::new(format!("log-end/{}", tape_key(&tape.id)), at, "log-end").path(bracket, "log-end-bracket");
-    let gap_px = layout.log_end_gap_px(tape, width).filter(|_| tape.terms.contains(Term::LogEndOffset));
-    let Some(gap_px) = gap_px else { return shape };
+    // What is lost takes the place of the words.
+    let has_words = tape.terms.contains(Term::LogEndOffset) && tape.drawn_end() <= tape.log_end;
+    let Some(gap_px) = layout.log_end_gap_px(tape, width).filter(|_| has_words) else { return shape };
     let x = LOG_END_WORDS_X + gap_px;
     let baseline = match parted {
         // Two lines where there are two things to say.
         Some(_) => height / 2.0 - 5.0,
-        // What is lost stands under them.
-        None if gap_px <= 0.0 && tape.drawn_end() > tape.log_end => LOST_TOP - 4.0,
         None => height / 2.0 + 4.0,
     };
     let shape = shape

@@ -77,7 +77,7 @@ fn one_record_on_one_tape() {
         "<g class=\"cell\" transform=\"translate(16 57)\"><title>record at offset 0 on broker 1: key ada, value +50, \
          committed</title> <rect class=\"hit\" x=\"0\" y=\"0\" width=\"41\" height=\"40\"/><rect class=\"cell-box \
          key-3\" x=\"0.5\" y=\"0.5\" width=\"40\" height=\"39\" rx=\"2.5\"/><text class=\"t-small cell-key\" x=\"4\" \
-         y=\"16\" text-anchor=\"start\">ada</text> <text class=\"t-bold cell-value\" x=\"37\" y=\"31\" \
+         y=\"15\" text-anchor=\"start\">ada</text> <text class=\"t-bold cell-value\" x=\"37\" y=\"33\" \
          text-anchor=\"end\">+50</text> </g>"
     );
 }

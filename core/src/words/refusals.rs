@@ -1,0 +1,82 @@
+//! Why a command could not be done, and what to do instead.
+
+use crate::event::Refusal;
+
+/// Why a command could not be done, without a full stop.
+#[must_use]
+#[expect(clippy::too_many_lines, reason = "a list: every refusal stands in it once")]
+pub fn refused(refusal: Refusal) -> String {
+    match refusal {
+        Refusal::NoCluster => String::from("there is no cluster yet; start one with `cluster brokers=2`"),
+        Refusal::ClusterExists => String::from("there is already a cluster; a script can only have one"),
+        Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` creates brokers 1 to 3"),
+        Refusal::NoSuchProducer(id) => format!("there is no producer {id}; add it with `producer {id}`"),
+        Refusal::NoSuchConsumer(id) => format!("there is no consumer {id}; add it with `consumer {id}`"),
+        Refusal::NoSuchPartition(id) => {
+            format!("there is no partition {id}; `topic {} partitions=…` adds more", id.topic)
+        }
+        Refusal::NoSuchTopic(name) => format!("there is no topic {name}; `topic {name} partitions=3` creates it"),
+        Refusal::TooFewBrokers(there) => {
+            format!("each replica needs its own broker, and the cluster only has {there}; ask for fewer replicas")
+        }
+        Refusal::AllFenced => {
+            String::from("all brokers are fenced, so none could lead the new partitions; bring one back first")
+        }
+        Refusal::NoFewerPartitions(now) => {
+            format!("the topic's partition count is already {now}, and it can only go up; ask for more")
+        }
+        Refusal::NobodyLeads => String::from("the partition has no leader right now; wait until it has one"),
+        Refusal::NotDeleted => String::from(
+            "you can't delete records from a topic with `cleanup.policy=compact`; delete a key with `value=null`",
+        ),
+        Refusal::AboveHighWatermark(mark) => {
+            format!("only committed records can be deleted, and the high watermark is {mark}")
+        }
+        Refusal::ConsumerStopped(..) | Refusal::NoMember(_) | Refusal::NoCoordinator => super::groups::refused(refusal),
+        Refusal::NotTransactional(_) | Refusal::NoTransactions | Refusal::NotNow(..) => {
+            super::transactions::refused(refusal)
+        }
+        Refusal::ProducerExists(id) => format!("there is already a producer {id}; use another number"),
+        Refusal::ConsumerExists(id) => format!("there is already a consumer {id}; use another number"),
+        Refusal::LeaderDoesNotFetch(id) => {
+            format!("broker {id} is the leader, so it has nobody to fetch from; `fetch` is for followers")
+        }
+        Refusal::AlreadyAsked(request) => {
+            format!(
+                "{} is still waiting for the reply to {request}; `wait 100` first, or deliver or drop it",
+                request.from
+            )
+        }
+        Refusal::NotOnTheWay(message) => {
+            format!("message {message} isn't on its way; it has already arrived, was lost, or was never sent")
+        }
+        Refusal::NoController => String::from(
+            "no controller is active; start one that is down, or begin the script with `cluster controllers=1`",
+        ),
+        Refusal::NoSuchController(id) => {
+            format!("there is no controller {id}; `cluster controllers=3` creates controllers k1 to k3")
+        }
+        Refusal::NotRunning(end) => {
+            format!("{end} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
+        }
+        Refusal::Running(end) => format!("{end} is still running; use `crash {end}` or `stop {end}` first"),
+        Refusal::DoesNotLead(id) => format!("broker {id} isn't the leader, and only the leader can do that"),
+        Refusal::HasNoLeader(id) => {
+            format!("broker {id} doesn't know which leader to fetch from yet; it will find out from the metadata")
+        }
+        Refusal::CannotKeep { flushed, log_end } => {
+            format!("`keep` must be between {flushed}, where the flushed records end, and the log end, {log_end}")
+        }
+        Refusal::IsRegistered(id) => format!("broker {id} is already registered; it only registers when it starts"),
+        Refusal::NothingToElect => String::from(
+            "an election would change nothing; either the right broker already leads or no candidate is running",
+        ),
+        Refusal::NothingToReassign => {
+            String::from("the partition is already on these brokers, in this order; change the brokers or the order")
+        }
+        Refusal::IsFenced(id) => format!("broker {id} is already fenced; its heartbeats will bring it back"),
+        Refusal::NothingDue => {
+            String::from("nothing is scheduled to happen; send something, or let time pass with `wait`")
+        }
+    }
+}
