@@ -94,8 +94,9 @@ describe("a question about brokers", () => {
     await page.waitForFunction(() => document.querySelectorAll('[data-key^="answer/"]').length === 2);
     const answer = await judged(page);
     assert.ok(!answer.right);
-    assert.match(answer.said, new RegExp(`^No, it’s brokers ${inSync}. You said brokers 1, 2`));
-    assert.match(answer.said, /removed yet\. The leader only checks every 15 s/, "in the author's words");
+    assert.match(answer.said, /^No, it’s brokers 1, 2 and 3\.\s+You said brokers 1 and 2\./);
+    assert.equal(inSync, "1, 2, 3");
+    assert.match(answer.said, /the leader only checks every 15 s/, "in the author's words");
     await closeClean(page);
   });
 
@@ -104,8 +105,8 @@ describe("a question about brokers", () => {
     for (const id of [1, 2]) await choice(page, id).tap();
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
-    assert.match(answer.said, /^Right, it’s brokers 1, 2\./);
-    assert.match(answer.said, /The deciding event: Broker 1 learns that the in-sync replicas are now 1, 2/);
+    assert.match(answer.said, /^Right, it’s brokers 1 and 2\./);
+    assert.match(answer.said, /The deciding event:\s+Controller k1 fences broker 3\./);
     await closeClean(page);
   });
 
@@ -152,7 +153,7 @@ describe("a question about what comes of a record", () => {
     const { said, right } = await told(page);
     assert.ok(!right);
     assert.match(said, /^No, it is acknowledged/);
-    assert.match(said, /The deciding event:\s+Broker 1 learns that only broker 1 is in sync now\./);
+    assert.match(said, /The deciding event came earlier, at [\d.]+ s:\s+Broker 1 learns that it is now the only/);
     await closeClean(page);
   });
 
@@ -211,7 +212,7 @@ describe("the question of the second beat's mark", () => {
     assert.equal(await verdict(page).evaluate((it) => it.classList.contains("right")), right);
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
-    else assert.match(said, new RegExp(`No, it’s ${leader}. You said ${answer}`));
+    else assert.match(said, new RegExp(`No, it’s ${leader}.\\s+You said ${answer}`));
     assert.match(said, /The deciding event:\s+Broker 1 moves the high watermark/);
   }
 
@@ -307,7 +308,7 @@ test("a mark that stays is answered with what told it", async () => {
   for (let press = 0; press < 2; press += 1) await more(page).click();
   await page.getByRole("button", { name: "Check answer" }).click();
   await verdict(page).waitFor();
-  assert.match(await verdict(page).innerText(), /No, it’s 5\. You said 6/);
+  assert.match(await verdict(page).innerText(), /No, it’s 5\.\s+You said 6/);
   const told = /Broker 1 sends 1 record to broker 2, along with its high watermark, 5/;
   assert.match(await verdict(page).innerText(), told);
   await closeClean(page);

@@ -36,7 +36,7 @@ describe("a challenge", () => {
     await act("Let c1 run balances-v2").click();
     await act("Let c1 poll").click();
     await reached(page).waitFor();
-    assert.match(await reached(page).innerText(), /Solved in 2 moves\./);
+    assert.match(await reached(page).innerText(), /Solved in 2 moves /);
     await page.goto(`${site.address}#/02/myths`);
     await page.goto(`${site.address}#/02/challenge-repair`);
     await page.getByText("You have solved this before.").waitFor();
@@ -70,7 +70,7 @@ describe("a challenge", () => {
       }
     }
     await reached(page).waitFor();
-    assert.match(await reached(page).innerText(), /Solved in 8 moves\./);
+    assert.match(await reached(page).innerText(), /Solved in 8 moves /);
     await closeClean(page);
   });
 });
@@ -101,7 +101,7 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
     assert.equal(await reached(page).count(), 0, "nothing has happened yet");
     await found(at + 1);
     await reached(page).waitFor();
-    assert.match(await reached(page).innerText(), /Solved in 1 move\./);
+    assert.match(await reached(page).innerText(), /Solved in 1 move /);
   }
   await page.goto(`${site.address}#/05/myths`);
   await page.locator(".myth").first().waitFor();
@@ -124,7 +124,7 @@ test("of several things that can happen each is put to each version of the rule"
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();
   const verdict = page.locator(".stage-outcome .outcome-first");
   const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
-    "ask for the end offset and its epoch (KIP-279)", "send its epoch with every fetch (KIP-320)"];
+    "also ask which epoch that was (KIP-279)", "also name the leader's epoch in every fetch (KIP-320)"];
   const kept = new Map(versions.map((version) => [version, 0]));
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);
@@ -184,7 +184,7 @@ describe("the terminal", () => {
     assert.match((await answers(page)).at(-1), /there is no consumer c7/);
     await line.fill("");
     await type(page, "send p1 key=ada value=+1");
-    assert.match((await answers(page)).at(-1), /^\d+ events?$/);
+    assert.match((await answers(page)).at(-1), /^done$/);
     await page.keyboard.press("ArrowUp");
     assert.equal(await line.inputValue(), "send p1 key=ada value=+1");
     await page.keyboard.press("ArrowUp");
@@ -247,8 +247,24 @@ test("progress can be forgotten, and had back", async () => {
   await closeClean(page);
 });
 
+/** Waits until the page has brought all of these into the window, together with the whole stage. */
+async function areInView(page, ...selectors) {
+  const outside = (all) => all.filter((selector) => {
+    const box = document.querySelector(selector)?.getBoundingClientRect();
+    return !box || box.top < document.querySelector(".header").offsetHeight - 1 || box.bottom > innerHeight;
+  });
+  let left;
+  for (let tries = 0; tries < 100; tries += 1) {
+    left = await page.evaluate(outside, [".stage", ...selectors]);
+    if (left.length === 0) return;
+    await page.waitForTimeout(100);
+  }
+  assert.fail(`${page.url()}: out of view: ${left}`);
+}
+
 /** Scenes, and how many steps everybody takes: the hook, the beats, what comes after them. */
-const SCENES = [["#/02", 1 + 9 + 7], ["#/04", 1 + 9 + 7], ["#/05", 1 + 6 + 8], ["#/06", 1 + 6 + 8]];
+const SCENES = [["#/02", 1 + 9 + 7], ["#/04", 1 + 9 + 7], ["#/05", 1 + 6 + 8], ["#/06", 1 + 6 + 8],
+  ["#/08", 1 + 6 + 8]];
 for (const [route, count] of SCENES) describe(`${route} from its hook to its card`, () => {
   /** Goes from step to step with `press`, having each question shown, until there is no way on. */
   async function through(page, { press, route }) {
@@ -256,7 +272,10 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     for (let count = 0; count < 40; count += 1) {
       steps.push(await page.evaluate(() => location.hash));
       // However one comes to a challenge, it begins: its goals are judged on its own run.
-      if (steps.at(-1).includes("/challenge-")) await page.locator(".beat.open .conditions li").first().waitFor();
+      if (steps.at(-1).includes("/challenge-")) {
+        await page.locator(".beat.open .conditions li").first().waitFor();
+        if (page.viewportSize().width === 1440) await areInView(page, ".beat.open .conditions", ".acts-choice");
+      }
       const on = page.locator(".beat-controls").getByRole("link", { name: /^(Begin|Continue)$/ });
       if (await on.count() === 0) break;
       await readOn(page, press);
@@ -275,6 +294,7 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     const page = await open(route);
     const press = async (element) => {
       await element.waitFor();
+      if (await element.evaluate((wanted) => wanted.matches(".ask-controls *"))) await areInView(page, ".ask");
       const isThere = () => element.evaluate((wanted) => wanted === document.activeElement);
       // What was pressed last may still lead the focus elsewhere, a moment later.
       for (let tabs = 0; !(await isThere() && await isThere()); tabs += 1) {
@@ -300,6 +320,8 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
 test("the search of a pipeline counts its states, and a run that it found plays to its verdict", async () => {
   const page = await open("#/08/pipeline", { reducedMotion: true });
   await page.getByRole("button", { name: "Search", exact: true }).click();
+  // A run can be watched while the rows that name it are still being drawn anew.
+  await page.locator('[aria-busy="true"] .pipeline-broken').first().dispatchEvent("click");
   const rows = page.locator('[aria-busy="false"] > .pipeline-attacks > li');
   await rows.first().waitFor({ timeout: 120_000 });
   assert.match(await rows.first().innerText(), /[1-9][\d,]+ states/);
@@ -309,7 +331,8 @@ test("the search of a pipeline counts its states, and a run that it found plays 
   await page.locator(".track").press("End");
   await page.getByText("an order has two results").waitFor();
   await page.getByText("a batch was sent again").waitFor();
-  const delayed = [[/Nothing lost/, "to end a transaction was sent again"], [/All or/, "an offset was sent again"]];
+  const delayed = [[/Nothing lost/, "to end a transaction was sent again"],
+    [/Offset matches/, "an offset was sent again"]];
   for (const [promise, cause] of delayed) {
     await rows.last().getByRole("button", { name: promise }).click();
     await page.locator(".track").press("End");

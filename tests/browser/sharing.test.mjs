@@ -161,7 +161,7 @@ test("should the lab itself fail, a calm notice has the link that plays the same
   });
   await page.keyboard.press("Home");
   await page.keyboard.press("End");
-  const notice = page.getByRole("alert").filter({ hasText: "The lab has crashed" });
+  const notice = page.getByRole("alert").filter({ hasText: "the lab has crashed" });
   await notice.waitFor();
   await notice.getByRole("link").click();
   await page.waitForFunction(() => !document.querySelector("#panic") && document.querySelector(".forked"));

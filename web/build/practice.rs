@@ -76,6 +76,9 @@ struct ChallengeSettings {
     id: String,
     par: u32,
     goal: Vec<GoalSettings>,
+    /// What solving it has shown.
+    #[serde(default)]
+    told: String,
     /// Needed where there are no ways.
     solution: Option<String>,
     #[serde(default)]
@@ -99,6 +102,7 @@ struct SearchSettings {
 #[serde(deny_unknown_fields)]
 struct GoalSettings {
     is: String,
+    #[serde(default)]
     says: String,
     /// What is said once it has turned out not to be so.
     #[serde(default)]
@@ -227,7 +231,7 @@ fn build_text(folder: &Path, settings: BuildSettings, section: Section) -> Resul
 }
 
 fn challenge(folder: &Path, settings: ChallengeSettings, section: Section) -> Result<ChallengeText, String> {
-    let ChallengeSettings { id, par, goal: lines, solution, way: ways, wrong } = settings;
+    let ChallengeSettings { id, par, goal: lines, told, solution, way: ways, wrong } = settings;
     let hints: Vec<Vec<Inline>> = still(section.after)?.into_iter().fold(Vec::new(), |mut hints, block| {
         match block {
             Block::List(items) => hints.extend(items),
@@ -249,7 +253,8 @@ fn challenge(folder: &Path, settings: ChallengeSettings, section: Section) -> Re
         Ok(WayText { id, name: prose::line(&name)?, goal: goal(lines)?, solution })
     });
     let ways = ways.collect::<Result<_, String>>()?;
-    Ok(ChallengeText { id, text: still(section.text)?, hints, par, script, goal: goals(lines)?, ways, solution, wrong })
+    let (text, goal, told) = (still(section.text)?, goals(lines)?, prose::line(&told)?);
+    Ok(ChallengeText { id, text, hints, par, script, goal, told, ways, solution, wrong })
 }
 
 fn search_text(settings: SearchSettings, section: Section) -> Result<SearchText, String> {

@@ -54,8 +54,8 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
         (Knob::PowerLoss, "true") => "yes",
         (Knob::Truncation, "high-watermark") => "truncate at its high watermark",
         (Knob::Truncation, "kip-101") => "ask where its epoch ended (KIP-101)",
-        (Knob::Truncation, "kip-279") => "ask for the end offset and its epoch (KIP-279)",
-        (Knob::Truncation, "kip-320") => "send its epoch with every fetch (KIP-320)",
+        (Knob::Truncation, "kip-279") => "also ask which epoch that was (KIP-279)",
+        (Knob::Truncation, "kip-320") => "also name the leader's epoch in every fetch (KIP-320)",
         (Knob::Without, "crash") => "process crashes",
         (Knob::Without, "fence") => "working brokers declared dead",
         (Knob::Without, "drop-follower") => "working followers dropped",
@@ -76,7 +76,7 @@ pub(super) const NOT_PLAYED: &str = "The lab can't animate this run. It only exi
 pub(super) const RUN: &str = "The run";
 pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
-pub(super) const NO_RETURN: (&str, &str) = ("From here on, ", " is lost unless another failure changes the leader.");
+pub(super) const NO_RETURN: (&str, &str) = ("From here on, ", " will be lost even if nothing else fails.");
 pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and the same number of \
     failures. If a step is shown, that is where this run would have gone differently.";

@@ -12,7 +12,7 @@ pub(super) const VERSION_1: &str = "All three, but with transaction.version=1";
 
 pub(super) const DUPLICATE: &str = "No duplicates";
 pub(super) const LOSS: &str = "Nothing lost";
-pub(super) const TORN: &str = "All or nothing";
+pub(super) const TORN: &str = "Offset matches results";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
 pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
@@ -40,8 +40,8 @@ pub(super) const REASSIGNED: &str = "The partition went to another member, but i
     Both can write results and offsets, and the offset written last wins.";
 
 pub(super) const PROMISES: &str = "“No duplicates” means that no order gets two results, and “Nothing lost” that no \
-    order is skipped. “All or nothing” means that whenever a result counts, the committed offset is past its order. \
-    “Nothing aborted is read” applies to read_committed consumers.";
+    order is skipped. “Offset matches results” means that once a result counts, the committed offset is past its \
+    order. “Nothing aborted is read” applies to read_committed consumers.";
 pub(super) const NOTE: &str =
     "Where it says “kept”, the lab has checked every state. Select “broken” to watch the shortest run.";
 pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. Brokers don't fail here, and \

@@ -72,7 +72,8 @@ pub(crate) mod notices {
     pub(crate) const NOT_LOADED: &str = "This scene couldn't be loaded.";
     pub(crate) const PART_NOT_LOADED: &str = "This part of the page couldn't be loaded. ";
     pub(crate) const AGAIN: &str = "Try again";
-    pub(crate) const PANIC: &str = "The lab has crashed. Sorry. This link takes you back to where you were: ";
+    pub(crate) const PANIC: &str = "Sorry, the lab has crashed. ";
+    pub(crate) const PANIC_LINK: &str = "Go back to where you were.";
 }
 
 pub(crate) mod scene {
@@ -107,10 +108,11 @@ pub(crate) mod scene {
     pub(crate) const YES: &str = "Right, ";
     pub(crate) const NO: &str = "No, ";
     /// Before a wrong answer, and behind it.
-    pub(crate) const YOU_SAID: &str = " You said ";
+    pub(crate) const YOU_SAID: &str = "You said ";
     pub(crate) const WRONG: &str = "No, it\u{2019}s ";
     pub(crate) const SHOWN: &str = "It\u{2019}s ";
     pub(crate) const DECIDED: &str = "The deciding event: ";
+    pub(crate) const DECIDED_EARLIER: &str = "The deciding event came earlier, at ";
     pub(crate) const ASK_AGAIN: &str = "Try again";
     pub(crate) const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
     pub(crate) const CHECK_FIRST: &str = "Press \u{201c}Check answer\u{201d} first.";
@@ -171,10 +173,11 @@ pub(crate) mod practice {
     pub(crate) const CHOOSE: &str = "Choose a rule";
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
-    pub(crate) const RULE: &str = "The rule is implemented in ";
+    pub(crate) const RULE: &str = "See the code for this rule: ";
+    pub(crate) const LESSONS_END: &str = "The picture still shows the end of the lesson.";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
-    pub(crate) const MISSED: &str = "Not kept: ";
+    pub(crate) const MISSED: &str = "Failed: ";
     /// Before a goal that was reached at the start.
     pub(crate) const NO_LONGER: &str = "No longer true: ";
     pub(crate) const LET_IT_END: &str = "This will count once the run has finished.";
@@ -190,7 +193,7 @@ pub(crate) mod practice {
     pub(crate) const FEWER: &str = " It can be done in ";
     pub(crate) const MOVE: &str = "move";
     pub(crate) const MOVES: &str = "moves";
-    pub(crate) const WAITS: &str = " (Waits aren\u{2019}t counted as moves.)";
+    pub(crate) const WAITS: &str = " (waiting doesn\u{2019}t count)";
     pub(crate) const WAS_SHOWN: &str = "That is one solution. Start over and find your own.";
     pub(crate) const COMMANDS: &str = "Commands for this solution";
     pub(crate) const WAYS: &str = "Solutions found: ";
@@ -202,7 +205,8 @@ pub(crate) mod practice {
     pub(crate) const OF: &str = "of";
     pub(crate) const SHOW_ME: &str = "Show me";
     pub(crate) const CARD_KEPT: &str = "You've finished this scene. You can come back to this card at any time.";
-    pub(crate) const CARD_NOT_YET: &str = "Answer the question in the last main step to earn this card.";
+    pub(crate) const CARD_NOT_YET: &str =
+        "You earn this card by finishing the lesson above. \u{201c}Go deeper\u{201d} is optional.";
 }
 
 pub(crate) mod sandbox {
@@ -228,8 +232,7 @@ pub(crate) mod terminal {
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
     pub(crate) const WAIT: &str = "wait 1000";
-    pub(crate) const EVENT: &str = "event";
-    pub(crate) const EVENTS: &str = "events";
+    pub(crate) const DONE: &str = "done";
     pub(crate) const COLUMN: &str = "column";
     pub(crate) const FOUND: &str = "found";
     pub(crate) const ENDS: &str = "the line ends here";
@@ -263,7 +266,7 @@ pub(crate) mod compare {
     pub(crate) const CHOICE: &str = "Which run is shown";
     pub(crate) const DIFFERENCE: &str = "Difference";
     pub(crate) const NOW: &str = "What is different now";
-    pub(crate) const NOW_SAME: &str = "At this moment, both runs look the same.";
+    pub(crate) const NOW_SAME: &str = "At this moment, the logs are the same in both runs.";
     pub(crate) const ABOUT: &str = "Where";
     pub(crate) const LIST: &str = "First difference for each item";
     pub(crate) const IN_STEP: &str =
@@ -400,6 +403,8 @@ pub(crate) mod acting {
     pub(crate) const CONNECT: &str = "reconnect";
     pub(crate) const CUT: &str = "cut";
     pub(crate) const HEAL: &str = "restore";
+    pub(crate) const HOLD: &str = "hold";
+    pub(crate) const RELEASE: &str = "release";
     pub(crate) const CUT_BOTH: &str = "cut both ways";
     pub(crate) const HEAL_BOTH: &str = "restore both ways";
     pub(crate) const LOSE_NEXT: &str = "drop the next";

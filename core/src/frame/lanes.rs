@@ -70,7 +70,7 @@ pub(super) fn flying(world: &World, tapes: &[Tape], travel: &OnTheWay) -> Vec<Fl
             Body::Transaction { .. } | Body::TransactionResponse { .. } => coordinators_lane(tapes, message.id),
             _ => Some(partition),
         },
-        label: words::label(body),
+        label: words::label_for(message.id.to, body),
         routine: message.routine || words::says_nothing_new(body),
         records: carried(body),
         ..of_world::flying(world, travel)

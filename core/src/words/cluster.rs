@@ -120,7 +120,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             of(*client).say(" learns that ").span(broker(*leader)).say(" leads").span(in_epoch(*epoch)).say(".")
         }
         EventKind::LeaderLearnt { client, leader: None, .. } => of(*client).say(" learns that there is no leader."),
-        EventKind::LeaderDoubted { client } => of(*client).say(" is no longer sure who the leader is, so it asks."),
+        EventKind::LeaderDoubted { client } => of(*client).say(" asks who the leader is."),
         EventKind::PositionValidated { consumer } => {
             of((*consumer).into()).say(" learns that everything it has read is in the new leader's log.")
         }
@@ -137,7 +137,17 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
 fn in_metadata(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::MetadataAppended { controller, record, .. } => {
-            of((*controller).into()).say(" writes: ").then(record_in_words(record)).say(".")
+            let controller = of((*controller).into());
+            match &**record {
+                MetadataRecord::BrokerRegistrationChange { broker: id, fenced: true, shutting_down: false } => {
+                    let writes = Noun::Aside(Term::MetadataLog);
+                    controller.say(" fences ").span(broker(*id)).noun(writes, ", and writes that to its log").say(".")
+                }
+                _ => {
+                    let notes = controller.say(" notes").noun(Noun::Aside(Term::MetadataLog), " in its log");
+                    notes.say(": ").then(record_in_words(record)).say(".")
+                }
+            }
         }
         EventKind::MetadataCommitted { controller, to } => {
             let knows = of((*controller).into()).say(" knows that a majority has the metadata before offset ");
@@ -222,16 +232,17 @@ fn record_in_words(record: &MetadataRecord) -> Sentence {
 fn partition_in_words(partition: &Registration) -> Sentence {
     let leads = partition.leader.map_or_else(|| "no leader".to_owned(), |leader| format!("broker {leader} leads"));
     let mut said = Sentence::new().say(leads).span(in_epoch(partition.leader_epoch));
-    said = said.say(format!(", in sync: {}", list_of(&partition.isr)));
+    said = said.say(format!(", and the ISR is {{{}}}", list_of(&partition.isr).replace("none", "")));
     if !partition.elr.is_empty() {
         said = said.noun(Noun::Aside(Term::EligibleLeaderReplicas), format!(", eligible: {}", list_of(&partition.elr)));
     }
     if partition.recovering {
         said = said.noun(Noun::Aside(Term::MetadataLog), ", recovering");
     }
-    if !partition.adding.is_empty() || !partition.removing.is_empty() {
-        said =
-            said.say(format!(", adding: {}, removing: {}", list_of(&partition.adding), list_of(&partition.removing)));
+    for (replicas, what) in [(&partition.adding, "added"), (&partition.removing, "removed")] {
+        if !replicas.is_empty() {
+            said = said.say(format!(". Replicas being {what}: {{{}}}", list_of(replicas)));
+        }
     }
     said
 }
@@ -269,6 +280,7 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
         EventKind::IsrCommitted { broker: id, isr, .. } => {
             let mut ids = isr.iter();
             match (ids.next(), ids.next()) {
+                (Some(only), None) if only == *id => at(*id).say(" learns that it is now the only replica in sync."),
                 (Some(only), None) => at(*id).say(" learns that only ").span(broker(only)).say(" is in sync now."),
                 _ => at(*id).say(" learns that the in-sync replicas are now ").noun(Noun::Data, brokers(*isr)).say("."),
             }

@@ -33,7 +33,7 @@ fn rule_at_work(world: &World) -> Sentence {
     };
     let end = leader.log.log_end();
     if world.topic.storage == StorageRule::DeleteOnAcknowledge {
-        return say.say("In a queue, once one reader commits a record, it is gone for everyone.");
+        return say.say("In a queue, once one reader is done with a record, it is gone for everyone.");
     }
     if let Some(built) = built_from_log(world) {
         return built;
@@ -79,6 +79,11 @@ fn rule_at_work(world: &World) -> Sentence {
             .say(" until the leader hears from ")
             .then(waits_for(None))
             .say("."),
+        // It holds up nothing yet.
+        Advance::HeldBy { broker: id, .. } if leader.high_watermark == end => {
+            let is = the_mark.say(" is ").span(offset(end));
+            is.say(", and ").span(broker(id)).say(" is catching up.")
+        }
         Advance::HeldBy { broker: id, log_end: Some(known) } if known < leader.high_watermark => the_mark
             .say(" stays at ")
             .span(offset(leader.high_watermark))
@@ -223,7 +228,10 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     let mut lines: Vec<Sentence> = belief(world, &producer.leader).into_iter().collect();
     let queues = || world.queues(producer.id);
     lines.push(Sentence::new().noun(Noun::Data, format!("{ACKS}{}", settings.acks)));
-    lines.extend(super::transactions::producer_lines(producer));
+    let numbered = super::transactions::producer_lines(producer);
+    // Where acks is all there is to tell producers apart, what each was told is the point.
+    let counts_replies = numbered.is_empty() && world.partitions().len() == 1 && world.brokers.len() > 1;
+    lines.extend(numbered);
     let waiting: usize = queues().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
     if waiting > 0 {
         lines.push(Sentence::new().say(records(waiting)).say(" unacknowledged"));
@@ -235,6 +243,10 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     let is_said = |name: &str| lines.iter().any(|line| line.to_string().ends_with(name));
     if let Some(error) = producer.failed.filter(|error| !is_said(error.name())) {
         lines.push(Sentence::new().say("failed: ").noun(Noun::Danger, error.name()));
+    }
+    let told = || world.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
+    if let Some(told) = counts_replies.then(told).filter(|told| *told > 0) {
+        lines.push(Sentence::new().say(format!("{told}{ACKNOWLEDGED}")));
     }
     lines
 }
@@ -321,6 +333,7 @@ fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
 }
 
 const BEHIND: &str = " behind";
+const ACKNOWLEDGED: &str = " acknowledged";
 const ACKS: &str = "acks=";
 const POSITION: &str = "position ";
 const COMMITTED: &str = "committed ";
@@ -338,6 +351,9 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
     let (Span::Plain(first) | Span::Noun(_, first)) = line.spans.first()?;
     if first.ends_with(BEHIND) {
         return Some(Term::Lag);
+    }
+    if first.ends_with(ACKNOWLEDGED) {
+        return Some(Term::Acks);
     }
     let terms = [
         (ACKS, Term::Acks),

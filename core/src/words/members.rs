@@ -22,10 +22,13 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
     let membership = consumer.membership.as_deref().filter(|_| IN_WORLDS)?;
     let danger = |words: &str| vec![Sentence::new().noun(Noun::Danger, words)];
     let member = &membership.member;
+    // Beside transactions it is one of the three counters, and no group is drawn that would show it.
+    let is_counter = world.has_transactions() && member.epoch > 0;
+    let generation = is_counter.then(|| Sentence::new().say(format!("generation {}", member.epoch)));
     Some(match membership.process {
         Process::Down { .. } if member.step == Step::Ended => vec![Sentence::new().say("stopped")],
         Process::Down { .. } => danger("crashed"),
-        Process::Frozen => danger("frozen"),
+        Process::Frozen => danger("frozen").into_iter().chain(generation).collect(),
         Process::Up => {
             let reads: Vec<PartitionId> = world.places(consumer.id).map(|(partition, _)| partition).collect();
             let busy_ms = consumer.busy_until.0 - world.tick.0;
@@ -39,7 +42,7 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
             let is_done = consumer.read > 0 && busy_ms <= 0 && consumer.settings.auto_commit_ms.is_none();
             let done = is_done.then(|| format!("has read {}", records(consumer.read.try_into().unwrap_or(usize::MAX))));
             let lines = if is_out { [stands, busy, None, Some(reads)] } else { [busy, stands, done, Some(reads)] };
-            lines.into_iter().flatten().map(|words| Sentence::new().say(words)).collect()
+            generation.into_iter().chain(lines.into_iter().flatten().map(|words| Sentence::new().say(words))).collect()
         }
     })
 }

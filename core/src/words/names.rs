@@ -161,9 +161,14 @@ pub(crate) fn says_nothing_new(body: &Body) -> bool {
 /// What a message says, short enough to stand on it: "fetch from 8".
 #[must_use]
 pub fn message_label(message: &Message) -> String {
-    let mut said = label(&message.body);
+    label_for(message.id.to, &message.body)
+}
+
+/// The same of one of its parts.
+pub(crate) fn label_for(to: Endpoint, body: &Body) -> String {
+    let mut said = label(body);
     // A consumer is told the high watermark, too, but goes by the records.
-    if matches!(message.id.to, Endpoint::Consumer(_)) {
+    if matches!(to, Endpoint::Consumer(_)) {
         without_high_watermark(&mut said);
     }
     said

@@ -127,6 +127,10 @@ pub(super) fn label(body: &Body) -> String {
         Body::TransactionResponse { answer: Ok(_), .. }
         | Body::WriteTxnMarkersResponse { answer: Ok(()), .. }
         | Body::TxnOffsetCommitResponse { answer: Ok(()), .. } => "ok".to_owned(),
+        // The last transaction is still being ended.
+        Body::TransactionResponse { answer: Err(TransactionError::ConcurrentTransactions), .. } => {
+            "busy, try again".to_owned()
+        }
         Body::TransactionResponse { answer: Err(error), .. } => refused(*error),
         Body::WriteTxnMarkers { marker, .. } if marker.aborts => "abort marker".to_owned(),
         Body::WriteTxnMarkers { .. } => "commit marker".to_owned(),
@@ -190,13 +194,14 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
     if !IN_WORLDS || is == ProducerIdAndEpoch::NONE {
         return Vec::new();
     }
+    // A phone has room for one line, so the counter that matters to this producer comes first.
     let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
     let lines = match producer.settings.transactional_id {
         Some(whose) => [format!("{epoch} for {whose}"), id],
         None if producer.sequences.next > 0 => [format!("{id}, sequence {}", producer.sequences.next - 1), epoch],
         None => [id, epoch],
     };
-    let [first, last] = lines.map(|line| Sentence::new().say(line));
+    let counters = lines.map(|line| Sentence::new().say(line));
     let say = Sentence::new();
     let state = producer.transacting.as_deref().and_then(|at| match at.step() {
         ProducerStep::Uninitialized | ProducerStep::Initializing | ProducerStep::Ready => None,
@@ -209,6 +214,5 @@ pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
         ProducerStep::AbortableError(why) => Some(say.say("has to abort: ").noun(Noun::Danger, why.name())),
         ProducerStep::FatalError(why) => Some(say.say("can't continue: ").noun(Noun::Danger, why.name())),
     });
-    // A phone has room for one line, so what matters most comes first.
-    [first].into_iter().chain(state).chain([last]).collect()
+    counters.into_iter().chain(state).collect()
 }

@@ -98,7 +98,7 @@ fn Choice(search: Search, knob: Knob, value: String) -> impl IntoView {
         <label class="knob-value">
             <input type="radio" name=format!("knob.{}", knob.name()) value=value prop:checked=move || is_chosen()
                 on:change=choose/>
-            <span>{label}</span>
+            <span><span>{crate::scene::unbroken(&label)}</span></span>
         </label>
     }
 }

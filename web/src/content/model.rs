@@ -147,6 +147,8 @@ pub struct ChallengeText {
     pub script: String,
     /// All of this must hold.
     pub goal: Vec<GoalText>,
+    /// What is said once it is solved; may be nothing.
+    pub told: Vec<Inline>,
     /// If there are any, the goal is to be reached in each of these ways.
     pub ways: Vec<WayText>,
     /// Commands that reach it; any others may too. Where there are several ways, in the first.

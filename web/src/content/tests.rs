@@ -419,7 +419,8 @@ fn every_goal_and_every_outcome_has_its_numbers() {
             let said = challenge
                 .goal
                 .iter()
-                .flat_map(|goal| [in_words(&goal.says, &begun), in_words(&goal.says, &end_of(&run))]);
+                .map(|goal| if goal.says.is_empty() { &goal.missed } else { &goal.says })
+                .flat_map(|said| [in_words(said, &begun), in_words(said, &end_of(&run))]);
             assert!(said.clone().all(|said| !said.is_empty()));
         }
         for choice in practice.build.iter().flat_map(|build| &build.choices) {

@@ -124,7 +124,7 @@ impl Lab {
 
     /// What is said above the picture. The outer one is whether there is a place for it.
     pub(super) fn outcome(self) -> Option<Option<AnyView>> {
-        self.outcome.get().map(|outcome| outcome.run(()))
+        self.outcome.get()?.try_run(())
     }
 
     /// What can be done is shown elsewhere than under the stage.

@@ -148,8 +148,8 @@ impl Terminal {
             (None, Ok(())) => {
                 let takes_time = |command: &Command| matches!(command, Command::Wait { .. } | Command::Step { .. });
                 let comes = (!commands.iter().any(takes_time)).then(|| what_comes(self.lab)).flatten();
-                let events = self.lab.act(&commands.into_iter().chain(comes).collect::<Vec<_>>());
-                (format!("{events} {}", if events == 1 { words::EVENT } else { words::EVENTS }), None)
+                self.lab.act(&commands.into_iter().chain(comes).collect::<Vec<_>>());
+                (words::DONE.to_owned(), None)
             }
         };
         if wrong_at.is_none() {

@@ -62,7 +62,7 @@ fn show() -> Option<()> {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "any number that was not there before")]
     let now_ms = js_sys::Date::now() as u64;
     link.set_attribute("href", &format!("?again={now_ms}{route}")).ok()?;
-    link.set_text_content(Some(&route));
+    link.set_text_content(Some(words::PANIC_LINK));
     notice.append_child(&link).ok()?;
     document.body()?.append_child(&notice).ok()?;
     Some(())

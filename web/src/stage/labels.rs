@@ -1,7 +1,7 @@
 //! What the things on a stage are called: for screen readers, and for a mouse that rests on them.
 
 use kafka_lab::frame::{
-    BatchSpan, Cell, CellKind, CellState, FlyingMessage, GroupLane, ReplicaRole, TableView, Tape, TapeId, Wire,
+    BatchSpan, Cell, CellKind, CellState, FlyingMessage, GroupLane, ReplicaRole, TableView, Tape, TapeId, Term, Wire,
 };
 use kafka_lab::ids::{ConsumerIndex, Endpoint};
 use kafka_lab::words::{describe_table, partition_name, standing_lines, wire_words};
@@ -63,7 +63,8 @@ pub fn wire(wire: &Wire) -> String {
 }
 
 #[must_use]
-pub fn cell(id: &TapeId, cell: &Cell) -> String {
+pub fn cell(tape_drawn: &Tape, cell: &Cell) -> String {
+    let id = &tape_drawn.id;
     let kind = match cell.kind {
         CellKind::Record => "record",
         CellKind::Tombstone => "tombstone",
@@ -91,7 +92,8 @@ pub fn cell(id: &TapeId, cell: &Cell) -> String {
         _ => {}
     }
     // A file does not say what is committed.
-    if cell.kind != CellKind::Gap && !matches!(id, TapeId::File(_)) {
+    let is_explained = cell.state != CellState::Committed || tape_drawn.terms.contains(Term::Committed);
+    if is_explained && cell.kind != CellKind::Gap && !matches!(id, TapeId::File(_)) {
         words.push_str(&format!(", {state}"));
     }
     words

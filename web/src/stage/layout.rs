@@ -9,8 +9,9 @@ mod metrics;
 
 use std::ops::Range;
 
-use kafka_lab::frame::{Actor, Frame, ReplicaRole, Tape, TapeId, Term};
+use kafka_lab::frame::{Actor, Frame, Membership, ReplicaRole, Tape, TapeId, Term};
 use kafka_lab::ids::{ConsumerIndex, Endpoint, Offset, Tick};
+use kafka_lab::words::standing_lines;
 
 pub use self::answer::Answer;
 pub use self::group::{GroupPlace, TimeAxis};
@@ -142,6 +143,7 @@ impl Layout {
         let has_flags = frame.tapes.iter().any(|tape| tape.terms.contains(Term::HighWatermark));
         let metrics = match frame.has_lanes() {
             true => Metrics::of_lanes(view.width_px, has_flags),
+            false if can_stand_close(frame) => Metrics::of_replicas(view.width_px),
             false => Metrics::of_width(view.width_px),
         };
         let first = frame.tapes.iter().map(first_offset).min().unwrap_or_default();
@@ -409,6 +411,11 @@ impl Layout {
     }
 }
 
+/// Whether there are enough replicas to need it, and the lines under their names leave room for it.
+fn can_stand_close(frame: &Frame) -> bool {
+    frame.tapes.len() > 2 && frame.metadata.is_none() && frame.tapes.iter().all(|tape| standing_lines(tape).len() <= 3)
+}
+
 fn is_controller(actor: &Actor) -> bool {
     matches!(actor.id, Endpoint::Controller(_))
 }
@@ -423,6 +430,23 @@ fn first_offset(tape: &Tape) -> Offset {
 
 fn tape_row(tape: &Tape, top: f64, metrics: &Metrics) -> TapeRow {
     let flag_top = top + metrics.name_row;
+    // Where its name stands above it, a broker without a replica needs no more room than that.
+    let is_elsewhere = tape.standing.as_ref().is_some_and(|at| at.membership == Membership::NoReplica);
+    if is_elsewhere && tape.cells.is_empty() && metrics.name_row > 0.0 {
+        let (id, y) = (tape.id.clone(), flag_top);
+        let bottom = y + metrics.tape_gap;
+        return TapeRow {
+            id,
+            top,
+            flag_top,
+            cell_top: y,
+            cell_bottom: y,
+            epoch_top: y,
+            reader_top: y,
+            clean_top: y,
+            bottom,
+        };
+    }
     let cell_top = flag_top + metrics.flag_row;
     let cell_bottom = cell_top + metrics.cell_height;
     let reader_top = if metrics.reader_row > 0.0 { cell_bottom + metrics.epoch_row } else { cell_bottom };

@@ -43,7 +43,8 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let late = after.replica(id).isr.minus(after.replica(id).in_flight);
             let isr = set(after.replica(id).in_flight);
             if action.faults(before) > 0 {
-                format!("broker {id} wrongly treats {} as slow, and asks for the ISR {isr}", listed(late))
+                let (late, meanwhile) = (listed(late), "the old ISR counts until the controller agrees");
+                format!("a long pause makes {late} look slow, so broker {id} asks for the ISR {isr} ({meanwhile})")
             } else {
                 format!("broker {id} asks for the ISR {isr}, because {} didn't catch up in time", listed(late))
             }

@@ -35,10 +35,13 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     if transactions::has_numbered_batches(world) {
         return transactions::acts(frame, world);
     }
-    let mut acts = Vec::new();
+    // Where replicas are moved by hand, what is to be delivered stays near the top.
+    let reads_last = is_busy(world) && world.schedule == Schedule::ByHand;
+    let (mut acts, mut last) = (Vec::new(), Vec::new());
     for actor in &frame.actors {
         match actor.id {
             Endpoint::Producer(producer) => acts.extend(write(frame, producer, world)),
+            Endpoint::Consumer(consumer) if reads_last => last.extend(read(consumer, world)),
             Endpoint::Consumer(consumer) => acts.extend(read(consumer, world)),
             Endpoint::Broker(_) | Endpoint::Controller(_) => {}
         }
@@ -53,6 +56,7 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     if !is_busy(world) || world.schedule == Schedule::ByHand {
         acts.extend(frame.messages.iter().flat_map(message));
     }
+    acts.append(&mut last);
     if world.schedule == Schedule::Automatic {
         with_what_comes(&mut acts);
     }
@@ -131,7 +135,12 @@ fn state(producer: ProducerIndex, key: &str, value: Option<&str>) -> Act {
 fn send(frame: &Frame, producer: ProducerIndex) -> Vec<Act> {
     let sent: usize = frame.tapes.first().map_or(0, |tape| tape.cells.len());
     // Each producer offers another one, so that they can be told apart.
-    let next = (sent + usize::from(producer.0).saturating_sub(1)) % RECORDS.len();
+    let place = usize::from(producer.0).saturating_sub(1);
+    let in_turn = (sent..sent + RECORDS.len()).map(|turn| turn % RECORDS.len());
+    // For the same reason, keys that are in no log yet come first.
+    let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);
+    let is_new = |next: &usize| cells().all(|cell| cell.key.as_deref() != Some(RECORDS[*next].0));
+    let next = in_turn.filter(is_new).nth(place).unwrap_or((sent + place) % RECORDS.len());
     let offered = if frame.has_lanes() { &ORDERS[..] } else { &RECORDS[next..=next] };
     let act = |(key, value): &(&str, &str)| {
         let send = Command::Send { producer, key: Some((*key).to_owned()), value: Some((*value).to_owned()) };

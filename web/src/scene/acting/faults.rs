@@ -166,6 +166,10 @@ fn on_link(link: Link, world: &World) -> Vec<(String, Command)> {
         } else {
             (format!("{} {way}", words::CUT), Command::Cut { link, both_ways: false })
         });
+        acts.push(match network.held.contains_key(&link) {
+            true => (format!("{} {way}", words::RELEASE), Command::Release { link }),
+            false => (format!("{} {way}", words::HOLD), Command::Hold { link }),
+        });
         if let Some(kind) = copies_by(link, world) {
             let does = format!("{} {} {way}", words::LOSE_NEXT, kind.word());
             acts.push((does, Command::DropNext { kind, link }));

@@ -17,7 +17,6 @@ use kafka_lab::event::Event;
 use kafka_lab::frame::{Frame, Term};
 use kafka_lab::ids::{Endpoint, EventId};
 use kafka_lab::timeline::{Run, first_difference};
-use kafka_lab::words as core_words;
 use kafka_lab::world::World;
 use leptos::html::Details;
 use leptos::prelude::*;
@@ -76,6 +75,11 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
             request_animation_frame(move || _ = has_keyboard.try_set_value(keep_focus(&row)));
         }
     });
+    // A message that waits to be delivered is what comes next.
+    let delivers = |act: &Act| matches!(act.commands.first(), Some(Command::Deliver { .. }));
+    if untrack(|| lab.has_acts_at_hand() && own.with(|own| own.iter().any(delivers))) {
+        row.on_load(|row| request_animation_frame(move || reveal(&row)));
+    }
     let buttons = move || {
         let buttons = own.get().into_iter().map(|Act { does, label, commands, is_possible, .. }| {
             // So that it can be typed, too.
@@ -174,7 +178,12 @@ pub(super) fn ActsAtHand(lab: Lab) -> impl IntoView {
 fn reveal_knobs() {
     let rows = document().query_selector_all(".acts-at-hand .acts-row").ok();
     let last = rows.and_then(|rows| rows.item(rows.length().checked_sub(1)?));
-    let Some(row) = last.and_then(|row| row.dyn_into::<web_sys::Element>().ok()) else { return };
+    if let Some(row) = last.and_then(|row| row.dyn_into::<web_sys::Element>().ok()) {
+        reveal(&row);
+    }
+}
+
+fn reveal(row: &web_sys::Element) {
     if row.get_bounding_client_rect().bottom() > covered_from_px() {
         row.scroll_into_view_with_bool(false);
     }
@@ -337,8 +346,8 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
     };
     let differs = move || {
         let (before, at) = (lab.compared_with()?, lab.forked_at()?);
-        // A run that ended there says nothing of what would have come.
-        if before.len() <= at.0 {
+        // A run that ended there says nothing of what would have come. In a challenge, the goals say what matters.
+        if before.len() <= at.0 || lab.has_acts_at_hand() {
             return None;
         }
         let Some(difference) = first_difference(&before, &lab.run()) else { return Some(words::SAME.into_any()) };
@@ -346,7 +355,7 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
         if differing.iter().flatten().any(|event| !lab.can_tell(event)) {
             return None;
         }
-        let [left, right] = differing.map(|event| event.map(|event| (event_words(&event), event.tick)));
+        let [left, right] = differing.map(|event| event.map(|event| (lab.story(&event).to_string(), event.tick)));
         if let (Some((before, was)), Some((yours, is))) = (&left, &right)
             && before == yours
             && was != is
@@ -354,7 +363,7 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
             let times = format!("{} {}, {} {}.", words::YOURS_AT, seconds(*is), words::BEFORE_AT, seconds(*was));
             return Some(view! { {words::DIFFERS} {yours.clone()} " " {times} }.into_any());
         }
-        let said = match (event_of(&before, difference.left), event_of(&lab.run(), difference.right)) {
+        let said = match (event_of(lab, &before, difference.left), event_of(lab, &lab.run(), difference.right)) {
             (None, Some(yours)) => view! { {words::DIFFERS} {yours} " " {words::NOT_BEFORE} }.into_any(),
             (Some(before), None) => view! { {words::NOT_YOURS} {before} }.into_any(),
             (before, yours) => view! { {words::DIFFERS} {yours} " " {words::BEFORE} {before} }.into_any(),
@@ -382,14 +391,10 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
 }
 
 /// The sentence of an event of a run, if there is one.
-fn event_of(run: &Run, event: Option<EventId>) -> Option<AnyView> {
-    event_at(run, event).map(|event| sentence(core_words::story(&event)))
+fn event_of(lab: Lab, run: &Run, event: Option<EventId>) -> Option<AnyView> {
+    event_at(run, event).map(|event| sentence(lab.story(&event)))
 }
 
 fn event_at(run: &Run, event: Option<EventId>) -> Option<Arc<Event>> {
     event.and_then(|id| usize::try_from(id.0).ok()).and_then(|index| run.event(index).cloned())
-}
-
-fn event_words(event: &Event) -> String {
-    core_words::story(event).to_string()
 }

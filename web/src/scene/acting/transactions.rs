@@ -52,6 +52,8 @@ fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
         Some(_) => Vec::new(),
         None => write(frame, producer, world),
     };
+    // Who sends it is what matters here.
+    acts.iter_mut().for_each(|act| act.label = format!("{producer}: {}", act.does));
     if at.settings.transactional_id.is_none() {
         acts.extend(again_of(frame, producer).map(|(does, send)| act(&does, vec![send, Command::Flush { producer }])));
     }

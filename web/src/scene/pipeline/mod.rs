@@ -6,7 +6,7 @@ mod attack;
 mod words;
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::pipeline::{PipelineSearch, Promise};
+use kafka_lab::pipeline::{Found, PipelineSearch, Promise};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
 use send_wrapper::SendWrapper;
@@ -28,6 +28,9 @@ struct Answers {
     latest: ArcRwSignal<u32>,
 }
 
+/// Plays the run that breaks a promise.
+type Watch = Callback<(Attack, Found)>;
+
 thread_local!(static ANSWERS: Answers = Answers::default());
 
 #[component]
@@ -43,6 +46,14 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
         super::page::look_at(".beat.open .pipeline > .primary", ".pipeline-attacks");
         answers.clone().go_on(answers.latest.get_untracked(), 0, Attack::ALL[0].search(faults.get_untracked()));
     };
+    // Here, not in a row: rows are drawn anew while the search goes on.
+    let told = RwSignal::new((String::new(), String::new()));
+    let outcome = Callback::new(move |()| told.with(|(said, causes)| verdict(lab, said, causes)));
+    let watch = Callback::new(move |(attack, found): (Attack, Found)| {
+        told.set((format!("{}: {}", attack.name(), attack::broken(found.promise)), attack::causes(attack, &found)));
+        lab.open(&found.script.to_string(), true);
+        lab.set_outcome(outcome);
+    });
     let choices = (1..=FAULTS_MOST).map(|count| {
         let is_chosen = move || faults.get() == count;
         view! {
@@ -61,10 +72,10 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
             <button class="button primary" type="button" on:click=search>
                 {move || if is_searching.get() { words::SEARCHING } else { words::SEARCH }}
             </button>
-            <div role="status" aria-busy=move || is_searching.get().to_string()>
-                {move || rows.with(|rows| matrix(lab, rows))}
-            </div>
             <p class="note">{words::PROMISES}</p>
+            <div role="status" aria-busy=move || is_searching.get().to_string()>
+                {move || rows.with(|rows| matrix(watch, rows))}
+            </div>
             <p class="note">{words::NOTE} " " {words::NOT_MODELLED}</p>
         </div>
     }
@@ -95,10 +106,10 @@ impl Answers {
 }
 
 /// Each pipeline with its promises.
-fn matrix(lab: Lab, rows: &[Answer]) -> Option<AnyView> {
+fn matrix(watch: Watch, rows: &[Answer]) -> Option<AnyView> {
     let attacks = rows.iter().map(|answer| {
         let promises = Promise::ALL.map(|promise| {
-            view! { <div><dt>{attack::name_of(promise)}</dt><dd>{cell(lab, answer, promise)}</dd></div> }
+            view! { <div><dt>{attack::name_of(promise)}</dt><dd>{cell(watch, answer, promise)}</dd></div> }
         });
         let states = counted(u64::try_from(answer.states).unwrap_or(u64::MAX));
         view! {
@@ -124,16 +135,11 @@ fn verdict(lab: Lab, said: &str, causes: &str) -> Option<AnyView> {
 }
 
 /// What has become of a promise: a run that breaks it can be watched.
-fn cell(lab: Lab, answer: &Answer, promise: Promise) -> AnyView {
+fn cell(watch: Watch, answer: &Answer, promise: Promise) -> AnyView {
     match answer.broken.iter().find(|found| found.promise == promise) {
         Some(found) => {
             let (found, attack, (_, steps)) = (found.clone(), answer.attack, found.cost);
-            let play = move |_| {
-                let said = format!("{}: {}", attack.name(), attack::broken(promise));
-                let causes = attack::causes(attack, &found);
-                lab.open(&found.script.to_string(), true);
-                lab.set_outcome(Callback::new(move |()| verdict(lab, &said, &causes)));
-            };
+            let play = move |_| watch.run((attack, found.clone()));
             let label = format!("{}, {}: {}. {}", attack::name_of(promise), attack.name(), words::BROKEN, words::WATCH);
             let title = format!("{} {steps} {}", words::WATCH, words::STEPS);
             view! {

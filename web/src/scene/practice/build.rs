@@ -12,7 +12,7 @@ use super::proof::{Standing, goal_of, goals_at};
 use crate::content::{BuildText, ChoiceText, GoalText, Inline};
 use crate::scene::Lab;
 use crate::scene::page::look_at;
-use crate::scene::prose::{blocks, inlines};
+use crate::scene::prose::{blocks, inlines, unbroken};
 use crate::words::practice as words;
 
 /// What the learner has picked: a version of the rule, and what happens to it.
@@ -100,7 +100,7 @@ fn Group(
         view! {
             <button class="button" type="button" aria-pressed=move || (chosen.get() == Some(place)).to_string()
                 on:click=move |_| pick.run(place)>
-                {name}
+                <span>{unbroken(&name)}</span>
             </button>
         }
     });

@@ -12,7 +12,7 @@ use crate::course::SceneId;
 use crate::progress::Progress;
 use crate::scene::Lab;
 use crate::scene::acting::ActsAtHand;
-use crate::scene::prose::{blocks, inlines};
+use crate::scene::prose::{blocks, inlines, spans};
 use crate::words::practice as words;
 
 #[component]
@@ -94,7 +94,7 @@ fn result(
     goal: Goal,
     was_shown: RwSignal<bool>,
 ) -> impl Fn() -> Option<AnyView> + Send + use<> {
-    let (id, par) = (challenge.id.clone(), challenge.par);
+    let (id, par, told) = (challenge.id.clone(), challenge.par, challenge.told.clone());
     let names: Vec<String> = challenge.ways.iter().map(|way| way.id.clone()).collect();
     let goals: Vec<Goal> = challenge.ways.iter().map(|way| Goal::parse(&way.goal).unwrap_or_default()).collect();
     let aim = goal.clone();
@@ -121,26 +121,35 @@ fn result(
         let acts = untrack(|| lab.acts_done());
         let moves = if acts == 1 { words::MOVE } else { words::MOVES };
         let could_be_fewer = usize::try_from(par).is_ok_and(|par| acts > par);
-        let fewer = if could_be_fewer { format!("{}{par}.{}", words::FEWER, words::WAITS) } else { String::new() };
+        let fewer = if could_be_fewer { format!("{}{par}.", words::FEWER) } else { String::new() };
         let found = asked.with_value(|(id, all)| all.iter().filter(|way| ways.is_found(id, way)).count());
         let others = if count > 0 { ways_found(found, count) } else { String::new() };
-        format!("{}{acts} {moves}.{fewer} {others}", words::REACHED).trim_end().to_owned()
+        format!("{}{acts} {moves}{}.{fewer} {others}", words::REACHED, words::WAITS).trim_end().to_owned()
     };
-    // Where the eyes are, too.
+    // Where the eyes are, too. The same is said where the goal stands.
+    let above = told.clone();
+    let said = Callback::new(move |()| {
+        let said = match reached.get() {
+            true => view! { <p class="outcome-first">{solved_in()}</p><p>{spans(&above)}</p> }.into_any(),
+            false => view! { <p class="note">{words::LET_IT_END}</p> }.into_any(),
+        };
+        Some(view! { <div aria-hidden="true">{said}</div> }.into_any())
+    });
     Effect::new(move |was: Option<bool>| {
-        let is_solved = reached.get() && !was_shown.get();
-        // The same is said where the goal stands.
-        let said = move |()| Some(view! { <p class="outcome-first" aria-hidden="true">{solved_in()}</p> }.into_any());
+        let has_news = (reached.get() || count > 0 && nearly.get()) && !was_shown.get();
         match was {
-            Some(was) if was == is_solved => {}
-            _ if is_solved => lab.set_outcome(Callback::new(said)),
+            Some(was) if was == has_news => {}
+            _ if has_news => lab.set_outcome(said),
             Some(_) => lab.clear_outcome(),
             None => {}
         }
-        is_solved
+        has_news
     });
     move || {
-        let verdict = |said: String| Some(view! { <div class="verdict right"><p>{said}</p></div> }.into_any());
+        let verdict = |said: String| {
+            let told = (!told.is_empty()).then(|| view! { <p>{spans(&told)}</p> });
+            Some(view! { <div class="verdict right"><p>{said}</p>{told}</div> }.into_any())
+        };
         match (reached.get(), was_shown.get()) {
             (true, false) => verdict(solved_in()),
             (true, true) => verdict(words::WAS_SHOWN.to_owned()),

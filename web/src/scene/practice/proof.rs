@@ -134,15 +134,24 @@ pub(super) fn goals_at(
     standing: &Standing<'_>,
 ) -> AnyView {
     let can_return = |place: usize| goal.0.get(place).is_none_or(Condition::can_return);
-    let items = goals.iter().zip(goal.outcomes(start, now)).enumerate().map(|(place, (text, outcome))| {
+    let outcomes = goal.outcomes(start, now);
+    // A goal without a sentence of its own is only listed once nothing else is missing.
+    let all_else_holds = goals.iter().zip(&outcomes).all(|(text, outcome)| outcome.holds || text.says.is_empty());
+    let listed = goals.iter().zip(outcomes).enumerate();
+    let listed = listed.filter(|(_, (text, outcome))| !text.says.is_empty() || all_else_holds && !outcome.holds);
+    let items = listed.map(|(place, (text, outcome))| {
         let was_reached = matches!(standing, Standing::Open(reached) if reached.get(place) == Some(&true));
-        let (class, sign, said) = match (outcome.holds, standing) {
-            (true, _) => ("holds", "\u{2713}", words::HOLDS),
-            (false, Standing::Over) => ("missed", "\u{2717}", words::MISSED),
-            (false, Standing::Open(_)) if was_reached && !can_return(place) => ("missed", "\u{2717}", words::NO_LONGER),
-            (false, Standing::Open(_)) => ("holds-not", "\u{b7}", words::HOLDS_NOT),
+        let (class, sign, said) = match outcome.holds {
+            true => ("holds", "\u{2713}", words::HOLDS),
+            false if text.says.is_empty() || matches!(standing, Standing::Over) => {
+                ("missed", "\u{2717}", words::MISSED)
+            }
+            false if was_reached && !can_return(place) => ("missed", "\u{2717}", words::NO_LONGER),
+            false => ("holds-not", "\u{b7}", words::HOLDS_NOT),
         };
         let is_told = class == "missed" && !text.missed.is_empty();
+        // "No longer true" is said of the goal, not of what has gone wrong.
+        let said = if is_told { words::MISSED } else { said };
         let says = if is_told { &text.missed } else { &text.says };
         view! {
             <li class=class>

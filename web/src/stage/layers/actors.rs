@@ -71,7 +71,12 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
     let mut shape = Shape::new(format!("actor/{}", actor.id), at, "actor").fixed().text(bold);
     let mut y = lower;
     let lines = if layout.size == SizeClass::Phone { news_first(actor.lines.clone()) } else { actor.lines.clone() };
-    for shown in flowed(&lines, room) {
+    let mut lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
+    if layout.size == SizeClass::Phone {
+        // Its name already says "producer".
+        lines.iter_mut().for_each(|line| *line = line.trim_start_matches("producer ").to_owned());
+    }
+    for shown in flowed(lines, room) {
         if at.y + y >= row.bottom || room < WORDS_LEAST {
             break;
         }
@@ -112,10 +117,9 @@ fn news_first(mut said: Vec<Sentence>) -> Vec<Sentence> {
 }
 
 /// What is said of an actor, one after the other in as few lines as have room for it.
-fn flowed(said: &[Sentence], room: f64) -> Vec<String> {
+fn flowed(said: Vec<String>, room: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for words in said {
-        let words = words.to_string();
         match lines.last_mut() {
             Some(line) if text::width_px(&format!("{line} \u{b7} {words}"), TextStyle::Small) <= room => {
                 line.push_str(" \u{b7} ");

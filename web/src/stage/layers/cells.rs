@@ -46,7 +46,7 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
     let area = if cell.state == CellState::Lost && cell.offset >= tape.log_end { behind_end(bounds) } else { bounds };
     let shape = Shape::new(key, point(area.x, area.y), class).from_lane().target(
         Subject::Cell { tape: tape.id.clone(), offset: cell.offset },
-        labels::cell(&tape.id, cell),
+        labels::cell(tape, cell),
         Bounds { x: 0.0, y: 0.0, ..area },
     );
     let area = Bounds { x: 0.0, y: 0.0, ..area };

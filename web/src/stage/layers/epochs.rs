@@ -34,7 +34,9 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
             .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), "epoch-band");
         // A band of one narrow cell has room for less.
         let right = if end < tape.log_end { right - BETWEEN } else { right };
-        for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch)] {
+        let is_tight = layout.size == SizeClass::Phone && tape.epochs.len() > 1;
+        for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch)].into_iter().skip(is_tight.into())
+        {
             if let Some(x) = free_place(&words, left.max(seen_from), right, row.epoch_top + drop, &taken) {
                 shape = shape.text(line(words, x - left, drop));
                 break;

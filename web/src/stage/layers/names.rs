@@ -76,8 +76,13 @@ fn name_above(tape: &Tape, row: &TapeRow, taken: f64, layout: &Layout) -> Shape 
     let mut x = text::width_px(&shown, TextStyle::Bold) + GAP;
     shape = shape.text(line(point(0.0, 0.0), TextStyle::Bold, "name-words", shown));
     let mut said: Vec<Line> = Vec::new();
-    for words in urgent_first(standing_lines(tape)) {
-        let part = line(point(x, 0.0), TextStyle::Small, class_of(&words), words.to_string());
+    // That it may still lead matters more than that it is fenced.
+    let is_eligible = tape.standing.as_ref().is_some_and(|standing| standing.membership == Membership::Eligible);
+    let mut lines = standing_lines(tape);
+    lines.retain(|words| !is_eligible || class_of(words) != "follower-words");
+    for words in urgent_first(lines) {
+        let short = if is_eligible { words.to_string().replace(", fenced", "") } else { words.to_string() };
+        let part = line(point(x, 0.0), TextStyle::Small, class_of(&words), short);
         let width = text::width_px(&part.text, TextStyle::Small);
         if x + width <= right {
             said.iter_mut().last().into_iter().for_each(|before| before.text.push(','));
@@ -204,6 +209,14 @@ fn bracket(words: &str, said: &str, frame: &Frame, layout: &Layout) -> Option<Sh
     } else {
         (point(0.0, first - 4.0), Anchor::Start, 0.0)
     };
+    if is_phone {
+        // Messages pass behind it.
+        shape = shape.rect(
+            Bounds { x: left - 2.0, y: words_at.y - 11.0, width: width + 4.0, height: 14.0 },
+            0.0,
+            "gutter-back",
+        );
+    }
     let shape = shape.text(Line { anchor, ..line(words_at, TextStyle::Small, "isr-words", words.to_owned()) });
     let hit = Bounds { x: left - 6.0, y: words_at.y - 16.0, width: words_at.x - left + width + 12.0, height: 24.0 };
     let hit = if is_phone { Bounds { width: width + 12.0, ..hit } } else { hit };

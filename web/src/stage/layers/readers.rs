@@ -124,8 +124,12 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
     let (name, whole) = wordings.split_last()?;
     let (whole, name) = (said(whole), said(std::slice::from_ref(name)));
     let edge = layout.width_px - EDGE;
-    let places =
-        [(edge - layout.metrics.lane, &whole), (edge - layout.metrics.lane, &name), (edge, &whole), (edge, &name)];
+    let inside = edge - layout.metrics.lane;
+    // On a phone, a name alone could be taken for its neighbour's.
+    let places = match layout.size {
+        SizeClass::Phone => [(inside, &whole), (edge, &whole), (inside, &name), (edge, &name)],
+        _ => [(inside, &whole), (inside, &name), (edge, &whole), (edge, &name)],
+    };
     places.into_iter().find_map(|(to, lines)| lines.iter().find(|line| fits(line, to)).cloned())
 }
 
@@ -141,7 +145,9 @@ fn wordings(place: &Place) -> Vec<String> {
             vec![format!("{at} at {offset}, committed"), format!("{at} at {offset}"), at]
         }
         (false, false) => {
-            vec![format!("{at} at {offset} \u{b7} {committed} committed {offset}"), format!("{at} at {offset}"), at]
+            // In the order of the marks, and the bookmark keeps its owner as long as there is room.
+            let both = format!("{committed} committed, {at} at {offset}");
+            vec![both, format!("{committed} committed, {at}"), format!("{at} at {offset}"), at]
         }
         (true, true) => Vec::new(),
     }

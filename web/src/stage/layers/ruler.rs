@@ -26,7 +26,12 @@ fn last_row_bottom(layout: &Layout) -> f64 {
 
 fn drawn_offsets(layout: &Layout) -> impl Iterator<Item = Offset> {
     // In the lane stand no records: there the numbers would only lie under messages.
-    let last_column = layout.offset_from_x(layout.content_width_px - layout.metrics.lane).0.max(layout.live_end.0);
+    let last_column = layout.offset_from_x(layout.content_width_px - layout.metrics.lane).0;
+    // But readers wait at the log's end, and an answer behind it.
+    let answer = layout.answer.as_ref().filter(|answer| answer.question.on_tape().is_some());
+    let last_column =
+        last_column.max(answer.map_or(0, |answer| answer.candidate).max(layout.live_end.0).saturating_add(1));
+    let last_column = last_column.min(layout.offset_from_x(layout.content_width_px).0);
     (layout.visible.start..layout.visible.end.min(last_column)).map(Offset)
 }
 
@@ -79,12 +84,18 @@ pub(super) fn gutter(layout: &Layout) -> Option<Shape> {
     let right = gutter_px(layout);
     let back = Bounds { x: 0.0, y: top, width: right, height: bottom - top };
     let shape = Shape::new("gutter".to_owned(), point(0.0, 0.0), "ruler").fixed().rect(back, 0.0, "gutter-back");
+    let baseline = top + layout.metrics.ruler - BASELINE_UP;
+    // The logs go on to the left.
+    let shape = match layout.scroll_px > 0.0 {
+        true => shape.path(format!("M{} {}l6 -4v8z", n(right - 8.0), n(baseline - 4.0)), "ruler-number"),
+        false => shape,
+    };
     if layout.size == SizeClass::Phone {
         return Some(shape);
     }
     let line = format!("M{} {}V{}", n(right - 0.5), n(top + layout.metrics.ruler - 3.0), n(bottom));
     let word = Line {
-        at: point(right - 12.0, top + layout.metrics.ruler - BASELINE_UP),
+        at: point(right - 12.0, baseline),
         anchor: Anchor::End,
         style: TextStyle::Small,
         class: "ruler-number",

@@ -6,7 +6,7 @@ use kafka_lab::words::wire_words;
 
 use super::n;
 use crate::stage::labels;
-use crate::stage::layout::Layout;
+use crate::stage::layout::{Layout, SizeClass};
 use crate::stage::route::Route;
 use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::stage::subject::Subject;
@@ -14,11 +14,11 @@ use crate::stage::text;
 
 /// From a link's mark to its words, and from them to the stage's edge.
 const GAP: f64 = 8.0;
-const EDGE: f64 = 2.0;
+const EDGE: f64 = 6.0;
 
 /// The lines, which lie under all words.
 pub fn lines(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    frame.wires.iter().filter_map(|wire| line(wire, layout)).collect()
+    drawn(frame, layout).filter_map(|wire| line(wire, layout)).collect()
 }
 
 /// What is amiss on them.
@@ -29,7 +29,14 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         let seen = frame.messages.iter().filter(|message| !message.routine || layout.with_routine);
         seen.map(|message| (message.id.from, message.id.to)).any(|way| ends.contains(&way))
     };
-    frame.wires.iter().filter_map(|wire| marks(wire, is_covered(wire), layout)).collect()
+    drawn(frame, layout).filter_map(|wire| marks(wire, is_covered(wire), layout)).collect()
+}
+
+/// On a narrow stage an answer waits where the links are. Those that are whole make way for it.
+fn drawn<'a>(frame: &'a Frame, layout: &Layout) -> impl Iterator<Item = &'a Wire> {
+    let is_asked = layout.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
+    let make_way = is_asked && layout.size != SizeClass::Wide;
+    frame.wires.iter().filter(move |wire| !(make_way && wire.there.is_whole() && wire.back.is_whole()))
 }
 
 fn is_cut(wire: &Wire) -> bool {
@@ -70,9 +77,9 @@ fn marks(wire: &Wire, is_covered: bool, layout: &Layout) -> Option<Shape> {
             shape = shape.path(format!("M5 {}v12", n(end - 6.0)), "wire-mark");
         }
     }
-    let words = wire_words(wire);
+    // The bars say which way it is cut.
+    let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
     let room = layout.width_px - middle.x - GAP - EDGE;
-    // Where there is no room the bars say which way.
     let short = words.split(' ').next().unwrap_or_default();
     let words = if text::width_px(&words, TextStyle::Small) <= room { &words } else { short };
     if !words.is_empty() && !is_covered {

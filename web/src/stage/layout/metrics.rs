@@ -69,6 +69,11 @@ impl Metrics {
         }
     }
 
+    /// The same for three replicas or more, and nothing above them.
+    pub(super) fn of_replicas(width_px: f64) -> &'static Self {
+        if SizeClass::of_width(width_px) == SizeClass::Wide { &WIDE_REPLICAS } else { Self::of_width(width_px) }
+    }
+
     /// The same for logs that are each a partition's. `has_flags`: marks fly above them.
     pub(super) fn of_lanes(width_px: f64, has_flags: bool) -> &'static Self {
         match SizeClass::of_width(width_px) {
@@ -104,6 +109,19 @@ static WIDE: Metrics = Metrics {
     table_width: 208.0,
     table_line: 19.0,
     table_lines: 5,
+};
+
+/// Closer together, so that the story has room under them in a window 900 px high.
+static WIDE_REPLICAS: Metrics = Metrics {
+    top: 8.0,
+    epoch_row: 20.0,
+    reader_row: 14.0,
+    tape_gap: 4.0,
+    producer_row: 30.0,
+    producers_row: 26.0,
+    consumer_row: 24.0,
+    controller_row: 24.0,
+    ..WIDE
 };
 
 static MIDDLE: Metrics = Metrics {
