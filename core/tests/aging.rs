@@ -208,7 +208,7 @@ fn auto_commit_is_part_of_poll() {
     check(
         &format!("{begin}{reader}{}wait 100\n{polls}", sends(6)),
         &expect![[r#"
-                 6 s  Consumer c1 automatically commits the records from earlier polls.
+                 6 s  Consumer c1 automatically commits the offsets from earlier polls.
                  6 s  Consumer c1 restarts.
                       It has forgotten its position, 6, and continues at offset 4.
             broker 1: 0 to 6, files 0

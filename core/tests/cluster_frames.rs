@@ -90,7 +90,7 @@ fn a_leader_that_is_cut_off_leads_an_old_epoch() {
     let frame = after("cut 1-2 both=true\ncut 1-3 both=true\ncut 1-k1 both=true\nwait 12000\n");
     assert!(line(&frame, 1).starts_with("Broker 1, leads old epoch 0, fenced, not in sync, metadata 9 of "));
     assert!(line(&frame, 2).starts_with("Broker 2, leader, epoch 1: "), "{}", line(&frame, 2));
-    assert!(describe(&frame).contains("producer p1: still thinks broker 1 leads, acks=all."), "{}", describe(&frame));
+    assert!(describe(&frame).contains("producer p1: still thinks broker 1 leads, acks=all,"), "{}", describe(&frame));
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn the_caption_names_who_has_to_hold_a_record() {
         ("commit-rule majority\n", "The high watermark is majority(2, 2, 1) = 2. A majority has everything."),
         (
             "commit-rule all\n",
-            "The high watermark is min(2, 2, 1) = 1. The leader is waiting for broker 3 to ask for an offset after 1.",
+            "The high watermark is min(2, 2, 1) = 1. The leader is waiting for broker 3 to confirm offset 1.",
         ),
     ];
     for (rule, expected) in cases {

@@ -29,7 +29,7 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or all in-sync replicas."),
         Knob::MinIsr => ("min.insync.replicas", "How many replicas must be in sync for a write with acks=all."),
         Knob::Unclean => {
-            ("unclean.leader.election.enable", "Can a replica that may be missing committed records lead?")
+            ("unclean.leader.election.enable", "Can a replica lead even if it may lack committed records?")
         }
         Knob::Elr => (
             "eligible.leader.replicas.version",
@@ -78,14 +78,14 @@ pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
 pub(super) const NO_RETURN: (&str, &str) = ("From here on, ", " will be lost even if nothing else fails.");
 pub(super) const SAVED: &str = "What would have saved it";
-pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and the same number of \
-    failures. If a step is shown, that is where this run would have gone differently.";
+pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed, and as many \
+    failures as this run needed. If a step is shown, that is where this run would have gone differently.";
 pub(super) const SAVED_BY_NONE: &str = "No single setting would have saved it.";
 pub(super) const SAVED_NOT: &str = "Changes that would not have saved it";
 pub(super) const AT_STEP: &str = "At step ";
 pub(super) const WITHOUT: &str = "Leaving out one kind of failure";
 pub(super) const WITHOUT_NOTE: &str =
-    "Each line is a new search that leaves out one kind of failure but allows the same number in total.";
+    "Each line is a new search that leaves out one kind of failure but allows as many failures as this run needed.";
 pub(super) const SAVES: [&str; 2] = ["no loss with up to ", "no disagreement with up to "];
 pub(super) const SAVES_NOT: &str = "it still happens: ";
 pub(super) const NOT_KNOWN: &str = "unknown: the search ran out of memory";

@@ -174,7 +174,7 @@ pub(crate) mod practice {
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
     pub(crate) const RULE: &str = "See the code for this rule: ";
-    pub(crate) const LESSONS_END: &str = "The picture still shows the end of the lesson.";
+    pub(crate) const LESSONS_END: &str = "This picture is still from the lesson.";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
     pub(crate) const MISSED: &str = "Failed: ";
@@ -205,8 +205,7 @@ pub(crate) mod practice {
     pub(crate) const OF: &str = "of";
     pub(crate) const SHOW_ME: &str = "Show me";
     pub(crate) const CARD_KEPT: &str = "You've finished this scene. You can come back to this card at any time.";
-    pub(crate) const CARD_NOT_YET: &str =
-        "You earn this card by finishing the lesson above. \u{201c}Go deeper\u{201d} is optional.";
+    pub(crate) const CARD_NOT_YET: &str = "You earn this card by working through the steps above.";
 }
 
 pub(crate) mod sandbox {
@@ -260,7 +259,7 @@ pub(crate) mod compare {
     pub(crate) const SAME: &str = "The two runs are the same.";
     pub(crate) const FIRST: &str = "First difference at ";
     pub(crate) const LATER: &str = "Difference at ";
-    pub(crate) const NOTHING: &str = "This doesn't happen.";
+    pub(crate) const NOTHING: &str = "Nothing happens.";
     pub(crate) const PREVIOUS: &str = "Previous difference";
     pub(crate) const NEXT: &str = "Next difference";
     pub(crate) const CHOICE: &str = "Which run is shown";

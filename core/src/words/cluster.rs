@@ -143,6 +143,13 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
                     let writes = Noun::Aside(Term::MetadataLog);
                     controller.say(" fences ").span(broker(*id)).noun(writes, ", and writes that to its log").say(".")
                 }
+                MetadataRecord::PartitionChange {
+                    partition: Registration { leader: Some(leader), leader_epoch, isr, .. },
+                    elected: Some(_),
+                } => {
+                    let makes = controller.say(" makes ").span(broker(*leader)).say(" the leader");
+                    makes.span(in_epoch(*leader_epoch)).say(format!(". The ISR is now {{{}}}.", list_of(isr)))
+                }
                 _ => {
                     let notes = controller.say(" notes").noun(Noun::Aside(Term::MetadataLog), " in its log");
                     notes.say(": ").then(record_in_words(record)).say(".")

@@ -93,7 +93,7 @@ fn rule_at_work(world: &World) -> Sentence {
         Advance::HeldBy { log_end: Some(known), .. } => {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
             let is = is.say(". The leader is waiting for ").then(waits_for(Some(known)));
-            is.say(" to ask for an offset after ").span(offset(known)).say(".")
+            is.say(" to confirm offset ").span(offset(known)).say(".")
         }
         Advance::AtTheEnd => the_mark
             .say(" is ")
@@ -353,7 +353,7 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
         return Some(Term::Lag);
     }
     if first.ends_with(ACKNOWLEDGED) {
-        return Some(Term::Acks);
+        return Some(Term::InSyncReplicas);
     }
     let terms = [
         (ACKS, Term::Acks),

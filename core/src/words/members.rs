@@ -40,7 +40,8 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
             let stands = stands(member).map(str::to_owned);
             // Where commits are made by hand, what has been done without one matters.
             let is_done = consumer.read > 0 && busy_ms <= 0 && consumer.settings.auto_commit_ms.is_none();
-            let done = is_done.then(|| format!("has read {}", records(consumer.read.try_into().unwrap_or(usize::MAX))));
+            let done = (is_done && !is_counter)
+                .then(|| format!("has read {}", records(consumer.read.try_into().unwrap_or(usize::MAX))));
             let lines = if is_out { [stands, busy, None, Some(reads)] } else { [busy, stands, done, Some(reads)] };
             generation.into_iter().chain(lines.into_iter().flatten().map(|words| Sentence::new().say(words))).collect()
         }

@@ -250,7 +250,7 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't say where to begin."),
         EventKind::AutoCommitted { consumer } => {
-            client(Endpoint::Consumer(*consumer)).say(" automatically commits the records from earlier polls.")
+            client(Endpoint::Consumer(*consumer)).say(" automatically commits the offsets from earlier polls.")
         }
         EventKind::PositionSought { consumer, from, to } => client(Endpoint::Consumer(*consumer))
             .say(if to < from { " jumps back from offset " } else { " jumps from offset " })
@@ -444,6 +444,10 @@ fn sent(message: &Message) -> Sentence {
                 batches => say.say(" sends ").say(records_in(batches)).say(" to ").span(to).say(", along with its "),
             };
             answers.span(high_watermark()).say(", ").span(offset(fetched.high_watermark)).say(".")
+        }
+        Body::ProduceResponse { answer: Err(code @ ErrorCode::RequestTimedOut), .. } => {
+            let stops = say.say(" stops waiting for the other replicas, and answers ");
+            stops.span(to).say(" with ").span(error(*code)).say(".")
         }
         Body::ProduceResponse { answer: Err(code), .. } | Body::FetchResponse { answer: Err(code), .. } => {
             say.say(" answers ").span(to).say(" with ").span(error(*code)).say(".")

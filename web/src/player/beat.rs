@@ -138,7 +138,11 @@ fn is_backstage(event: &Event) -> bool {
         | EventKind::MessageDelivered { message }
         | EventKind::MessageDropped { message } => is_broker(message.id.from) && is_broker(message.id.to),
         EventKind::TransactionTurned { .. } => false,
-        EventKind::BatchHeld { .. } | EventKind::BatchReleased { .. } | EventKind::FlushAsked { .. } => true,
+        // A commit flushes, and a pipeline's script reads its next order by a seek.
+        EventKind::BatchHeld { .. }
+        | EventKind::BatchReleased { .. }
+        | EventKind::FlushAsked { .. }
+        | EventKind::PositionSought { .. } => true,
         _ => event.partition.is_some_and(|partition| partition.topic.is_internal()),
     }
 }

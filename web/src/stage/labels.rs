@@ -76,6 +76,8 @@ pub fn cell(tape_drawn: &Tape, cell: &Cell) -> String {
         CellKind::Gap => "gap left by compaction",
     };
     let state = match cell.state {
+        // Beside transactions, "committed" would mean something else.
+        CellState::Committed if tape_drawn.last_stable.is_some() => "below the high watermark",
         CellState::Committed => "committed",
         CellState::NotCommitted => "not committed yet",
         CellState::BelowLogStart => "before the log start",

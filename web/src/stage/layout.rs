@@ -382,11 +382,11 @@ impl Layout {
         format!("diverges at {at}")
     }
 
-    /// How far right of a log end its words begin: beside another frame behind all that the other may have there. None
-    /// if an answer leaves no room for them.
+    /// How far right of a log end its words begin: behind what is lost, and beside another frame behind all that the
+    /// other may have there. None if an answer leaves no room for them.
     #[must_use]
     pub fn log_end_gap_px(&self, tape: &Tape, words_px: f64) -> Option<f64> {
-        let behind = if self.is_beside { self.live_end } else { tape.log_end };
+        let behind = if self.is_beside { self.live_end } else { tape.drawn_end() };
         let behind = match self.answer_span(&tape.id) {
             Some((from, _)) if from > behind => {
                 let words_end = self.border_x(behind) + LOG_END_WORDS_X + words_px;

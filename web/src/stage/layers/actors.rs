@@ -70,8 +70,9 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
     let bold = Line { at: point(0.0, 0.0), anchor: Anchor::Start, style: TextStyle::Bold, class, text: words.clone() };
     let mut shape = Shape::new(format!("actor/{}", actor.id), at, "actor").fixed().text(bold);
     let mut y = lower;
-    let lines = if layout.size == SizeClass::Phone { news_first(actor.lines.clone()) } else { actor.lines.clone() };
-    let mut lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
+    let is_tight = layout.size == SizeClass::Phone || flowed(said_of(&actor.lines), room).len() > 1;
+    let lines = if is_tight { news_first(actor.lines.clone()) } else { actor.lines.clone() };
+    let mut lines = said_of(&lines);
     if layout.size == SizeClass::Phone {
         // Its name already says "producer".
         lines.iter_mut().for_each(|line| *line = line.trim_start_matches("producer ").to_owned());
@@ -89,7 +90,7 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
         });
         y += LINE_PX;
     }
-    let said = actor.lines.iter().map(ToString::to_string).collect::<Vec<_>>().join(" · ");
+    let said = said_of(&actor.lines).join(" · ");
     let label = if said.is_empty() { words } else { format!("{words}: {said}") };
     // What it holds is its own.
     let width = match actor.pending.is_empty() {
@@ -97,6 +98,10 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
         false => chips_right - at.x + 4.0,
     };
     shape.target(Subject::Actor(actor.id), label, Bounds { x: -4.0, y: -17.0, width, height: 24.0 })
+}
+
+fn said_of(lines: &[Sentence]) -> Vec<String> {
+    lines.iter().map(ToString::to_string).collect()
 }
 
 /// An error's name says more than that something failed.

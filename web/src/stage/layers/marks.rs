@@ -4,7 +4,7 @@ use kafka_lab::frame::{Frame, Membership, ReplicaRole, Tape, TapeId, Term};
 
 use super::{n, tape_key};
 use crate::stage::labels;
-use crate::stage::layout::{LOG_END_WORDS_X, Layout, TapeRow};
+use crate::stage::layout::{LOG_END_WORDS_X, Layout, SizeClass, TapeRow};
 use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::stage::subject::{MarkName, Subject};
 use crate::stage::text;
@@ -132,7 +132,7 @@ pub(crate) fn last_stable(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option
         .path(format!("M0 -{}V{}", n(FLAG_HEIGHT), n(layout.metrics.cell_height + 2.0)), "last-stable-bar")
         .text(Line {
             // Above the brackets of batches.
-            at: point(words_x, -FLAG_BASELINE - 4.0),
+            at: point(words_x, if layout.size == SizeClass::Phone { -8.0 } else { -10.0 }),
             anchor,
             style: TextStyle::Small,
             class: "last-stable-words",
@@ -156,8 +156,7 @@ fn log_end(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
     // No higher than the cells: flags stand on them, and readers under them.
     let bracket = format!("M3 1H9V{}H3", n(height - 1.0));
     let shape = Shape::new(format!("log-end/{}", tape_key(&tape.id)), at, "log-end").path(bracket, "log-end-bracket");
-    // What is lost takes the place of the words.
-    let has_words = tape.terms.contains(Term::LogEndOffset) && tape.drawn_end() <= tape.log_end;
+    let has_words = tape.terms.contains(Term::LogEndOffset);
     let Some(gap_px) = layout.log_end_gap_px(tape, width).filter(|_| has_words) else { return shape };
     let x = LOG_END_WORDS_X + gap_px;
     let baseline = match parted {

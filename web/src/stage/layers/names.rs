@@ -163,6 +163,8 @@ fn bracket(words: &str, said: &str, frame: &Frame, layout: &Layout) -> Option<Sh
     let is_phone = layout.size == SizeClass::Phone;
     let mut arms: Vec<Arm> = Vec::new();
     let mut eligible = String::new();
+    // On a phone the bracket is at the screen's edge.
+    let ring_x = if is_phone { -0.5 } else { -3.5 };
     for (place, (tape, row)) in frame.tapes.iter().zip(&layout.tapes).enumerate() {
         let replica = tape.standing.as_ref().filter(|_| !matches!(tape.id, TapeId::Partition(_)));
         let Some(standing) = replica else { continue };
@@ -170,7 +172,7 @@ fn bracket(words: &str, said: &str, frame: &Frame, layout: &Layout) -> Option<Sh
             Membership::InSync => Hold::Whole,
             Membership::Joining | Membership::Leaving => Hold::Dashed,
             Membership::Eligible => {
-                eligible.push_str(&format!("M-3.5 {}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0", n(row.middle())));
+                eligible.push_str(&format!("M{} {}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0", n(ring_x), n(row.middle())));
                 continue;
             }
             Membership::Outside | Membership::NoReplica => continue,

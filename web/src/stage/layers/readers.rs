@@ -91,11 +91,31 @@ fn places(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Place> {
         }
     }
     let mut taken: Vec<Bounds> = places.iter().flat_map(|place| place.glyphs(row, layout)).collect();
-    for place in &mut places {
-        place.line = free_line(place, row, layout, &taken);
-        taken.extend(place.line.iter().map(text::bounds));
+    let mut said = Vec::with_capacity(places.len());
+    for mut place in places {
+        let parts = apart(&place, row, layout, &taken).map_or_else(
+            || {
+                place.line = free_line(&place, row, layout, &taken);
+                vec![place]
+            },
+            Vec::from,
+        );
+        taken.extend(parts.iter().filter_map(|part| part.line.as_ref()).map(text::bounds));
+        said.extend(parts);
     }
-    places
+    said
+}
+
+/// Where a ribbon and a pin at one offset aren't one reader's, each has its own words, if there is room for both.
+fn apart(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) -> Option<[Place; 2]> {
+    if place.at.is_empty() || place.committed.is_empty() || place.at.len() == 1 && place.at == place.committed {
+        return None;
+    }
+    let part = |at: &[ConsumerIndex], committed: &[ConsumerIndex]| {
+        let part = Place { offset: place.offset, at: at.to_vec(), committed: committed.to_vec(), line: None };
+        Some(Place { line: Some(free_line(&part, row, layout, taken)?), ..part })
+    };
+    Some([part(&[], &place.committed)?, part(&place.at, &[])?])
 }
 
 /// The first wording, at the right of the marks or at their left, that is seen whole and touches nothing. In the lane
@@ -140,14 +160,16 @@ fn wordings(place: &Place) -> Vec<String> {
     let offset = place.offset;
     match (place.at.is_empty(), place.committed.is_empty()) {
         (false, true) => vec![format!("{at} at {offset}"), at],
+        // The members of a group share one committed offset, whoever of them has committed it.
+        (true, false) if place.committed.len() > 1 => vec![format!("committed {offset}"), committed],
         (true, false) => vec![format!("{committed} committed {offset}"), committed],
         (false, false) if place.at == place.committed => {
             vec![format!("{at} at {offset}, committed"), format!("{at} at {offset}"), at]
         }
         (false, false) => {
             // In the order of the marks, and the bookmark keeps its owner as long as there is room.
-            let both = format!("{committed} committed, {at} at {offset}");
-            vec![both, format!("{committed} committed, {at}"), format!("{at} at {offset}"), at]
+            let both = format!("{committed} committed {offset} \u{b7} {at}");
+            vec![format!("{both} at {offset}"), both, format!("{at} at {offset}"), at]
         }
         (true, true) => Vec::new(),
     }
