@@ -75,7 +75,7 @@ test("both stand at one virtual time, step for step, and show what the other doe
   assert.ok(rows.some((row) => /offset \d+/.test(row)), rows.join("\n"));
   // Back at the fork nothing differs.
   await page.keyboard.press("Home");
-  await page.getByText("both runs look the same").waitFor({ state: "attached" });
+  await page.getByText("the logs are the same in both runs").waitFor({ state: "attached" });
   assert.deepEqual(await keysOf(page, 1, "beside/"), []);
   await closeClean(page);
 });
