@@ -346,6 +346,15 @@ mod tests {
     }
 
     #[test]
+    fn the_story_names_no_epoch_before_epochs_are_explained() {
+        let run = Run::play(&Script::parse("cluster brokers=2 controllers=1\ncrash 1\nwait 12000\n").script);
+        let elected = run.events().iter().rfind(|event| matches!(event.kind, EventKind::BecameLeader { .. }));
+        let told = |terms| crate::words::story(elected.expect("broker 2 takes over")).keep_to(terms).to_string();
+        assert_eq!(told(Terms::ALL), "Broker 2 is now the leader. Its epoch, 1, begins at offset 0.");
+        assert_eq!(told(Terms::ALL.without(Term::LeaderEpoch)), "Broker 2 is now the leader.");
+    }
+
+    #[test]
     fn each_term_brings_its_own() {
         let told = told(Terms::NONE.with(Term::HighWatermark));
         assert!(told.contains("high watermark") && !told.contains("acks="), "{told}");

@@ -119,7 +119,7 @@ pub enum Quantity {
     Directed,
     /// How many records of a partition a reader of committed records can get.
     Visible(PartitionId),
-    /// The same of those with this key.
+    /// How many of those have this key.
     VisibleOf(PartitionId, String),
     /// How many records a consumer has read that were aborted, before or since.
     ReadAborted(ConsumerIndex),

@@ -212,7 +212,7 @@ pub(crate) fn metadata_label(record: &MetadataRecord, partition: PartitionId) ->
     (about, says)
 }
 
-/// "broker 2 is fenced", "broker 2 leads in epoch 1, in sync: 2, 3".
+/// "broker 2 is fenced", "broker 2 leads in epoch 1, and the ISR is {2, 3}".
 fn record_in_words(record: &MetadataRecord) -> Sentence {
     Sentence::new().say(match record {
         MetadataRecord::LeaderChange { controller, epoch } => {
@@ -239,7 +239,10 @@ fn record_in_words(record: &MetadataRecord) -> Sentence {
 fn partition_in_words(partition: &Registration) -> Sentence {
     let leads = partition.leader.map_or_else(|| "no leader".to_owned(), |leader| format!("broker {leader} leads"));
     let mut said = Sentence::new().say(leads).span(in_epoch(partition.leader_epoch));
-    said = said.say(format!(", and the ISR is {{{}}}", list_of(&partition.isr).replace("none", "")));
+    said = said.say(match partition.isr.as_slice() {
+        [] => String::from(", and the ISR is empty"),
+        isr => format!(", and the ISR is {{{}}}", list_of(isr)),
+    });
     if !partition.elr.is_empty() {
         said = said.noun(Noun::Aside(Term::EligibleLeaderReplicas), format!(", eligible: {}", list_of(&partition.elr)));
     }

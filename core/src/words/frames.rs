@@ -229,7 +229,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     let queues = || world.queues(producer.id);
     lines.push(Sentence::new().noun(Noun::Data, format!("{ACKS}{}", settings.acks)));
     let numbered = super::transactions::producer_lines(producer);
-    // Where acks is all there is to tell producers apart, what each was told is the point.
+    // In scenes about replication, what each producer was told is the point.
     let counts_replies = numbered.is_empty() && world.partitions().len() == 1 && world.brokers.len() > 1;
     lines.extend(numbered);
     let waiting: usize = queues().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();

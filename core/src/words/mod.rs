@@ -139,7 +139,7 @@ impl Sentence {
         self.spans.is_empty()
     }
 
-    /// Leaves out the asides that none of these terms is for.
+    /// Leaves out the asides whose term is not among these.
     #[must_use]
     pub fn keep_to(mut self, terms: Terms) -> Self {
         self.spans.retain(|span| !matches!(span, Span::Noun(Noun::Aside(term), _) if !terms.contains(*term)));

@@ -164,7 +164,7 @@ pub fn message_label(message: &Message) -> String {
     label_for(message.id.to, &message.body)
 }
 
-/// The same of one of its parts.
+/// The label for one part of a message.
 pub(crate) fn label_for(to: Endpoint, body: &Body) -> String {
     let mut said = label(body);
     // A consumer is told the high watermark, too, but goes by the records.

@@ -61,7 +61,8 @@ pub fn promise_words(promise: Promise) -> &'static str {
     }
 }
 
-/// "a commit marker", of a control batch. The last byte of its record's key is the type.
+/// "a commit marker" or "an abort marker". The type is the last byte of the key. `ControlRecord::decode` would add the
+/// quorum's records to the first download.
 pub(super) fn marker_in(batch: &StoredBatch) -> &'static str {
     let kind = batch.batch.records.first().and_then(|record| record.key.as_deref()?.last());
     if kind == Some(&0) { "an abort marker" } else { "a commit marker" }

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use super::Stage;
 use super::proof::{Standing, goal_of, goals_at};
-use crate::content::{BuildText, ChoiceText, GoalText, Inline};
+use crate::content::{BuildText, ChoiceText, GoalText};
 use crate::scene::Lab;
 use crate::scene::page::look_at;
 use crate::scene::prose::{blocks, inlines, unbroken};
@@ -21,19 +21,12 @@ struct Picked {
     stage: Stage,
     choice: RwSignal<Option<usize>>,
     trouble: RwSignal<usize>,
-    /// Why what is picked comes out as it does.
-    why: RwSignal<Vec<Inline>>,
 }
 
 #[component]
 pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
-    let (choice, why) = (RwSignal::new(None), RwSignal::new(Vec::new()));
-    let picked = Picked { stage: Stage::new(lab), choice, trouble: RwSignal::new(0), why };
-    // Under the choices: above the picture, it would push that out of view.
-    let explained = move || {
-        let end = picked.stage.end()?;
-        why.with(|why| (!why.is_empty()).then(|| view! { <p>{inlines(why, &end)}</p> }))
-    };
+    let choice = RwSignal::new(None::<usize>);
+    let picked = Picked { stage: Stage::new(lab), choice, trouble: RwSignal::new(0) };
     let promise: Arc<[GoalText]> = text.promise.into();
     let sight = Sight::new(&lab.lesson(), 0);
     let names = text.choices.iter().map(|choice| choice.name.clone()).collect::<Vec<_>>();
@@ -43,6 +36,12 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
     if let Some(script) = choices.iter().find(|choice| choice.kafka).and_then(|choice| choice.scripts.first()) {
         picked.stage.stand(script);
     }
+    // The reason goes under the choices. Above the picture, it would push the picture out of view.
+    let explains = Arc::clone(&choices);
+    let explained = move || {
+        let why = explains.get(choice.get()?)?.why.get(picked.trouble.get()).filter(|why| !why.is_empty())?;
+        Some(view! { <p>{inlines(why, &picked.stage.end()?)}</p> })
+    };
     let play = Callback::new(move |()| picked.play(&choices, &promise, best));
     let trouble = Callback::new(move |place| {
         picked.trouble.set(place);
@@ -115,7 +114,6 @@ impl Picked {
         let trouble = untrack(|| self.trouble.get());
         let Some(script) = choice.scripts.get(trouble) else { return };
         let (promise, best) = (Arc::clone(promise), choice.kafka.then_some(best));
-        self.why.set(choice.why.get(trouble).cloned().unwrap_or_default());
         let outcome = move |end: Sight| {
             look_at(".choices:has(+ .build-why) [aria-pressed=true]", ".build-why");
             verdict(&promise, best, &end)

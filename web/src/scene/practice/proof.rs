@@ -150,7 +150,7 @@ pub(super) fn goals_at(
             false => ("holds-not", "\u{b7}", words::HOLDS_NOT),
         };
         let is_told = class == "missed" && !text.missed.is_empty();
-        // "No longer true" is said of the goal, not of what has gone wrong.
+        // "No longer true" would negate a sentence that describes the failure.
         let said = if is_told { words::MISSED } else { said };
         let says = if is_told { &text.missed } else { &text.says };
         view! {
