@@ -81,15 +81,12 @@ fn rule_at_work(world: &World) -> Sentence {
             .say("."),
         // It holds up nothing yet.
         Advance::HeldBy { broker: id, .. } if leader.high_watermark == end => {
-            let is = the_mark.say(" is ").span(offset(end));
-            is.say(", and ").span(broker(id)).say(" is catching up.")
+            the_mark.say(" is ").span(offset(end)).say(", and ").span(broker(id)).say(" is catching up.")
         }
-        Advance::HeldBy { broker: id, log_end: Some(known) } if known < leader.high_watermark => the_mark
-            .say(" stays at ")
-            .span(offset(leader.high_watermark))
-            .say(" until ")
-            .span(broker(id))
-            .say(" has caught up."),
+        Advance::HeldBy { broker: id, log_end: Some(known) } if known < leader.high_watermark => {
+            let stays = the_mark.say(" stays at ").span(offset(leader.high_watermark));
+            stays.say(" until ").span(broker(id)).say(" has caught up.")
+        }
         Advance::HeldBy { log_end: Some(known), .. } => {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
             let is = is.say(". The leader is waiting for ").then(waits_for(Some(known)));
