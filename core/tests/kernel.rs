@@ -152,7 +152,7 @@ fn a_fork_says_what_differs_first() {
         left.map(|event| story(event).to_string()).as_deref(),
         Some("Broker 1 gets broker 2's fetch from offset 1.")
     );
-    let lost = "The message “fetch from 1” from broker 2 to broker 1 is lost.";
+    let lost = "The message “fetch offset 1” from broker 2 to broker 1 is lost.";
     assert_eq!(right.map(|event| story(event).to_string()).as_deref(), Some(lost));
     assert_eq!(timeline.first_difference(branch, branch), None);
     assert_eq!(timeline.branch(BranchId(99)).parent, None);
@@ -167,6 +167,19 @@ fn every_event_but_commands_has_a_cause_before_it() {
             assert!(event.trigger.iter().chain(&event.rests_on).all(|cause| *cause < event.id), "{event:?}");
         }
     }
+}
+
+#[test]
+fn a_broker_times_out_because_of_the_request_not_because_its_sender_gave_up() {
+    let run = play(
+        "cluster brokers=3 controllers=1\nproducer p1 acks=all linger.ms=0\nwait 500\ncut 3-1 both=true\n\
+         send p1 key=ada value=+50\nwait 31000\n",
+    );
+    let told = |event: &Arc<kafka_lab::event::Event>| story(event).to_string();
+    let answer = run.events().iter().find(|event| told(event).starts_with("Broker 1 stops waiting"));
+    let cause = answer.and_then(|answer| run.events().iter().find(|event| Some(event.id) == answer.trigger));
+    let cause = cause.map(told).expect("the write times out");
+    assert!(cause.starts_with("Producer p1 has to wait."), "{cause}");
 }
 
 #[test]

@@ -238,9 +238,10 @@ impl EventKind {
     /// Of machines, metadata and roles.
     fn subjects_in_cluster(&self) -> Vec<Subject> {
         match self {
+            // Not the request: its receiver doesn't notice, and still answers for reasons of its own.
             EventKind::RequestGivenUp { request, .. } => match request.from {
-                Endpoint::Broker(follower) => vec![Subject::Message(*request), Subject::Fetcher(follower)],
-                _ => vec![Subject::Message(*request)],
+                Endpoint::Broker(follower) => vec![Subject::Fetcher(follower)],
+                client => vec![Subject::Leader(client)],
             },
             EventKind::BackOffEnded { broker } => vec![Subject::Fetcher(*broker)],
             EventKind::LinkCut { link } | EventKind::LinkHealed { link } | EventKind::NextWillBeLost { link, .. } => {
