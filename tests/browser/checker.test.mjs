@@ -105,7 +105,7 @@ test("without one of its faults the same question is put again, and can be asked
   await isDone(page);
   const without = page.locator(".checker-turns").last().locator("li");
   const said = await without.first().innerText();
-  const told = /^without a working broker being declared dead\s+it still happens: (1 failure, \d+ steps)/;
+  const told = /^without declaring a working broker dead\s+it still happens: (1 failure, \d+ steps)/;
   const [, cost] = said.match(told) ?? [];
   assert.ok(cost, said);
   await without.first().getByRole("button", { name: /Run this search/ }).click();
@@ -221,7 +221,7 @@ test("the run goes to the sandbox with all that happened", async () => {
 test("the matrix fills in on the page, and a cell leads to the run that decides it", async () => {
   const page = await open();
   const matrix = page.locator(".matrix");
-  await matrix.getByRole("button", { name: "Fill it in" }).click();
+  await matrix.getByRole("button", { name: "Test every combination" }).click();
   const cell = (world, name) =>
     matrix.locator("details", { hasText: world }).first().getByRole("button", { name }).first();
   const world = "power loss · eligible leader replicas · clean elections";

@@ -124,7 +124,7 @@ test("of several things that can happen each is put to each version of the rule"
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();
   const verdict = page.locator(".stage-outcome .outcome-first");
   const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
-    "also ask which epoch that was (KIP-279)", "also name the leader's epoch in every fetch (KIP-320)"];
+    "also ask which epoch the answer is for (KIP-279)", "also send the leader epoch in every fetch (KIP-320)"];
   const kept = new Map(versions.map((version) => [version, 0]));
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);
@@ -262,6 +262,21 @@ async function areInView(page, ...selectors) {
   assert.fail(`${page.url()}: out of view: ${left}`);
 }
 
+/** On a phone, these controls are between the stage and the transport, or one tap brings them there. */
+async function areOneTapAway(page, selector) {
+  const isSeen = (wanted) => {
+    const [stage, controls, transport] = [".stage-top", wanted, ".transport"]
+      .map((one) => document.querySelector(one).getBoundingClientRect());
+    return controls.top >= stage.bottom - 1 && controls.bottom <= transport.top + 1;
+  };
+  await page.locator(selector).first().waitFor();
+  // The page first scrolls by itself, as far as it can without hiding what has to be read.
+  await page.waitForTimeout(300);
+  if (!await page.evaluate(isSeen, selector)) await page.locator(".shortcut").tap();
+  await page.waitForFunction(isSeen, selector);
+  await page.locator(".shortcut").waitFor({ state: "hidden" });
+}
+
 /** Scenes, and how many steps everybody takes: the hook, the beats, what comes after them. */
 const SCENES = [["#/02", 1 + 9 + 7], ["#/04", 1 + 9 + 7], ["#/05", 1 + 6 + 8], ["#/06", 1 + 6 + 8],
   ["#/08", 1 + 6 + 8]];
@@ -275,6 +290,7 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
       if (steps.at(-1).includes("/challenge-")) {
         await page.locator(".beat.open .conditions li").first().waitFor();
         if (page.viewportSize().width === 1440) await areInView(page, ".beat.open .conditions", ".acts-choice");
+        else await areOneTapAway(page, ".acts-at-hand .acts-row");
       }
       const on = page.locator(".beat-controls").getByRole("link", { name: /^(Begin|Continue)$/ });
       if (await on.count() === 0) break;
@@ -311,10 +327,25 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
   // Every other scene, since a press leads on in the same way in all of them.
   if (SCENES.findIndex(([scene]) => scene === route) % 2 === 0) test("with touch alone, on a phone", async () => {
     const page = await open(route, { width: 390, reducedMotion: true });
-    const steps = await through(page, { press: (element) => element.tap(), route });
+    const press = async (element) => {
+      if (await element.evaluate((wanted) => wanted.matches(".ask-controls *"))) {
+        await areOneTapAway(page, ".ask-controls");
+      }
+      await element.tap();
+    };
+    const steps = await through(page, { press, route });
     assert.equal(steps.length, count, steps.join(" "));
     await closeClean(page);
   });
+});
+
+test("the story's latest line is in view, also when the latest event can't be told yet", async () => {
+  const page = await open("#/04/pull", { reducedMotion: true });
+  await page.locator(".story-line[aria-current]").waitFor();
+  await page.locator(".beat-controls").getByRole("link", { name: "Continue" }).click();
+  await page.locator(".story-line[aria-current]", { hasText: "Broker 1 writes 1 record" }).waitFor();
+  await areInView(page, ".story-line[aria-current]");
+  await closeClean(page);
 });
 
 test("the search of a pipeline counts its states, and a run that it found plays to its verdict", async () => {

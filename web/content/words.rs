@@ -27,9 +27,9 @@ pub(crate) mod front {
     pub(crate) const BEGIN: &str = "Start: ";
     /// Before the scene that was left.
     pub(crate) const GO_ON: &str = "Continue: ";
-    pub(crate) const OR: &str = "Or experiment in the ";
+    pub(crate) const OR: &str = "You can also experiment in the ";
     pub(crate) const SANDBOX: &str = "sandbox";
-    pub(crate) const OR_BREAK: &str = ", or ";
+    pub(crate) const OR_BREAK: &str = ", or try to ";
     /// Before the link to the page about conformance.
     pub(crate) const TRUE: &str = "See how the lab ";
 }
@@ -43,7 +43,7 @@ pub(crate) mod not_found {
 
 pub(crate) mod settings {
     pub(crate) const BUTTON: &str = "Aa";
-    pub(crate) const LABEL: &str = "Reading settings";
+    pub(crate) const LABEL: &str = "Display settings";
     pub(crate) const THEME: &str = "Theme";
     pub(crate) const THEMES: [(&str, &str); 3] = [("system", "Match my system"), ("light", "Light"), ("dark", "Dark")];
     pub(crate) const TEXT: &str = "Text";
@@ -111,7 +111,7 @@ pub(crate) mod scene {
     pub(crate) const YOU_SAID: &str = "You said ";
     pub(crate) const WRONG: &str = "No, it\u{2019}s ";
     pub(crate) const SHOWN: &str = "It\u{2019}s ";
-    pub(crate) const DECIDED: &str = "The deciding event: ";
+    pub(crate) const DECIDED: &str = "The deciding event, at ";
     pub(crate) const DECIDED_EARLIER: &str = "The deciding event came earlier, at ";
     pub(crate) const ASK_AGAIN: &str = "Try again";
     pub(crate) const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
@@ -123,6 +123,7 @@ pub(crate) mod scene {
     pub(crate) const UNKNOWN: &str = "not known yet";
     pub(crate) const DONE: &str =
         "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
+    pub(crate) const TO_QUESTION: &str = "Question \u{2193}";
     pub(crate) const DEEPER_FIRST: &str = "Or go deeper first.";
 }
 
@@ -174,7 +175,7 @@ pub(crate) mod practice {
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
     pub(crate) const RULE: &str = "See the code for this rule: ";
-    pub(crate) const LESSONS_END: &str = "This picture is still from the lesson.";
+    pub(crate) const LESSONS_END: &str = "The picture still shows the lesson.";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
     pub(crate) const MISSED: &str = "Failed: ";
@@ -187,6 +188,8 @@ pub(crate) mod practice {
     /// The same of a setting.
     pub(crate) const TO_CHOOSE: &str = " This is the one to choose.";
     pub(crate) const NOT_ALWAYS: &str = " Now try the other failures with this rule.";
+    pub(crate) const TO_CONTROLS: &str = "Controls \u{2193}";
+    pub(crate) const TO_CHOICES: &str = "Choices \u{2193}";
     pub(crate) const GOALS: &str = "Your goals";
     pub(crate) const REACHED: &str = "Solved in ";
     /// Before the number of moves that are enough.
@@ -217,7 +220,7 @@ pub(crate) mod sandbox {
         "Open \u{201c}Change something here\u{201d} below the picture. Every change starts a new run, and you can \
             always undo it. To deliver messages yourself, type \u{201c}schedule hand\u{201d}.",
         "The full script is in the Script tab. Edit it, or paste another one, and play it.",
-        "You can open any moment of any scene here. A link to a moment contains the whole run, and nothing is sent \
+        "You can open any moment of any scene here. A link to a moment contains the whole run, so nothing is sent \
             anywhere.",
     ];
 }
@@ -259,7 +262,7 @@ pub(crate) mod compare {
     pub(crate) const SAME: &str = "The two runs are the same.";
     pub(crate) const FIRST: &str = "First difference at ";
     pub(crate) const LATER: &str = "Difference at ";
-    pub(crate) const NOTHING: &str = "Nothing happens.";
+    pub(crate) const ONLY: &str = "Only in ";
     pub(crate) const PREVIOUS: &str = "Previous difference";
     pub(crate) const NEXT: &str = "Next difference";
     pub(crate) const CHOICE: &str = "Which run is shown";
@@ -296,7 +299,7 @@ pub(crate) mod drawer {
     pub(crate) const HELPS: &str = "To make it happen: ";
     pub(crate) const ALL_WELL: &str = "Nothing is stuck right now.";
     pub(crate) const BYTES_HINT: &str = "Click a record or a batch in the picture to see its bytes.";
-    pub(crate) const BATCH_AT: &str = "Batch at";
+    pub(crate) const BATCH_AT: &str = "Batch at offset";
     pub(crate) const ON_BROKER: &str = "on broker";
     pub(crate) const BATCH_IN: &str = "Batch in";
     pub(crate) const BYTES_LONG: &str = "bytes";
@@ -309,7 +312,7 @@ pub(crate) mod drawer {
     pub(crate) const CODE_LINE: &str = "decided by this line";
     pub(crate) const SCRIPT_LABEL: &str = "Script for this run";
     pub(crate) const SCRIPT_EDIT: &str = "Edit the script";
-    pub(crate) const SCRIPT_READ: &str = "Back to the script";
+    pub(crate) const SCRIPT_READ: &str = "Stop editing";
     pub(crate) const SCRIPT_PLAY: &str = "Play this script";
     pub(crate) const SCRIPT_GOOD: &str = "No errors.";
 }

@@ -40,6 +40,7 @@ fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked) -> impl
         view! {
             <Actions lab script=run.script.clone() play=words::PLAY/>
             {steps(run)}
+            {(asked.harm == Harm::Lost).then(|| view! { <p class="note">{words::WHY_LOST}</p> })}
             <div><SearchedAgain search harm=asked.harm/></div>
         }
     });

@@ -311,9 +311,8 @@ impl Lab {
         }
     }
 
-    /// Forks the run at the moment that is shown, does this there, and plays it; says how many events that makes.
-    /// No command: a fork like the lesson.
-    pub fn act(self, commands: &[Command]) -> usize {
+    /// Forks the run at the moment that is shown, does this there, and plays it. No command: a fork like the lesson.
+    pub fn act(self, commands: &[Command]) {
         let from = self.branch.get_untracked();
         self.finish_act();
         let moment = self.playback.moment().get_untracked();
@@ -322,14 +321,13 @@ impl Lab {
             let (branch, parted) = timeline.fork(from, moment.0, commands);
             (branch, parted, Arc::clone(timeline.run(branch)))
         });
-        let Some((branch, parted, run)) = forked else { return 0 };
+        let Some((branch, parted, run)) = forked else { return };
         self.show(branch, &run, Moment(parted));
         let begun = run.performed().iter().filter(|performed| performed.from >= parted);
-        let Some(last) = begun.take(commands.len()).last() else { return 0 };
+        let Some(last) = begun.take(commands.len()).last() else { return };
         self.playback.play_until(Moment(last.to));
         self.act_ends.set_value(Some(Moment(last.to)));
         self.finish_act_out_of_sight();
-        last.to - parted
     }
 
     /// Whether the run that is shown was forked from another.

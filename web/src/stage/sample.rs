@@ -148,7 +148,7 @@ pub fn replication() -> Frame {
                 table: None,
             },
         ],
-        messages: vec![produce, message(MessageKind::Fetch, FOLLOWER, LEADER, "fetch from 8")],
+        messages: vec![produce, message(MessageKind::Fetch, FOLLOWER, LEADER, "fetch offset 8")],
         wires: Vec::new(),
         metadata: None,
         topic: None,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::{FrameDifference, Terms, shows_groups};
-use kafka_lab::ids::{EventId, Tick};
+use kafka_lab::ids::EventId;
 use kafka_lab::timeline::{Difference, Pair, Side};
 use kafka_lab::words as core_words;
 use leptos::prelude::*;
@@ -82,20 +82,23 @@ fn event_of(pair: &Pair, side: Side, id: Option<EventId>) -> Option<&Event> {
     id.and_then(|id| usize::try_from(id.0).ok()).and_then(|at| pair.run(side).event(at)).map(AsRef::as_ref)
 }
 
-/// In one of the two it may happen later.
-pub(super) fn later(event: Option<&Event>, shows: Tick) -> Option<String> {
-    event.filter(|event| event.tick > shows).map(|event| format!(", at {}", seconds(event.tick)))
+/// What happens in each of the two runs, or in the only one where it does. In one of them it may happen later.
+pub(super) fn in_words(pair: &Pair, found: &Difference) -> impl Iterator<Item = AnyView> {
+    let shows = pair.tick(pair.steps_to_difference(found));
+    let only = (found.left.is_none() || found.right.is_none()).then_some(words::ONLY);
+    let sides = [(Side::Left, found.left), (Side::Right, found.right)].into_iter().zip(words::LETTERS);
+    sides.filter_map(move |((side, id), letter)| {
+        let event = event_of(pair, side, id)?;
+        let later = (event.tick > shows).then(|| format!(", at {}", seconds(event.tick)));
+        Some(
+            view! { " " {only} <strong>{letter}</strong> {later} ": " {sentence(core_words::story(event))} }.into_any(),
+        )
+    })
 }
 
 fn item(pair: &Pair, found: &Difference, go: Callback<usize>) -> impl IntoView + use<> {
     let steps = pair.steps_to_difference(found);
-    let sides = [(Side::Left, found.left), (Side::Right, found.right)].into_iter().zip(words::LETTERS);
-    let said = sides.map(|((side, id), letter)| {
-        let event = event_of(pair, side, id);
-        let later = later(event, pair.tick(steps));
-        let words = event.map_or_else(|| words::NOTHING.into_any(), |event| sentence(core_words::story(event)));
-        view! { <span class="compare-of"><strong>{letter}</strong> {later} " " {words}</span> }
-    });
+    let said = in_words(pair, found).map(|said| view! { <span class="compare-of">{said}</span> });
     view! {
         <li>
             <button class="compare-difference" type="button" on:click=move |_| go.run(steps)>

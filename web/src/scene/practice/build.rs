@@ -13,6 +13,7 @@ use crate::content::{BuildText, ChoiceText, GoalText};
 use crate::scene::Lab;
 use crate::scene::page::look_at;
 use crate::scene::prose::{blocks, inlines, unbroken};
+use crate::scene::shortcut::Shortcut;
 use crate::words::practice as words;
 
 /// What the learner has picked: a version of the rule, and what happens to it.
@@ -67,6 +68,7 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
             <Group label=words::CHOOSE names chosen=picked.choice pick=choose/>
             <div class="build-why" role="status">{move || explained()}</div>
             {move || choice.get().and_then(|_| rule_note(lab, &text.rule))}
+            <Shortcut label=words::TO_CHOICES from=".choices" controls=".choices:has(+ .build-why) button"/>
         </div>
     }
 }

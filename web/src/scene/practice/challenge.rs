@@ -13,6 +13,7 @@ use crate::progress::Progress;
 use crate::scene::Lab;
 use crate::scene::acting::ActsAtHand;
 use crate::scene::prose::{blocks, inlines, spans};
+use crate::scene::shortcut::Shortcut;
 use crate::words::practice as words;
 
 #[component]
@@ -62,6 +63,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <Goals stage goals/>
             {found(ways, &challenge, &sight)}
             <ActsAtHand lab/>
+            <Shortcut label=words::TO_CONTROLS from=".goals-heading" controls=".acts-at-hand .acts-row"/>
             // Below what is pressed: nothing moves away under the pointer.
             <div role="status">{move || result()}</div>
             <Hints hints/>
@@ -127,16 +129,17 @@ fn result(
         format!("{}{acts} {moves}{}.{fewer} {others}", words::REACHED, words::WAITS).trim_end().to_owned()
     };
     // Where the eyes are, too. The same is said where the goal stands.
-    let above = told.clone();
+    let (above, ways_told) = (told.clone(), challenge.ways.iter().map(|way| way.name.clone()).collect::<Vec<_>>());
     let said = Callback::new(move |()| {
-        let said = match reached.get() {
-            true => view! { <p class="outcome-first">{solved_in()}</p><p>{spans(&above)}</p> }.into_any(),
-            false => view! { <p class="note">{words::LET_IT_END}</p> }.into_any(),
+        let first = if was_shown.get() { words::WAS_SHOWN.to_owned() } else { solved_in() };
+        let said = match gone.get().map(|way| ways_told.get(way).unwrap_or(&above)) {
+            Some(told) => view! { <p class="outcome-first">{first}</p><p>{spans(told)}</p> }.into_any(),
+            None => view! { <p class="note">{words::LET_IT_END}</p> }.into_any(),
         };
         Some(view! { <div aria-hidden="true">{said}</div> }.into_any())
     });
     Effect::new(move |was: Option<bool>| {
-        let has_news = (reached.get() || count > 0 && nearly.get()) && !was_shown.get();
+        let has_news = reached.get() || count > 0 && nearly.get() && !was_shown.get();
         match was {
             Some(was) if was == has_news => {}
             _ if has_news => lab.set_outcome(said),

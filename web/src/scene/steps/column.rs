@@ -16,6 +16,7 @@ use crate::scene::page::look_at_stage;
 use crate::scene::practice::practice;
 use crate::scene::prose::{spans, still};
 use crate::scene::question::{AnswerControls, Verdict, VerdictView};
+use crate::scene::shortcut::Shortcut;
 use crate::words::scene as words;
 
 /// The steps as lists: the beats, then what there is to do.
@@ -199,7 +200,10 @@ chunk! { panels:
 fn answer_to(steps: Steps, index: usize) -> AnyView {
     let on_skip = move |()| steps.judge(index, None);
     steps.ask(index).map(|question| {
-        view! { <AnswerControls playback=steps.lab.playback question on_skip/> }
+        view! {
+            <AnswerControls playback=steps.lab.playback question on_skip/>
+            <Shortcut label=words::TO_QUESTION from=".ask" controls=".ask-controls"/>
+        }
     }).into_any()
 }
 }

@@ -57,7 +57,8 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         CellKind::Record => record(shape, tape, cell, area, layout),
         CellKind::Tombstone => tombstone(shape, cell, area, layout),
         CellKind::Aborted => {
-            let strike = format!("M4 {}H{}", n(area.height / 2.0), n(area.width - 4.0));
+            let (right, bottom) = (n(area.width - 2.0), n(area.height - 2.0));
+            let strike = format!("M2 2L{right} {bottom}M{right} 2L2 {bottom}");
             record(shape, tape, cell, area, layout).path(strike, "aborted-strike")
         }
         CellKind::CommitMarker => marker(shape, "C", area),

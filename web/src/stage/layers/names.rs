@@ -16,9 +16,10 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     if let Some(set) = in_sync_set(frame) {
         let said = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
         // While the set changes there may be no room for its floor beside the tapes; the label has it.
-        let is_cramped = layout.size != SizeClass::Phone
-            && text::width_px(&said, TextStyle::Small) > layout.metrics.tape_x - bracket_x(layout);
-        let words = if is_cramped { &set } else { &said };
+        let room = layout.metrics.tape_x - bracket_x(layout);
+        let fits = |words: &&String| layout.size == SizeClass::Phone || text::width_px(words, TextStyle::Small) <= room;
+        let tight = said.replacen(&set, &set.replace(", ", ","), 1);
+        let words = [&said, &tight].into_iter().find(fits).unwrap_or(&set);
         taken = text::width_px(words, TextStyle::Small);
         shapes.extend(bracket(words, &said, frame, layout));
     }
@@ -212,12 +213,9 @@ fn bracket(words: &str, said: &str, frame: &Frame, layout: &Layout) -> Option<Sh
         (point(0.0, first - 4.0), Anchor::Start, 0.0)
     };
     if is_phone {
-        // Messages pass behind it.
-        shape = shape.rect(
-            Bounds { x: left - 2.0, y: words_at.y - 11.0, width: width + 4.0, height: 14.0 },
-            0.0,
-            "gutter-back",
-        );
+        // Without a box, it would read as part of the first broker's line.
+        let tag = Bounds { x: left - 3.5, y: words_at.y - 12.5, width: width + 7.0, height: 16.0 };
+        shape = shape.rect(tag, 3.0, "isr-tag");
     }
     let shape = shape.text(Line { anchor, ..line(words_at, TextStyle::Small, "isr-words", words.to_owned()) });
     let hit = Bounds { x: left - 6.0, y: words_at.y - 16.0, width: words_at.x - left + width + 12.0, height: 24.0 };

@@ -57,7 +57,7 @@ fn what_a_record_says_can_not_become_markup() {
 fn the_picture_says_what_the_frame_holds() {
     let svg = draw(&sample::replication(), 928.0);
     for words in
-        ["broker 1", "leader", "high watermark 7", "knows 6", "log end 9", "fetch from 8", "c1 at 5", "epoch 5"]
+        ["broker 1", "leader", "high watermark 7", "knows 6", "log end 9", "fetch offset 8", "c1 at 5", "epoch 5"]
     {
         assert!(svg.contains(&format!(">{words}<")), "{words} is not in the picture");
     }
