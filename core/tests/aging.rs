@@ -247,7 +247,7 @@ fn a_commit_is_a_record_of_the_offsets_topic() {
           6: topic __consumer_offsets settings
           7: partition 0 leader 1
           8: __consumer_offsets-0 leader 1
-          read up to: broker 1 9, broker 2 9
+          read up to: 9 (broker 1), 9 (broker 2)
         producer p1: acks=all.
         consumer c1: position 4, committed 4.
         controller k1: active, epoch 1, unclean elections off, metadata: 9 records.

@@ -88,7 +88,7 @@ fn who_is_about_to_leave_or_join_is_told_from_who_is_in() {
 #[test]
 fn a_leader_that_is_cut_off_leads_an_old_epoch() {
     let frame = after("cut 1-2 both=true\ncut 1-3 both=true\ncut 1-k1 both=true\nwait 12000\n");
-    assert!(line(&frame, 1).starts_with("Broker 1, leads old epoch 0, fenced, not in sync, metadata 9 of "));
+    assert!(line(&frame, 1).starts_with("Broker 1, old leader, ep. 0, fenced, not in sync, metadata 9 of "));
     assert!(line(&frame, 2).starts_with("Broker 2, leader, epoch 1: "), "{}", line(&frame, 2));
     assert!(describe(&frame).contains("producer p1: still thinks broker 1 leads, acks=all,"), "{}", describe(&frame));
 }

@@ -147,7 +147,7 @@ pub(super) fn basis(basis: Basis) -> String {
     }
 }
 
-pub(super) const TEXT_LABEL: &str = "The same design as text. Edit either one, and the other updates. Here you can \
+pub(super) const TEXT_LABEL: &str = "The same design as text. The text and the picture stay in sync. Here you can \
                                      also type values that the controls don't offer.";
 pub(super) const TEXT_WAITS: &str = "The picture shows the last version without errors.";
 
@@ -155,7 +155,7 @@ pub(super) const PIN: &str = "Pin this design";
 pub(super) const PINNED: &str = "Pinned design";
 pub(super) const PINNED_WHY: &str = "Your design as it was when you pinned it. Change some settings to see the effect.";
 pub(super) const START: &str = "Starting design";
-pub(super) const OWN_DESIGNS: &str = "Your own";
+pub(super) const OWN_DESIGNS: &str = "Your designs";
 pub(super) const REFERENCES: &str = "Designs that work";
 pub(super) const TEMPTING: &str = "Tempting mistakes";
 pub(super) const NO_ONE_ANSWER: &str = "There is no single right answer. Choose a design to compare with yours.";
@@ -197,12 +197,12 @@ pub(super) const PASTED: &str = "pasted text";
 pub(super) const READ: &str = "Check this cluster";
 pub(super) const CHOOSE_FILES: &str = "Choose files";
 pub(super) const REMOVE_FILES: &str = "Remove the files";
-pub(super) const NO_TOPIC: &str = "No topic or setting was found. Try the output of kafka-topics.sh --describe.";
+pub(super) const NO_TOPIC: &str = "No topics or settings were found. Try the output of kafka-topics.sh --describe.";
 pub(super) const WORST_FIRST: &str = "Risky settings, worst first";
 pub(super) const NO_FINDINGS: &str = "No attack succeeded against these settings.";
 pub(super) const ON_CANVAS: &str = "Topic on the canvas";
 pub(super) const SHOW_TOPIC: &str = "Show it on the canvas";
-pub(super) const HEALTH: &str = "Problems when this output was captured";
+pub(super) const HEALTH: &str = "Problems at the time this output was captured";
 pub(super) const UNJUDGED: &str = "What couldn't be checked";
 pub(super) const ASSUMED: &str = "What was assumed";
 pub(super) const NOT_UNDERSTOOD: &str = "What wasn't used";

@@ -39,12 +39,12 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::PowerLoss => {
             ("power loss", "Can a broker lose power, and with it the records that aren\u{2019}t on disk yet?")
         }
-        Knob::InSync => ("in sync at the start", "The rest were declared dead and haven\u{2019}t fetched since."),
+        Knob::InSync => ("in sync at the start", "Other replicas were declared dead and haven\u{2019}t fetched since."),
         Knob::Faults => ("failures", "The maximum number of failures in a run."),
         Knob::Records => ("records", "The maximum number of records written."),
         Knob::Epochs => ("leader epochs", "The maximum number of epochs, including the first."),
-        Knob::Without => ("failures left out", "These never happen. Power loss has its own setting above."),
-        Knob::Harm => ("what counts", "The outcome to search for."),
+        Knob::Without => ("failures left out", "The search skips these. Power loss has its own setting above."),
+        Knob::Harm => ("outcome", "The outcome to search for."),
     }
 }
 
@@ -54,8 +54,8 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
         (Knob::PowerLoss, "true") => "yes",
         (Knob::Truncation, "high-watermark") => "truncate at its high watermark",
         (Knob::Truncation, "kip-101") => "ask where its epoch ended (KIP-101)",
-        (Knob::Truncation, "kip-279") => "also ask which epoch that was (KIP-279)",
-        (Knob::Truncation, "kip-320") => "also name the leader's epoch in every fetch (KIP-320)",
+        (Knob::Truncation, "kip-279") => "also ask which epoch the answer is for (KIP-279)",
+        (Knob::Truncation, "kip-320") => "also send the leader epoch in every fetch (KIP-320)",
         (Knob::Without, "crash") => "process crashes",
         (Knob::Without, "fence") => "working brokers declared dead",
         (Knob::Without, "drop-follower") => "working followers dropped",
@@ -76,9 +76,11 @@ pub(super) const NOT_PLAYED: &str = "The lab can't animate this run. It only exi
 pub(super) const RUN: &str = "The run";
 pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
-pub(super) const NO_RETURN: (&str, &str) = ("From here on, ", " will be lost even if nothing else fails.");
+pub(super) const NO_RETURN: (&str, &str) = ("After this step, ", " will be lost even if nothing else fails.");
+pub(super) const WHY_LOST: &str =
+    "The record is lost once the leader doesn\u{2019}t have it, because followers delete whatever their leader lacks.";
 pub(super) const SAVED: &str = "What would have saved it";
-pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed, and as many \
+pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and allows as many \
     failures as this run needed. If a step is shown, that is where this run would have gone differently.";
 pub(super) const SAVED_BY_NONE: &str = "No single setting would have saved it.";
 pub(super) const SAVED_NOT: &str = "Changes that would not have saved it";
@@ -141,9 +143,9 @@ pub(super) fn seen_so_far(found: &str, seen: &str, cost: &str) -> String {
 pub(super) mod matrix {
     pub(crate) const HEADING: &str = "All settings, with up to 3 failures";
     pub(crate) const TEXT: &str = "Each row runs a separate search in the page, with up to 3 failures, 1 record and 4 \
-        leader epochs. All replicas are in sync at the start, and truncation works as in today\u{2019}s Kafka. With \
+        leader epochs. All replicas are in sync at the start, and they follow the rules of Kafka 4.3. With \
         acks=0 nothing is ever acknowledged, so nothing that was promised can be lost. Click a cell to see the run \
-        that loses a record, or how many states were checked. Filling in everything takes a few minutes.";
+        that loses a record, or how many states were checked. Testing everything takes a few minutes.";
     pub(crate) const LOSES: &str = "loses";
     pub(crate) const LOSES_LONG: &str = "an acknowledged record is lost";
     pub(crate) const KEEPS: &str = "no loss";
@@ -154,11 +156,11 @@ pub(super) mod matrix {
     pub(crate) const WRITES_LONG: &str = "writes continue";
     pub(crate) const WAITS: &str = "\u{b7}";
     pub(crate) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
-    pub(crate) const FILL: &str = "Fill it in";
+    pub(crate) const FILL: &str = "Test every combination";
     pub(crate) const GO_ON: &str = "Resume";
     pub(crate) const CANCEL: &str = "Cancel";
-    pub(crate) const FILLING: &str = "The matrix is being filled in.";
-    pub(crate) const FILLED: &str = "The matrix is filled in.";
+    pub(crate) const FILLING: &str = "Testing every combination.";
+    pub(crate) const FILLED: &str = "Every combination has been tested.";
     pub(crate) const POWER: [&str; 2] = ["no power loss", "power loss"];
     pub(crate) const ELR: [&str; 2] = ["no eligible leader replicas", "eligible leader replicas"];
     pub(crate) const UNCLEAN: [&str; 2] = ["clean elections", "unclean elections"];

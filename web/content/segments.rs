@@ -40,7 +40,7 @@ pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
     (
         "transactions",
         "Transactions",
-        "An example: committed and aborted transactions from three producers, and one that never ended.",
+        "An example: committed and aborted transactions from three producers, plus a transaction that never ended.",
         &["04-transactions/txn-0"],
     ),
     (
@@ -59,7 +59,7 @@ pub(super) const BESIDE: [(&str, &str); 6] = [
     (".txnindex", "an index of aborted transactions"),
     (".snapshot", "a producer snapshot"),
     ("leader-epoch-checkpoint", "the list of leader epochs"),
-    ("partition.metadata", "the topic's id"),
+    ("partition.metadata", "the file that stores the topic's id"),
 ];
 pub(super) const NO_SEGMENT: &str = "None of these files is a segment. Choose a partition\u{2019}s folder. It has \
     files like 00000000000000000000.log in it.";
@@ -146,7 +146,7 @@ pub(super) const NO_TIME: &str = "none";
 pub(super) const MAGIC: &str = "magic";
 pub(super) const EPOCH: &str = "epoch";
 pub(super) const SEQUENCE: &str = "first sequence";
-pub(super) const BATCH_AT: &str = "Bytes at";
+pub(super) const BATCH_AT: &str = "Batch at byte";
 pub(super) const BYTES: &str = "bytes";
 pub(super) const FIRST: &str = "The first";
 pub(super) const SHOWN: &str = "are shown.";

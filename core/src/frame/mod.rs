@@ -270,7 +270,7 @@ pub struct FlyingMessage {
     pub id: MessageId,
     /// Where there is a lane for each partition: the one that it is about.
     pub lane: Option<PartitionId>,
-    /// Its content in words: "fetch from 8".
+    /// Its content in words: "fetch offset 8".
     pub label: String,
     pub sent: Tick,
     /// When it will arrive by itself; `None` while it is held or delivered by hand.

@@ -24,7 +24,7 @@ pub struct SpaceTime {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub message: MessageId,
-    /// Its content in words: "fetch from 8".
+    /// Its content in words: "fetch offset 8".
     pub label: String,
     pub sent: EventId,
     pub sent_at: Tick,
@@ -351,21 +351,21 @@ mod tests {
     #[test]
     fn one_record_on_its_way_through_two_brokers() {
         let expected = expect![[r#"
-            Messages between producer p1, broker 1, broker 2.
+            Participants: producer p1, broker 1, broker 2.
             At 0.000 s:
               Producer p1 starts with acks=all.
               Producer p1 puts ada +50 into its open batch.
-              Producer p1 is told to send its open batch now.
+              Producer p1's program calls flush(), so no record is held back.
               ada +50: producer p1 to broker 1, sent at 0.000 s, arrives at 0.010 s.
-              fetch from 0: broker 2 to broker 1, sent at 0.000 s, arrives at 0.010 s.
+              fetch offset 0: broker 2 to broker 1, sent at 0.000 s, arrives at 0.010 s.
             10 ms later, at 0.010 s:
               Broker 1 writes 1 record at the end of its log, at offset 0.
               Producer p1 has to wait. With acks=all, it gets its reply once the high watermark reaches 1.
               Broker 1 now knows that broker 2 has no records yet.
               1 record + high watermark: broker 1 to broker 2, sent at 0.010 s, arrives at 0.020 s.
             10 ms later, at 0.020 s:
-              Broker 2 adds 1 record to its copy of the log, also at offset 0.
-              fetch from 1: broker 2 to broker 1, sent at 0.020 s, arrives at 0.030 s.
+              Broker 2 adds 1 record from the leader to its copy of the log, at offset 0.
+              fetch offset 1: broker 2 to broker 1, sent at 0.020 s, arrives at 0.030 s.
             10 ms later, at 0.030 s:
               Broker 1 now knows that broker 2 has everything before offset 1.
               Broker 1 moves the high watermark to 1, the smallest of the log end offsets (1, 1).
@@ -385,14 +385,14 @@ mod tests {
         let run = run("cluster brokers=2\nproducer p1 acks=1\nschedule hand\nsend p1 key=ada value=+50\nflush p1\n\
             drop produce.p1-1.1\nsend p1 key=bo value=+20\nflush p1\n");
         let expected = expect![[r#"
-            Messages between producer p1, broker 1, broker 2.
+            Participants: producer p1, broker 1, broker 2.
             At 0.000 s:
               Producer p1 starts with acks=1.
               Producer p1 puts ada +50 into its open batch.
-              Producer p1 is told to send its open batch now.
+              Producer p1's program calls flush(), so no record is held back.
               ada +50: producer p1 to broker 1, sent at 0.000 s, lost at 0.000 s.
               Producer p1 puts bo +20 into its open batch.
-              Producer p1 is told to send its open batch now.
+              Producer p1's program calls flush(), so no record is held back.
               bo +20: producer p1 to broker 1, sent at 0.000 s, has not arrived.
         "#]];
         expected.assert_eq(&described(&run, 60, false));

@@ -46,7 +46,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(match why {
                 Verdict::TooOld => "the records are all older than retention.ms.",
                 Verdict::TooLarge => "the remaining segments still add up to at least retention.bytes.",
-                _ => "the log start has moved past every record there.",
+                _ => "the log start has moved past all of that data.",
             })
             .say(" The log now starts at offset ")
             .span(offset(*to))
@@ -55,12 +55,12 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(match why {
                 Cleaning::DirtyEnough => " starts compacting its log because enough of it is dirty.",
                 Cleaning::Overdue | Cleaning::Waits => {
-                    " starts compacting its log because some of it has been dirty for max.compaction.lag.ms."
+                    " starts compacting its log because some of it has been dirty for more than max.compaction.lag.ms."
                 }
             })
-            .say(" It lists the latest offset of each key in ")
+            .say(" It scans ")
             .say(offsets(cleaning.first_dirty, cleaning.upper_bound.plus(-1)))
-            .say("."),
+            .say(" for each key's latest offset."),
         EventKind::LogCleaned { broker: id, cleaned } => {
             let says = at(id).say(" has compacted its log.");
             match cleaned.gone.len() {

@@ -28,7 +28,7 @@ pub(super) fn what_around(wrong: &Wrong) -> String {
             };
             format!("The latest record in this segment is dated {}.{micros}", time_words(*time_ms))
         }
-        Wrong::NoPartition => "The folder's name isn't a partition's name, such as orders-0.".to_owned(),
+        Wrong::NoPartition => "The folder's name isn't a partition name like orders-0.".to_owned(),
         Wrong::NoMeta { .. } => "The data folder has no meta.properties.".to_owned(),
         Wrong::FoldersGone { first, partitions: 1 } | Wrong::FoldersLost { first, partitions: 1 } => {
             format!("The broker's checkpoints list {first}, but there is no such folder.")
@@ -46,7 +46,7 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
     let words = match wrong {
         Wrong::BadFile { then, starts_without, .. } => return then_bad(*then, *starts_without),
         Wrong::NoSegments { had_records: true } => {
-            "The other files show that it had records. A broker recreates the partition empty. Backups \
+            "The other files show that the partition had records. A broker recreates it empty. Backups \
             and git often leave out files that end in .log."
         }
         Wrong::NoSegments { had_records: false } => "A broker creates an empty .log file.",

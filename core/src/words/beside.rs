@@ -81,7 +81,7 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         | Wrong::IndexBeyond { .. }
         | Wrong::IndexLeadsNowhere { .. } => return then_index(wrong, recovery),
         Wrong::IndexLeftOver { .. } => {
-            "The file has preallocated space, so its broker was running and tracked the valid entries in memory. \
+            "The file has preallocated space, so its broker was still running and tracking valid entries in memory. \
             When a log is truncated, stale entries stay in the file until new ones overwrite them."
         }
         Wrong::Unread(_) => "The lab skipped it and read the rest of the folder.",
@@ -110,7 +110,7 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         Wrong::EmptyBetween => {
             "Compaction may have emptied this segment and kept the file. If the log isn't compacted, records were lost."
         }
-        Wrong::NoLog => "The .log file is lost, or wasn't selected. A broker deletes such an index at startup.",
+        Wrong::NoLog => "The .log file was lost or wasn't selected. A broker deletes such an index at startup.",
         Wrong::LogEndsBefore { .. } => {
             "The end of the log was lost or truncated. A new leader or an unclean stop can cause a truncation like \
             this. You also see this if the files were copied while the broker was running."

@@ -64,7 +64,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
         EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
-            .say(" will next look for lagging replicas at ")
+            .say(" sets a timer to check for lagging replicas again at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {
@@ -127,7 +127,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
         EventKind::TruncationDetected { consumer, from, to } => of((*consumer).into())
             .say(" has read ")
             .say(offsets(*to, from.plus(-1)))
-            .say(", but that data isn't in the new leader's log. It goes back to offset ")
+            .say(", but that data isn't in the new leader's log. The consumer goes back to offset ")
             .span(offset(*to))
             .say("."),
         _ => return None,
@@ -218,7 +218,7 @@ fn record_in_words(record: &MetadataRecord) -> Sentence {
         MetadataRecord::LeaderChange { controller, epoch } => {
             format!("controller {controller} leads the quorum in epoch {epoch}")
         }
-        MetadataRecord::RegisterBroker { broker, .. } => format!("broker {broker} registers"),
+        MetadataRecord::RegisterBroker { broker, .. } => format!("broker {broker} has registered"),
         MetadataRecord::BrokerRegistrationChange { broker, shutting_down: true, .. } => {
             format!("broker {broker} is about to stop")
         }
@@ -237,17 +237,19 @@ fn record_in_words(record: &MetadataRecord) -> Sentence {
 }
 
 fn partition_in_words(partition: &Registration) -> Sentence {
-    let leads = partition.leader.map_or_else(|| "no leader".to_owned(), |leader| format!("broker {leader} leads"));
+    let leads =
+        partition.leader.map_or_else(|| "there is no leader".to_owned(), |leader| format!("broker {leader} leads"));
     let mut said = Sentence::new().say(leads).span(in_epoch(partition.leader_epoch));
     said = said.say(match partition.isr.as_slice() {
         [] => String::from(", and the ISR is empty"),
         isr => format!(", and the ISR is {{{}}}", list_of(isr)),
     });
     if !partition.elr.is_empty() {
-        said = said.noun(Noun::Aside(Term::EligibleLeaderReplicas), format!(", eligible: {}", list_of(&partition.elr)));
+        let eligible = format!(". Eligible leaders: {{{}}}", list_of(&partition.elr));
+        said = said.noun(Noun::Aside(Term::EligibleLeaderReplicas), eligible);
     }
     if partition.recovering {
-        said = said.noun(Noun::Aside(Term::MetadataLog), ", recovering");
+        said = said.noun(Noun::Aside(Term::MetadataLog), ". The leader is recovering");
     }
     for (replicas, what) in [(&partition.adding, "added"), (&partition.removing, "removed")] {
         if !replicas.is_empty() {
@@ -311,9 +313,9 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
 
 fn why_cut(point: TruncationPoint) -> &'static str {
     match point {
-        TruncationPoint::HighWatermark(Offset(_)) => " That offset was its own high watermark.",
+        TruncationPoint::HighWatermark(Offset(_)) => " The broker truncated to its own high watermark.",
         TruncationPoint::LeaderEnd(_) => " The leader has no more records from the same epoch.",
-        TruncationPoint::OwnEnd(_) => " The leader doesn't have any later epoch.",
+        TruncationPoint::OwnEnd(_) => " The leader doesn't have the epochs that came next in this log.",
         TruncationPoint::AskAgain(_) => " Earlier records may differ too, so the follower asks again.",
         TruncationPoint::LogEnd(_) => "",
     }

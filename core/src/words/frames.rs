@@ -13,6 +13,7 @@ use crate::frame::{
     TapeId, Term,
 };
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId};
+use crate::rules::acknowledge::Acks;
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
@@ -239,11 +240,15 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     }
     let is_said = |name: &str| lines.iter().any(|line| line.to_string().ends_with(name));
     if let Some(error) = producer.failed.filter(|error| !is_said(error.name())) {
-        lines.push(Sentence::new().say("failed: ").noun(Noun::Danger, error.name()));
+        lines.push(Sentence::new().say("last error: ").noun(Noun::Danger, error.name()));
     }
-    let told = || world.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
-    if let Some(told) = counts_replies.then(told).filter(|told| *told > 0) {
-        lines.push(Sentence::new().say(format!("{told}{ACKNOWLEDGED}")));
+    if counts_replies {
+        let told = world.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
+        // With acks=0 there is no telling.
+        let given = if settings.acks == Acks::None { 0 } else { usize::try_from(producer.given).unwrap_or(0) };
+        let failed = given.saturating_sub(told + waiting + again + producer.open.len());
+        let counts = [(told, ACKNOWLEDGED), (failed, FAILED)].into_iter().filter(|(count, _)| *count > 0);
+        lines.extend(counts.map(|(count, what)| Sentence::new().say(format!("{count}{what}"))));
     }
     lines
 }
@@ -331,6 +336,7 @@ fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
 
 const BEHIND: &str = " behind";
 const ACKNOWLEDGED: &str = " acknowledged";
+const FAILED: &str = " failed";
 const ACKS: &str = "acks=";
 const POSITION: &str = "position ";
 const COMMITTED: &str = "committed ";
@@ -349,7 +355,7 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
     if first.ends_with(BEHIND) {
         return Some(Term::Lag);
     }
-    if first.ends_with(ACKNOWLEDGED) {
+    if first.ends_with(ACKNOWLEDGED) || first.ends_with(FAILED) {
         return Some(Term::InSyncReplicas);
     }
     let terms = [
@@ -427,7 +433,7 @@ fn describe_metadata(view: &MetadataView, text: &mut String) {
     for MetadataCell { offset, about, says, is_committed } in &view.records {
         let _ = writeln!(text, "  {offset}: {about} {says}{}", if *is_committed { "" } else { ", not committed" });
     }
-    let read = view.readers.iter().map(|(who, to)| format!("{} {to}", Sentence::new().span(endpoint(*who))));
+    let read = view.readers.iter().map(|(who, to)| format!("{to} ({})", Sentence::new().span(endpoint(*who))));
     let _ = writeln!(text, "  read up to: {}", read.collect::<Vec<String>>().join(", "));
 }
 

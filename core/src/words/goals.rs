@@ -1,6 +1,7 @@
 //! Numbers of a run and conditions over them, in words.
 
 use super::names::{broker, endpoint, high_watermark};
+use super::time::duration;
 use super::{Noun, Sentence, Span};
 use crate::goal::{Comparison, Condition, Fate, Outcome, Quantity, Right};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
@@ -57,7 +58,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::HeldUnread => say("records that every replica has but no consumer can read"),
         Quantity::Waiting(id) => Sentence::new().span(writer(*id)).say("'s unanswered requests"),
         Quantity::InSync => say("in-sync replicas"),
-        Quantity::IsInSync(id) => Sentence::new().span(broker(*id)).say(" is in sync (1) or not (0)"),
+        Quantity::IsInSync(id) => say("whether ").span(broker(*id)).say(" is in sync (1 = yes)"),
         Quantity::Isr => say("number of in-sync replicas"),
         Quantity::Leader => say("leader"),
         Quantity::LeaderEpoch => say("leader epoch"),
@@ -68,13 +69,13 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
             stuck.say(" was stuck short of the log end, in ms")
         }
         Quantity::Controller => say("active controller's id"),
-        Quantity::Quorum => say("a controller can be elected (1) or not (0)"),
+        Quantity::Quorum => say("whether a controller can be elected (1 = yes)"),
         Quantity::Crashes => say("brokers that crashed or stopped"),
         Quantity::Killed => say("brokers that crashed"),
         Quantity::Down => say("brokers that are down now"),
-        Quantity::TakesWrites => say("a write with acks=all would be accepted (1) or not (0)"),
+        Quantity::TakesWrites => say("whether an acks=all write would be accepted (1 = yes)"),
         Quantity::KnobsTurned => say("topic settings changed"),
-        Quantity::WrongRules => say("rules that are not Kafka's"),
+        Quantity::WrongRules => say("non-Kafka rules in use"),
         Quantity::EpochEnd(id, epoch) => {
             say("where epoch ").noun(Noun::Data, epoch.to_string()).say(" ended in ").span(broker(*id)).say("'s log")
         }
@@ -107,7 +108,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
 #[must_use]
 pub fn fate(fate: Fate) -> &'static str {
     match fate {
-        Fate::Waits => "waits",
+        Fate::Waits => "waiting",
         Fate::Acknowledged => "acknowledged",
         Fate::Failed => "failed",
     }
@@ -123,13 +124,16 @@ pub fn fate_sentence(fate: Fate) -> &'static str {
     }
 }
 
-/// A value as it is read: the brokers of a set by their numbers, what has come of a record in a word, all else as a
-/// number.
+/// A value as it is read: the brokers of a set by their numbers, what has come of a record in a word, a time with
+/// its unit, all else as a number.
 #[must_use]
 pub fn value(quantity: &Quantity, value: i64) -> String {
     if let Quantity::Fate(_) = quantity {
         let named = Fate::ALL.into_iter().find(|fate| fate.number() == value);
         return named.map_or("", fate).to_owned();
+    }
+    if *quantity == Quantity::MarkStood {
+        return duration(value);
     }
     if let Quantity::OfGroup(of) = quantity
         && let Some(word) = of.value(value)
@@ -166,7 +170,7 @@ fn compared(sentence: Sentence, right: &Right, value: Option<i64>) -> Sentence {
     let sentence = sentence.noun(Noun::Data, number(value));
     match right {
         Right::Number(_) => sentence,
-        Right::AtStart => sentence.say(", as it was at the start"),
+        Right::AtStart => sentence.say(" (its value at the start)"),
         Right::Quantity(other) => {
             let mut sentence = sentence.say(" (");
             sentence.spans.extend(quantity(other).spans);
@@ -234,6 +238,6 @@ mod tests {
         assert_eq!([0, 2, 14].map(|number| value(&in_sync, number)), ["none", "1", "1, 2, 3"]);
         assert_eq!(value(&Quantity::Isr, 14), "14");
         let fate = Quantity::parse("fate p1").expect("a quantity");
-        assert_eq!([0, 1, 2, 3].map(|number| value(&fate, number)), ["waits", "acknowledged", "failed", ""]);
+        assert_eq!([0, 1, 2, 3].map(|number| value(&fate, number)), ["waiting", "acknowledged", "failed", ""]);
     }
 }

@@ -11,8 +11,8 @@ pub(super) fn what_index(finding: &Finding, at: &str) -> String {
             format!("The index is {}, which isn't a multiple of {entry_bytes}, the size of an entry.", bytes(*size))
         }
         Wrong::IndexOrder { offset, position, after, after_position } => format!(
-            "The entry says offset {offset} at byte {position}. The one before it says {after} at {after_position}, \
-            but both offset and position must increase."
+            "The entry says offset {offset} at byte {position}. The one before it says offset {after} at byte \
+            {after_position}, but both offset and position must increase."
         ),
         Wrong::IndexPoints { offset, position, found: Some(found) } => format!(
             "The entry says that the batch at byte {position} ends with offset {offset}, but it ends with \
@@ -35,7 +35,7 @@ pub(super) fn what_index(finding: &Finding, at: &str) -> String {
             format!("The last {} entries, starting at offset {at}, don't match the log.", counted(*entries))
         }
         Wrong::IndexLeadsNowhere { .. } => {
-            format!("The last entry of the active segment's index does not lead to offset {at}.")
+            format!("The last entry in the active segment's index doesn't lead to offset {at}.")
         }
         Wrong::TimeIndexOrder { offset, time_ms, after, after_ms } => format!(
             "The entry says {} for offset {offset}. The previous one says {} for offset {after}, but both \

@@ -158,7 +158,7 @@ pub(crate) fn says_nothing_new(body: &Body) -> bool {
     }
 }
 
-/// What a message says, short enough to stand on it: "fetch from 8".
+/// What a message says, short enough to stand on it: "fetch offset 8".
 #[must_use]
 pub fn message_label(message: &Message) -> String {
     label_for(message.id.to, &message.body)
@@ -214,7 +214,7 @@ pub(crate) fn label(body: &Body) -> String {
         Body::Parts(parts) => label_of_parts(parts),
         Body::Produce { batch, .. } => label_of_batch(batch),
         Body::ProduceResponse { answer: Ok(base), .. } => format!("stored at {base}"),
-        Body::Fetch { offset, .. } => format!("fetch from {offset}"),
+        Body::Fetch { offset, .. } => format!("fetch offset {offset}"),
         Body::FetchResponse { answer: Ok(fetched), .. } => match fetched.batches.as_slice() {
             // Which mark it tells is seen when it lands: a question about the mark is often asked while it flies.
             [] if fetched.diverging.is_some() => "the logs differ".to_owned(),
@@ -232,7 +232,7 @@ pub(crate) fn label(body: &Body) -> String {
         Body::OffsetForLeaderEpoch { asked, .. } => format!("end of epoch {asked}?"),
         Body::OffsetForLeaderEpochResponse { answer: Ok(answer), .. } => match answer {
             LeaderAnswer::Ends { epoch, end } => format!("epoch {epoch} ended at {end}"),
-            LeaderAnswer::EndsAt(end) => format!("it ended at {end}"),
+            LeaderAnswer::EndsAt(end) => format!("epoch ended at {end}"),
             LeaderAnswer::Undefined => "unknown epoch".to_owned(),
         },
         Body::Metadata => "who leads?".to_owned(),
@@ -245,11 +245,11 @@ pub(crate) fn label(body: &Body) -> String {
         Body::BrokerHeartbeat { wants_to_stop: true, .. } => "may I stop?".to_owned(),
         Body::BrokerHeartbeat { .. } => "heartbeat".to_owned(),
         Body::BrokerHeartbeatResponse { answer: Ok(answer), .. } => match answer {
-            HeartbeatAnswer { may_stop: true, .. } => "may stop".to_owned(),
+            HeartbeatAnswer { may_stop: true, .. } => "ok to stop".to_owned(),
             HeartbeatAnswer { fenced: true, .. } => "fenced".to_owned(),
             HeartbeatAnswer { .. } => "heartbeat received".to_owned(),
         },
-        Body::FetchMetadata { offset } => format!("metadata from {offset}"),
+        Body::FetchMetadata { offset } => format!("metadata offset {offset}"),
         Body::FetchMetadataResponse { answer: Ok(fetched), .. } => metadata_records(fetched.records.len()),
         Body::BrokerRegistrationResponse { answer: Err(error), .. }
         | Body::BrokerHeartbeatResponse { answer: Err(error), .. }
@@ -266,7 +266,7 @@ pub(crate) fn label(body: &Body) -> String {
 fn label_of_quorum(body: &Body) -> String {
     match body {
         Body::Quorum(message) => super::quorum::said(message),
-        Body::FetchQuorum(fetch) => format!("metadata from {}", fetch.offset),
+        Body::FetchQuorum(fetch) => format!("metadata offset {}", fetch.offset),
         Body::FetchQuorumResponse { answer, .. } => super::quorum::fetched(answer),
         // All others are named above.
         _ => String::new(),

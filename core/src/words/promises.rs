@@ -39,7 +39,7 @@ pub fn premise_words(premise: Premise) -> &'static str {
         Premise::KafkasTruncation => "a different truncation rule",
         Premise::KeptRecords => "records deleted once read",
         Premise::NoReignMissed => "a leader that missed a change of leader or of replicas",
-        Premise::MinInSyncHeard => "a leader that didn't know of a higher min.insync.replicas",
+        Premise::MinInSyncHeard => "a leader that didn't know min.insync.replicas had been raised",
         Premise::ElrOfReplicas => "an eligible leader that had lost its replica",
     }
 }

@@ -67,13 +67,13 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
         }
         QuorumTurn::Resigned => of(id).say(" has gone too long without hearing from a majority, so it steps down."),
         QuorumTurn::LostLeader => {
-            of(id).say(" learns that its leader has resigned, and will stand for election when its turn comes.")
+            of(id).say(" learns that its leader has resigned, and waits its turn to stand for election.")
         }
         QuorumTurn::Reminded => of(id).say(" announces its leadership again to controllers that aren't fetching."),
         QuorumTurn::ToldOfResignation => of(id).say(" tells the others that it no longer leads."),
         QuorumTurn::HeardResignation => of(id).say(" learns that another controller knows about its resignation."),
         QuorumTurn::NotedFetch { from } => {
-            of(id).say(" notes how much of the metadata ").span(endpoint(from.into())).say(" has.")
+            of(id).say(" notes how much of the metadata ").span(endpoint(from.into())).say(" has copied.")
         }
         QuorumTurn::HeardLeader => of(id).say(" has heard from the quorum leader."),
     }

@@ -36,8 +36,8 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
                     .map_or_else(String::new, |epoch| format!(" from leader epoch {epoch}"))
             };
             format!(
-                "Before offset {at}, the records that both have are the same. At that offset, {} has one record{}, and \
-                {} a different one{}.",
+                "The logs match before offset {at}, wherever both have records. At that offset, {} has one record{}, \
+                and {} has a different one{}.",
                 name(0, names),
                 epoch(0),
                 name(1, names),
@@ -45,14 +45,14 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
             )
         }
         Relation::Thinned { side, lack } => format!(
-            "{} lacks {} that {} has. The records that both have are the same.",
+            "{} is missing {} that {} has. Otherwise, the logs match.",
             name(usize::from(*side), names),
             of(lack.records),
             name(usize::from(1 - side), names)
         ),
         Relation::CleanedApart { lacks: [a, b] } => format!(
-            "{one} lacks {} that {other} has, and {other} lacks {} that {one} has. The records that both have are the \
-            same.",
+            "{one} is missing {} that {other} has, and {other} is missing {} that {one} has. Otherwise, the logs \
+            match.",
             of(a.records),
             of(b.records),
             one = name(0, names),
@@ -93,7 +93,7 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
             if *by == 1 { "is" } else { "are" }
         ),
         Relation::Diverged { cut: Some((side, cut)), .. } => format!(
-            "The two records at this offset are from different leader epochs. If {} followed the other, it would \
+            "The two records at this offset are from different leader epochs. If {} were the follower, it would \
             truncate its log at offset {cut}, where their epochs stop matching, and fetch from there.",
             name(usize::from(*side), names)
         ),
@@ -110,7 +110,8 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
         Relation::Thinned { lack, .. } => lacks(lack),
         Relation::CleanedApart { lacks: [a, b] } => {
             format!(
-                "This is what replicas look like when they were compacted at different times. A: {} B: {}",
+                "This is what replicas look like when they were compacted at different times. \
+                In A: {} In B: {}",
                 lacks(a),
                 lacks(b)
             )

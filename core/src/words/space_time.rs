@@ -7,7 +7,7 @@ use crate::ids::{EventId, Tick};
 use crate::timeline::Run;
 use std::fmt::Write;
 
-/// "fetch from 8: broker 2 to broker 1, sent at 1.200 s, arrives at 1.210 s".
+/// "fetch offset 8: broker 2 to broker 1, sent at 1.200 s, arrives at 1.210 s".
 #[must_use]
 pub fn line_words(line: &Line) -> String {
     let (from, to) = (endpoint(line.message.from), endpoint(line.message.to));
@@ -29,7 +29,7 @@ pub fn line_words(line: &Line) -> String {
 pub fn describe_space_time(window: &SpaceTimeWindow, run: &Run) -> String {
     let names: Vec<String> =
         window.endpoints.iter().map(|end| Sentence::new().span(endpoint(*end)).to_string()).collect();
-    let mut text = format!("Messages between {}.\n", names.join(", "));
+    let mut text = format!("Participants: {}.\n", names.join(", "));
     if window.more_before {
         text.push_str("Earlier events are not shown.\n");
     }

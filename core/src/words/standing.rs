@@ -102,7 +102,7 @@ fn role(id: BrokerId, tape: &Tape) -> Sentence {
         (_, Some(belief)) => match (belief.leader == id, belief.is_current) {
             (true, true) if belief.can_change => line.noun(Noun::Leader, format!("leader, epoch {}", belief.epoch)),
             (true, true) => line.noun(Noun::Leader, "leader"),
-            (true, false) if knows_epoch => line.noun(Noun::Danger, format!("leads old epoch {}", belief.epoch)),
+            (true, false) if knows_epoch => line.noun(Noun::Danger, format!("old leader, ep. {}", belief.epoch)),
             (true, false) => line.noun(Noun::Danger, "thinks it leads"),
             (false, true) => line.noun(Noun::Follower, "follower"),
             (false, false) if knows_epoch => line.noun(Noun::Follower, format!("still in epoch {}", belief.epoch)),

@@ -78,7 +78,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
             match *replication_factor {
                 1 => say.say("Only one has a replica of the partition: ").span(broker(BrokerId(1))).say("."),
                 all if all == *brokers => leads(say.say("Each has a replica of the partition, and ")),
-                some => leads(say.say(format!("The first {some} have a replica of the partition, and "))),
+                some => leads(say.say(format!("The first {some} each have a replica of the partition, and "))),
             }
         }
         EventKind::NetworkSet { latency_ms, jitter_ms: 0 } => {
@@ -166,7 +166,7 @@ fn at_producers(kind: &EventKind) -> Option<Sentence> {
             }
         }
         EventKind::FlushAsked { producer } => {
-            client(Endpoint::Producer(*producer)).say(" is told to send its open batch now.")
+            client(Endpoint::Producer(*producer)).say("'s program calls flush(), so no record is held back.")
         }
         EventKind::Acknowledged { producer, records, base } => {
             client(Endpoint::Producer(*producer)).say(" learns that ").say(stands(records, *base)).say(".")
@@ -334,7 +334,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
         EventKind::BatchCopied { broker: id, batch } => at(id)
             .say(" adds ")
             .say(records(batch.names.len()))
-            .say(" to its copy of the log, also at ")
+            .say(" from the leader to its copy of the log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
         EventKind::FollowerNoted { leader, follower, log_end, .. } => {
@@ -377,7 +377,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .span(endpoint(request.from))
             .say("'s connection to ")
             .span(endpoint(request.to))
-            .say(format!(" is gone, so its {} has failed.", request_words(request.kind))),
+            .say(format!(" is gone, so its last {} will get no reply.", request_words(request.kind))),
         EventKind::RequestGivenUp { request, .. } => Sentence::new()
             .span(endpoint(request.from))
             .say(format!(" stops waiting for the reply to its {}.", request_words(request.kind))),
@@ -416,7 +416,7 @@ fn sent(message: &Message) -> Sentence {
             let asks = say.say(" asks ").span(to).say(" for records from offset ").span(offset(*from)).say(".");
             match (message.id.from, *from) {
                 (Endpoint::Broker(_), Offset::ZERO) => asks.say(" Its own log is still empty."),
-                (Endpoint::Broker(_), _) => asks.say(" That counts as a receipt for everything before it."),
+                (Endpoint::Broker(_), _) => asks.say(" That is also a receipt for all earlier records."),
                 _ => asks,
             }
         }
@@ -452,7 +452,7 @@ fn sent(message: &Message) -> Sentence {
         Body::ProduceResponse { answer: Err(code), .. } | Body::FetchResponse { answer: Err(code), .. } => {
             say.say(" answers ").span(to).say(" with ").span(error(*code)).say(".")
         }
-        Body::OffsetCommitResponse { answer: Ok(_), .. } => say.say(" confirms the commit to ").span(to).say("."),
+        Body::OffsetCommitResponse { answer: Ok(_), .. } => say.say(" confirms ").span(to).say("'s commit."),
         Body::OffsetCommitResponse { answer: Err(code), .. } => {
             say.say(" refuses ").span(to).say("'s commit: ").span(error(*code)).say(".")
         }
@@ -476,7 +476,7 @@ fn sent_parts(say: Sentence, to: Span, parts: &[Part]) -> Sentence {
             say.say(" asks ").span(to).say(format!(" for new records from {count} partitions, in one request."))
         }
         Some(Body::FetchResponse { .. }) if total == 0 => {
-            say.say(" has nothing new for ").span(to).say(format!(" in {count} partitions."))
+            say.say(" has nothing new for ").span(to).say(format!(" in any of the {count} partitions."))
         }
         Some(Body::FetchResponse { .. }) => {
             say.say(" sends ").say(records(total)).say(" to ").span(to).say(format!(", from {count} partitions."))

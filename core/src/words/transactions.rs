@@ -46,7 +46,8 @@ pub(super) fn fencing(fences: Fences) -> String {
     let ignored: Vec<&str> = all.into_iter().filter(|(looks, _)| !looks).map(|(_, what)| what).collect();
     match ignored.as_slice() {
         [] => String::from("brokers now check sequence numbers, epochs and generations, as in Kafka."),
-        some => format!("from now on, brokers ignore {}.", some.join(" and ")),
+        [only] => format!("from now on, brokers ignore {only}."),
+        [first @ .., last] => format!("from now on, brokers ignore {} and {last}.", first.join(", ")),
     }
 }
 
@@ -83,7 +84,7 @@ fn turned(who: Sentence, is: &Transacting) -> Sentence {
             who.say(" now has to abort its transaction: ").noun(Noun::Danger, why.name()).say(".")
         }
         ProducerStep::FatalError(why) => {
-            who.say(" can't continue: ").noun(Noun::Danger, why.name()).say(". Its program has to end.")
+            who.say(" can't continue: ").noun(Noun::Danger, why.name()).say(". Its program has to exit.")
         }
     }
 }

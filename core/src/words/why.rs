@@ -90,7 +90,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
         }
         Reason::GivenUp(fate) => became(say.say("the request was refused or lost, so no reply will come. "), *fate),
         Reason::ProgramEnded(fate) => became(say.say("the producer's program ended before it got a reply. "), *fate),
-        Reason::KnowsNoLeader(client) => of(*client).say(" doesn't know who leads, and is asking."),
+        Reason::KnowsNoLeader(client) => of(*client).say(" is trying to find out who the leader is."),
         Reason::AsksAnother { client, asks, leader } => of(*client)
             .say(" is asking ")
             .span(broker(*asks))
@@ -134,7 +134,7 @@ fn became(say: Sentence, fate: Fate) -> Sentence {
             .say(", but it isn't committed"),
         Fate::OnlyAt(id, offset_of) => {
             let only = say.say("Only ").span(broker(id)).say(" has the record, at offset ").span(offset(offset_of));
-            only.say(", but it isn't the leader")
+            only.say(", and that broker isn't the leader")
         }
         Fate::Nowhere => say.say("The record isn't in any log"),
     }
@@ -200,7 +200,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
             .say(". So far it has reached offset ")
             .span(offset(*end))
             .say("."),
-        Reason::HeartbeatDue(id) => it(*id).say(" is ready. The controller will learn that from its next heartbeat."),
+        Reason::HeartbeatDue(id) => it(*id).say(" is ready. Its next heartbeat will tell the controller."),
         Reason::LeaderNotThere(id) => {
             say.say("according to the metadata, ").span(broker(*id)).say(" is the leader, but it isn't running.")
         }
@@ -309,7 +309,7 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
             .span(broker(id))
             .say(format!("'s previous process alive until {}, so its id is still taken.", at(until))),
         Obstacle::Busy { who, until } => of(who).say(format!(" will resume at {}.", at(until))),
-        Obstacle::AwaitsNews(end) => of(end).say(" was refused, and is waiting for new metadata. There is none yet."),
+        Obstacle::AwaitsNews(end) => of(end).say(" got an error, and is still waiting for new metadata."),
         Obstacle::Electing => say.say("the controllers are electing a leader among themselves."),
         Obstacle::Committing => say.say("this change hasn't reached a majority of the controllers yet."),
         Obstacle::NoController => say.say("there is no controller, so the metadata never changes."),

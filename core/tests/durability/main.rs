@@ -439,7 +439,7 @@ fn the_program_says_what_is_lost_and_how() {
         "  1.       broker 1 writes m0; m0 is acknowledged\n",
         "  2. FAULT the controller declares broker 1 dead, but it is still running; broker 2 becomes the leader in ",
         "with acks=all: none within 1 fault\n  at step 1 m0 is not acknowledged: acks=all waits for broker 2,",
-        "\nwithout a working broker being declared dead: 1 fault, ",
+        "\nwithout declaring a working broker dead: 1 fault, ",
     ] {
         assert!(told.contains(line), "{line} in {told}");
     }
@@ -450,7 +450,7 @@ fn the_program_says_what_is_lost_and_how() {
     let (_, json) = check(&["--acks", "1", "--json", "--what-if"]);
     for part in [
         r#""no":{"step":1,"says":"m0 is not acknowledged: "#,
-        r#""otherwise":"without a working broker being declared dead""#,
+        r#""otherwise":"without declaring a working broker dead""#,
     ] {
         assert!(json.contains(part), "{part} in {json}");
     }

@@ -45,8 +45,8 @@ impl fmt::Display for Fault {
         f.write_str(match self {
             Fault::Crash => "a process crash",
             Fault::PowerLoss => "a power cut",
-            Fault::Fence => "a working broker being declared dead",
-            Fault::DropFollower => "a working follower being dropped",
+            Fault::Fence => "declaring a working broker dead",
+            Fault::DropFollower => "dropping a working follower from the ISR",
             Fault::ElectPreferred => "a preferred election",
         })
     }
