@@ -174,7 +174,7 @@ fn retention_by_size_leaves_more_than_the_limit() {
                  0 s  Broker 1 starts a new segment at offset 6 because the previous one is full.
                  0 s  Broker 1 starts a new segment at offset 8 because the previous one is full.
                  0 s  Broker 1 starts a new segment at offset 10 because the previous one is full.
-                30 s  Broker 1 deletes 3 segments because the remaining segments still add up to at least retention.bytes.
+                30 s  Broker 1 deletes 3 segments because the rest of the log still adds up to at least retention.bytes.
                       The log now starts at offset 6, and the files will be removed a minute later.
             broker 1: 6 to 12, files 6 8 10
         "#]],

@@ -179,7 +179,8 @@ fn the_caption_names_who_has_to_hold_a_record() {
         ("commit-rule majority\n", "The high watermark is majority(2, 2, 1) = 2. A majority has everything."),
         (
             "commit-rule all\n",
-            "The high watermark is min(2, 2, 1) = 1. The leader is waiting for broker 3 to confirm offset 1.",
+            "The high watermark is min(2, 2, 1) = 1. The leader is waiting for broker 3 \
+            to confirm the record at offset 1.",
         ),
     ];
     for (rule, expected) in cases {

@@ -81,7 +81,7 @@ fn of_each_key_the_latest_stays_where_it_is() {
         &format!("{}{five}wait 20000\n", begin("")),
         &expect![[r#"
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 3 for each key's latest offset.
+                      It scans offsets 0 to 3 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       1 record is gone, and the others keep their offsets.
             broker 1: 1 bo +20 · 2 ada +45 · 3 cy +70 · 4 ada +60
@@ -115,7 +115,7 @@ fn the_ratio_must_be_passed_and_not_met() {
         &script(""),
         &expect![[r#"
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 3 for each key's latest offset.
+                      It scans offsets 0 to 3 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       There was nothing to remove.
             broker 1: 0 ada +1 · 1 bo +2 · 2 cy +3 · 3 dee +4 · 4 eve +5 · 5 fay +6 · 6 gus +7 · 7 hal +8
@@ -125,11 +125,11 @@ fn the_ratio_must_be_passed_and_not_met() {
         &script(&sends(&[("ivy", "+9"), ("jon", "+10")])),
         &expect![[r#"
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 3 for each key's latest offset.
+                      It scans offsets 0 to 3 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       There was nothing to remove.
                 31 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 4 to 7 for each key's latest offset.
+                      It scans offsets 4 to 7 to find each key's latest offset.
                 32 s  Broker 1 has compacted its log.
                       There was nothing to remove.
             broker 1: 0 ada +1 · 1 bo +2 · 2 cy +3 · 3 dee +4 · 4 eve +5 · 5 fay +6 · 6 gus +7 · 7 hal +8
@@ -153,11 +153,11 @@ fn a_slow_reader_keeps_a_ghost() {
         &script,
         &expect![[r#"
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 and 1 for each key's latest offset.
+                      It scans offsets 0 and 1 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       1 record is gone, and the others keep their offsets.
                 91 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 2 to 5 for each key's latest offset.
+                      It scans offsets 2 to 5 to find each key's latest offset.
                 92 s  Broker 1 has compacted its log.
                       4 records are gone, and the others keep their offsets.
             broker 1: 5 bo +23 · 6 bo +24
@@ -178,7 +178,7 @@ fn only_null_deletes_and_a_key_is_needed() {
         &expect![[r#"
                  0 s  Producer p1 gives up on 1 record (INVALID_RECORD).
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 5 for each key's latest offset.
+                      It scans offsets 0 to 5 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       3 records are gone, and the others keep their offsets.
             broker 1: 3 ada  · 4 bo null · 5 cy null · 6 dee +1 · 7 dee +2
@@ -210,7 +210,7 @@ fn what_is_not_compacted_goes_after_a_week() {
         &script("compact"),
         &expect![[r#"
             172815 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 2 for each key's latest offset.
+                      It scans offsets 0 to 2 to find each key's latest offset.
             172816 s  Broker 1 has compacted its log.
                       There was nothing to remove.
             broker 1: 0 ada +50 · 1 bo +20 · 2 cy +70 · 3 dee +10
@@ -221,7 +221,7 @@ fn what_is_not_compacted_goes_after_a_week() {
         &script("compact,delete"),
         &expect![[r#"
             172815 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 2 for each key's latest offset.
+                      It scans offsets 0 to 2 to find each key's latest offset.
             172816 s  Broker 1 has compacted its log.
                       There was nothing to remove.
             604801 s  Broker 1 deletes a segment because the records are all older than retention.ms.
@@ -244,9 +244,9 @@ fn replicas_are_cleaned_apart_and_agree() {
         &script.replace("wipe 3", "crash 3\nwipe 3\nstart 3"),
         &expect![[r#"
                 15 s  Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 3 for each key's latest offset.
+                      It scans offsets 0 to 3 to find each key's latest offset.
                 15 s  Broker 2 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 to 3 for each key's latest offset.
+                      It scans offsets 0 to 3 to find each key's latest offset.
                 16 s  Broker 1 has compacted its log.
                       1 record is gone, and the others keep their offsets.
                 16 s  Broker 2 has compacted its log.
@@ -286,7 +286,7 @@ fn an_unused_offset_expires() {
                       Broker 1 forgets offset 1, committed by consumer c2, because nobody has used it for 7 days.
             605400 s  __consumer_offsets-0:
                       Broker 1 starts compacting its log because enough of it is dirty.
-                      It scans offsets 0 and 1 for each key's latest offset.
+                      It scans offsets 0 and 1 to find each key's latest offset.
             605401 s  __consumer_offsets-0:
                       Broker 1 has compacted its log.
                       There was nothing to remove.

@@ -266,7 +266,7 @@ fn the_recovery_point_says_what_becomes_of_a_closed_segment() {
         let (_, then) = told(point, name);
         assert!(then.contains(words), "{point:?} {name}: {then}");
     };
-    says(None, closed, "if an unclean stop left it partly unflushed");
+    says(None, closed, "if an unclean shutdown left it partly unflushed");
     says(Some("txn 0 28"), closed, "fully flushed segment before the recovery point, 28");
     says(Some("txn 0 27"), closed, "the recovery point, 27, and may not be fully flushed");
     says(Some("txn 0 38"), "00000000000000000028.log", "truncates the log here");

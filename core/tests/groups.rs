@@ -60,7 +60,7 @@ fn eager_members_let_go_of_everything() {
         &expect![[r#"
               10000 Consumer c2 asks to join group g1.
               10003 Group g1 is rebalancing, so all its members have to rejoin.
-              12008 Consumer c1 learns that the group is rebalancing. It will rejoin at its next poll.
+              12008 Consumer c1 learns that the group is rebalancing. It will rejoin on its next poll.
               12008 Consumer c1 asks to join group g1.
               12008 Partition 0: Consumer c1 gives up the partition.
               12008 Partition 1: Consumer c1 gives up the partition.
@@ -92,7 +92,7 @@ fn cooperative_members_read_on() {
         &expect![[r#"
               10000 Consumer c2 asks to join group g1.
               10003 Group g1 is rebalancing, so all its members have to rejoin.
-              12008 Consumer c1 learns that the group is rebalancing. It will rejoin at its next poll.
+              12008 Consumer c1 learns that the group is rebalancing. It will rejoin on its next poll.
               12008 Consumer c1 asks to join group g1.
               12009 Group g1 has all its members now. Generation 2 begins.
               12011 Group g1 has a new assignment.
@@ -103,7 +103,7 @@ fn cooperative_members_read_on() {
               12012 Consumer c2 gets no partitions.
               12012 Consumer c1 asks to join group g1.
               12013 Group g1 is rebalancing, so all its members have to rejoin.
-              15014 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+              15014 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
               15014 Consumer c2 asks to join group g1.
               15015 Group g1 has all its members now. Generation 3 begins.
               15017 Group g1 has a new assignment.
@@ -131,7 +131,7 @@ fn a_cooperative_member_that_works_keeps_the_others_waiting() {
         &expect![[r#"
               10100 Consumer c2 asks to join group g1.
               10103 Group g1 is rebalancing, so all its members have to rejoin.
-              12008 Consumer c1 learns that the group is rebalancing. It will rejoin at its next poll.
+              12008 Consumer c1 learns that the group is rebalancing. It will rejoin on its next poll.
               15008 Consumer c1 asks to join group g1.
               15009 Group g1 has all its members now. Generation 2 begins.
               20010 Group g1 has a new assignment.
@@ -140,7 +140,7 @@ fn a_cooperative_member_that_works_keeps_the_others_waiting() {
               20011 Consumer c2 gets no partitions.
               20011 Consumer c1 asks to join group g1.
               20012 Group g1 is rebalancing, so all its members have to rejoin.
-              23013 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+              23013 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
               23013 Consumer c2 asks to join group g1.
               23014 Group g1 has all its members now. Generation 3 begins.
               23016 Group g1 has a new assignment.
@@ -189,7 +189,7 @@ fn a_member_that_was_stuck_cannot_commit() {
         &expect![[r#"
              310007 Consumer c1 is no longer a member of group g1.
              310008 Group g1 is rebalancing, so all its members have to rejoin.
-             312008 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+             312008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              312008 Consumer c2 asks to join group g1.
              312009 Group g1 has all its members now. Generation 2 begins.
              312011 Group g1 has a new assignment.
@@ -199,7 +199,7 @@ fn a_member_that_was_stuck_cannot_commit() {
              370007 Consumer c1 asks to join group g1.
              370007 Partition 0: Consumer c1 has lost the partition. Another consumer may already be reading it.
              370010 Group g1 is rebalancing, so all its members have to rejoin.
-             372014 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+             372014 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              372014 Consumer c2 asks to join group g1.
              372014 Partition 0: Consumer c2 gives up the partition.
              372015 Group g1 has all its members now. Generation 3 begins.
@@ -311,11 +311,11 @@ fn a_group_finds_new_partitions() {
     check(
         &script(""),
         &expect![[r#"
-             306008 Consumer c1 learns of new partitions. It will rejoin at its next poll.
+             306008 Consumer c1 learns of new partitions. It will rejoin on its next poll.
              306008 Consumer c1 asks to join group g1.
              306008 Partition 0: Consumer c1 gives up the partition.
              306009 Group g1 is rebalancing, so all its members have to rejoin.
-             309008 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+             309008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              309008 Consumer c2 asks to join group g1.
              309009 Group g1 has all its members now. Generation 2 begins.
              309011 Group g1 has a new assignment.
@@ -365,7 +365,7 @@ fn a_group_changes_its_protocol_online() {
               10012 Consumer c3 has 2 partitions now.
               10012 Partition 0: Consumer c3 gets the partition, and reads it from offset 0.
               10012 Partition 1: Consumer c3 gets the partition, and reads it from offset 0.
-              12008 Consumer c2 learns that the group is rebalancing. It will rejoin at its next poll.
+              12008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
               12008 Consumer c2 asks to join group g1.
               12008 Partition 2: Consumer c2 gives up the partition.
               12008 Partition 3: Consumer c2 gives up the partition.
@@ -411,7 +411,7 @@ fn a_group_changes_its_protocol_online() {
               55028 Consumer c4 has 2 partitions now.
               55028 Partition 2: Consumer c4 gives up the partition.
               55028 Partition 3: Consumer c4 gives up the partition.
-              56038 Consumer c5 learns that the group is rebalancing. It will rejoin at its next poll.
+              56038 Consumer c5 learns that the group is rebalancing. It will rejoin on its next poll.
               56038 Consumer c5 asks to join group g1.
               56039 Group g1 has a new assignment.
               56042 Consumer c5 has 2 partitions now.
@@ -422,7 +422,7 @@ fn a_group_changes_its_protocol_online() {
               70030 Partition 1: Consumer c4 gives up the partition.
               70031 Group g1 is rebalancing, so all its members have to rejoin.
               70040 Consumer c6 asks to join group g1.
-              71044 Consumer c5 learns that the group is rebalancing. It will rejoin at its next poll.
+              71044 Consumer c5 learns that the group is rebalancing. It will rejoin on its next poll.
               71044 Consumer c5 asks to join group g1.
               71044 Partition 2: Consumer c5 gives up the partition.
               71044 Partition 3: Consumer c5 gives up the partition.

@@ -124,7 +124,7 @@ test("of several things that can happen each is put to each version of the rule"
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();
   const verdict = page.locator(".stage-outcome .outcome-first");
   const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
-    "also ask which epoch the answer is for (KIP-279)", "also send the leader epoch in every fetch (KIP-320)"];
+    "also check which epoch the answer is for (KIP-279)", "send its epochs with every fetch (KIP-320)"];
   const kept = new Map(versions.map((version) => [version, 0]));
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);

@@ -31,7 +31,7 @@ const REAL: &[(&str, Exit, &[&str])] = &[
     ("no-topic-id/orders-0", Exit::Problems, &["adds -stray to the name"]),
     ("old-format/orders-0", Exit::Fine, &["log end: 2"]),
     ("index-position/orders-0", Exit::Problems, &["log end: 3", "No batch begins there", "rebuilds the index"]),
-    ("index-flushed/orders-0", Exit::Problems, &["keeps the index as it is, even after an unclean stop"]),
+    ("index-flushed/orders-0", Exit::Problems, &["keeps the index as it is, even after an unclean shutdown"]),
     ("offset-back/orders-0", Exit::Problems, &["tries to build one and fails to start"]),
     ("epoch-checkpoint-cut/orders-0", Exit::Problems, &["without this data folder, or shuts down if it has no other"]),
     ("magic-255/orders-0", Exit::Problems, &["truncates the log here", "1 record can still be read, at offset 2"]),

@@ -29,7 +29,7 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or all in-sync replicas."),
         Knob::MinIsr => ("min.insync.replicas", "How many replicas must be in sync for a write with acks=all."),
         Knob::Unclean => {
-            ("unclean.leader.election.enable", "Can a replica lead even if it may lack committed records?")
+            ("unclean.leader.election.enable", "Can a replica lead even if it never got some committed records?")
         }
         Knob::Elr => (
             "eligible.leader.replicas.version",
@@ -54,8 +54,8 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
         (Knob::PowerLoss, "true") => "yes",
         (Knob::Truncation, "high-watermark") => "truncate at its high watermark",
         (Knob::Truncation, "kip-101") => "ask where its epoch ended (KIP-101)",
-        (Knob::Truncation, "kip-279") => "also ask which epoch the answer is for (KIP-279)",
-        (Knob::Truncation, "kip-320") => "also send the leader epoch in every fetch (KIP-320)",
+        (Knob::Truncation, "kip-279") => "also check which epoch the answer is for (KIP-279)",
+        (Knob::Truncation, "kip-320") => "send its epochs with every fetch (KIP-320)",
         (Knob::Without, "crash") => "process crashes",
         (Knob::Without, "fence") => "working brokers declared dead",
         (Knob::Without, "drop-follower") => "working followers dropped",
@@ -77,8 +77,9 @@ pub(super) const RUN: &str = "The run";
 pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
 pub(super) const NO_RETURN: (&str, &str) = ("After this step, ", " will be lost even if nothing else fails.");
-pub(super) const WHY_LOST: &str =
-    "The record is lost once the leader doesn\u{2019}t have it, because followers delete whatever their leader lacks.";
+pub(super) const WHY_LOST: &str = "A record counts as lost if the leader doesn\u{2019}t have it, because followers \
+    delete what their leader lacks. Even with unclean elections off, the last leader may lead again after it has lost \
+    records.";
 pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and allows as many \
     failures as this run needed. If a step is shown, that is where this run would have gone differently.";

@@ -28,7 +28,7 @@ pub(super) const REBALANCES: &str = "Rebalances";
 pub(super) const REPEATED: &str = "Records read twice";
 pub(super) const WATCH: &str = "Watch";
 pub(super) const NOTE: &str = "In each picture, a row is a partition, and the colours show which consumer reads it. \
-    Red means it has no reader. The time without a reader is added up over all partitions.";
+    Red means it has no reader. The time without a reader is summed across all partitions.";
 pub(super) const NOT_MODELLED: &str = "A busy consumer only joins a rebalance at its next poll, so the longer it \
     works, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
     its assignment from its next heartbeat, sent every 5 s. So with fast processing or quick restarts, the classic \

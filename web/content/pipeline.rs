@@ -39,9 +39,9 @@ pub(super) const RESTARTED: &str = "A new instance took over the transactional i
 pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on. \
     Both can write results and offsets, and the offset written last wins.";
 
-pub(super) const PROMISES: &str = "“No duplicates” means that no order gets two results. “Nothing lost” means that \
-    no order is skipped. “Offset matches results” means that once a result counts, the committed offset is past its \
-    order. “Nothing aborted is read” applies to read_committed consumers.";
+pub(super) const PROMISES: &str = "“No duplicates” means that no order gets two results that count. “Nothing lost” \
+    means that no order is skipped. “Offset matches results” means that once a result counts, the committed offset is \
+    past its order. “Nothing aborted is read” applies to read_committed consumers.";
 pub(super) const NOTE: &str =
     "“Kept” means the promise holds in every state. Select “broken” to watch the shortest run that breaks it.";
 pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. Brokers don't fail here, and \

@@ -4,7 +4,7 @@ pub(crate) const LAB: &str = "Build your own Kafka";
 pub(crate) const SITE_TITLE: &str = "Build Kafka: the visual lab";
 #[cfg(feature = "ssr")]
 pub(crate) const SITE_DESCRIPTION: &str = "See how Apache Kafka works internally. A small Kafka runs in the page. \
-    Play it, pause it, step back, change something, and ask why anything happened.";
+    Play it, pause it, step back, change something, and ask why things happened.";
 pub(crate) const SKIP: &str = "Skip to content";
 
 pub(crate) mod course {
@@ -111,7 +111,7 @@ pub(crate) mod scene {
     pub(crate) const YOU_SAID: &str = "You said ";
     pub(crate) const WRONG: &str = "No, it\u{2019}s ";
     pub(crate) const SHOWN: &str = "It\u{2019}s ";
-    pub(crate) const DECIDED: &str = "The deciding event, at ";
+    pub(crate) const DECIDED: &str = "The deciding event came at ";
     pub(crate) const DECIDED_EARLIER: &str = "The deciding event came earlier, at ";
     pub(crate) const ASK_AGAIN: &str = "Try again";
     pub(crate) const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
@@ -175,7 +175,7 @@ pub(crate) mod practice {
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
     pub(crate) const RULE: &str = "See the code for this rule: ";
-    pub(crate) const LESSONS_END: &str = "The picture still shows the lesson.";
+    pub(crate) const LESSONS_END: &str = "This picture is left over from an earlier step.";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";
     pub(crate) const MISSED: &str = "Failed: ";
@@ -269,7 +269,7 @@ pub(crate) mod compare {
     pub(crate) const DIFFERENCE: &str = "Difference";
     pub(crate) const NOW: &str = "What is different now";
     pub(crate) const NOW_SAME: &str = "At this moment, the logs are the same in both runs.";
-    pub(crate) const ABOUT: &str = "Where";
+    pub(crate) const ABOUT: &str = "What";
     pub(crate) const LIST: &str = "First difference for each item";
     pub(crate) const IN_STEP: &str =
         "Both runs are at the same point in time. When something happens in only one of them, the other waits.";
@@ -387,7 +387,7 @@ pub(crate) mod acting {
     pub(crate) const RULES: &str = "settings and rules";
     pub(crate) const IN_SYNC: &str = "ISR";
     pub(crate) const CRASH: &str = "crash";
-    pub(crate) const LOSE_POWER: &str = "cut the power (loses unflushed records)";
+    pub(crate) const LOSE_POWER: &str = "cut the power (loses what isn't on disk)";
     pub(crate) const START: &str = "start";
     pub(crate) const STOP: &str = "stop cleanly";
     pub(crate) const FREEZE: &str = "freeze";
@@ -396,7 +396,7 @@ pub(crate) mod acting {
     pub(crate) const SLOW_DISK: &str = "slow its disk";
     pub(crate) const FAST_DISK: &str = "restore its disk speed";
     pub(crate) const WIPE: &str = "wipe its disk";
-    pub(crate) const SYNC: &str = "flush its disk";
+    pub(crate) const SYNC: &str = "write everything to disk";
     pub(crate) const LEARN: &str = "fetch metadata";
     pub(crate) const HEARTBEAT: &str = "send a heartbeat";
     pub(crate) const REGISTER: &str = "register";

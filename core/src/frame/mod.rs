@@ -153,6 +153,7 @@ pub struct Cell {
     pub record: Option<RecordId>,
     /// As text a person can read; `None` is Kafka's null.
     pub key: Option<String>,
+    /// The same. A simulated transaction's marker has its producer epoch here.
     pub value: Option<String>,
 }
 

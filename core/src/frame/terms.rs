@@ -1,6 +1,6 @@
 //! What a reader has been told the meaning of. A lesson leaves the rest off its stage; everywhere else all is shown.
 
-use super::{CellState, Frame, FrameDifference, Membership, ReaderMarkKind, Tape, TapeId, TapeMark};
+use super::{Cell, CellKind, CellState, Frame, FrameDifference, Membership, ReaderMarkKind, Tape, TapeId, TapeMark};
 use crate::event::EventKind;
 use crate::ids::{Endpoint, TopicName};
 use crate::words::{Noun, actor_line_term, without_high_watermark};
@@ -292,6 +292,10 @@ impl Tape {
         }
         if !knows(Term::LeaderEpoch) {
             self.epochs.clear();
+        }
+        if !knows(Term::ProducerEpoch) {
+            let is_marker = |cell: &&mut Cell| matches!(cell.kind, CellKind::CommitMarker | CellKind::AbortMarker);
+            self.cells.iter_mut().filter(is_marker).for_each(|cell| cell.value = None);
         }
         if !knows(Term::Batch) {
             self.batches.clear();

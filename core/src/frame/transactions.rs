@@ -31,7 +31,9 @@ impl Seen {
         let marked = |cell: Cell| match kind {
             None => cell,
             Some(CellKind::Aborted) => Cell { kind: CellKind::Aborted, ..cell },
-            Some(kind) => Cell { kind, record: None, key: None, value: None, ..cell },
+            Some(kind) => {
+                Cell { kind, record: None, key: None, value: Some(batch.batch.producer_epoch.to_string()), ..cell }
+            }
         };
         cells.map(marked).collect()
     }

@@ -145,6 +145,8 @@ impl Filling {
         }
         self.gap_up_to(record.offset);
         let (key, value) = content(record, topic);
+        // The stage would show a marker's value as its producer epoch.
+        let value = value.filter(|_| !matches!(record.kind, CellKind::CommitMarker | CellKind::AbortMarker));
         self.cells.push(cell(record.offset, record.kind, key, value));
     }
 

@@ -45,8 +45,8 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             })
             .say(match why {
                 Verdict::TooOld => "the records are all older than retention.ms.",
-                Verdict::TooLarge => "the remaining segments still add up to at least retention.bytes.",
-                _ => "the log start has moved past all of that data.",
+                Verdict::TooLarge => "the rest of the log still adds up to at least retention.bytes.",
+                _ => "the records are all before the log start.",
             })
             .say(" The log now starts at offset ")
             .span(offset(*to))
@@ -60,7 +60,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             })
             .say(" It scans ")
             .say(offsets(cleaning.first_dirty, cleaning.upper_bound.plus(-1)))
-            .say(" for each key's latest offset."),
+            .say(" to find each key's latest offset."),
         EventKind::LogCleaned { broker: id, cleaned } => {
             let says = at(id).say(" has compacted its log.");
             match cleaned.gone.len() {

@@ -100,11 +100,11 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         Wrong::ListedNotAborted { .. } => "Consumers that only read committed records would skip this transaction.",
         Wrong::SnapshotDiffers { below: Some(_), .. } => {
             "A broker goes back to this snapshot if a truncation removes the later snapshots, or if it rereads the \
-            segment from here after an unclean stop. If a producer has written nothing since, the broker could then \
-            treat that producer's next batch as out of order, or a duplicate as new."
+            segment from here after an unclean shutdown. If a producer has written nothing since, the broker could \
+            then treat that producer's next batch as out of order, or a duplicate as new."
         }
         Wrong::SnapshotDiffers { below: None, .. } => {
-            "After a clean stop a broker trusts the snapshot. It would treat a new batch from this producer as out \
+            "After a clean shutdown a broker trusts the snapshot. It would treat a new batch from this producer as out \
             of order, or a duplicate as new."
         }
         Wrong::EmptyBetween => {
@@ -112,7 +112,7 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         }
         Wrong::NoLog => "The .log file was lost or wasn't selected. A broker deletes such an index at startup.",
         Wrong::LogEndsBefore { .. } => {
-            "The end of the log was lost or truncated. A new leader or an unclean stop can cause a truncation like \
+            "The end of the log was lost or truncated. A new leader or an unclean shutdown can cause a truncation like \
             this. You also see this if the files were copied while the broker was running."
         }
         Wrong::ComparedWithin { limit: None, .. } => {
@@ -155,7 +155,7 @@ fn then_gap(why: Why, is_one: bool) -> String {
             "Compaction explains it. Other batches in this log also have fewer records than offsets.".to_owned()
         }
         Why::NoSign => {
-            "Nothing here explains it: no batch was thinned by compaction, no transaction was aborted, and no \
+            "Nothing here explains it: no batch lost records to compaction, no transaction was aborted, and no \
             checkpoint says that this range was cleaned. But compaction can remove whole batches without a trace."
                 .to_owned()
         }

@@ -313,8 +313,8 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
 
 fn why_cut(point: TruncationPoint) -> &'static str {
     match point {
-        TruncationPoint::HighWatermark(Offset(_)) => " The broker truncated to its own high watermark.",
-        TruncationPoint::LeaderEnd(_) => " The leader has no more records from the same epoch.",
+        TruncationPoint::HighWatermark(Offset(_)) => " The log now ends at the broker's own high watermark.",
+        TruncationPoint::LeaderEnd(_) => " The log now ends where the epoch ends in the leader's log.",
         TruncationPoint::OwnEnd(_) => " The leader doesn't have the epochs that came next in this log.",
         TruncationPoint::AskAgain(_) => " Earlier records may differ too, so the follower asks again.",
         TruncationPoint::LogEnd(_) => "",

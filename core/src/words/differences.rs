@@ -38,7 +38,10 @@ pub fn frame_difference(difference: &FrameDifference) -> DifferenceRow {
             row(about, cell(left.as_deref()), cell(right.as_deref()))
         }
         FrameDifference::Mark { tape: id, mark, left, right } => {
-            let about = named(tape(id).say(", "), *mark);
+            let about = match mark {
+                TapeMark::Reader(..) => named(Sentence::new(), *mark).say(" on ").then(tape(id)),
+                _ => named(tape(id).say(", "), *mark),
+            };
             row(about, number(left.map(|Offset(at)| at)), number(right.map(|Offset(at)| at)))
         }
         FrameDifference::Row { consumer, key, left, right } => {
@@ -94,7 +97,7 @@ fn named(say: Sentence, mark: TapeMark) -> Sentence {
         TapeMark::LogStart => say.say("log start"),
         TapeMark::HighWatermark => say.span(high_watermark()),
         TapeMark::LastStable => say.say("last stable offset"),
-        TapeMark::LogEnd => say.say("log end"),
+        TapeMark::LogEnd => say.say("log end offset"),
         TapeMark::Reader(consumer, kind) => {
             let kind = if kind == ReaderMarkKind::Position { "'s position" } else { "'s committed offset" };
             say.span(endpoint(Endpoint::Consumer(consumer))).say(kind)

@@ -34,24 +34,24 @@ pub fn finding_words(finding: &Finding, names: &[String], recovery: Recovery) ->
 fn then_cut(wrong: &Wrong, recovery: Recovery) -> String {
     let words = match recovery {
         Recovery::Last => {
-            return format!("{}A broker that starts after an unclean stop truncates the log here.", why(wrong));
+            return format!("{}A broker that starts after an unclean shutdown truncates the log here.", why(wrong));
         }
         Recovery::Closed => {
-            "The damage is in a closed segment. A broker only rechecks such a segment if an unclean stop left it \
+            "The damage is in a closed segment. A broker only rechecks such a segment if an unclean shutdown left it \
             partly unflushed. In that case, the broker truncates the log here and deletes the segments that follow. \
             Otherwise, consumers that reach this point get an error."
         }
         Recovery::Unflushed { point } => {
             return format!(
                 "The damage is in a closed segment that extends past the recovery point, {point}, and may not be fully \
-                flushed. A broker that starts after an unclean stop truncates the log here and deletes the segments \
-                that follow."
+                flushed. A broker that starts after an unclean shutdown truncates the log here and deletes the \
+                segments that follow."
             );
         }
         Recovery::Flushed { point } => {
             return format!(
                 "The damage is in a closed, fully flushed segment before the recovery point, {point}. A broker never \
-                rechecks that segment, even after an unclean stop. Consumers that reach the damage get an error."
+                rechecks that segment, even after an unclean shutdown. Consumers that reach the damage get an error."
             );
         }
         Recovery::NoIndex => {
@@ -135,7 +135,7 @@ fn what(finding: &Finding) -> String {
         }
         Wrong::Records(problem) => format!("The batch's records can't all be read: {problem}."),
         Wrong::OffsetBack { found, after } => format!("Offset {found} comes after offset {after}."),
-        Wrong::BelowName { name } => format!("The first batch comes before {name}, the offset in the file's name."),
+        Wrong::BelowName { name } => format!("The file is named for offset {name}, but its first offset is lower."),
         Wrong::Gap { first, last, .. } if first == last => format!("Offset {first} is missing."),
         Wrong::Gap { first, last, .. } => format!("Offsets {first} to {last} are missing."),
         Wrong::TooLong { size_bytes } => {
@@ -171,8 +171,8 @@ fn then(wrong: &Wrong, recovery: Recovery) -> String {
             records or get some twice."
         }
         Wrong::BelowName { .. } => {
-            "The file was probably renamed. After an unclean stop, a broker can't start because of it. After a clean \
-            stop, the broker treats the log as empty. Rename the file to match its first batch's offset."
+            "The file was probably renamed. After an unclean shutdown, a broker can't start because of it. After a \
+            clean shutdown, the broker treats the log as empty. Rename the file to match its first batch's offset."
         }
         Wrong::TooLong { .. } => "The lab skips it without checking its CRC.",
         Wrong::Unindexable { .. } => then_unindexable(recovery),
@@ -197,7 +197,8 @@ fn then_unindexable(recovery: Recovery) -> &'static str {
         }
         _ => {
             "A broker that finds no .index file tries to build one and fails to start. If the file exists, the broker \
-            trusts it after a clean stop. After an unclean stop, it empties this segment and deletes all later ones."
+            trusts it after a clean shutdown. After an unclean shutdown, it empties this segment and deletes all later \
+            ones."
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::rules::commit_rule::CommitRule;
 use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
 use crate::state::Place;
-use crate::world::{Asking, Consumer, Controller, Folded, LeaderKnown, Process, Producer, World};
+use crate::world::{Consumer, Controller, Folded, LeaderKnown, Process, Producer, World};
 use std::fmt::Write;
 
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.
@@ -34,7 +34,7 @@ fn rule_at_work(world: &World) -> Sentence {
     };
     let end = leader.log.log_end();
     if world.topic.storage == StorageRule::DeleteOnAcknowledge {
-        return say.say("In a queue, once one reader is done with a record, it is gone for everyone.");
+        return say.say("In a queue, a record is gone for everyone as soon as one reader is done with it.");
     }
     if let Some(built) = built_from_log(world) {
         return built;
@@ -91,7 +91,7 @@ fn rule_at_work(world: &World) -> Sentence {
         Advance::HeldBy { log_end: Some(known), .. } => {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
             let is = is.say(". The leader is waiting for ").then(waits_for(Some(known)));
-            is.say(" to confirm offset ").span(offset(known)).say(".")
+            is.say(" to confirm the record at offset ").span(offset(known)).say(".")
         }
         Advance::AtTheEnd => the_mark
             .say(" is ")
@@ -260,10 +260,7 @@ fn belief(world: &World, known: &LeaderKnown) -> Option<Sentence> {
     }
     let say = Sentence::new();
     let Some(leader) = known.usable() else {
-        return Some(match known.asks {
-            Asking::Asked(asked) => say.say("asks ").span(endpoint(asked.request.to)).say(" who leads"),
-            _ => say.say("asks who leads"),
-        });
+        return Some(say.say("checking who leads"));
     };
     let (current, leading) = world.leader()?;
     match (leader == current.id, known.epoch == leading.epoch) {
@@ -506,12 +503,13 @@ fn describe_compaction(tape: &Tape, view: &CompactionView, text: &mut String) {
 /// "4: ada +50, not committed".
 #[must_use]
 pub fn describe_cell(cell: &Cell) -> String {
+    let epoch = || cell.value.as_ref().map(|epoch| format!(" from producer epoch {epoch}")).unwrap_or_default();
     let what = match cell.kind {
         _ if cell.state == CellState::Lost => String::from("an acknowledged record"),
         CellKind::Record => key_and_value(cell.key.as_deref(), cell.value.as_deref()),
         CellKind::Tombstone => format!("tombstone for {}", cell.key.as_deref().unwrap_or("null")),
-        CellKind::CommitMarker => String::from("commit marker"),
-        CellKind::AbortMarker => String::from("abort marker"),
+        CellKind::CommitMarker => format!("commit marker{}", epoch()),
+        CellKind::AbortMarker => format!("abort marker{}", epoch()),
         CellKind::OtherControl => String::from("control record"),
         CellKind::Aborted => format!("aborted: {}", key_and_value(cell.key.as_deref(), cell.value.as_deref())),
         CellKind::EmptyBatch => String::from("empty batch"),

@@ -14,7 +14,7 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::MemberTurned { consumer, turn, member: is } => turned(member(consumer), *turn, is),
         EventKind::PartitionAssigned { consumer, unstable: true, .. } => {
-            member(consumer).say(" waits, because an open transaction may still change its starting offset.")
+            member(consumer).say(" waits, because its starting offset depends on a transaction that is still open.")
         }
         EventKind::PartitionAssigned { consumer, position, .. } => {
             member(consumer).say(" gets the partition, and reads it from offset ").span(offset(*position)).say(".")
@@ -58,8 +58,8 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
         MemberTurn::Joined => {
             who.say(" is in generation ").noun(Noun::Data, is.epoch).say(" and is waiting for its partitions.")
         }
-        MemberTurn::HasToJoin => who.say(" learns that the group is rebalancing. It will rejoin at its next poll."),
-        MemberTurn::FindsPartitions => who.say(" learns of new partitions. It will rejoin at its next poll."),
+        MemberTurn::HasToJoin => who.say(" learns that the group is rebalancing. It will rejoin on its next poll."),
+        MemberTurn::FindsPartitions => who.say(" learns of new partitions. It will rejoin on its next poll."),
         MemberTurn::HasToReconcile => who.say(" learns which partitions it will get."),
         MemberTurn::Settled => match is.owned.len() {
             0 => who.say(" gets no partitions."),

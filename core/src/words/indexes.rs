@@ -72,9 +72,9 @@ pub(super) fn then_index(wrong: &Wrong, recovery: Recovery) -> String {
             format!("The log had these offsets when the index was written, so its last records are lost. {again}")
         }
         Wrong::IndexLeadsNowhere { base, log_end } => format!(
-            "After a clean stop, a broker uses that entry to find the log end. It either fails to start, or thinks the \
-            log ends at offset {base} instead of {log_end} and reuses the offsets in between. Delete the .index file \
-            before starting the broker, and it will rebuild the index."
+            "After a clean shutdown, a broker uses that entry to find the log end. It either fails to start, or thinks \
+            the log ends at offset {base} instead of {log_end} and reuses the offsets in between. Delete the .index \
+            file before starting the broker, and it will rebuild the index."
         ),
         _ => String::new(),
     }
@@ -87,15 +87,15 @@ fn index_again(recovery: Recovery) -> String {
         Recovery::Metadata => "A node rebuilds the metadata log's indexes at every startup.".to_owned(),
         Recovery::Flushed { point } => format!(
             "The segment is closed and ends before the recovery point, {point}, so a broker keeps the index as it is, \
-            even after an unclean stop. {DELETE}"
+            even after an unclean shutdown. {DELETE}"
         ),
         Recovery::Closed => format!(
-            "The segment is closed, so a broker only rebuilds the index if an unclean stop left the \
+            "The segment is closed, so a broker only rebuilds the index if an unclean shutdown left the \
             segment partly unflushed. {DELETE}"
         ),
         Recovery::NoIndex => {
             "The .index file is missing, so a broker rebuilds both indexes the next time it starts.".to_owned()
         }
-        _ => format!("A broker rebuilds the index after an unclean stop. {DELETE}"),
+        _ => format!("A broker rebuilds the index after an unclean shutdown. {DELETE}"),
     }
 }

@@ -6,7 +6,7 @@ use crate::world::{Premise, Property, Violation};
 #[must_use]
 pub fn property_words(property: Property) -> &'static str {
     match property {
-        Property::MarkInsideLog => "the high watermark is between log start and log end",
+        Property::MarkInsideLog => "the high watermark is between the log start and the log end",
         Property::NoHoles => "each batch begins where the one before it ends",
         Property::OneLeaderAnEpoch => "one leader per epoch",
         Property::LogsAgree => "logs agree up to the lower of their high watermarks",

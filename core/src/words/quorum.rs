@@ -65,7 +65,7 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
         QuorumTurn::BecameFollower { leader } => {
             of(id).say(" follows ").span(endpoint(leader.into())).say(" in epoch ").noun(Noun::Data, epoch).say(".")
         }
-        QuorumTurn::Resigned => of(id).say(" has gone too long without hearing from a majority, so it steps down."),
+        QuorumTurn::Resigned => of(id).say(" has gone too long without hearing from a majority, so it resigns."),
         QuorumTurn::LostLeader => {
             of(id).say(" learns that its leader has resigned, and waits its turn to stand for election.")
         }
@@ -73,7 +73,7 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
         QuorumTurn::ToldOfResignation => of(id).say(" tells the others that it no longer leads."),
         QuorumTurn::HeardResignation => of(id).say(" learns that another controller knows about its resignation."),
         QuorumTurn::NotedFetch { from } => {
-            of(id).say(" notes how much of the metadata ").span(endpoint(from.into())).say(" has copied.")
+            of(id).say(" notes ").span(endpoint(from.into())).say("'s progress in copying the metadata.")
         }
         QuorumTurn::HeardLeader => of(id).say(" has heard from the quorum leader."),
     }

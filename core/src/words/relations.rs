@@ -94,7 +94,7 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
         ),
         Relation::Diverged { cut: Some((side, cut)), .. } => format!(
             "The two records at this offset are from different leader epochs. If {} were the follower, it would \
-            truncate its log at offset {cut}, where their epochs stop matching, and fetch from there.",
+            truncate its log at offset {cut}, where the logs' epochs stop matching, and fetch from there.",
             name(usize::from(*side), names)
         ),
         Relation::Diverged { epochs: [a, b], .. } if a != b => {
@@ -107,13 +107,13 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
             are from different partitions."
                 .to_owned()
         }
-        Relation::Thinned { lack, .. } => lacks(lack),
+        Relation::Thinned { lack, .. } => lacks("the missing records", lack),
         Relation::CleanedApart { lacks: [a, b] } => {
             format!(
                 "This is what replicas look like when they were compacted at different times. \
-                In A: {} In B: {}",
-                lacks(a),
-                lacks(b)
+                {} {}",
+                lacks("the records missing from A", a),
+                lacks("the records missing from B", b)
             )
         }
         Relation::OtherTopic => {
@@ -130,7 +130,7 @@ fn of(records: u64) -> String {
 }
 
 /// "Of these, 12 have a later record of the same key, 3 are from aborted transactions. That is what compaction does."
-fn lacks(lack: &Lack) -> String {
+fn lacks(records: &str, lack: &Lack) -> String {
     let parts = [
         (lack.superseded, "has a later record with the same key", "have a later record with the same key"),
         (lack.aborted, "is from an aborted transaction", "are from aborted transactions"),
@@ -151,5 +151,5 @@ fn lacks(lack: &Lack) -> String {
     let first =
         lack.first_unexplained.map_or_else(String::new, |offset| format!(" First unexplained: offset {offset}."));
     let verdict = if lack.unexplained == 0 { " That is what compaction does." } else { "" };
-    format!("Of the missing records, {}.{verdict}{first}", said.join("; "))
+    format!("Of {records}, {}.{verdict}{first}", said.join("; "))
 }

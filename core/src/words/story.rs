@@ -103,7 +103,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
             say.say("the log now keeps records after they are read. A commit only saves an offset.")
         }
         EventKind::StorageSet(StorageRule::DeleteOnAcknowledge) => {
-            say.say("from now on, a record is deleted for everyone once one reader commits it.")
+            say.say("from now on, a record is deleted for everyone as soon as one reader commits it.")
         }
         EventKind::LinkHeld { link } => say
             .say("messages from ")
@@ -326,7 +326,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(records(batch.names.len()))
             .say(" at the end of its log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
-            .say("."),
+            .say(if batch.batch.attributes.is_transactional() { ", as part of an open transaction." } else { "." }),
         EventKind::DuplicateFound { broker: id, records: names, base } => at(id)
             .say(" already has this batch, at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
@@ -399,7 +399,7 @@ fn parked(id: BrokerId, waiting: &Waiting) -> Sentence {
             .say(" reaches ")
             .span(offset(mark))
             .say("."),
-        Wants::Coordinator => waits.say(" has to wait until the coordinator has answered."),
+        Wants::Coordinator => waits.say(" has to wait while the broker checks its transaction with the coordinator."),
     }
 }
 
@@ -416,7 +416,7 @@ fn sent(message: &Message) -> Sentence {
             let asks = say.say(" asks ").span(to).say(" for records from offset ").span(offset(*from)).say(".");
             match (message.id.from, *from) {
                 (Endpoint::Broker(_), Offset::ZERO) => asks.say(" Its own log is still empty."),
-                (Endpoint::Broker(_), _) => asks.say(" That is also a receipt for all earlier records."),
+                (Endpoint::Broker(_), _) => asks.say(" This fetch is also a receipt for all earlier records."),
                 _ => asks,
             }
         }

@@ -138,8 +138,8 @@ pub(super) fn label(body: &Body) -> String {
         Body::WriteTxnMarkers { .. } => "commit marker".to_owned(),
         Body::WriteTxnMarkersResponse { .. } => "no marker".to_owned(),
         Body::TxnOffsetCommit { said, .. } => match said.offsets.as_slice() {
-            [(_, only)] => format!("add offset {only}"),
-            all => format!("add {} offsets", all.len()),
+            [(_, only)] => format!("consumer offset {only}"),
+            all => format!("{} consumer offsets", all.len()),
         },
         Body::TxnOffsetCommitResponse { answer: Err(error), .. } => in_words(error.name()),
         _ => String::new(),

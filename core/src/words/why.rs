@@ -307,7 +307,7 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
         Obstacle::FormerStart { broker: id, until } => say
             .say("the controller considers ")
             .span(broker(id))
-            .say(format!("'s previous process alive until {}, so its id is still taken.", at(until))),
+            .say(format!("'s previous process alive until {}, so the broker id is still taken.", at(until))),
         Obstacle::Busy { who, until } => of(who).say(format!(" will resume at {}.", at(until))),
         Obstacle::AwaitsNews(end) => of(end).say(" got an error, and is still waiting for new metadata."),
         Obstacle::Electing => say.say("the controllers are electing a leader among themselves."),

@@ -217,6 +217,9 @@ pub fn kinds() -> Frame {
     ];
     for (offset, kind) in kinds {
         drawn.cells[offset].kind = kind;
+        if matches!(kind, CellKind::CommitMarker | CellKind::AbortMarker) {
+            drawn.cells[offset].value = Some("12".to_owned());
+        }
     }
     for cell in &mut drawn.cells[..2] {
         cell.state = CellState::BelowLogStart;

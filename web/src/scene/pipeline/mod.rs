@@ -72,11 +72,11 @@ pub(super) fn Pipeline(lab: Lab) -> impl IntoView {
             <button class="button primary" type="button" on:click=search>
                 {move || if is_searching.get() { words::SEARCHING } else { words::SEARCH }}
             </button>
-            <p class="note">{words::PROMISES}</p>
+            <p class="note">{words::PROMISES} " " {words::NOTE}</p>
             <div role="status" aria-busy=move || is_searching.get().to_string()>
                 {move || rows.with(|rows| matrix(watch, rows))}
             </div>
-            <p class="note">{words::NOTE} " " {words::NOT_MODELLED}</p>
+            <p class="note">{words::NOT_MODELLED}</p>
         </div>
     }
 }

@@ -133,7 +133,9 @@ fn result(
     let said = Callback::new(move |()| {
         let first = if was_shown.get() { words::WAS_SHOWN.to_owned() } else { solved_in() };
         let said = match gone.get().map(|way| ways_told.get(way).unwrap_or(&above)) {
-            Some(told) => view! { <p class="outcome-first">{first}</p><p>{spans(told)}</p> }.into_any(),
+            Some(told) => {
+                view! { <p class="outcome-first">{first}</p><p class="outcome-more">{spans(told)}</p> }.into_any()
+            }
             None => view! { <p class="note">{words::LET_IT_END}</p> }.into_any(),
         };
         Some(view! { <div aria-hidden="true">{said}</div> }.into_any())

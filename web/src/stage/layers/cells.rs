@@ -61,9 +61,9 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
             let strike = format!("M2 2L{right} {bottom}M{right} 2L2 {bottom}");
             record(shape, tape, cell, area, layout).path(strike, "aborted-strike")
         }
-        CellKind::CommitMarker => marker(shape, "C", area),
-        CellKind::AbortMarker => marker(shape, "A", area),
-        CellKind::OtherControl => marker(shape, "·", area),
+        CellKind::CommitMarker => marker(shape, "C", cell.value.as_deref(), area),
+        CellKind::AbortMarker => marker(shape, "A", cell.value.as_deref(), area),
+        CellKind::OtherControl => marker(shape, "·", None, area),
         CellKind::EmptyBatch => shape.rect(inset(area), RADIUS, "cell-outline"),
         CellKind::Gap => shape.rect(inset(area), RADIUS, "cell-gap"),
     }
@@ -143,21 +143,20 @@ fn tombstone(shape: Shape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape 
     key_text(shape, cell, area, layout)
 }
 
-/// A narrow diamond with a letter: a transaction's end, not a record.
-fn marker(shape: Shape, letter: &str, area: Bounds) -> Shape {
-    let (middle_x, middle_y) = (area.width / 2.0, area.height / 2.0);
-    let (half_width, half_height) = (14, n(area.height / 2.0 - 2.0));
+/// A diamond with a letter: a transaction's end, not a record. Its producer epoch is under it, where that is known.
+fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shape {
+    const EPOCH_PX: f64 = 13.0;
+    let height = if epoch.is_some() { area.height - EPOCH_PX } else { area.height };
+    let (middle_x, half_width, half_height) = (area.width / 2.0, 14, n(height / 2.0 - 2.0));
     let diamond = format!(
         "M{} 2l{half_width} {half_height}l-{half_width} {half_height}l-{half_width} -{half_height}z",
         n(middle_x)
     );
-    shape.path(diamond, "marker-diamond").text(Line {
-        at: point(middle_x, middle_y + 4.5),
-        anchor: Anchor::Middle,
-        style: TextStyle::SmallBold,
-        class: "marker-letter",
-        text: letter.to_owned(),
-    })
+    let line =
+        |y, style, text| Line { at: point(middle_x, y), anchor: Anchor::Middle, style, class: "marker-letter", text };
+    let epoch = epoch.map(|epoch| line(area.height - 2.0, TextStyle::Small, format!("ep.{epoch}")));
+    let letter = line(height / 2.0 + 4.5, TextStyle::SmallBold, letter.to_owned());
+    epoch.into_iter().fold(shape.path(diamond, "marker-diamond").text(letter), Shape::text)
 }
 
 fn lost(shape: Shape, area: Bounds) -> Shape {

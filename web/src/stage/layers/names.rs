@@ -16,7 +16,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     if let Some(set) = in_sync_set(frame) {
         let said = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
         // While the set changes there may be no room for its floor beside the tapes; the label has it.
-        let room = layout.metrics.tape_x - bracket_x(layout);
+        let room = layout.metrics.tape_x - bracket_x(layout) - 2.0;
         let fits = |words: &&String| layout.size == SizeClass::Phone || text::width_px(words, TextStyle::Small) <= room;
         let tight = said.replacen(&set, &set.replace(", ", ","), 1);
         let words = [&said, &tight].into_iter().find(fits).unwrap_or(&set);
@@ -214,7 +214,7 @@ fn bracket(words: &str, said: &str, frame: &Frame, layout: &Layout) -> Option<Sh
     };
     if is_phone {
         // Without a box, it would read as part of the first broker's line.
-        let tag = Bounds { x: left - 3.5, y: words_at.y - 12.5, width: width + 7.0, height: 16.0 };
+        let tag = Bounds { x: left - 3.5, y: words_at.y - 12.5, width: width + 7.0, height: 17.0 };
         shape = shape.rect(tag, 3.0, "isr-tag");
     }
     let shape = shape.text(Line { anchor, ..line(words_at, TextStyle::Small, "isr-words", words.to_owned()) });

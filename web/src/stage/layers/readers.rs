@@ -161,7 +161,7 @@ fn wordings(place: &Place) -> Vec<String> {
     match (place.at.is_empty(), place.committed.is_empty()) {
         (false, true) => vec![format!("{at} at {offset}"), at],
         // The members of a group share one committed offset, whoever of them has committed it.
-        (true, false) if place.committed.len() > 1 => vec![format!("committed {offset}"), committed],
+        (true, false) if place.committed.len() > 1 => vec![format!("committed {offset}"), "group".to_owned()],
         (true, false) => vec![format!("{committed} committed {offset}"), committed],
         (false, false) if place.at == place.committed => {
             vec![format!("{at} at {offset}, committed"), format!("{at} at {offset}"), at]
