@@ -203,7 +203,7 @@ fn why_not_names_the_condition_and_who_touched_it() {
     let promised = at_mark(&run, "promised");
     let explanation = explain(&promised, unread(0));
     let touched = explanation.last_touch.and_then(|id| run.event(id.0 as usize)).map(|event| story(event).to_string());
-    assert_eq!(touched.as_deref(), Some("Broker 1 now knows that broker 2 has no records yet."));
+    assert_eq!(touched.as_deref(), Some("Broker 1 learns that broker 2 has no records yet."));
     assert_eq!(explain(&promised, unread(1)).reason, Reason::BeyondLogEnd(Offset(1)));
     assert_eq!(explain(run.end(), Question::MarkStands).reason, Reason::AllCommitted);
     let reader = ConsumerIndex(1);

@@ -71,7 +71,7 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: a
               1: b
-              2: commit marker of producer epoch 1
+              2: commit marker from producer epoch 1
               consumer c1's position: 3
               consumer c2's position: 3
         "#]],
@@ -100,7 +100,7 @@ fn a_zombie_is_refused() {
               1602 Producer p2 now has to abort its transaction: INVALID_PRODUCER_EPOCH.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: aborted: a
-              1: abort marker of producer epoch 1
+              1: abort marker from producer epoch 1
               consumer c1's position: 2
               consumer c2's position: 2
         "#]],
@@ -125,7 +125,7 @@ fn what_takes_too_long_is_aborted() {
             Partition 0, led by broker 1: offsets 0 to 2, high watermark 3.
               0: aborted: a
               1: b
-              2: abort marker of producer epoch 1
+              2: abort marker from producer epoch 1
               consumer c1's position: 3
               consumer c2's position: 3
         "#]],
@@ -154,7 +154,7 @@ fn what_was_decided_outlasts_its_coordinator() {
              10132 Broker 3 notes that x1's transaction is over. Every partition has its marker.
             Partition 0, led by broker 1: offsets 0 and 1, high watermark 2.
               0: a
-              1: commit marker of producer epoch 1
+              1: commit marker from producer epoch 1
               consumer c1's position: 2
         "#]],
     );

@@ -106,7 +106,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
     assert.match(answer.said, /^Right, it’s brokers 1 and 2\./);
-    assert.match(answer.said, /The deciding event came at [\d.]+ s\.\s+Controller k1 fences broker 3\./);
+    assert.match(answer.said, /The deciding event came at [\d.]+ s:\s+Controller k1 fences broker 3\./);
     await closeClean(page);
   });
 
@@ -153,7 +153,7 @@ describe("a question about what comes of a record", () => {
     const { said, right } = await told(page);
     assert.ok(!right);
     assert.match(said, /^No, it is acknowledged/);
-    assert.match(said, /The deciding event came earlier, at [\d.]+ s\.\s+Broker 1 learns that it is now the only/);
+    assert.match(said, /The deciding event came earlier, at [\d.]+ s:\s+Broker 1 learns that it is now the only/);
     await closeClean(page);
   });
 
@@ -213,7 +213,7 @@ describe("the question of the second beat's mark", () => {
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
     else assert.match(said, new RegExp(`No, it’s ${leader}.\\s+You said ${answer}`));
-    assert.match(said, /The deciding event came at [\d.]+ s\.\s+Broker 1 moves the high watermark/);
+    assert.match(said, /The deciding event came at [\d.]+ s:\s+Broker 1 moves the high watermark/);
   }
 
   test("rightly, with the mouse", async () => {

@@ -52,9 +52,9 @@ describe("a challenge", () => {
     await page.getByRole("button", { name: /^Hint 3 of 3/ }).click();
     assert.equal(await page.locator(".hints li:visible").count(), 3);
     await page.getByRole("button", { name: "Show a solution" }).click();
-    await page.getByText("That is one solution.").waitFor({ timeout: 20_000 });
+    await page.locator(".verdict").getByText("That is one solution.").waitFor({ timeout: 20_000 });
     await page.getByRole("button", { name: "Start over" }).click();
-    await page.getByText("That is one solution.").waitFor({ state: "detached" });
+    await page.locator(".verdict").getByText("That is one solution.").waitFor({ state: "detached" });
     assert.equal(await page.getByText("You have solved this before.").count(), 0);
     await closeClean(page);
   });

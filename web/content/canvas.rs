@@ -101,7 +101,7 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
         (Knob::UncleanElections, _) => either("unclean elections", "clean elections"),
         (Knob::Cleanup, _) => format!("cleanup: {label}"),
         (Knob::Retention, _) => format!("retention: {label}"),
-        (Knob::DeleteRetention, _) => format!("keep tombstones {label}"),
+        (Knob::DeleteRetention, _) => format!("keep tombstones for {label}"),
         (Knob::Brokers, _) => so_many("broker"),
         (Knob::BrokerSize, _) => format!("{label} machines"),
         (Knob::Zones, _) => so_many("zone"),

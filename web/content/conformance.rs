@@ -2,8 +2,8 @@
 
 pub(crate) const LINK: &str = "compares with real Kafka";
 pub(crate) const HEADING: &str = "Compared with real Kafka";
-pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked Kafka the same questions. Here is \
-    every answer we compared, and how to repeat the comparison.";
+pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked both the lab and Kafka the same \
+    questions. Here is every answer we compared, and how to repeat the comparison.";
 
 pub(super) const STORIES: &str = "The same scenarios, on a real cluster";
 /// Before and behind the version, before and behind the date.

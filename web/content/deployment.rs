@@ -30,7 +30,7 @@ pub(super) const WATCH: &str = "Watch";
 pub(super) const NOTE: &str = "In each picture, a row is a partition, and the colours show which consumer reads it. \
     Red means it has no reader. The time without a reader is summed across all partitions.";
 pub(super) const NOT_MODELLED: &str = "A busy consumer only joins a rebalance at its next poll, so the longer it \
-    works, the longer partitions wait. With the new protocol, nobody waits for the others. But a consumer only learns \
+    works, the longer partitions wait. With the new protocol, members don't wait for each other, but each only learns \
     its assignment from its next heartbeat, sent every 5 s. So with fast processing or quick restarts, the classic \
     protocol can do better. It also handles a quick restart with just one rebalance. \
     Consumers commit every 5 s and when they are stopped cleanly, so after a kill, 2.5 s of work is redone on average.";

@@ -15,7 +15,7 @@ pub(super) const LOSS: &str = "Nothing lost";
 pub(super) const TORN: &str = "Offset matches results";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
-pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result.";
+pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result that counts.";
 pub(super) const IS_TORN: &str = "a result counts, but the committed offset isn't past its order.";
 pub(super) const IS_DIRTY: &str = "a read_committed consumer has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
@@ -35,7 +35,8 @@ pub(super) const END_TWICE: &str = "A connection broke, so the request to end a 
     that arrives late can end the next transaction before it is complete.";
 pub(super) const OFFSET_TWICE: &str = "A connection broke, so an offset was sent again. The copy that arrives late \
     can join the next transaction and overwrite its newer offset.";
-pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on.";
+pub(super) const RESTARTED: &str = "A new instance took over the transactional id, but the old one carried on. \
+    Either one can then commit or abort what the other has written.";
 pub(super) const REASSIGNED: &str = "The partition went to another member, but its previous owner carried on. \
     Both can write results and offsets, and the offset written last wins.";
 

@@ -61,8 +61,8 @@ pub(super) const BESIDE: [(&str, &str); 6] = [
     ("leader-epoch-checkpoint", "the list of leader epochs"),
     ("partition.metadata", "the file that stores the topic's id"),
 ];
-pub(super) const NO_SEGMENT: &str = "None of these files is a segment. Choose a partition\u{2019}s folder. It has \
-    files like 00000000000000000000.log in it.";
+pub(super) const NO_SEGMENT: &str = "None of these files is a segment. Choose a partition\u{2019}s folder. It \
+    should contain files like 00000000000000000000.log.";
 pub(super) const NO_FILES: &str = "There were no files in what you dropped.";
 pub(super) const PARTITIONS: &str = "partitions found. Show";
 pub(super) const COMPARED_WITH: &str = "compared with";

@@ -214,8 +214,7 @@ pub(crate) mod practice {
 pub(crate) mod sandbox {
     pub(crate) const HEADING: &str = "Sandbox";
     pub(crate) const BACK: &str = "Reset";
-    pub(crate) const LEAD: &str =
-        "A cluster of your own. Use buttons or commands to do anything that you've seen in a scene.";
+    pub(crate) const LEAD: &str = "A cluster of your own. Use buttons or commands to try anything from the scenes.";
     pub(crate) const TEXT: [&str; 3] = [
         "Open \u{201c}Change something here\u{201d} below the picture. Every change starts a new run, and you can \
             always undo it. To deliver messages yourself, type \u{201c}schedule hand\u{201d}.",

@@ -290,12 +290,12 @@ mod tests {
         let said = said(&format!("{START}wait 700\n"), &more);
         let expected = expect_test::expect![[r#"
             [
-                "broker 1: offset 1: nothing | b 2",
-                "broker 1: high watermark: 1 | 2",
-                "broker 1: log end offset: 1 | 2",
-                "broker 2: offset 1: nothing | b 2",
-                "broker 2: high watermark: 1 | 2",
-                "broker 2: log end offset: 1 | 2",
+                "broker 1, offset 1: nothing | b 2",
+                "broker 1, high watermark: 1 | 2",
+                "broker 1, log end offset: 1 | 2",
+                "broker 2, offset 1: nothing | b 2",
+                "broker 2, high watermark: 1 | 2",
+                "broker 2, log end offset: 1 | 2",
             ]
         "#]];
         expected.assert_debug_eq(&said);

@@ -361,13 +361,13 @@ mod tests {
             10 ms later, at 0.010 s:
               Broker 1 writes 1 record at the end of its log, at offset 0.
               Producer p1 has to wait. With acks=all, it gets its reply once the high watermark reaches 1.
-              Broker 1 now knows that broker 2 has no records yet.
+              Broker 1 learns that broker 2 has no records yet.
               1 record + high watermark: broker 1 to broker 2, sent at 0.010 s, arrives at 0.020 s.
             10 ms later, at 0.020 s:
               Broker 2 adds 1 record from the leader to its copy of the log, at offset 0.
               fetch offset 1: broker 2 to broker 1, sent at 0.020 s, arrives at 0.030 s.
             10 ms later, at 0.030 s:
-              Broker 1 now knows that broker 2 has everything before offset 1.
+              Broker 1 learns that broker 2 has everything before offset 1.
               Broker 1 moves the high watermark to 1, the smallest of the log end offsets (1, 1).
               stored at 0: broker 1 to producer p1, sent at 0.030 s, arrives at 0.040 s.
             10 ms later, at 0.040 s:

@@ -46,14 +46,14 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
     let words = match wrong {
         Wrong::BadFile { then, starts_without, .. } => return then_bad(*then, *starts_without),
         Wrong::NoSegments { had_records: true } => {
-            "The other files show that the partition had records. A broker recreates it empty. Backups \
-            and git often leave out files that end in .log."
+            "The other files show that the partition had records. A broker creates an empty .log file. \
+            Backups and git often leave out files that end in .log."
         }
         Wrong::NoSegments { had_records: false } => "A broker creates an empty .log file.",
         Wrong::NoTopicId => {
             "A KRaft broker treats the folder as a stray. It adds -stray to the name and creates an empty folder, \
-            which it can only fill from another replica. Write the file before the broker starts: `version: 0`, and on \
-            a second line `topic_id: ` with the id that `kafka-topics.sh --describe` shows."
+            which it can only fill from another replica. Create the file before the broker starts. Its first line is \
+            `version: 0`, and its second is `topic_id: ` followed by the id from `kafka-topics.sh --describe`."
         }
         Wrong::NoEpochs => {
             "A broker still starts. Until there is a new leader epoch, replicas compare their logs by high \
@@ -79,8 +79,9 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
             recovery-point-offset-checkpoint."
         }
         Wrong::FoldersLost { .. } => {
-            "This broker has lost these replicas and their records. A deleted topic would no longer be in this file. \
-            The broker recreates the replicas empty, and fetches their records from other replicas if there are any."
+            "This broker has lost these replicas and their records. If their topic had been deleted, the checkpoints \
+            wouldn't list them. The broker recreates the replicas empty, and fetches their records from other \
+            replicas if there are any."
         }
         Wrong::NoMetadataSnapshot { .. } => "A node can't start with the folder in this state.",
         Wrong::SnapshotLacks(_) => "A node can't start because of this snapshot.",

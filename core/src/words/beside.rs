@@ -86,12 +86,12 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         }
         Wrong::Unread(_) => "The lab skipped it and read the rest of the folder.",
         Wrong::EpochDiffers { .. } => {
-            "A leader uses the checkpoint to tell a follower where an epoch ends, so the follower would truncate its \
-            log at the wrong offset."
+            "A leader uses the checkpoint to tell a follower where an epoch ends. With this checkpoint, the follower \
+            would truncate its log at the wrong offset."
         }
         Wrong::OpenTransaction { .. } => {
             "Consumers with isolation.level=read_committed stop at the transaction's first offset, even if more \
-            records follow, and so does the log cleaner. The coordinator aborts a transaction after \
+            records follow. The log cleaner also stops there. The coordinator aborts a transaction after \
             transaction.timeout.ms. One that stays open much longer is hanging, and has to be aborted by hand."
         }
         Wrong::AbortNotListed { .. } => {
@@ -110,7 +110,7 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         Wrong::EmptyBetween => {
             "Compaction may have emptied this segment and kept the file. If the log isn't compacted, records were lost."
         }
-        Wrong::NoLog => "The .log file was lost or wasn't selected. A broker deletes such an index at startup.",
+        Wrong::NoLog => "The .log file was lost or wasn't selected. A broker deletes orphaned indexes at startup.",
         Wrong::LogEndsBefore { .. } => {
             "The end of the log was lost or truncated. A new leader or an unclean shutdown can cause a truncation like \
             this. You also see this if the files were copied while the broker was running."

@@ -64,7 +64,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
         EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
-            .say(" sets a timer to check for lagging replicas again at ")
+            .say(" has done its periodic checks, and won't look for lagging replicas again until ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {
@@ -170,7 +170,7 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
         EventKind::MetadataRequestParked { controller, waiting } => {
             let waits = of((*controller).into()).say(" keeps ").span(endpoint(waiting.request.from)).say(" waiting");
             waits.say(match waiting.wants {
-                MetadataWants::Records { .. } | MetadataWants::Voter { .. } => ", because it has no new metadata yet.",
+                MetadataWants::Records { .. } | MetadataWants::Voter { .. } => " until there is new metadata.",
                 MetadataWants::Commit { .. } => " until a majority of the controllers have this change.",
             })
         }

@@ -161,7 +161,7 @@ fn then(wrong: &Wrong, recovery: Recovery) -> String {
     let words = match wrong {
         Wrong::Empty => "That is normal for a new segment.",
         Wrong::UnknownMagic { .. } => {
-            "The CRC does not cover this byte, so the rest may be intact. No consumer can read the batch. A \
+            "The CRC does not cover this byte, so the rest may be intact, but no consumer can read the batch. A \
             broker keeps it and moves on to the next batch."
         }
         Wrong::OldMagic { .. } => "Kafka 4 still reads them from disk, but only writes magic 2.",
@@ -197,8 +197,8 @@ fn then_unindexable(recovery: Recovery) -> &'static str {
         }
         _ => {
             "A broker that finds no .index file tries to build one and fails to start. If the file exists, the broker \
-            trusts it after a clean shutdown. After an unclean shutdown, it empties this segment and deletes all later \
-            ones."
+            trusts it after a clean shutdown. After an unclean shutdown, the broker empties this segment and deletes \
+            all later ones."
         }
     }
 }

@@ -54,7 +54,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::LostUnderAll => say("records acknowledged with acks=all that the leader doesn't have"),
         Quantity::Failed => say("records that producers gave up on"),
         Quantity::Fate(id) => say("what happened to ").span(writer(*id)).say("'s last record"),
-        Quantity::FewestCopies => say("fewest replicas that had a record when it was acknowledged with acks=all"),
+        Quantity::FewestCopies => say("fewest copies of any record when it was acknowledged with acks=all"),
         Quantity::HeldUnread => say("records that every replica has but no consumer can read"),
         Quantity::Waiting(id) => Sentence::new().span(writer(*id)).say("'s unanswered requests"),
         Quantity::InSync => say("in-sync replicas"),
@@ -85,7 +85,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
             same.say(" have the same records")
         }
         Quantity::Partition(id) => say("partition of ").span(writer(*id)).say("'s last record"),
-        Quantity::End(id) => say("end of partition ").noun(Noun::Data, id),
+        Quantity::End(id) => say("log end offset of partition ").noun(Noun::Data, id),
         Quantity::Newest(id) => say("latest offset in partition ").noun(Noun::Data, id),
         Quantity::Lag(id) => say("records that ").span(reader(*id)).say(" still has to read"),
         Quantity::Homes(key) => say("partitions with ").noun(Noun::Data, key).say("'s records"),

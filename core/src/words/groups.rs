@@ -45,7 +45,7 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
                 GroupId::Alone(consumer) => says.span(endpoint((*consumer).into())),
                 GroupId::Named(group) => says.say("group ").noun(Noun::Data, group),
             };
-            says.say(", because nobody has used it for 7 days.")
+            says.say(", because the offset hasn't been used for 7 days.")
         }
         _ => return None,
     })

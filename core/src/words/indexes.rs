@@ -69,7 +69,7 @@ pub(super) fn then_index(wrong: &Wrong, recovery: Recovery) -> String {
             last entry. {again}"
         ),
         Wrong::IndexBeyond { .. } => {
-            format!("The log had these offsets when the index was written, so its last records are lost. {again}")
+            format!("The log was longer when the index was written, so its last records are lost. {again}")
         }
         Wrong::IndexLeadsNowhere { base, log_end } => format!(
             "After a clean shutdown, a broker uses that entry to find the log end. It either fails to start, or thinks \
@@ -82,7 +82,7 @@ pub(super) fn then_index(wrong: &Wrong, recovery: Recovery) -> String {
 
 /// Whether a broker builds a segment's indexes again by itself, and how to have it do so.
 fn index_again(recovery: Recovery) -> String {
-    const DELETE: &str = "Delete the .index file while the broker is stopped, and it will rebuild both indexes.";
+    const DELETE: &str = "Stop the broker and delete the .index file. Both indexes are rebuilt at startup.";
     match recovery {
         Recovery::Metadata => "A node rebuilds the metadata log's indexes at every startup.".to_owned(),
         Recovery::Flushed { point } => format!(

@@ -38,7 +38,7 @@ pub fn premise_words(premise: Premise) -> &'static str {
         Premise::KafkasCommitRule => "a different commit rule",
         Premise::KafkasTruncation => "a different truncation rule",
         Premise::KeptRecords => "records deleted once read",
-        Premise::NoReignMissed => "a leader that missed a change of leader or of replicas",
+        Premise::NoReignMissed => "a leader that missed an election or a reassignment",
         Premise::MinInSyncHeard => "a leader that didn't know min.insync.replicas had been raised",
         Premise::ElrOfReplicas => "an eligible leader that had lost its replica",
     }

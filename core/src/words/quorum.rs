@@ -28,7 +28,7 @@ pub(super) fn in_quorum(kind: &EventKind) -> Option<Sentence> {
             .say(records(usize::try_from(from.0 - to.0).unwrap_or(0)))
             .say(", starting at offset ")
             .span(offset(*to))
-            .say(". The active controller has different records there, and the dropped ones were never committed."),
+            .say(". The active controller's log differs there, but nothing committed is lost."),
         EventKind::MetadataMarkLearned { controller, to } => {
             of(*controller).say(" learns that the metadata before offset ").span(offset(*to)).say(" is committed.")
         }
@@ -71,7 +71,7 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
         }
         QuorumTurn::Reminded => of(id).say(" announces its leadership again to controllers that aren't fetching."),
         QuorumTurn::ToldOfResignation => of(id).say(" tells the others that it no longer leads."),
-        QuorumTurn::HeardResignation => of(id).say(" learns that another controller knows about its resignation."),
+        QuorumTurn::HeardResignation => of(id).say(" learns that another controller has received its resignation."),
         QuorumTurn::NotedFetch { from } => {
             of(id).say(" notes ").span(endpoint(from.into())).say("'s progress in copying the metadata.")
         }

@@ -17,7 +17,7 @@ pub fn refused(refusal: Refusal) -> String {
         }
         Refusal::NoSuchTopic(name) => format!("there is no topic {name}; `topic {name} partitions=3` creates it"),
         Refusal::TooFewBrokers(there) => {
-            format!("each replica needs its own broker, and the cluster only has {there}; ask for fewer replicas")
+            format!("each replica needs its own broker, but the cluster only has {there}; ask for fewer replicas")
         }
         Refusal::AllFenced => {
             String::from("all brokers are fenced, so none could lead the new partitions; bring one back first")
@@ -65,7 +65,7 @@ pub fn refused(refusal: Refusal) -> String {
             format!("broker {id} doesn't know which leader to fetch from yet; it will find out from the metadata")
         }
         Refusal::CannotKeep { flushed, log_end } => {
-            format!("`keep` must be between {flushed}, where the flushed records end, and the log end, {log_end}")
+            format!("`keep` must be between offsets {flushed} (end of the flushed records) and {log_end} (log end)")
         }
         Refusal::IsRegistered(id) => format!("broker {id} is already registered; it only registers when it starts"),
         Refusal::NothingToElect => String::from(

@@ -69,7 +69,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
         }) => say.noun(Noun::Data, brokers).say(" brokers start. The topic has ").noun(Noun::Data, several).say(
             match replication_factor {
                 1 => String::from(" partitions. There is one copy of each."),
-                copies => format!(" partitions. There are {copies} copies of each, and the brokers share leadership."),
+                copies => format!(" partitions. There are {copies} copies of each, and the leaders are spread out."),
             },
         ),
         EventKind::ClusterStarted(ClusterSettings { brokers, replication_factor, .. }) => {
@@ -338,7 +338,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
         EventKind::FollowerNoted { leader, follower, log_end, .. } => {
-            let knows = at(leader).say(" now knows that ").span(broker(*follower));
+            let knows = at(leader).say(" learns that ").span(broker(*follower));
             match *log_end {
                 Offset::ZERO => knows.say(" has no records yet."),
                 end => knows.say(" has everything before offset ").span(offset(end)).say("."),
@@ -349,7 +349,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             let listed: Vec<String> = ends.iter().map(|(_, end)| end.to_string()).collect();
             let moves = at(id).say(" moves the ").span(high_watermark()).say(" to ").span(offset(*to));
             match listed.as_slice() {
-                [_] => moves.say(", the end of its own log. No other replica counts."),
+                [_] => moves.say(", the end of its own log. It doesn't have to wait for another replica."),
                 ends if smallest == Some(*to) => {
                     moves.say(format!(", the smallest of the log end offsets ({}).", ends.join(", ")))
                 }
@@ -446,11 +446,11 @@ fn sent(message: &Message) -> Sentence {
             answers.span(high_watermark()).say(", ").span(offset(fetched.high_watermark)).say(".")
         }
         Body::ProduceResponse { answer: Err(code @ ErrorCode::RequestTimedOut), .. } => {
-            let stops = say.say(" stops waiting for the other replicas, and answers ");
+            let stops = say.say(" stops waiting for the other replicas, and replies to ");
             stops.span(to).say(" with ").span(error(*code)).say(".")
         }
         Body::ProduceResponse { answer: Err(code), .. } | Body::FetchResponse { answer: Err(code), .. } => {
-            say.say(" answers ").span(to).say(" with ").span(error(*code)).say(".")
+            say.say(" replies to ").span(to).say(" with ").span(error(*code)).say(".")
         }
         Body::OffsetCommitResponse { answer: Ok(_), .. } => say.say(" confirms ").span(to).say("'s commit."),
         Body::OffsetCommitResponse { answer: Err(code), .. } => {

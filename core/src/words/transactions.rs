@@ -15,6 +15,11 @@ pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
         EventKind::ProducerTurned { producer, transacting, .. } => {
             turned(Sentence::new().span(endpoint((*producer).into())), transacting)
         }
+        // Its state is the same as before, so nothing is decided here.
+        EventKind::TransactionTurned { broker: id, id: transactional_id, news: false, .. } => {
+            let updates = Sentence::new().span(broker(*id)).say(" updates what it knows about ");
+            updates.noun(Noun::Data, transactional_id).say("'s transaction.")
+        }
         EventKind::TransactionTurned { broker: id, id: transactional_id, coordinated, .. } => {
             coordinated_turned(Sentence::new().span(broker(*id)), &transactional_id.to_string(), coordinated)
         }

@@ -1,6 +1,6 @@
 //! Why something has not happened, as sentences: the condition, what stands in the way, what would have to happen.
 
-use super::names::{broker, capital, endpoint, high_watermark, list_of, offset, partition_name};
+use super::names::{broker, capital, endpoint, high_watermark, offset, partition_name};
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::command::Link;
@@ -200,7 +200,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
             .say(". So far it has reached offset ")
             .span(offset(*end))
             .say("."),
-        Reason::HeartbeatDue(id) => it(*id).say(" is ready. Its next heartbeat will tell the controller."),
+        Reason::HeartbeatDue(id) => it(*id).say(" is ready. It will tell the controller so in its next heartbeat."),
         Reason::LeaderNotThere(id) => {
             say.say("according to the metadata, ").span(broker(*id)).say(" is the leader, but it isn't running.")
         }
@@ -210,9 +210,9 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
             .noun(Noun::Data, one_of(would_do))
             .say("."),
         Reason::NobodyCertain { must_return } => say
-            .say("every broker that had all committed records has died, and may have lost some of them. Once ")
+            .say("every broker that had all the committed records has crashed, and may have lost some of them. Once ")
             .say(if must_return.len() == 1 { "broker " } else { "brokers " })
-            .noun(Noun::Data, list_of(must_return))
+            .noun(Noun::Data, must_return.iter().map(ToString::to_string).collect::<Vec<_>>().join(" and "))
             .say(if must_return.len() == 1 { " is back" } else { " are back" })
             .say(", the last known leader will take over with whatever it has."),
         _ => return None,
@@ -301,7 +301,7 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
             MessageKind::BrokerRegistration => " hasn't tried to register yet.",
             MessageKind::BrokerHeartbeat => " hasn't sent its next heartbeat yet.",
             MessageKind::FetchMetadata => " hasn't fetched the latest metadata yet.",
-            MessageKind::AlterPartition => " hasn't asked the controller again.",
+            MessageKind::AlterPartition => " hasn't retried its request to the controller yet.",
             _ => " hasn't sent its request yet.",
         }),
         Obstacle::FormerStart { broker: id, until } => say

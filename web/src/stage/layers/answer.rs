@@ -4,7 +4,6 @@
 use kafka_lab::frame::{Frame, GroupLane, Tape, TapeId};
 use kafka_lab::goal::Fate;
 use kafka_lab::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
-use kafka_lab::words;
 
 use super::marks::{self, Flag, Flies};
 use super::{n, names, readers_over_time, tables, tape_key};
@@ -49,25 +48,16 @@ fn in_table(answer: &Answer, consumer: ConsumerIndex, key: &str, frame: &Frame, 
     Some(shape.target(Subject::Table(consumer), labels::answer(answer), area))
 }
 
-/// A frame around the producer's name, and the word that was chosen under it. The name itself is what is clicked.
+/// A frame around the producer's name, once an answer is chosen. The name itself is what is clicked.
 fn of_record(answer: &Answer, producer: ProducerIndex, layout: &Layout) -> Option<Shape> {
     let row = layout.actors.iter().find(|row| row.id == producer.into())?;
     let named = labels::endpoint(row.id);
     let width = text::width_px(&named, TextStyle::Bold);
     let area = Bounds { x: -5.0, y: -15.0, width: width + 10.0, height: 21.0 };
     let at = point(layout.metrics.name_x, row.top + 17.0);
-    let chosen = Fate::ALL.into_iter().find(|fate| fate.number() == answer.candidate)?;
-    let shape = Shape::new(format!("{KEY}/{producer}"), at, "answer-name").fixed().rect(area, 4.0, "answer-outline");
-    Some(match layout.size {
-        SizeClass::Phone => shape,
-        _ => shape.text(Line {
-            at: point(0.0, 17.0),
-            anchor: Anchor::Start,
-            style: TextStyle::SmallBold,
-            class: "answer-words",
-            text: words::fate(chosen).to_owned(),
-        }),
-    })
+    let is_chosen = Fate::ALL.into_iter().any(|fate| fate.number() == answer.candidate);
+    let shape = Shape::new(format!("{KEY}/{producer}"), at, "answer-name").fixed();
+    is_chosen.then(|| shape.rect(area, 4.0, "answer-outline"))
 }
 
 /// A frame around the name of the member that the answer names.
