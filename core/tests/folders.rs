@@ -267,8 +267,8 @@ fn the_recovery_point_says_what_becomes_of_a_closed_segment() {
         assert!(then.contains(words), "{point:?} {name}: {then}");
     };
     says(None, closed, "if an unclean shutdown left it partly unflushed");
-    says(Some("txn 0 28"), closed, "fully flushed segment before the recovery point, 28");
-    says(Some("txn 0 27"), closed, "the recovery point, 27, and may not be fully flushed");
+    says(Some("txn 0 28"), closed, "fully flushed segment before the recovery point (offset 28)");
+    says(Some("txn 0 27"), closed, "the recovery point (offset 27) and may not be fully flushed");
     says(Some("txn 0 38"), "00000000000000000028.log", "truncates the log here");
     // Of a partition that it does not name nothing was flushed, for all that the broker knows.
     assert_eq!(told(Some("other 0 28"), closed).0, Some(Offset(0)));

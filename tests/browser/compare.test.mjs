@@ -42,7 +42,7 @@ test("the key C goes into comparing and out of it, and the run stays where it wa
   const before = await page.locator(".stage-words").textContent();
   await page.keyboard.press("c");
   await twice(page);
-  assert.match(await text(page, ".compare-first"), /^(First d|D)ifference at \d+\.\d{3} s\. A.*: .+ B.*: .+/);
+  assert.match(await text(page, ".compare-first"), /^Difference at \d+\.\d{3} s\. Only in B: Producer p1's program/);
   assert.match(await place(page), /^\d+\.\d{3} s · events \d+ \| \d+/);
   assert.equal(await page.locator(".compare-side .stage-words").last().textContent(), before);
   await page.keyboard.press("c");
@@ -277,7 +277,7 @@ test("in words it says the same", async () => {
   await page.getByText("In words").click();
   await page.waitForFunction(() => document.querySelector(".spacetime-told").textContent !== "");
   const told = await page.locator(".spacetime-told").innerText();
-  assert.match(told, /^Messages between producer p1, broker 1, broker 2, consumer c1, consumer c2\./);
+  assert.match(told, /^Participants: producer p1, broker 1, broker 2, consumer c1, consumer c2\./);
   for (const label of await page.locator(".spacetime-svg .message").evaluateAll((all) =>
     all.map((one) => one.getAttribute("aria-label")))) assert.ok(told.includes(label), label);
   await closeClean(page);

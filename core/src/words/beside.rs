@@ -97,7 +97,7 @@ pub(super) fn then_beside(wrong: &Wrong, recovery: Recovery) -> String {
         Wrong::AbortNotListed { .. } => {
             "A broker uses the index to tell consumers what was aborted, so they would read these records as committed."
         }
-        Wrong::ListedNotAborted { .. } => "Consumers that only read committed records would skip this transaction.",
+        Wrong::ListedNotAborted { .. } => "A read_committed consumer would skip this transaction.",
         Wrong::SnapshotDiffers { below: Some(_), .. } => {
             "A broker goes back to this snapshot if a truncation removes the later snapshots, or if it rereads the \
             segment from here after an unclean shutdown. If a producer has written nothing since, the broker could \

@@ -151,7 +151,7 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
                     makes.span(in_epoch(*leader_epoch)).say(format!(". The ISR is now {{{}}}.", list_of(isr)))
                 }
                 _ => {
-                    let notes = controller.say(" notes").noun(Noun::Aside(Term::MetadataLog), " in its log");
+                    let notes = controller.say(" records").noun(Noun::Aside(Term::MetadataLog), " in its log");
                     notes.say(": ").then(record_in_words(record)).say(".")
                 }
             }
@@ -268,7 +268,7 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
         EventKind::BecameFollower { broker: id, following } => {
             at(*id).say(" now follows ").span(broker(following.leader)).span(in_epoch(following.epoch)).say(".")
         }
-        EventKind::LostRole { broker: id } => at(*id).say(" neither leads nor follows for now."),
+        EventKind::LostRole { broker: id } => at(*id).say(" is currently neither a leader nor a follower."),
         EventKind::LogTruncated { broker: id, from, to, .. } if from == to => {
             at(*id).say(" drops an epoch that had no records. Its log ends at offset ").span(offset(*to)).say(".")
         }

@@ -43,15 +43,16 @@ fn then_cut(wrong: &Wrong, recovery: Recovery) -> String {
         }
         Recovery::Unflushed { point } => {
             return format!(
-                "The damage is in a closed segment that extends past the recovery point, {point}, and may not be fully \
-                flushed. A broker that starts after an unclean shutdown truncates the log here and deletes the \
-                segments that follow."
+                "The damage is in a closed segment that extends past the recovery point (offset {point}) and may not \
+                be fully flushed. A broker that starts after an unclean shutdown truncates the log here and deletes \
+                the segments that follow."
             );
         }
         Recovery::Flushed { point } => {
             return format!(
-                "The damage is in a closed, fully flushed segment before the recovery point, {point}. A broker never \
-                rechecks that segment, even after an unclean shutdown. Consumers that reach the damage get an error."
+                "The damage is in a closed, fully flushed segment before the recovery point (offset {point}). A broker \
+                never rechecks that segment, even after an unclean shutdown. Consumers that reach the damage get an \
+                error."
             );
         }
         Recovery::NoIndex => {

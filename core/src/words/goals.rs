@@ -54,7 +54,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::LostUnderAll => say("records acknowledged with acks=all that the leader doesn't have"),
         Quantity::Failed => say("records that producers gave up on"),
         Quantity::Fate(id) => say("what happened to ").span(writer(*id)).say("'s last record"),
-        Quantity::FewestCopies => say("fewest copies of any record when it was acknowledged with acks=all"),
+        Quantity::FewestCopies => say("fewest copies a record had when it was acknowledged with acks=all"),
         Quantity::HeldUnread => say("records that every replica has but no consumer can read"),
         Quantity::Waiting(id) => Sentence::new().span(writer(*id)).say("'s unanswered requests"),
         Quantity::InSync => say("in-sync replicas"),
@@ -97,7 +97,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::Stored => say("records in all partitions"),
         Quantity::Batches => say("batches in all partitions"),
         Quantity::Requests(id) => say("produce requests from ").span(writer(*id)),
-        Quantity::Vanished => say("records that were lost silently"),
+        Quantity::Vanished => say("records that were silently lost"),
         Quantity::OfGroup(of) => of.words(),
         // All others are worded above.
         _ => Sentence::new(),

@@ -63,8 +63,8 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
         MemberTurn::HasToReconcile => who.say(" learns which partitions it will get."),
         MemberTurn::Settled => match is.owned.len() {
             0 => who.say(" gets no partitions."),
-            1 => who.say(" has 1 partition now."),
-            several => who.say(format!(" has {several} partitions now.")),
+            1 => who.say(" now has 1 partition."),
+            several => who.say(format!(" now has {several} partitions.")),
         },
         MemberTurn::FellOut => who.say(" is no longer a member of group ").noun(Noun::Data, group).say("."),
         // Its group is not told, and waits for it.
@@ -88,7 +88,7 @@ fn group_turned(at: Sentence, group: &str, turn: GroupTurn, is: &Coordinated) ->
             says().say(" is rebalancing, so all its members have to rejoin.")
         }
         (GroupTurn::Phase, GroupPhase::CompletingRebalance) => {
-            says().say(" has all its members now. Generation ").noun(Noun::Data, is.epoch()).say(" begins.")
+            says().say(" now has all its members. Generation ").noun(Noun::Data, is.epoch()).say(" begins.")
         }
         (GroupTurn::Phase, GroupPhase::Stable) => says().say(" has a new assignment."),
         (GroupTurn::Phase, GroupPhase::Empty) => says().say(" has no members left."),

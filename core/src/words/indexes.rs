@@ -86,8 +86,8 @@ fn index_again(recovery: Recovery) -> String {
     match recovery {
         Recovery::Metadata => "A node rebuilds the metadata log's indexes at every startup.".to_owned(),
         Recovery::Flushed { point } => format!(
-            "The segment is closed and ends before the recovery point, {point}, so a broker keeps the index as it is, \
-            even after an unclean shutdown. {DELETE}"
+            "The segment is closed and ends before the recovery point (offset {point}), so a broker keeps the index as \
+            it is, even after an unclean shutdown. {DELETE}"
         ),
         Recovery::Closed => format!(
             "The segment is closed, so a broker only rebuilds the index if an unclean shutdown left the \

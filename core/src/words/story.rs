@@ -431,7 +431,7 @@ fn sent(message: &Message) -> Sentence {
                 return say
                     .say(" tells ")
                     .span(to)
-                    .say(format!(" where their logs diverged: epoch {epoch} ended at offset "))
+                    .say(format!(" where their logs start to differ: epoch {epoch} ended at offset "))
                     .span(offset(end))
                     .say(".");
             }

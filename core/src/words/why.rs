@@ -111,7 +111,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
                 None => say.say("a transaction began at offset "),
             };
             unended.span(offset(*begins)).say(match by {
-                Some(_) => ", isn't over. Consumers that only read committed records can't get past it.",
+                Some(_) => ", isn't over. A read_committed consumer can't get past it.",
                 None => ", but its coordinator doesn't know about it, so no marker will ever end it. It is hanging.",
             })
         }
