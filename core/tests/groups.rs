@@ -68,13 +68,13 @@ fn eager_members_let_go_of_everything() {
               12008 Partition 3: Consumer c1 gives up the partition.
               12008 Partition 4: Consumer c1 gives up the partition.
               12008 Partition 5: Consumer c1 gives up the partition.
-              12009 Group g1 has all its members now. Generation 2 begins.
+              12009 Group g1 now has all its members. Generation 2 begins.
               12011 Group g1 has a new assignment.
-              12012 Consumer c1 has 3 partitions now.
+              12012 Consumer c1 now has 3 partitions.
               12012 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
               12012 Partition 1: Consumer c1 gets the partition, and reads it from offset 0.
               12012 Partition 2: Consumer c1 gets the partition, and reads it from offset 0.
-              12012 Consumer c2 has 3 partitions now.
+              12012 Consumer c2 now has 3 partitions.
               12012 Partition 3: Consumer c2 gets the partition, and reads it from offset 0.
               12012 Partition 4: Consumer c2 gets the partition, and reads it from offset 0.
               12012 Partition 5: Consumer c2 gets the partition, and reads it from offset 0.
@@ -94,9 +94,9 @@ fn cooperative_members_read_on() {
               10003 Group g1 is rebalancing, so all its members have to rejoin.
               12008 Consumer c1 learns that the group is rebalancing. It will rejoin on its next poll.
               12008 Consumer c1 asks to join group g1.
-              12009 Group g1 has all its members now. Generation 2 begins.
+              12009 Group g1 now has all its members. Generation 2 begins.
               12011 Group g1 has a new assignment.
-              12012 Consumer c1 has 3 partitions now.
+              12012 Consumer c1 now has 3 partitions.
               12012 Partition 3: Consumer c1 gives up the partition.
               12012 Partition 4: Consumer c1 gives up the partition.
               12012 Partition 5: Consumer c1 gives up the partition.
@@ -105,10 +105,10 @@ fn cooperative_members_read_on() {
               12013 Group g1 is rebalancing, so all its members have to rejoin.
               15014 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
               15014 Consumer c2 asks to join group g1.
-              15015 Group g1 has all its members now. Generation 3 begins.
+              15015 Group g1 now has all its members. Generation 3 begins.
               15017 Group g1 has a new assignment.
-              15018 Consumer c1 has 3 partitions now.
-              15018 Consumer c2 has 3 partitions now.
+              15018 Consumer c1 now has 3 partitions.
+              15018 Consumer c2 now has 3 partitions.
               15018 Partition 3: Consumer c2 gets the partition, and reads it from offset 0.
               15018 Partition 4: Consumer c2 gets the partition, and reads it from offset 0.
               15018 Partition 5: Consumer c2 gets the partition, and reads it from offset 0.
@@ -133,19 +133,19 @@ fn a_cooperative_member_that_works_keeps_the_others_waiting() {
               10103 Group g1 is rebalancing, so all its members have to rejoin.
               12008 Consumer c1 learns that the group is rebalancing. It will rejoin on its next poll.
               15008 Consumer c1 asks to join group g1.
-              15009 Group g1 has all its members now. Generation 2 begins.
+              15009 Group g1 now has all its members. Generation 2 begins.
               20010 Group g1 has a new assignment.
-              20011 Consumer c1 has 1 partition now.
+              20011 Consumer c1 now has 1 partition.
               20011 Partition 1: Consumer c1 gives up the partition.
               20011 Consumer c2 gets no partitions.
               20011 Consumer c1 asks to join group g1.
               20012 Group g1 is rebalancing, so all its members have to rejoin.
               23013 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
               23013 Consumer c2 asks to join group g1.
-              23014 Group g1 has all its members now. Generation 3 begins.
+              23014 Group g1 now has all its members. Generation 3 begins.
               23016 Group g1 has a new assignment.
-              23017 Consumer c1 has 1 partition now.
-              23017 Consumer c2 has 1 partition now.
+              23017 Consumer c1 now has 1 partition.
+              23017 Consumer c2 now has 1 partition.
               23017 Partition 1: Consumer c2 gets the partition, and reads it from offset 0.
             c1 has 0
             c2 has 1
@@ -161,13 +161,13 @@ fn by_the_consumer_protocol_each_member_gets_there_by_itself() {
               10000 Consumer c2 asks to join group g1.
               10001 Group g1 is now in epoch 3. Its members will get different partitions.
               10004 Consumer c1 learns which partitions it will get.
-              10004 Consumer c1 has 3 partitions now.
+              10004 Consumer c1 now has 3 partitions.
               10004 Partition 3: Consumer c1 gives up the partition.
               10004 Partition 4: Consumer c1 gives up the partition.
               10004 Partition 5: Consumer c1 gives up the partition.
               15003 Group g1 has a new assignment.
               15004 Consumer c2 learns which partitions it will get.
-              15004 Consumer c2 has 3 partitions now.
+              15004 Consumer c2 now has 3 partitions.
               15004 Partition 3: Consumer c2 gets the partition, and reads it from offset 0.
               15004 Partition 4: Consumer c2 gets the partition, and reads it from offset 0.
               15004 Partition 5: Consumer c2 gets the partition, and reads it from offset 0.
@@ -191,9 +191,9 @@ fn a_member_that_was_stuck_cannot_commit() {
              310008 Group g1 is rebalancing, so all its members have to rejoin.
              312008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              312008 Consumer c2 asks to join group g1.
-             312009 Group g1 has all its members now. Generation 2 begins.
+             312009 Group g1 now has all its members. Generation 2 begins.
              312011 Group g1 has a new assignment.
-             312012 Consumer c2 has 1 partition now.
+             312012 Consumer c2 now has 1 partition.
              312012 Partition 0: Consumer c2 gets the partition, and reads it from offset 0.
              365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. The records it just read will be read again.
              370007 Consumer c1 asks to join group g1.
@@ -202,9 +202,9 @@ fn a_member_that_was_stuck_cannot_commit() {
              372014 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              372014 Consumer c2 asks to join group g1.
              372014 Partition 0: Consumer c2 gives up the partition.
-             372015 Group g1 has all its members now. Generation 3 begins.
+             372015 Group g1 now has all its members. Generation 3 begins.
              372017 Group g1 has a new assignment.
-             372018 Consumer c1 has 1 partition now.
+             372018 Consumer c1 now has 1 partition.
              372018 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
              372018 Consumer c2 gets no partitions.
             c1 has 0
@@ -219,16 +219,16 @@ fn a_static_member_restarts_unnoticed() {
     check(
         &script,
         &expect![[r#"
-          30000 Consumer c1 asks to join group g1.
-          30004 Consumer c1 has 6 partitions now.
-          30004 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
-          30004 Partition 1: Consumer c1 gets the partition, and reads it from offset 0.
-          30004 Partition 2: Consumer c1 gets the partition, and reads it from offset 0.
-          30004 Partition 3: Consumer c1 gets the partition, and reads it from offset 0.
-          30004 Partition 4: Consumer c1 gets the partition, and reads it from offset 0.
-          30004 Partition 5: Consumer c1 gets the partition, and reads it from offset 0.
-        c1 has 0 1 2 3 4 5
-    "#]],
+              30000 Consumer c1 asks to join group g1.
+              30004 Consumer c1 now has 6 partitions.
+              30004 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
+              30004 Partition 1: Consumer c1 gets the partition, and reads it from offset 0.
+              30004 Partition 2: Consumer c1 gets the partition, and reads it from offset 0.
+              30004 Partition 3: Consumer c1 gets the partition, and reads it from offset 0.
+              30004 Partition 4: Consumer c1 gets the partition, and reads it from offset 0.
+              30004 Partition 5: Consumer c1 gets the partition, and reads it from offset 0.
+            c1 has 0 1 2 3 4 5
+        "#]],
     );
 }
 
@@ -278,7 +278,7 @@ fn an_empty_group_begins_anew_in_the_other_protocol() {
               10100 Consumer c2 asks to join group g1.
               10110 Group g1 has a new assignment.
               10120 Consumer c2 learns which partitions it will get.
-              10120 Consumer c2 has 1 partition now.
+              10120 Consumer c2 now has 1 partition.
               10120 Partition 0: Consumer c2 gets the partition, and reads it from offset 0.
               11100 Consumer c2 leaves group g1.
               11100 Partition 0: Consumer c2 gives up the partition.
@@ -286,9 +286,9 @@ fn an_empty_group_begins_anew_in_the_other_protocol() {
               11200 Consumer c3 asks to join group g1.
               11210 Broker 1 now coordinates group g1.
               11230 Group g1 is rebalancing, so all its members have to rejoin.
-              14230 Group g1 has all its members now. Generation 1 begins.
+              14230 Group g1 now has all its members. Generation 1 begins.
               14250 Group g1 has a new assignment.
-              14260 Consumer c3 has 1 partition now.
+              14260 Consumer c3 now has 1 partition.
               14260 Partition 0: Consumer c3 gets the partition, and reads it from offset 0.
             c1 has 
             c2 has 
@@ -317,11 +317,11 @@ fn a_group_finds_new_partitions() {
              306009 Group g1 is rebalancing, so all its members have to rejoin.
              309008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              309008 Consumer c2 asks to join group g1.
-             309009 Group g1 has all its members now. Generation 2 begins.
+             309009 Group g1 now has all its members. Generation 2 begins.
              309011 Group g1 has a new assignment.
-             309012 Consumer c1 has 1 partition now.
+             309012 Consumer c1 now has 1 partition.
              309012 Partition 0: Consumer c1 gets the partition, and reads it from offset 0.
-             309012 Consumer c2 has 1 partition now.
+             309012 Consumer c2 now has 1 partition.
              309012 Partition 1: Consumer c2 gets the partition, and reads it from offset 0.
             c1 has 0
             c2 has 1
@@ -333,7 +333,7 @@ fn a_group_finds_new_partitions() {
               10003 Group g1 is now in epoch 4. Its members will get different partitions.
               10003 Group g1 has a new assignment.
               10004 Consumer c2 learns which partitions it will get.
-              10004 Consumer c2 has 1 partition now.
+              10004 Consumer c2 now has 1 partition.
               10004 Partition 1: Consumer c2 gets the partition, and reads it from offset 0.
             c1 has 0
             c2 has 1
@@ -362,7 +362,7 @@ fn a_group_changes_its_protocol_online() {
               10010 Consumer c3 asks to join group g1.
               10011 Group g1 is now in epoch 2. Its members will get different partitions.
               10012 Consumer c3 learns which partitions it will get.
-              10012 Consumer c3 has 2 partitions now.
+              10012 Consumer c3 now has 2 partitions.
               10012 Partition 0: Consumer c3 gets the partition, and reads it from offset 0.
               10012 Partition 1: Consumer c3 gets the partition, and reads it from offset 0.
               12008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
@@ -370,7 +370,7 @@ fn a_group_changes_its_protocol_online() {
               12008 Partition 2: Consumer c2 gives up the partition.
               12008 Partition 3: Consumer c2 gives up the partition.
               12009 Group g1 has a new assignment.
-              12012 Consumer c2 has 2 partitions now.
+              12012 Consumer c2 now has 2 partitions.
               12012 Partition 2: Consumer c2 gets the partition, and reads it from offset 0.
               12012 Partition 3: Consumer c2 gets the partition, and reads it from offset 0.
               30010 Consumer c2 leaves group g1.
@@ -379,19 +379,19 @@ fn a_group_changes_its_protocol_online() {
               30011 Group g1 is now in epoch 3. Its members will get different partitions.
               30013 Group g1 has a new assignment.
               30014 Consumer c3 learns which partitions it will get.
-              30014 Consumer c3 has 4 partitions now.
+              30014 Consumer c3 now has 4 partitions.
               30014 Partition 2: Consumer c3 gets the partition, and reads it from offset 0.
               30014 Partition 3: Consumer c3 gets the partition, and reads it from offset 0.
               30020 Consumer c4 asks to join group g1.
               30021 Group g1 is now in epoch 4. Its members will get different partitions.
               35015 Group g1 is now in epoch 4. Its members will get different partitions.
               35016 Consumer c3 learns which partitions it will get.
-              35016 Consumer c3 has 2 partitions now.
+              35016 Consumer c3 now has 2 partitions.
               35016 Partition 2: Consumer c3 gives up the partition.
               35016 Partition 3: Consumer c3 gives up the partition.
               35023 Group g1 has a new assignment.
               35024 Consumer c4 learns which partitions it will get.
-              35024 Consumer c4 has 2 partitions now.
+              35024 Consumer c4 now has 2 partitions.
               35024 Partition 2: Consumer c4 gets the partition, and reads it from offset 0.
               35024 Partition 3: Consumer c4 gets the partition, and reads it from offset 0.
               50020 Consumer c3 leaves group g1.
@@ -400,7 +400,7 @@ fn a_group_changes_its_protocol_online() {
               50021 Group g1 is now in epoch 5. Its members will get different partitions.
               50025 Group g1 has a new assignment.
               50026 Consumer c4 learns which partitions it will get.
-              50026 Consumer c4 has 4 partitions now.
+              50026 Consumer c4 now has 4 partitions.
               50026 Partition 0: Consumer c4 gets the partition, and reads it from offset 0.
               50026 Partition 1: Consumer c4 gets the partition, and reads it from offset 0.
               50030 Consumer c5 asks to join group g1.
@@ -408,13 +408,13 @@ fn a_group_changes_its_protocol_online() {
               50036 Consumer c5 gets no partitions.
               55027 Group g1 is now in epoch 6. Its members will get different partitions.
               55028 Consumer c4 learns which partitions it will get.
-              55028 Consumer c4 has 2 partitions now.
+              55028 Consumer c4 now has 2 partitions.
               55028 Partition 2: Consumer c4 gives up the partition.
               55028 Partition 3: Consumer c4 gives up the partition.
               56038 Consumer c5 learns that the group is rebalancing. It will rejoin on its next poll.
               56038 Consumer c5 asks to join group g1.
               56039 Group g1 has a new assignment.
-              56042 Consumer c5 has 2 partitions now.
+              56042 Consumer c5 now has 2 partitions.
               56042 Partition 2: Consumer c5 gets the partition, and reads it from offset 0.
               56042 Partition 3: Consumer c5 gets the partition, and reads it from offset 0.
               70030 Consumer c4 leaves group g1.
@@ -426,12 +426,12 @@ fn a_group_changes_its_protocol_online() {
               71044 Consumer c5 asks to join group g1.
               71044 Partition 2: Consumer c5 gives up the partition.
               71044 Partition 3: Consumer c5 gives up the partition.
-              71045 Group g1 has all its members now. Generation 7 begins.
+              71045 Group g1 now has all its members. Generation 7 begins.
               71047 Group g1 has a new assignment.
-              71048 Consumer c5 has 2 partitions now.
+              71048 Consumer c5 now has 2 partitions.
               71048 Partition 0: Consumer c5 gets the partition, and reads it from offset 0.
               71048 Partition 1: Consumer c5 gets the partition, and reads it from offset 0.
-              71048 Consumer c6 has 2 partitions now.
+              71048 Consumer c6 now has 2 partitions.
               71048 Partition 2: Consumer c6 gets the partition, and reads it from offset 0.
               71048 Partition 3: Consumer c6 gets the partition, and reads it from offset 0.
             c1 has 
