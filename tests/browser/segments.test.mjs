@@ -274,7 +274,7 @@ test("two folders lie side by side, what differs is marked, and can be listed al
   const [found, atStake] = await findings(page);
   assert.match(atStake.what, /truncated to offset 10 and loses 4 records/);
   assert.match(found.what,
-    /Before offset 10,.* the same\..*leader epoch 2.*leader epoch 3.*truncate its log at offset 10/s);
+    /logs match before offset 10,.*leader epoch 2.*leader epoch 3.*truncate its log at offset 10/s);
   assert.equal(await page.locator(".differs-bar").count(), 4 + 5);
   assert.deepEqual(await page.locator(".segments-tape text.tape-name").allTextContents(), ["A", "B"]);
   await page.locator(".segments-findings button").first().click();
