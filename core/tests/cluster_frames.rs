@@ -37,6 +37,19 @@ fn line(frame: &Frame, broker: u8) -> String {
 }
 
 #[test]
+fn only_records_that_a_producer_gave_up_on_count_as_failed() {
+    let row = |more: &str| {
+        let text = describe(&after(more));
+        text.lines().find(|line| line.starts_with("producer p1")).expect("it is described").to_owned()
+    };
+    let timed_out = row("cut 3-1 both=true\nsend p1 key=bo value=+20\nwait 31000\n");
+    assert!(timed_out.ends_with("1 acknowledged, 1 failed."), "{timed_out}");
+    // The record is stored, but its program is gone before the reply arrives.
+    let crashed = row("send p1 key=bo value=+20\nwait 15\ncrash p1\nwait 500\nsend p1 key=cy value=+70\nwait 500\n");
+    assert!(crashed.ends_with("2 acknowledged."), "{crashed}");
+}
+
+#[test]
 fn tapes_stand_in_the_order_of_the_brokers_whoever_leads() {
     let ids = |frame: &Frame| frame.tapes.iter().map(|tape| tape.id.clone()).collect::<Vec<_>>();
     let (before, failed_over) = (after(""), after("crash 1\nwait 14000\n"));

@@ -29,6 +29,8 @@ pub struct Producer {
     pub ended: bool,
     /// Why its last records were given up, until it is given others or hears that some are stored.
     pub failed: Option<ErrorCode>,
+    /// How many records it has given up on.
+    pub given_up: usize,
     /// The last producer id that it was given, and its epoch. An idempotent producer has one from its start to its end.
     pub had: ProducerIdAndEpoch,
     /// Its part in transactions; none without a `transactional.id`.

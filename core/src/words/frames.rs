@@ -13,7 +13,6 @@ use crate::frame::{
     TapeId, Term,
 };
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId};
-use crate::rules::acknowledge::Acks;
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
@@ -244,10 +243,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     }
     if counts_replies {
         let told = world.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
-        // With acks=0 there is no telling.
-        let given = if settings.acks == Acks::None { 0 } else { usize::try_from(producer.given).unwrap_or(0) };
-        let failed = given.saturating_sub(told + waiting + again + producer.open.len());
-        let counts = [(told, ACKNOWLEDGED), (failed, FAILED)].into_iter().filter(|(count, _)| *count > 0);
+        let counts = [(told, ACKNOWLEDGED), (producer.given_up, FAILED)].into_iter().filter(|(count, _)| *count > 0);
         lines.extend(counts.map(|(count, what)| Sentence::new().say(format!("{count}{what}"))));
     }
     lines

@@ -186,7 +186,7 @@ fn at_producers(kind: &EventKind) -> Option<Sentence> {
             .say("), so the producer will retry.")
             .say(may_be_stored(*code, &again.batch.names)),
         EventKind::SentWithoutAnswer { producer, records } => client(Endpoint::Producer(*producer))
-            .say(" doesn't wait for a reply, so it forgets ")
+            .say(" doesn't wait for a reply, so it forgets about ")
             .say(if records.len() == 1 { "the record" } else { "the records" })
             .say("."),
         _ => return None,

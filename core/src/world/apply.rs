@@ -228,6 +228,7 @@ impl World {
                 self.at_producer(*producer, |at| {
                     at.queue.give_up(records, now);
                     at.failed = Some(*error);
+                    at.given_up += records.len();
                 });
             }
             EventKind::SentWithoutAnswer { producer, records } => {
@@ -488,9 +489,10 @@ impl World {
         // Names of records are never used again.
         let given = self.producers.get(&id).map_or(0, |ended| ended.given);
         let had = self.producers.get(&id).map_or(ProducerIdAndEpoch::NONE, |ended| ended.had);
+        let given_up = self.producers.get(&id).map_or(0, |ended| ended.given_up);
         let (sticky, ended, failed) = (LiteMap::new(), false, None);
         let transacting = None;
-        self.producers.insert(id, Producer { id, given, queue, sticky, ended, failed, had, transacting });
+        self.producers.insert(id, Producer { id, given, queue, sticky, ended, failed, given_up, had, transacting });
         self.on_each(|world| {
             let known = world.first_known();
             world.at_producer(id, |at| at.queue = Queue::new(settings, known));

@@ -44,7 +44,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let isr = set(after.replica(id).in_flight);
             if action.faults(before) > 0 {
                 let (late, meanwhile) = (listed(late), "the old ISR counts until the controller agrees");
-                format!("broker {id} stalls, mistakes {late} for slow, and asks for the ISR {isr} ({meanwhile})")
+                format!("a pause on broker {id} makes {late} look slow, so it asks for the ISR {isr} ({meanwhile})")
             } else {
                 format!("broker {id} asks for the ISR {isr}, because {} didn't catch up in time", listed(late))
             }

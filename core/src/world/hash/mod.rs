@@ -171,8 +171,8 @@ fn feed_sequences(sequences: &Sequences, into: &mut Fingerprint) {
 
 impl Fingerprinted for Producer {
     fn feed(&self, into: &mut Fingerprint) {
-        // Nothing is decided by how its last records failed.
-        let Producer { id, given, queue, sticky, ended, failed: _, had, transacting } = self;
+        // Nothing is decided by which of its records failed, or how.
+        let Producer { id, given, queue, sticky, ended, failed: _, given_up: _, had, transacting } = self;
         transacting.iter().for_each(|transacting| transacting.feed(into));
         feed_identity(*had, into);
         into.number(id.0);
