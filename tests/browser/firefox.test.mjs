@@ -76,7 +76,7 @@ test("the page about segments reads a file in Firefox, and goes to a place of it
   await page.waitForFunction(() => /stored CRC is 245a4dcf/.test(document.querySelector("main").innerText),
     { timeout: 30_000 });
   await page.click(".segments-findings button");
-  await page.waitForFunction(() => /at byte 366/.test(document.querySelector("main").innerText), { timeout: 30_000 });
+  await page.waitForFunction(() => /At byte 366/.test(document.querySelector("main").innerText), { timeout: 30_000 });
   assert.deepEqual(errors, []);
   await page.close();
 });

@@ -211,11 +211,11 @@ test("a finding leads to its place, also where no batch can be read", async () =
   const page = await open();
   await choose(page, broken("crc-bit-flipped"));
   await page.locator(".segments-findings button").first().click();
-  await page.locator("h2", { hasText: "Batch at byte 366" }).waitFor();
+  await page.locator("h2", { hasText: "At byte 366" }).waitFor();
   await isChosen(page, 9);
   await choose(page, broken("zero-tail"));
   await page.locator(".segments-findings button").click();
-  await page.locator("h2", { hasText: "Batch at byte 1,322" }).waitFor();
+  await page.locator("h2", { hasText: "At byte 1,322" }).waitFor();
   assert.match(await page.locator(".segments-tape svg").getAttribute("aria-label"), /to \d+$/, "what stands before it");
   await close(page);
 });
@@ -382,7 +382,7 @@ test("by keyboard alone: choose an example, read the tape, go on, look at the by
   await page.locator(".segments-findings", { hasText: "772" }).waitFor();
   await press("Tab");
   await press("Enter");
-  await page.locator("h2", { hasText: "Batch at byte 550" }).waitFor();
+  await page.locator("h2", { hasText: "At byte 550" }).waitFor();
   await press("Tab");
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("data-key"));
   assert.match(await focused(), /^cell\//);
@@ -392,7 +392,7 @@ test("by keyboard alone: choose an example, read the tape, go on, look at the by
   await press("ArrowLeft", 20);
   assert.match(await focused(), /\/0$/, "the file's first record, and no further");
   await press("Enter");
-  await page.locator("h2", { hasText: "Batch at byte 0" }).waitFor();
+  await page.locator("h2", { hasText: "At byte 0" }).waitFor();
   await press("Tab", 3);
   assert.equal(await page.evaluate(() => document.activeElement.tagName), "SELECT");
   await press("Tab");

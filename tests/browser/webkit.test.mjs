@@ -153,6 +153,6 @@ describe("in WebKit", { skip }, () => {
     await ask("POST", `${session}/element/${field}/value`, { text: broken });
     await says("stored CRC is 245a4dcf");
     await click(".segments-findings button");
-    await says("Batch at byte 366");
+    await says("At byte 366");
   });
 });

@@ -29,7 +29,7 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::Acks => ("acks", "Who must confirm a write: nobody, the leader, or all in-sync replicas."),
         Knob::MinIsr => ("min.insync.replicas", "How many replicas must be in sync for a write with acks=all."),
         Knob::Unclean => {
-            ("unclean.leader.election.enable", "Can a replica lead even if it never got some committed records?")
+            ("unclean.leader.election.enable", "Can a replica lead even if it never got all the committed records?")
         }
         Knob::Elr => (
             "eligible.leader.replicas.version",

@@ -77,7 +77,8 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     });
     // A message that waits to be delivered is what comes next.
     let delivers = |act: &Act| matches!(act.commands.first(), Some(Command::Deliver { .. }));
-    if untrack(|| lab.has_acts_at_hand() && own.with(|own| own.iter().any(delivers))) {
+    let is_message = own.with_untracked(|own| own.iter().any(delivers));
+    if is_message && untrack(|| lab.has_acts_at_hand()) {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
     }
     let buttons = move || {
@@ -104,7 +105,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
         buttons.collect_view()
     };
     view! {
-        <div class="acts-row" role="group" aria-label=name.clone() node_ref=row>
+        <div class="acts-row" class:acts-message=is_message role="group" aria-label=name.clone() node_ref=row>
             <span class="acts-who">{name.clone()}</span>
             {move || buttons()}
         </div>
