@@ -124,7 +124,7 @@ test("of several things that can happen each is put to each version of the rule"
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();
   const verdict = page.locator(".stage-outcome .outcome-first");
   const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
-    "also check which epoch the answer is for (KIP-279)", "send its epochs with every fetch (KIP-320)"];
+    "also check which epoch the answer is for (KIP-279)", "send its epochs with every fetch (KIP-320, KIP-595)"];
   const kept = new Map(versions.map((version) => [version, 0]));
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);
@@ -262,19 +262,28 @@ async function areInView(page, ...selectors) {
   assert.fail(`${page.url()}: out of view: ${left}`);
 }
 
-/** On a phone, these controls are between the stage and the transport, or one tap brings them there. */
-async function areOneTapAway(page, selector) {
+/** On a phone, all of this is between the stage and the transport, or one tap on the strip brings it there. */
+async function isOneTapAway(page, selector, label) {
   const isSeen = (wanted) => {
-    const [stage, controls, transport] = [".stage-top", wanted, ".transport"]
+    const [stage, part, strip] = [".stage-top", wanted, ".shortcuts"]
       .map((one) => document.querySelector(one).getBoundingClientRect());
-    return controls.top >= stage.bottom - 1 && controls.bottom <= transport.top + 1;
+    return part.top >= stage.bottom - 1 && part.bottom <= strip.top + 1;
   };
-  await page.locator(selector).first().waitFor();
+  const shortcut = page.locator(".shortcut", { hasText: new RegExp(`^${label}`) });
+  await page.locator(selector).waitFor();
   // The page first scrolls by itself, as far as it can without hiding what has to be read.
   await page.waitForTimeout(300);
-  if (!await page.evaluate(isSeen, selector)) await page.locator(".shortcut").tap();
+  if (!await page.evaluate(isSeen, selector)) await shortcut.tap();
   await page.waitForFunction(isSeen, selector);
-  await page.locator(".shortcut").waitFor({ state: "hidden" });
+  await shortcut.waitFor({ state: "hidden" });
+}
+
+/** A challenge's goals and controls are in view together, or on a phone, one tap apart in both directions. */
+async function challengeIsAtHand(page) {
+  const parts = { Controls: ".acts-everyday", "More controls": ".acts-more", Goals: ".beat.open .conditions" };
+  await page.locator(`${parts.Goals} li`).first().waitFor();
+  if (page.viewportSize().width === 1440) return areInView(page, ...Object.values(parts));
+  for (const [label, selector] of Object.entries(parts)) await isOneTapAway(page, selector, label);
 }
 
 /** Scenes, and how many steps everybody takes: the hook, the beats, what comes after them. */
@@ -287,10 +296,9 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     for (let count = 0; count < 40; count += 1) {
       steps.push(await page.evaluate(() => location.hash));
       // However one comes to a challenge, it begins: its goals are judged on its own run.
-      if (steps.at(-1).includes("/challenge-")) {
-        await page.locator(".beat.open .conditions li").first().waitFor();
-        if (page.viewportSize().width === 1440) await areInView(page, ".beat.open .conditions", ".acts-choice");
-        else await areOneTapAway(page, ".acts-at-hand .acts-row");
+      if (steps.at(-1).includes("/challenge-")) await challengeIsAtHand(page);
+      if (/\/(search|pipeline)$/.test(steps.at(-1)) && page.viewportSize().width === 390) {
+        await isOneTapAway(page, ".beat.open :is(.checker-controls, .pipeline) > .primary", "Search");
       }
       const on = page.locator(".beat-controls").getByRole("link", { name: /^(Begin|Continue)$/ });
       if (await on.count() === 0) break;
@@ -324,12 +332,11 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     await closeClean(page);
   });
 
-  // Every other scene, since a press leads on in the same way in all of them.
-  if (SCENES.findIndex(([scene]) => scene === route) % 2 === 0) test("with touch alone, on a phone", async () => {
+  test("with touch alone, on a phone", async () => {
     const page = await open(route, { width: 390, reducedMotion: true });
     const press = async (element) => {
       if (await element.evaluate((wanted) => wanted.matches(".ask-controls *"))) {
-        await areOneTapAway(page, ".ask-controls");
+        await isOneTapAway(page, ".ask-controls", "Question");
       }
       await element.tap();
     };
@@ -337,6 +344,22 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
     assert.equal(steps.length, count, steps.join(" "));
     await closeClean(page);
   });
+});
+
+test("on a phone the strip covers neither the focus nor what was just chosen, and leads to the result", async () => {
+  const page = await open("#/05/challenge-save", { width: 390, reducedMotion: true });
+  const isClear = (selector) => page.waitForFunction((wanted) => {
+    const [part, strip] = [wanted, ".shortcuts"].map((one) => document.querySelector(one).getBoundingClientRect());
+    return part.bottom <= strip.top;
+  }, selector);
+  await page.locator(".acts-choice").getByRole("button", { name: "broker 4" }).tap();
+  await isClear(".acts-more");
+  await page.getByRole("button", { name: "broker 4: add a replica" }).tap();
+  await page.locator(".terminal-line").focus();
+  await isClear(".terminal-line");
+  await page.locator(".track").press("End");
+  await isOneTapAway(page, ".beat.open .verdict", "Result");
+  await closeClean(page);
 });
 
 test("the story's latest line is in view, also when the latest event can't be told yet", async () => {

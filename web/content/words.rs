@@ -123,7 +123,7 @@ pub(crate) mod scene {
     pub(crate) const UNKNOWN: &str = "not known yet";
     pub(crate) const DONE: &str =
         "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
-    pub(crate) const TO_QUESTION: &str = "Question \u{2193}";
+    pub(crate) const TO_QUESTION: &str = "Question";
     pub(crate) const DEEPER_FIRST: &str = "Or go deeper first.";
 }
 
@@ -188,8 +188,12 @@ pub(crate) mod practice {
     /// The same of a setting.
     pub(crate) const TO_CHOOSE: &str = " This is the one to choose.";
     pub(crate) const NOT_ALWAYS: &str = " Now try the other failures with this rule.";
-    pub(crate) const TO_CONTROLS: &str = "Controls \u{2193}";
-    pub(crate) const TO_CHOICES: &str = "Choices \u{2193}";
+    pub(crate) const TO_CONTROLS: &str = "Controls";
+    pub(crate) const TO_MORE_CONTROLS: &str = "More controls";
+    pub(crate) const TO_RESULT: &str = "Result";
+    pub(crate) const TO_GOALS: &str = "Goals";
+    pub(crate) const TO_SEARCH: &str = "Search";
+    pub(crate) const TO_CHOICES: &str = "Choices";
     pub(crate) const GOALS: &str = "Your goals";
     pub(crate) const REACHED: &str = "Solved in ";
     /// Before the number of moves that are enough.

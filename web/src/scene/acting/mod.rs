@@ -25,8 +25,9 @@ use wasm_bindgen::JsCast;
 use who::Who;
 
 use super::lab::Lab;
-use super::page::{back_to_lesson, covered_from_px};
+use super::page::back_to_lesson;
 use super::sentence::{seconds, sentence};
+use super::shortcut::reveal;
 use super::terminal::TerminalView;
 use crate::words::acting as words;
 
@@ -175,18 +176,10 @@ pub(super) fn ActsAtHand(lab: Lab) -> impl IntoView {
     }
 }
 
-/// On a phone the settings of what was chosen are below what is in view, or under the transport.
-fn reveal_knobs() {
-    let rows = document().query_selector_all(".acts-at-hand .acts-row").ok();
-    let last = rows.and_then(|rows| rows.item(rows.length().checked_sub(1)?));
-    if let Some(row) = last.and_then(|row| row.dyn_into::<web_sys::Element>().ok()) {
+/// The buttons for what was chosen may be below the window.
+fn reveal_chosen() {
+    if let Some(row) = document().query_selector(".acts-at-hand .acts-more > :last-child").ok().flatten() {
         reveal(&row);
-    }
-}
-
-fn reveal(row: &web_sys::Element) {
-    if row.get_bounding_client_rect().bottom() > covered_from_px() {
-        row.scroll_into_view_with_bool(false);
     }
 }
 
@@ -210,7 +203,7 @@ impl Acting {
                 if chosen.filter(is_told).is_some_and(Who::has_knobs) {
                     is_open.set(true);
                     if untrack(|| lab.has_acts_at_hand()) {
-                        request_animation_frame(reveal_knobs);
+                        request_animation_frame(reveal_chosen);
                     }
                 }
                 who.set(chosen);
@@ -242,6 +235,7 @@ impl Acting {
         let chosen = (self.who.get_untracked() != Some(who)).then_some(who);
         self.lab.playback.selected.set(chosen.and_then(Who::subject));
         self.who.set(chosen);
+        request_animation_frame(reveal_chosen);
     }
 }
 
@@ -282,12 +276,14 @@ fn Acts(acting: Acting) -> impl IntoView {
         })
     });
     view! {
-        <Rows lab=acting.lab acts=everyday/>
-        <Show when=move || acting.is_open.get()><Choice acting/></Show>
-        <Rows lab=acting.lab acts=faults/>
-        <Show when=move || is_of_nobody(acting.who.get()) && faults.with(Vec::is_empty)>
-            <p class="note">{words::NOTHING}</p>
-        </Show>
+        <div class="acts-everyday"><Rows lab=acting.lab acts=everyday/></div>
+        <div class="acts-more">
+            <Show when=move || acting.is_open.get()><Choice acting/></Show>
+            <Rows lab=acting.lab acts=faults/>
+            <Show when=move || is_of_nobody(acting.who.get()) && faults.with(Vec::is_empty)>
+                <p class="note">{words::NOTHING}</p>
+            </Show>
+        </div>
     }
 }
 

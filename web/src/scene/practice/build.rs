@@ -13,7 +13,7 @@ use crate::content::{BuildText, ChoiceText, GoalText};
 use crate::scene::Lab;
 use crate::scene::page::look_at;
 use crate::scene::prose::{blocks, inlines, unbroken};
-use crate::scene::shortcut::Shortcut;
+use crate::scene::shortcut::Shortcuts;
 use crate::words::practice as words;
 
 /// What the learner has picked: a version of the rule, and what happens to it.
@@ -62,13 +62,13 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
         }
     });
     view! {
-        <div class="beat-body">
+        <div class="beat-body" class:is-undecided=move || choice.get().is_none()>
             {blocks(&text.text, &sight)}
             {troubles}
             <Group label=words::CHOOSE names chosen=picked.choice pick=choose/>
             <div class="build-why" role="status">{move || explained()}</div>
             {move || choice.get().and_then(|_| rule_note(lab, &text.rule))}
-            <Shortcut label=words::TO_CHOICES from=".choices" controls=".choices:has(+ .build-why) button"/>
+            <Shortcuts to=&[(words::TO_CHOICES, ".choices:has(+ .build-why)")]/>
         </div>
     }
 }

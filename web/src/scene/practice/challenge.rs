@@ -12,9 +12,18 @@ use crate::course::SceneId;
 use crate::progress::Progress;
 use crate::scene::Lab;
 use crate::scene::acting::ActsAtHand;
+use crate::scene::page::look_at;
 use crate::scene::prose::{blocks, inlines, spans};
-use crate::scene::shortcut::Shortcut;
+use crate::scene::shortcut::Shortcuts;
 use crate::words::practice as words;
+
+/// On a phone there is room for any one of these under the stage.
+const PARTS: &[(&str, &str)] = &[
+    (words::TO_GOALS, ".beat.open .conditions"),
+    (words::TO_CONTROLS, ".acts-at-hand .acts-everyday"),
+    (words::TO_MORE_CONTROLS, ".acts-at-hand .acts-more"),
+    (words::TO_RESULT, ".beat.open .verdict"),
+];
 
 #[component]
 pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> impl IntoView {
@@ -53,6 +62,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
         solution.set(commands.to_owned());
         // What it comes to, the goals say.
         stage.play(&shown.with(commands));
+        look_at(".beat.open .hints + .beat-controls", ".solution");
     };
     let result = result(stage, lab, ways, &challenge, goal.clone(), was_shown);
     let hints = challenge.hints.iter().map(|hint| inlines(hint, &sight)).collect();
@@ -63,7 +73,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <Goals stage goals/>
             {found(ways, &challenge, &sight)}
             <ActsAtHand lab/>
-            <Shortcut label=words::TO_CONTROLS from=".goals-heading" controls=".acts-at-hand .acts-row"/>
+            <Shortcuts to=PARTS/>
             // Below what is pressed: nothing moves away under the pointer.
             <div role="status">{move || result()}</div>
             <Hints hints/>

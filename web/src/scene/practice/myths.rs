@@ -6,8 +6,11 @@ use leptos::prelude::*;
 use super::Stage;
 use crate::content::MythText;
 use crate::scene::Lab;
+use crate::scene::page::look_at;
 use crate::scene::prose::{blocks, inlines};
 use crate::words::practice as words;
+
+const SHOWN: &str = ".myths li:has([aria-pressed=true])";
 
 #[component]
 pub(super) fn Myths(lab: Lab, myths: Vec<MythText>) -> impl IntoView {
@@ -19,7 +22,11 @@ fn Myth(lab: Lab, myth: MythText) -> impl IntoView {
     let stage = Stage::new(lab);
     let sight = Sight::new(&lab.lesson(), 0);
     let told = myth.told;
-    let outcome = Callback::new(move |end: Sight| view! { <p>{inlines(&told, &end)}</p> }.into_any());
+    let outcome = Callback::new(move |end: Sight| {
+        // The stage has grown by its verdict, and may cover the myth that it is about.
+        look_at(SHOWN, SHOWN);
+        view! { <p>{inlines(&told, &end)}</p> }.into_any()
+    });
     view! {
         <li>
             <h3 class="myth">"\u{201c}" {inlines(&myth.claim, &sight)} "\u{201d}"</h3>

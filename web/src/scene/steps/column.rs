@@ -1,5 +1,6 @@
 //! The column of steps: the current one is open, the others are their headings.
 
+use std::cmp::Ordering;
 use std::ops::Range;
 
 use leptos::ev::MouseEvent;
@@ -12,11 +13,11 @@ use crate::links::href;
 use crate::progress::Progress;
 use crate::route::Route;
 use crate::scene::open_batch::open_batch;
-use crate::scene::page::look_at_stage;
+use crate::scene::page::{look_at, look_at_stage};
 use crate::scene::practice::practice;
 use crate::scene::prose::{spans, still};
 use crate::scene::question::{AnswerControls, Verdict, VerdictView};
-use crate::scene::shortcut::Shortcut;
+use crate::scene::shortcut::Shortcuts;
 use crate::words::scene as words;
 
 /// The steps as lists: the beats, then what there is to do.
@@ -147,14 +148,18 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
 /// Sentences of a beat. Those that are still to come are gone on to by a click.
 #[component]
 fn Piece(steps: Steps, beat: usize, piece: usize) -> impl IntoView {
-    let is_to_come = Memo::new(move |_| steps.reading(beat) < piece);
     let text = steps.beat(beat, |text| text.text.iter().chain(&text.after).nth(piece).map(|text| still(&text.blocks)));
     let go = move |_| {
-        if is_to_come.get_untracked() {
+        if untrack(move || steps.reading(beat)) < piece {
             steps.read(beat, piece);
         }
     };
-    view! { <div class="piece" class:to-come=move || is_to_come.get() on:click=go>{text}</div> }
+    let class = move || match steps.reading(beat).cmp(&piece) {
+        Ordering::Less => "piece to-come",
+        Ordering::Equal => "piece being-read",
+        Ordering::Greater => "piece",
+    };
+    view! { <div class=class on:click=go>{text}</div> }
 }
 
 /// The question, and under it the answer's controls or what came of the answer; nothing if the beat asks nothing.
@@ -202,7 +207,7 @@ fn answer_to(steps: Steps, index: usize) -> AnyView {
     steps.ask(index).map(|question| {
         view! {
             <AnswerControls playback=steps.lab.playback question on_skip/>
-            <Shortcut label=words::TO_QUESTION from=".ask" controls=".ask-controls"/>
+            <Shortcuts to=&[(words::TO_QUESTION, ".ask-controls")]/>
         }
     }).into_any()
 }
@@ -225,6 +230,8 @@ fn next_scene(steps: Steps) -> Option<AnyView> {
     )
 }
 
+const BEING_READ: &str = ".beat.open .piece.being-read";
+
 #[component]
 fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
     let progress = Progress::use_context();
@@ -243,10 +250,14 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
     // The way to the next step leads through what is still to be read of this one.
     let go_on = move |event: MouseEvent| {
         let elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if !elsewhere {
-            look_at_stage();
+        if elsewhere {
+            return;
         }
-        if !elsewhere && (steps.read_on(index) || steps.point_to_question(index)) {
+        look_at_stage();
+        if steps.read_on(index) {
+            event.prevent_default();
+            look_at(BEING_READ, ".beat.open .beat-controls");
+        } else if steps.point_to_question(index) {
             event.prevent_default();
         }
     };

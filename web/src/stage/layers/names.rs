@@ -91,6 +91,8 @@ fn name_above(tape: &Tape, row: &TapeRow, taken: f64, layout: &Layout) -> Shape 
             said.push(part);
         }
     }
+    // The outline of what is chosen mustn't run through the words.
+    let hit = Bounds { x: hit.x - 3.0, width: hit.width.max(x), ..hit };
     said.into_iter().fold(shape, Shape::text).target(Subject::Tape(tape.id.clone()), labels::standing(tape), hit)
 }
 
