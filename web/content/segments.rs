@@ -51,7 +51,7 @@ pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
     ),
 ];
 pub(super) const NO_RECORDS: (&str, &str) =
-    ("This is ", ". The records are in the .log file with the same name. Choose that file or the whole folder.");
+    ("This is ", ". The records are in the .log files. Choose one of those or the whole folder.");
 /// Files beside a segment, by their endings.
 pub(super) const BESIDE: [(&str, &str); 6] = [
     (".index", "an offset index"),
@@ -68,14 +68,14 @@ pub(super) const PARTITIONS: &str = "partitions found. Show";
 pub(super) const COMPARED_WITH: &str = "compared with";
 pub(super) const NOTHING_ELSE: &str = "nothing";
 
-pub(super) const GATHERED: &str = "files found so far";
+pub(super) const GATHERED: &str = "found so far";
 
 pub(super) const DATA_FOLDER: &str = "Data folder";
 pub(super) const ALL_PARTITIONS: &str = "Partitions";
 pub(super) const PARTITION_COLUMNS: [&str; 5] = ["Partition", "Findings", "Segments", "Bytes", "Offsets"];
 pub(super) const FILTER_PARTITIONS: &str = "Filter by partition name";
 pub(super) const OPEN_PARTITION: &str = "Choose a partition to open it below.";
-pub(super) const MORE_PARTITIONS: &str = "more partitions are not listed. Type part of a name to find one.";
+pub(super) const MORE_PARTITIONS: &str = "not listed. Type part of a name to find one.";
 
 pub(super) const READING: &str = "Reading";
 pub(super) const OF: &str = "of";
@@ -92,11 +92,11 @@ pub(super) fn unreadable(file: &str, position: u64) -> String {
 
 pub(super) const FINDINGS: &str = "Findings";
 pub(super) const NOTHING_YET: &str = "Still reading.";
-pub(super) const MORE: &str = "similar findings are not listed.";
+pub(super) const MORE: &str = "not listed.";
 pub(super) const BYTE: &str = "byte";
 pub(super) const OFFSET: &str = "offset";
 pub(super) const SALVAGE: &str = "Save these records";
-pub(super) const SALVAGED: &str = "records, one JSON object per line, with keys and values in base64";
+pub(super) const SALVAGED: &str = "one JSON object per line, with keys and values in base64";
 pub(super) const SAVE_TEXT: &str = "Save as text";
 pub(super) const SAVE_JSON: &str = "Save as JSON";
 pub(super) const SAVE_NOTE: &str = "Includes the findings, the tables and the listed records.";
@@ -149,10 +149,10 @@ pub(super) const SEQUENCE: &str = "first sequence";
 pub(super) const BATCH_AT: &str = "At byte";
 pub(super) const BYTES: &str = "bytes";
 pub(super) const FIRST: &str = "The first";
-pub(super) const SHOWN: &str = "are shown.";
-pub(super) const LEFT_OUT: &str = "more records are not shown.";
+pub(super) const SHOWN: &str = "bytes are shown.";
+pub(super) const LEFT_OUT: &str = "not shown.";
 pub(super) const PROBLEM: &str = "The decoder stopped: ";
-pub(super) const TOTALS: [&str; 3] = ["batches", "records", "read on this machine, never uploaded"];
+pub(super) const LOCAL: &str = "read on this machine, never uploaded";
 
 pub(super) const RECORDS: &str = "Records";
 pub(super) const RECORDS_NOTE: &str = "All matching records in the log, a hundred at a time.";
@@ -185,13 +185,12 @@ pub(super) const CLEAN_NOTE: &str =
 pub(super) const BEFORE: &str = "before";
 pub(super) const AFTER: &str = "after";
 pub(super) const NO_FILE: &str = "no file";
-pub(super) const ENTRIES: &str = "entries";
 pub(super) const EPOCHS: &str = "Leader epochs";
 pub(super) const EPOCH_COLUMNS: [&str; 3] = ["Epoch", "Offsets of its batches", "Start, according to the checkpoint"];
 pub(super) const TRANSACTIONS: &str = "Transactions";
 /// Under an open one; the second part leads to the scene about it.
 pub(super) const HANGS: (&str, &str) =
-    ("One transaction is still open, so read_committed consumers can't get past it. ", "Scene 08 shows why.");
+    ("A transaction is still open, so read_committed consumers can't get past it. ", "Scene 08 shows why.");
 pub(super) const TRANSACTION_COLUMNS: [&str; 3] = ["Producer", "Offsets", "Status"];
 pub(super) const OUTCOMES: [&str; 3] = ["committed", "aborted", "still open"];
 pub(super) const PRODUCERS: &str = "Producers";
@@ -200,5 +199,4 @@ pub(super) const SAME: &str = "the same";
 pub(super) const NOT_IN_LOG: &str = "not in this log";
 pub(super) const SNAPSHOT_AT: &str = "The snapshot was taken at log end offset";
 pub(super) const MARKS: [&str; 5] = ["log start", "recovery point", "high watermark", "last stable offset", "log end"];
-pub(super) const ROWS_LEFT_OUT: &str = "more rows are not shown.";
 pub(super) const NOT_READ: &str = "These files were not read:";

@@ -17,6 +17,8 @@ pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
     match (number.try_into().unwrap_or(u64::MAX), thing) {
         (1, _) => format!("1 {thing}"),
         (number, "copy") => format!("{} copies", counted(number)),
+        (number, "entry") => format!("{} entries", counted(number)),
+        (number, "batch") => format!("{} batches", counted(number)),
         (number, _) => format!("{} {thing}s", counted(number)),
     }
 }

@@ -1,24 +1,19 @@
 //! How much, in words: what a run costs, how far a question looks, how long it took.
 
-use kafka_lab::words::counted;
+use kafka_lab::design::units::count;
 use kafka_lab::worst_case::{Asked, Knob};
 
 use super::words;
 
-/// "1 failure", "2 failures".
-pub(super) fn count(of: u64, thing: &str) -> String {
-    format!("{} {thing}{}", counted(of), if of == 1 { "" } else { "s" })
-}
-
 /// "2 failures, 7 steps".
 pub(super) fn cost(faults: u8, steps: u8) -> String {
-    format!("{}, {}", count(faults.into(), "failure"), count(steps.into(), "step"))
+    format!("{}, {}", count(faults, "failure"), count(steps, "step"))
 }
 
 /// How far a question looks.
 pub(super) fn bounds(asked: &Asked) -> String {
     let bounds = asked.knobs.bounds;
-    let (faults, records, epochs) = (bounds.faults.into(), bounds.records.into(), bounds.epochs.into());
+    let (faults, records, epochs) = (bounds.faults, bounds.records, bounds.epochs);
     let left_out = asked.without.iter().map(|fault| words::of_value(Knob::Without, fault.word()));
     let left_out: String = left_out.map(|faults| format!(", no {faults}")).collect();
     format!("{}, {}, {}{left_out}", count(faults, "failure"), count(records, "record"), count(epochs, "leader epoch"))

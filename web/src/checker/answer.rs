@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab::checker::durability::Harm;
+use kafka_lab::design::units::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Outcome, StopTold, Verdict};
 use leptos::html::H2;
 use leptos::prelude::*;
 
-use super::amounts::{bounds, cost, count, seconds};
+use super::amounts::{bounds, cost, seconds};
 use super::run::{Actions, steps};
 use super::search::Search;
 use super::turned::SearchedAgain;
@@ -94,16 +95,16 @@ fn rests_on(verdict: &Verdict, asked: &Asked) -> String {
 fn Stops(lab: Lab, stop: Option<Arc<StopTold>>, asked: Asked) -> impl IntoView {
     let said = match &stop {
         None => {
-            let within = count(asked.knobs.bounds.faults.into(), "failure");
+            let within = count(asked.knobs.bounds.faults, "failure");
             format!("{}{within}. {}", words::NOT_WITHIN, words::GOES_ON)
         }
         Some(stop) => {
             let how = if stop.is_leaderless { words::LEADERLESS } else { words::NOBODY_ACKNOWLEDGES };
-            format!("{}{}{how}", words::STOPS_AFTER, count(stop.faults.into(), "failure"))
+            format!("{}{}{how}", words::STOPS_AFTER, count(stop.faults, "failure"))
         }
     };
     let run = stop.map(|stop| {
-        let summary = format!("{}, {}", words::RUN, count(stop.run.steps.len() as u64, "step"));
+        let summary = format!("{}, {}", words::RUN, count(stop.run.steps.len(), "step"));
         view! {
             <Actions lab script=stop.run.script.clone() play=words::PLAY_STOP/>
             <details><summary>{summary}</summary>{steps(&stop.run)}</details>
@@ -116,7 +117,7 @@ fn Stops(lab: Lab, stop: Option<Arc<StopTold>>, asked: Asked) -> impl IntoView {
 fn states(verdict: &Verdict) -> AnyView {
     let rows = verdict.levels.iter().enumerate().map(|(faults, steps)| {
         let numbers: Vec<String> = steps.iter().map(|states| counted(*states)).collect();
-        view! { <tr><th scope="row">{count(faults as u64, "failure")}</th><td>{numbers.join(" \u{b7} ")}</td></tr> }
+        view! { <tr><th scope="row">{count(faults, "failure")}</th><td>{numbers.join(" \u{b7} ")}</td></tr> }
     });
     let met = verdict.met.iter().map(|met| {
         view! { <p class="note">{format!("{}{}, {}.", words::MET, met.harm, cost(met.faults, met.steps))}</p> }

@@ -1,11 +1,12 @@
 //! What was searched again: with one knob turned, and without one kind of fault.
 
 use kafka_lab::checker::durability::Harm;
+use kafka_lab::design::units::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Knob, Outcome, Turned};
 use leptos::prelude::*;
 
-use super::amounts::{cost, count};
+use super::amounts::cost;
 use super::search::Search;
 use super::words;
 
@@ -80,7 +81,7 @@ fn Line(search: Search, turned: Turned, harm: Harm) -> impl IntoView {
         Outcome::NotFound => {
             let what = words::SAVES[usize::from(harm == Harm::Diverged)];
             let states = counted(turned.states);
-            ("saved", format!("{what}{}, {states} states", count(faults.into(), "failure")))
+            ("saved", format!("{what}{}, {states} states", count(faults, "failure")))
         }
         Outcome::Cancelled | Outcome::MemoryFull { .. } => ("", words::NOT_KNOWN.to_owned()),
     };

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use kafka_lab::design::units::count;
 use kafka_lab::inspect::BatchBytes;
 use kafka_lab::words::counted;
 use leptos::prelude::*;
@@ -22,7 +23,8 @@ fn OfBatch(shown: Arc<BatchBytes>) -> impl IntoView {
     let title = format!("{} {} \u{b7} {size}", words::BATCH_AT, counted(shown.place.position));
     let cut = (shown.size_bytes > shown.bytes.len() as u64)
         .then(|| format!("{} {} {}", words::FIRST, counted(shown.bytes.len() as u64), words::SHOWN));
-    let left_out = (shown.left_out > 0).then(|| format!("{} {}", counted(shown.left_out.into()), words::LEFT_OUT));
+    let left_out =
+        (shown.left_out > 0).then(|| format!("{} {}", count(shown.left_out, "more record"), words::LEFT_OUT));
     let problem = shown.problem.as_ref().map(|problem| format!("{}{problem}.", words::PROBLEM));
     let notes: Vec<String> = [cut, left_out, problem].into_iter().flatten().collect();
     view! {

@@ -1,5 +1,6 @@
 //! What is wrong with the files, or worth knowing, each with its place.
 
+use kafka_lab::design::units::count;
 use kafka_lab::inspect::{Report, Sought, Told, side_name};
 use kafka_lab::words::{counted, sentence_case};
 use leptos::prelude::*;
@@ -28,7 +29,8 @@ pub(super) fn Findings(reading: Reading) -> impl IntoView {
     let more = move || {
         let untold: u64 =
             reading.read.with(|read| read.iter().flat_map(|read| &read.totals).map(|totals| totals.untold).sum());
-        (untold > 0).then(|| view! { <p class="note">{format!("{} {}", counted(untold), words::MORE)}</p> })
+        let said = format!("{} {}", count(untold, "similar finding"), words::MORE);
+        (untold > 0).then(|| view! { <p class="note">{said}</p> })
     };
     view! {
         <section>

@@ -1,5 +1,6 @@
 //! What is open, how much of it there is, and how far it has been read.
 
+use kafka_lab::design::units::count;
 use kafka_lab::inspect::{Totals, side_name};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
@@ -33,16 +34,15 @@ fn facts(reading: Reading) -> Vec<AnyView> {
     let local = (!are_two).then_some(progress.size_bytes);
     let line = |(side, totals): (u8, &Totals)| {
         let Totals { batches, records, offsets, .. } = totals;
-        let [batch_words, record_words, local_words] = words::TOTALS;
         let mut facts: Vec<String> = Vec::new();
         facts.extend(are_two.then(|| side_name(side).to_owned()));
         facts.extend(local.map(|bytes| format!("{} {}", counted(bytes), words::BYTES)));
-        facts.push(format!("{} {batch_words}", counted(*batches)));
-        facts.push(format!("{} {record_words}", counted(*records)));
+        facts.push(count(*batches, "batch"));
+        facts.push(count(*records, "record"));
         facts.extend(
             offsets.map(|(first, last)| format!("{} {first} {} {last}", words::RECORDS_FROM.to_lowercase(), words::TO)),
         );
-        facts.extend((usize::from(side) + 1 == progress.totals.len()).then(|| local_words.to_owned()));
+        facts.extend((usize::from(side) + 1 == progress.totals.len()).then(|| words::LOCAL.to_owned()));
         view! { <p class="note data">{facts.join(" \u{b7} ")}</p> }.into_any()
     };
     (0..).zip(&progress.totals).map(line).collect()

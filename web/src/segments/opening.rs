@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use js_sys::Reflect;
+use kafka_lab::design::units::count;
 use kafka_lab::inspect::{data_folder, partitions};
-use kafka_lab::words::counted;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -32,7 +32,7 @@ pub(super) fn Opening(reading: Reading, examples: Examples) -> impl IntoView {
         (0..all.len()).map(button).collect_view()
     };
     let gathered = move || {
-        let said = |count| format!("{} {}", counted(count as u64), words::GATHERED);
+        let said = |files| format!("{} {}", count(files, "file"), words::GATHERED);
         reading.gathered.get().map_or_else(String::new, said)
     };
     view! {

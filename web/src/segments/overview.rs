@@ -1,5 +1,6 @@
 //! What a folder holds, as tables: its segments, leader epochs, transactions, producers.
 
+use kafka_lab::design::units::count;
 use kafka_lab::ids::Offset;
 use kafka_lab::inspect::{
     EpochRow, LatestRow, Outcome, ProducerRow, SegmentRow, Sequence, SideView, TransactionRow, side_name,
@@ -40,7 +41,7 @@ fn Folder(reading: Reading, side: SideView, of: String) -> impl IntoView {
     let transactions = side.transactions.iter().map(transaction).collect();
     let producers = side.producers.iter().map(producer).collect();
     let snapshot = side.snapshot_at.map(|at| format!("{} {at}.", words::SNAPSHOT_AT));
-    let left_out = (side.left_out > 0).then(|| format!("{} {}", counted(side.left_out), words::ROWS_LEFT_OUT));
+    let left_out = (side.left_out > 0).then(|| format!("{} {}", count(side.left_out, "more row"), words::LEFT_OUT));
     let not_read =
         (!side.passed_over.is_empty()).then(|| format!("{} {}", words::NOT_READ, side.passed_over.join(", ")));
     let notes = left_out.into_iter().chain(not_read);
@@ -104,7 +105,7 @@ pub(super) fn range((first, last): (Offset, Offset)) -> String {
 
 fn segment(row: &SegmentRow) -> Vec<String> {
     let entries = |entries: Option<u64>| match entries {
-        Some(entries) => format!("{} {}", counted(entries), words::ENTRIES),
+        Some(entries) => count(entries, "entry"),
         None => words::NO_FILE.to_owned(),
     };
     let [offsets, times] = row.entries;

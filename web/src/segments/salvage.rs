@@ -1,6 +1,6 @@
 //! The records that can be read after a damage, as a file to save.
 
-use kafka_lab::words::counted;
+use kafka_lab::design::units::count;
 use leptos::prelude::*;
 
 use super::far::Far;
@@ -24,7 +24,7 @@ pub(super) fn Salvage(reading: Reading, side: u8) -> impl IntoView {
     let file = move || {
         let told = running.told.get()?;
         let Made::Salvage { records, address: Some(address) } = &told.made else { return None };
-        let records = format!("{} {}", counted(*records), words::SALVAGED);
+        let records = format!("{}, {}", count(*records, "record"), words::SALVAGED);
         let (address, name, shown) = (address.clone(), name.clone(), name.clone());
         Some(view! { <a class="button primary" href=address download=name>{shown}</a> <span>{records}</span> })
     };

@@ -1,5 +1,6 @@
 //! A broker's data folder: whose it is, what is wrong with it, and its partitions in a table, the worst first.
 
+use kafka_lab::design::units::count;
 use kafka_lab::inspect::{DataFolder, PartitionTold, Told};
 use kafka_lab::words::{counted, sentence_case};
 use leptos::prelude::*;
@@ -59,7 +60,7 @@ fn finding(told: Told) -> impl IntoView {
 #[component]
 fn Partitions(reading: Reading) -> impl IntoView {
     let typed = RwSignal::new(String::new());
-    let count = Memo::new(move |_| {
+    let matches = Memo::new(move |_| {
         typed.with(|typed| {
             with_folder(reading, |folder| {
                 folder.partitions.iter().filter(|told| told.name.contains(typed.trim())).count()
@@ -75,8 +76,9 @@ fn Partitions(reading: Reading) -> impl IntoView {
         })
     };
     let more = move || {
-        let more = count.get().saturating_sub(ROWS_MAX) as u64;
-        (more > 0).then(|| view! { <p class="note">{format!("{} {}", counted(more), words::MORE_PARTITIONS)}</p> })
+        let more = matches.get().saturating_sub(ROWS_MAX) as u64;
+        let said = format!("{} {}", count(more, "more partition"), words::MORE_PARTITIONS);
+        (more > 0).then(|| view! { <p class="note">{said}</p> })
     };
     view! {
         <p class="segments-go">

@@ -70,6 +70,6 @@ fn Legend() -> impl IntoView {
         ("cell-stops", words::STOPS, words::STOPS_LONG),
         ("cell-writes", words::WRITES, words::WRITES_LONG),
     ];
-    let items = signs.map(|(class, sign, says)| view! { <li><span class=class>{sign}</span> " " {says}</li> });
+    let items = signs.map(|(class, sign, says)| view! { <li><span class=class>{sign}</span> ": " {says}</li> });
     view! { <ul class="matrix-legend">{items.into_iter().collect_view()}</ul> }
 }

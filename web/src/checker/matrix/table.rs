@@ -1,10 +1,11 @@
 //! A table of the matrix: a row for each setting, a column for each number of faults.
 
+use kafka_lab::design::units::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Knob, Outcome, RowTold};
 use leptos::prelude::*;
 
-use super::super::amounts::{cost, count};
+use super::super::amounts::cost;
 use super::filling::Filling;
 use super::words;
 
@@ -14,7 +15,7 @@ const FAULTS: [u8; 4] = [0, 1, 2, 3];
 /// `rows` with their places in the whole matrix.
 #[component]
 pub(super) fn Table(filling: Filling, wanted: RwSignal<Option<Asked>>, rows: Vec<(u32, Asked)>) -> impl IntoView {
-    let heads = FAULTS.map(|faults| view! { <th scope="col">{count(faults.into(), "failure")}</th> });
+    let heads = FAULTS.map(|faults| view! { <th scope="col">{count(faults, "failure")}</th> });
     let groups = rows.chunk_by(|(_, one), (_, other)| one.knobs.replicas == other.knobs.replicas).map(|group| {
         let replicas = group.first().map_or(0, |(_, asked)| asked.knobs.replicas);
         let name = format!("{} {replicas}", Knob::Replicas.name());
@@ -70,7 +71,7 @@ fn cell(wanted: RwSignal<Option<Asked>>, told: &RowTold, mut asked: Asked, name:
         }
         _ => ("cell-writes", words::WRITES, words::WRITES_LONG.to_owned()),
     };
-    let label = format!("{name}, {}: {says}; {stop_says}", count(faults.into(), "failure"));
+    let label = format!("{name}, {}: {says}; {stop_says}", count(faults, "failure"));
     asked.knobs.bounds.faults = faults;
     view! {
         <button class="matrix-cell" type="button" aria-label=label on:click=move |_| wanted.set(Some(asked))>
