@@ -200,3 +200,11 @@ fn the_caption_names_who_has_to_hold_a_record() {
         assert_eq!(said(rule), expected);
     }
 }
+
+#[test]
+fn the_caption_says_why_idle_followers_that_are_cut_off_stay_in_sync() {
+    let said = |more: &str| caption(play(&format!("{THREE}cut 2-1\ncut 1-3\n{more}")).end()).to_string();
+    let stay = "Broker 2 and broker 3 are cut off but aren't missing any records, so the leader keeps them in the ISR.";
+    assert_eq!(said("wait 60000\n"), stay);
+    assert!(!said("send p1 key=bo value=+20\nwait 100\n").contains("cut off"));
+}

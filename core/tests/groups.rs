@@ -159,7 +159,7 @@ fn by_the_consumer_protocol_each_member_gets_there_by_itself() {
         &second_joins("group.protocol=consumer"),
         &expect![[r#"
               10000 Consumer c2 asks to join group g1.
-              10001 Group g1 is now in epoch 3. Its members will get different partitions.
+              10001 Group g1 is now in epoch 3. Its members may get different partitions.
               10004 Consumer c1 learns which partitions it will get.
               10004 Consumer c1 now has 3 partitions.
               10004 Partition 3: Consumer c1 gives up the partition.
@@ -330,7 +330,7 @@ fn a_group_finds_new_partitions() {
     check(
         &script("group.protocol=consumer"),
         &expect![[r#"
-              10003 Group g1 is now in epoch 4. Its members will get different partitions.
+              10003 Group g1 is now in epoch 4. Its members may get different partitions.
               10003 Group g1 has a new assignment.
               10004 Consumer c2 learns which partitions it will get.
               10004 Consumer c2 now has 1 partition.
@@ -360,7 +360,7 @@ fn a_group_changes_its_protocol_online() {
               10000 Partition 1: Consumer c1 gives up the partition.
               10001 Group g1 is rebalancing, so all its members have to rejoin.
               10010 Consumer c3 asks to join group g1.
-              10011 Group g1 is now in epoch 2. Its members will get different partitions.
+              10011 Group g1 is now in epoch 2. Its members may get different partitions.
               10012 Consumer c3 learns which partitions it will get.
               10012 Consumer c3 now has 2 partitions.
               10012 Partition 0: Consumer c3 gets the partition, and reads it from offset 0.
@@ -376,15 +376,15 @@ fn a_group_changes_its_protocol_online() {
               30010 Consumer c2 leaves group g1.
               30010 Partition 2: Consumer c2 gives up the partition.
               30010 Partition 3: Consumer c2 gives up the partition.
-              30011 Group g1 is now in epoch 3. Its members will get different partitions.
+              30011 Group g1 is now in epoch 3. Its members may get different partitions.
               30013 Group g1 has a new assignment.
               30014 Consumer c3 learns which partitions it will get.
               30014 Consumer c3 now has 4 partitions.
               30014 Partition 2: Consumer c3 gets the partition, and reads it from offset 0.
               30014 Partition 3: Consumer c3 gets the partition, and reads it from offset 0.
               30020 Consumer c4 asks to join group g1.
-              30021 Group g1 is now in epoch 4. Its members will get different partitions.
-              35015 Group g1 is now in epoch 4. Its members will get different partitions.
+              30021 Group g1 is now in epoch 4. Its members may get different partitions.
+              35015 Group g1 is now in epoch 4. Its members may get different partitions.
               35016 Consumer c3 learns which partitions it will get.
               35016 Consumer c3 now has 2 partitions.
               35016 Partition 2: Consumer c3 gives up the partition.
@@ -397,16 +397,16 @@ fn a_group_changes_its_protocol_online() {
               50020 Consumer c3 leaves group g1.
               50020 Partition 0: Consumer c3 gives up the partition.
               50020 Partition 1: Consumer c3 gives up the partition.
-              50021 Group g1 is now in epoch 5. Its members will get different partitions.
+              50021 Group g1 is now in epoch 5. Its members may get different partitions.
               50025 Group g1 has a new assignment.
               50026 Consumer c4 learns which partitions it will get.
               50026 Consumer c4 now has 4 partitions.
               50026 Partition 0: Consumer c4 gets the partition, and reads it from offset 0.
               50026 Partition 1: Consumer c4 gets the partition, and reads it from offset 0.
               50030 Consumer c5 asks to join group g1.
-              50033 Group g1 is now in epoch 6. Its members will get different partitions.
+              50033 Group g1 is now in epoch 6. Its members may get different partitions.
               50036 Consumer c5 gets no partitions.
-              55027 Group g1 is now in epoch 6. Its members will get different partitions.
+              55027 Group g1 is now in epoch 6. Its members may get different partitions.
               55028 Consumer c4 learns which partitions it will get.
               55028 Consumer c4 now has 2 partitions.
               55028 Partition 2: Consumer c4 gives up the partition.

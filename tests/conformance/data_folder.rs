@@ -89,7 +89,7 @@ fn each_fault_beside_the_partitions_is_told() {
         "The broker can't start because of this file",
     );
     says(&|copy| copy.write("recovery-point-offset-checkpoint", b"0\n3\n"), "continues without this data folder");
-    says(&|copy| copy.write("log-start-offset-checkpoint", b"0\n1\nplain x 5\n"), "treats these offsets as 0");
+    says(&|copy| copy.write("log-start-offset-checkpoint", b"0\n1\nplain x 5\n"), "offset in this file as 0");
     says(&|copy| copy.write("cleaner-offset-checkpoint", b"0\n1\nplain x 5\n"), "its log cleaner stops");
     says(&|copy| copy.write("bootstrap.checkpoint", &[0; 400]), "A node reads this snapshot at every start");
     says(&|copy| copy.write("plain-0/old.log", b""), "its name isn't an offset");

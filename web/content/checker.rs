@@ -39,7 +39,9 @@ pub(super) fn of_knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::PowerLoss => {
             ("power loss", "Can a broker lose power, and with it the records that aren\u{2019}t on disk yet?")
         }
-        Knob::InSync => ("in sync at the start", "Other replicas were declared dead and haven\u{2019}t fetched since."),
+        Knob::InSync => {
+            ("in sync at the start", "Any remaining replicas were declared dead and haven\u{2019}t fetched since.")
+        }
         Knob::Faults => ("failures", "The maximum number of failures in a run."),
         Knob::Records => ("records", "The maximum number of records written."),
         Knob::Epochs => ("leader epochs", "The maximum number of epochs, including the first."),
@@ -55,7 +57,7 @@ pub(super) fn of_value(knob: Knob, value: &str) -> String {
         (Knob::Truncation, "high-watermark") => "truncate at its high watermark",
         (Knob::Truncation, "kip-101") => "ask where its epoch ended (KIP-101)",
         (Knob::Truncation, "kip-279") => "also check which epoch the answer is for (KIP-279)",
-        (Knob::Truncation, "kip-320") => "send its epochs with every fetch (KIP-320)",
+        (Knob::Truncation, "kip-320") => "send its epochs with every fetch (KIP-320, KIP-595)",
         (Knob::Without, "crash") => "process crashes",
         (Knob::Without, "fence") => "working brokers declared dead",
         (Knob::Without, "drop-follower") => "working followers dropped",
@@ -78,8 +80,8 @@ pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
 pub(super) const NO_RETURN: (&str, &str) = ("After this step, ", " will be lost even if nothing else fails.");
 pub(super) const WHY_LOST: &str = "A record counts as lost if the leader doesn\u{2019}t have it, because followers \
-    delete what their leader lacks. Even with unclean elections off, the last leader may lead again after it has lost \
-    records.";
+    delete what their leader lacks. Even with unclean elections off, a broker that has lost records can become \
+    the leader, because the controller can\u{2019}t see its log.";
 pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and allows as many \
     failures as this run needed. If a step is shown, that is where this run would have gone differently.";
@@ -143,8 +145,8 @@ pub(super) fn seen_so_far(found: &str, seen: &str, cost: &str) -> String {
 
 pub(super) mod matrix {
     pub(crate) const HEADING: &str = "All settings, with up to 3 failures";
-    pub(crate) const TEXT: &str = "Each row runs a separate search in the page, with up to 3 failures, 1 record and 4 \
-        leader epochs. All replicas are in sync at the start, and they follow the rules of Kafka 4.3. With \
+    pub(crate) const TEXT: &str = "Each row is a separate search with up to 3 failures, 1 record and 4 leader \
+        epochs. All replicas are in sync at the start, and they follow the rules of Kafka 4.3. With \
         acks=0 nothing is ever acknowledged, so nothing that was promised can be lost. Click a cell to see the run \
         that loses a record, or how many states were checked. Testing everything takes a few minutes.";
     pub(crate) const LOSES: &str = "loses";

@@ -16,7 +16,7 @@ pub(super) const TORN: &str = "Offset matches results";
 pub(super) const DIRTY: &str = "Nothing aborted is read";
 pub(super) const HAS_DUPLICATE: &str = "an order has two results, and both count.";
 pub(super) const HAS_LOSS: &str = "an order was skipped. Its offset is committed, but it has no result that counts.";
-pub(super) const IS_TORN: &str = "a result counts, but the committed offset isn't past its order.";
+pub(super) const IS_TORN: &str = "an order has a result that counts, but the committed offset isn't past that order.";
 pub(super) const IS_DIRTY: &str = "a read_committed consumer has read a result that was aborted.";
 pub(super) const STATES: &str = "states";
 pub(super) const LIST: &str = "What happens to each promise";
@@ -42,8 +42,8 @@ pub(super) const REASSIGNED: &str = "The partition went to another member, but i
 
 pub(super) const PROMISES: &str = "“No duplicates” means that no order gets two results that count. “Nothing lost” \
     means that no order is skipped. “Offset matches results” means that once a result counts, the committed offset is \
-    past its order. “Nothing aborted is read” applies to read_committed consumers.";
+    past the order that produced it. “Nothing aborted is read” applies to read_committed consumers.";
 pub(super) const NOTE: &str =
     "“Kept” means the promise holds in every state. Select “broken” to watch the shortest run that breaks it.";
 pub(super) const NOT_MODELLED: &str = "The pipeline handles two orders on one broker. Brokers don't fail here, and \
-    their replies arrive at once. Fetches aren't modelled, so reading an order just moves a consumer past it.";
+    their replies arrive instantly. Fetches aren't modelled, so reading an order just moves a consumer past it.";

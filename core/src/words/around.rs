@@ -79,8 +79,8 @@ pub(super) fn then_around(wrong: &Wrong) -> String {
             recovery-point-offset-checkpoint."
         }
         Wrong::FoldersLost { .. } => {
-            "This broker has lost these replicas and their records. If their topic had been deleted, the checkpoints \
-            wouldn't list them. The broker recreates the replicas empty, and fetches their records from other \
+            "A missing folder means that this broker has lost that replica. If the topic had been deleted, the \
+            checkpoints wouldn't list it. The broker recreates the replica empty, and fetches its records from other \
             replicas if there are any."
         }
         Wrong::NoMetadataSnapshot { .. } => "A node can't start with the folder in this state.",
@@ -106,7 +106,7 @@ fn then_bad(then: Reaction, starts_without: bool) -> String {
     let then = match then {
         Reaction::Stops => "The broker can't start because of this file.",
         Reaction::LeavesFolder => "The broker continues without this data folder, or shuts down if it has no other.",
-        Reaction::TakesZero => "The broker starts, and treats these offsets as 0 for every partition.",
+        Reaction::TakesZero => "The broker starts, and treats every partition's offset in this file as 0.",
         Reaction::ReadsLog => "The broker deletes the file and reads the log instead.",
         Reaction::TakesWhole => "The broker reads the entries before this point and skips the rest.",
         Reaction::ServesNothing => "The broker starts, but can't load any of its partitions.",

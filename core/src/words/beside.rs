@@ -135,7 +135,7 @@ pub(crate) fn abort_command((topic, partition): (&str, i32), first: Offset) -> S
 fn then_gap(why: Why, is_one: bool) -> String {
     match why {
         Why::NeverCompacted => {
-            "The metadata log is never compacted, so the contents of these records are lost. A node still starts, and \
+            "The metadata log is never compacted, so the missing metadata is lost. A node still starts, and \
             doesn't notice."
                 .to_owned()
         }

@@ -64,7 +64,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
         EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
-            .say(" has done its periodic checks, and won't look for lagging replicas again until ")
+            .say(" has done its periodic checks, and will next look for lagging replicas at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {
@@ -151,7 +151,7 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
                     makes.span(in_epoch(*leader_epoch)).say(format!(". The ISR is now {{{}}}.", list_of(isr)))
                 }
                 _ => {
-                    let notes = controller.say(" records").noun(Noun::Aside(Term::MetadataLog), " in its log");
+                    let notes = controller.say(" records a change").noun(Noun::Aside(Term::MetadataLog), " in its log");
                     notes.say(": ").then(record_in_words(record)).say(".")
                 }
             }

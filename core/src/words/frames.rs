@@ -8,6 +8,7 @@ use super::roles::roles_now;
 use super::standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
 use super::time::{clock, duration};
 use super::{Noun, Sentence, Span};
+use crate::command::Link;
 use crate::frame::{
     Cell, CellKind, CellState, CompactionView, Frame, MetadataCell, MetadataView, ReaderMarkKind, TableView, Tape,
     TapeId, Term,
@@ -92,16 +93,33 @@ fn rule_at_work(world: &World) -> Sentence {
             let is = is.say(". The leader is waiting for ").then(waits_for(Some(known)));
             is.say(" to confirm the record at offset ").span(offset(known)).say(".")
         }
-        Advance::AtTheEnd => the_mark
-            .say(" is ")
-            .noun(Noun::Data, format!("{rule} = {}", leader.high_watermark))
-            .say(format!(". {caught_up}")),
+        Advance::AtTheEnd => cut_off(world, leader.id, &counted).unwrap_or_else(|| {
+            let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
+            is.say(format!(". {caught_up}"))
+        }),
         Advance::To(to) => the_mark.say(" can now move to ").span(offset(to)).say("."),
         Advance::UnderMinIsr => the_mark.say(" can't move any further while too few replicas are in sync."),
     }
 }
 
-const AS_FAR_AS_KNOWN: &str = "As far as the leader knows, every replica is caught up.";
+/// Why followers that can't fetch stay in sync, however long that lasts, while nothing is written.
+fn cut_off(world: &World, leader: BrokerId, counted: &[KnownReplica]) -> Option<Sentence> {
+    if world.topic.commit_rule != CommitRule::InSyncReplicas || knows_too_much(world, counted) {
+        return None;
+    }
+    let is_cut =
+        |from: BrokerId, to: BrokerId| world.network.cut.contains_key(&Link { from: from.into(), to: to.into() });
+    let followers = counted.iter().map(|replica| replica.broker);
+    let ids: Vec<BrokerId> = followers.filter(|id| is_cut(*id, leader) || is_cut(leader, *id)).collect();
+    let why = match ids.len() {
+        0 => return None,
+        1 => " is cut off but isn't missing any records, so the leader keeps it in the ISR.",
+        _ => " are cut off but aren't missing any records, so the leader keeps them in the ISR.",
+    };
+    Some(super::names::capital(so_many_of(&ids, ids.len()).say(why)))
+}
+
+const AS_FAR_AS_KNOWN: &str = "As far as the leader knows, every in-sync replica is caught up.";
 
 /// Whoever has lost records since its last fetch has not told the leader yet.
 fn knows_too_much(world: &World, replicas: &[KnownReplica]) -> bool {

@@ -95,7 +95,7 @@ fn group_turned(at: Sentence, group: &str, turn: GroupTurn, is: &Coordinated) ->
         (GroupTurn::Phase | GroupTurn::Epoch, _) => says()
             .say(" is now in epoch ")
             .noun(Noun::Data, is.epoch())
-            .say(". Its members will get different partitions."),
+            .say(". Its members may get different partitions."),
     }
 }
 

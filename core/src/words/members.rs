@@ -160,7 +160,7 @@ pub(super) fn describe_group(group: &GroupView, now: Tick, text: &mut String) {
             (None, None) => write!(text, "nobody has read it yet"),
         };
         for behind in lane.left_behind() {
-            let _ = write!(text, ", {behind} is still working on it");
+            let _ = write!(text, " ({behind} is still working on it)");
         }
         let _ = match lane.committed {
             Some(offset) => writeln!(text, ", committed offset {offset}."),

@@ -44,6 +44,16 @@ pub(super) fn offsets(first: Offset, last: Offset) -> String {
     }
 }
 
+/// "broker 1", "brokers 1 and 2", "brokers 1, 2 and 3".
+pub(crate) fn brokers_listed(ids: impl IntoIterator<Item = BrokerId>) -> String {
+    let ids: Vec<String> = ids.into_iter().map(|id| id.to_string()).collect();
+    match ids.as_slice() {
+        [] => String::from("no broker"),
+        [only] => format!("broker {only}"),
+        [first @ .., last] => format!("brokers {} and {last}", first.join(", ")),
+    }
+}
+
 /// "1 record", "3 records".
 pub(super) fn records(count: usize) -> String {
     if count == 1 { String::from("1 record") } else { format!("{count} records") }

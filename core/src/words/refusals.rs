@@ -1,5 +1,6 @@
 //! Why a command could not be done, and what to do instead.
 
+use super::endpoint_name;
 use crate::event::Refusal;
 
 /// Why a command could not be done, without a full stop.
@@ -44,7 +45,7 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::AlreadyAsked(request) => {
             format!(
                 "{} is still waiting for the reply to {request}; `wait 100` first, or deliver or drop it",
-                request.from
+                endpoint_name(request.from)
             )
         }
         Refusal::NotOnTheWay(message) => {
@@ -57,9 +58,12 @@ pub fn refused(refusal: Refusal) -> String {
             format!("there is no controller {id}; `cluster controllers=3` creates controllers k1 to k3")
         }
         Refusal::NotRunning(end) => {
-            format!("{end} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
+            let name = endpoint_name(end);
+            format!("{name} isn't running; use `start {end}` if it is down, or `thaw {end}` if it is frozen")
         }
-        Refusal::Running(end) => format!("{end} is still running; use `crash {end}` or `stop {end}` first"),
+        Refusal::Running(end) => {
+            format!("{} is still running; use `crash {end}` or `stop {end}` first", endpoint_name(end))
+        }
         Refusal::DoesNotLead(id) => format!("broker {id} isn't the leader, and only the leader can do that"),
         Refusal::HasNoLeader(id) => {
             format!("broker {id} doesn't know which leader to fetch from yet; it will find out from the metadata")

@@ -15,7 +15,7 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
     match relation {
         Relation::Same { records } => {
             format!(
-                "{} and {} have the same {}, each with the same offset, key, value and leader epoch.",
+                "{} and {} both have {}, with matching offsets, keys, values and leader epochs.",
                 name(0, names),
                 name(1, names),
                 of(*records)

@@ -62,7 +62,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
         EventKind::ClusterStarted(ClusterSettings { brokers: 1, .. }) => {
-            say.span(broker(BrokerId(1))).say(" starts. It is the only broker, so it leads the partition.")
+            say.span(broker(BrokerId(1))).say(" starts. It is the only broker, so it is the leader.")
         }
         EventKind::ClusterStarted(ClusterSettings {
             brokers, replication_factor, partitions: several @ 2.., ..
@@ -390,7 +390,7 @@ fn parked(id: BrokerId, waiting: &Waiting) -> Sentence {
     let waits = Sentence::new().span(endpoint(waiting.request.from));
     match waiting.wants {
         Wants::Records { offset: from, .. } => {
-            let holds = Sentence::new().span(broker(id)).say(" has nothing at offset ").span(offset(from));
+            let holds = Sentence::new().span(broker(id)).say(" has nothing to send at offset ").span(offset(from));
             holds.say(" yet, so it keeps ").span(endpoint(waiting.request.from)).say(" waiting.")
         }
         Wants::HighWatermark { mark, .. } => waits
@@ -478,9 +478,12 @@ fn sent_parts(say: Sentence, to: Span, parts: &[Part]) -> Sentence {
         Some(Body::FetchResponse { .. }) if total == 0 => {
             say.say(" has nothing new for ").span(to).say(format!(" in any of the {count} partitions."))
         }
-        Some(Body::FetchResponse { .. }) => {
-            say.say(" sends ").say(records(total)).say(" to ").span(to).say(format!(", from {count} partitions."))
-        }
+        Some(Body::FetchResponse { .. }) => say
+            .say(" sends ")
+            .say(records(total))
+            .say(" to ")
+            .span(to)
+            .say(format!(", in one reply for {count} partitions.")),
         _ => say.say(" sends “").noun(Noun::Data, label_of_parts(parts)).say("” to ").span(to).say("."),
     }
 }

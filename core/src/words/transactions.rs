@@ -62,7 +62,7 @@ pub fn promise_words(promise: Promise) -> &'static str {
     match promise {
         Promise::NoDuplicate => "no order has two results",
         Promise::NoLoss => "no order is skipped",
-        Promise::NoTornTransaction => "a result and its offset are committed together",
+        Promise::NoTornTransaction => "a result and its order's offset are committed together",
         Promise::NoDirtyRead => "nobody reads what was aborted",
     }
 }

@@ -1,6 +1,6 @@
 //! Why something has not happened, as sentences: the condition, what stands in the way, what would have to happen.
 
-use super::names::{broker, capital, endpoint, high_watermark, offset, partition_name};
+use super::names::{broker, brokers_listed, capital, endpoint, high_watermark, offset, partition_name};
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::command::Link;
@@ -99,7 +99,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             .say(". The request will be refused."),
         Reason::LedBefore { broker: id, epoch, now } => {
             let led = it(*id).say(" led in epoch ").noun(Noun::Data, epoch).say(" and doesn't know yet that epoch ");
-            led.noun(Noun::Data, now).say(" has begun. Nothing written to this broker will be acknowledged.")
+            led.noun(Noun::Data, now).say(" has begun. Nothing written to this broker will be committed.")
         }
         Reason::NoOffset(consumer) => of(Endpoint::Consumer(*consumer))
             .say(" has stopped. It had no offset to read from, and ")
@@ -211,8 +211,7 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
             .say("."),
         Reason::NobodyCertain { must_return } => say
             .say("every broker that had all the committed records has crashed, and may have lost some of them. Once ")
-            .say(if must_return.len() == 1 { "broker " } else { "brokers " })
-            .noun(Noun::Data, must_return.iter().map(ToString::to_string).collect::<Vec<_>>().join(" and "))
+            .say(brokers_listed(must_return.iter().copied()))
             .say(if must_return.len() == 1 { " is back" } else { " are back" })
             .say(", the last known leader will take over with whatever it has."),
         _ => return None,

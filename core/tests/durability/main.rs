@@ -294,40 +294,41 @@ fn parts(question: &Question, run: &[(Action, State)], turn: Turn) -> Option<Str
 fn the_guard_that_says_no_is_named_with_its_step() {
     let base = Knobs::default();
     let to_mark = Knobs { truncation: TruncationRule::ToHighWatermark, elr: false, ..base };
-    let names_last = "it doesn\u{2019}t truncate at its high watermark, 0. It fetches, and names epoch 0";
+    let names_last = "it doesn\u{2019}t truncate at its high watermark, 0. It sends epoch 0 with its fetch";
     let asks_first = "it doesn\u{2019}t truncate at its high watermark, 0. It first asks where epoch 0 ended";
     for (knobs, turn, expected) in [
         (
             Knobs { acks: Acks::Leader, ..base },
             Turn::AcksAll,
-            "1: m0 is not acknowledged: acks=all waits for broker 2, which hasn\u{2019}t fetched yet.".to_owned(),
+            "1: m0 is not acknowledged because acks=all waits for broker 2, which hasn\u{2019}t fetched yet."
+                .to_owned(),
         ),
         (
             Knobs { min_isr: 1, unclean: true, ..base },
             Turn::MinIsr(2),
-            "3: m0 is not acknowledged: 2 replicas must be in sync, but the ISR is {1}, so the high watermark \
-                can\u{2019}t move."
+            "3: m0 is not acknowledged because 2 replicas must be in sync and the ISR is only {1}, which blocks the \
+                high watermark."
                 .to_owned(),
         ),
         (
             Knobs { min_isr: 1, unclean: true, initial_isr: 2, ..base },
             Turn::MinIsr(3),
-            "1: broker 1 refuses m0: 3 replicas must be in sync, but the ISR is {1, 2}.".to_owned(),
+            "1: broker 1 refuses m0 because 3 replicas must be in sync and the ISR is only {1, 2}.".to_owned(),
         ),
         (
             Knobs { min_isr: 1, unclean: true, ..base },
             Turn::UncleanOff,
-            "4: no broker becomes the leader: broker 2 is neither in the ISR {} nor in the ELR {1}, and unclean \
-                elections are off."
+            "4: no broker becomes the leader, because broker 2 is neither in the ISR {} nor in the ELR {1}, and \
+                unclean elections are off."
                 .to_owned(),
         ),
         (
             Knobs { power_loss: true, elr: false, ..base },
             Turn::ElrOn,
-            "9: broker 2 becomes the leader: it is in the ELR {2, 3}.".to_owned(),
+            "9: broker 2 becomes the leader, because it is in the ELR {2, 3}.".to_owned(),
         ),
-        (to_mark, Turn::Truncation(TruncationRule::Kip101), format!("7: broker 3 keeps m0: {asks_first}.")),
-        (to_mark, Turn::Truncation(TruncationRule::Kip320), format!("7: broker 3 keeps m0: {names_last}.")),
+        (to_mark, Turn::Truncation(TruncationRule::Kip101), format!("7: broker 3 keeps m0, because {asks_first}.")),
+        (to_mark, Turn::Truncation(TruncationRule::Kip320), format!("7: broker 3 keeps m0, because {names_last}.")),
     ] {
         let (question, run) = run_of(knobs);
         assert_eq!(parts(&question, &run, turn).as_deref(), Some(expected.as_str()), "{turn} in {knobs:?}");
@@ -345,8 +346,8 @@ fn a_leader_that_refuses_a_fetch_is_named() {
                    fetch 1, alter-isr 2, fence 2, learn 1 epoch=2, fetch 3, fetch 3";
     let run = follow(&question, &actions.split(", ").collect::<Vec<_>>());
     assert!(run.last().is_some_and(|(_, end)| end.harms().has(Harm::Diverged)));
-    let refused = "13: broker 1\u{2019}s high watermark stays at 0 when broker 3 asks: its fetch names leader epoch 0, \
-                   so broker 1, which leads in epoch 2, refuses it.";
+    let refused = "13: broker 1\u{2019}s high watermark stays at 0. Broker 3\u{2019}s step goes differently, \
+                   because broker 1 leads in epoch 2 and refuses a fetch for epoch 0.";
     assert_eq!(parts(&question, &run, Turn::Truncation(TruncationRule::Kip320)).as_deref(), Some(refused));
 }
 
@@ -438,7 +439,7 @@ fn the_program_says_what_is_lost_and_how() {
         "writes stop after 3 faults: no leader can be elected\n",
         "  1.       broker 1 writes m0; m0 is acknowledged\n",
         "  2. FAULT the controller declares broker 1 dead, but it is still running; broker 2 becomes the leader in ",
-        "with acks=all: none within 1 fault\n  at step 1 m0 is not acknowledged: acks=all waits for broker 2,",
+        "with acks=all: none within 1 fault\n  at step 1 m0 is not acknowledged because acks=all waits for",
         "\nwithout declaring a working broker dead: 1 fault, ",
     ] {
         assert!(told.contains(line), "{line} in {told}");
@@ -449,7 +450,7 @@ fn the_program_says_what_is_lost_and_how() {
     }
     let (_, json) = check(&["--acks", "1", "--json", "--what-if"]);
     for part in [
-        r#""no":{"step":1,"says":"m0 is not acknowledged: "#,
+        r#""no":{"step":1,"says":"m0 is not acknowledged because "#,
         r#""otherwise":"without declaring a working broker dead""#,
     ] {
         assert!(json.contains(part), "{part} in {json}");

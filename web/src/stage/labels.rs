@@ -130,7 +130,7 @@ pub fn high_watermark(tape_drawn: &Tape) -> String {
 #[must_use]
 pub fn log_end(tape_drawn: &Tape) -> String {
     let end = format!("{}'s log end: {}", tape(&tape_drawn.id), tape_drawn.log_end);
-    let parted = tape_drawn.parts_at.map(|at| format!(", differs from the leader's log, starting at offset {at}"));
+    let parted = tape_drawn.parts_at.map(|at| format!(". Its log differs from the leader's, starting at offset {at}"));
     format!("{end}{}", parted.unwrap_or_default())
 }
 

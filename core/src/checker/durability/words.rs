@@ -2,6 +2,7 @@
 
 use super::{Action, Leadership, State};
 use crate::ids::{BrokerId, BrokerSet};
+use crate::words::brokers_listed;
 use std::fmt::Write;
 
 /// What an action did to a state, for people.
@@ -43,10 +44,15 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let late = after.replica(id).isr.minus(after.replica(id).in_flight);
             let isr = set(after.replica(id).in_flight);
             if action.faults(before) > 0 {
-                let (late, meanwhile) = (listed(late), "the old ISR counts until the controller agrees");
-                format!("a pause on broker {id} makes {late} look slow, so it asks for the ISR {isr} ({meanwhile})")
+                let (late, meanwhile) = (brokers_listed(late.iter()), "the old ISR counts until the controller agrees");
+                format!(
+                    "a pause on broker {id} makes {late} look slow, so broker {id} asks for the ISR {isr} ({meanwhile})"
+                )
             } else {
-                format!("broker {id} asks for the ISR {isr}, because {} didn't catch up in time", listed(late))
+                format!(
+                    "broker {id} asks for the ISR {isr}, because {} didn't catch up in time",
+                    brokers_listed(late.iter())
+                )
             }
         }
         Action::AlterIsr(id) => {
@@ -61,9 +67,9 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
 
 fn news(after: &State, broker: BrokerId, epoch: u8) -> String {
     let Leadership { leader, isr } = after.leadership(epoch);
-    let late = if epoch < after.newest { ", which is over" } else { "" };
+    let late = if epoch < after.newest { " (already out of date)" } else { "" };
     match leader {
-        Some(leader) if leader == broker => format!("that it leads in epoch {epoch}{late}, with the ISR {}", set(isr)),
+        Some(leader) if leader == broker => format!("that it leads in epoch {epoch}, with the ISR {}{late}", set(isr)),
         Some(leader) => format!("that broker {leader} leads in epoch {epoch}{late}"),
         None => format!("that there is no leader in epoch {epoch}{late}"),
     }
@@ -73,7 +79,7 @@ fn fetch(before: &State, id: BrokerId) -> String {
     let leader = before.leader_of(id).map_or_else(String::new, |leader| leader.to_string());
     let end = before.replica(id).end;
     if before.replica(id).asks {
-        format!("broker {id} asks broker {leader} where its last epoch ended")
+        format!("broker {id} asks broker {leader} where its own last epoch ended")
     } else {
         format!("broker {id} fetches from broker {leader} at offset {end}")
     }
@@ -87,7 +93,7 @@ fn logs(action: Action, before: &State, after: &State, id: BrokerId) -> Vec<Stri
     let lost: Vec<u8> = was.records().iter().copied().filter(|record| !is.holds(*record)).collect();
     let got: Vec<u8> = is.records().iter().copied().filter(|record| !was.holds(*record)).collect();
     if !lost.is_empty() {
-        said.push(format!("{} is gone from broker {id}'s log", names(lost)));
+        said.push(format!("broker {id} loses {}", names(lost)));
     }
     if !got.is_empty() && !matches!(action, Action::Produce(_)) {
         said.push(format!("broker {id} gets {}", names(got)));
@@ -117,7 +123,7 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
         said.push(format!("the ISR is now {}", set(is.isr)));
     }
     if before.elr != after.elr && !after.elr.is_empty() {
-        said.push(format!("the controller keeps {} eligible to lead later", listed(after.elr)));
+        said.push(format!("the controller keeps {} eligible to lead later", brokers_listed(after.elr.iter())));
     }
     said
 }
@@ -126,11 +132,4 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
 pub(super) fn set(brokers: BrokerSet) -> String {
     let names: Vec<String> = brokers.iter().map(|id| id.to_string()).collect();
     format!("{{{}}}", names.join(", "))
-}
-
-/// In running text: brokers 1 and 2.
-fn listed(brokers: BrokerSet) -> String {
-    let names: Vec<String> = brokers.iter().map(|id| id.to_string()).collect();
-    let word = if names.len() == 1 { "broker" } else { "brokers" };
-    format!("{word} {}", names.join(" and "))
 }

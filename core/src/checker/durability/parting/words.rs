@@ -20,14 +20,15 @@ impl fmt::Display for No {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             No::NotAppended { leader, record, isr, needed } => {
-                write!(f, "broker {leader} refuses m{record}: {}.", too_few(*isr, *needed))
+                write!(f, "broker {leader} refuses m{record} because {}.", too_few(*isr, *needed))
             }
-            No::NotAcknowledged { record, waits } => write!(f, "m{record} is not acknowledged: {waits}."),
-            No::Leads { by: None, fit, .. } => write!(f, "no broker becomes the leader: {}.", fit.says(None)),
+            No::NotAcknowledged { record, waits } => write!(f, "m{record} is not acknowledged because {waits}."),
+            No::Leads { by: None, fit, .. } => write!(f, "no broker becomes the leader, because {}.", fit.says(None)),
             No::Leads { by: Some(by), stays, not, fit } => {
                 let how = if *stays { "stays the leader" } else { "becomes the leader" };
-                let not = not.filter(|not| not != by).map(|not| format!(", not broker {not}")).unwrap_or_default();
-                write!(f, "broker {by} {how}{not}: {}.", fit.says(Some(*by)))
+                let not =
+                    not.filter(|not| not != by).map(|not| format!(" instead of broker {not}")).unwrap_or_default();
+                write!(f, "broker {by} {how}{not}, because {}.", fit.says(Some(*by)))
             }
             No::Log { broker, record, what, does } => {
                 match what {
@@ -37,14 +38,14 @@ impl fmt::Display for No {
                     What::NotCopied => write!(f, "broker {broker} doesn\u{2019}t get m{record}")?,
                 }
                 match does {
-                    Some(does) => write!(f, ": {does}."),
+                    Some(does) => write!(f, ", because {does}."),
                     None => f.write_str("."),
                 }
             }
             No::MarkStays { broker, mark, asks } => {
                 write!(f, "broker {broker}\u{2019}s high watermark stays at {mark}")?;
                 match asks {
-                    Some((id, does)) => write!(f, " when broker {id} asks: {does}."),
+                    Some((id, does)) => write!(f, ". Broker {id}\u{2019}s step goes differently, because {does}."),
                     None => f.write_str("."),
                 }
             }
@@ -58,7 +59,7 @@ impl fmt::Display for Waits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Waits::TooFewInSync { isr, needed } => {
-                write!(f, "{}, so the high watermark can\u{2019}t move", too_few(*isr, *needed))
+                write!(f, "{}, which blocks the high watermark", too_few(*isr, *needed))
             }
             Waits::TooFewAfterAppend { isr, needed } => f.write_str(&too_few(*isr, *needed)),
             Waits::For { broker, log_end: Some(end) } => {
@@ -73,7 +74,7 @@ impl fmt::Display for Waits {
 }
 
 fn too_few(isr: BrokerSet, needed: usize) -> String {
-    format!("{needed} replicas must be in sync, but the ISR is {}", set(isr))
+    format!("{needed} replicas must be in sync and the ISR is only {}", set(isr))
 }
 
 impl Fit {
@@ -110,7 +111,7 @@ impl fmt::Display for Does {
             Does::Begins { mark, begins: BeginToFollow::FetchNaming(epoch) } => {
                 write!(
                     f,
-                    "it doesn\u{2019}t truncate at its high watermark, {mark}. It fetches, and names epoch {epoch}"
+                    "it doesn\u{2019}t truncate at its high watermark, {mark}. It sends epoch {epoch} with its fetch"
                 )
             }
             Does::Asks { leader, epoch, answer } => {
@@ -136,16 +137,10 @@ fn answered(
     let [names, leads_in] = epochs.map(|epoch| epoch.map_or_else(|| "none".to_owned(), |epoch| epoch.to_string()));
     match answer {
         FetchAnswer::Refused(_) => {
-            write!(
-                f,
-                "its fetch names leader epoch {names}, so broker {leader}, which leads in epoch {leads_in}, refuses it"
-            )
+            write!(f, "broker {leader} leads in epoch {leads_in} and refuses a fetch for epoch {names}")
         }
         FetchAnswer::Diverging { epoch, end } => {
-            write!(
-                f,
-                "broker {leader} tells it that the logs diverge, because its own epoch {epoch} ended at offset {end}"
-            )
+            write!(f, "broker {leader} replies that the logs diverge (epoch {epoch} ended at offset {end})")
         }
         FetchAnswer::OutOfRange => write!(f, "its fetch is outside broker {leader}\u{2019}s log"),
         FetchAnswer::NothingYet => write!(f, "broker {leader} has nothing for it yet"),
