@@ -153,6 +153,8 @@ describe("a question about what comes of a record", () => {
     const { said, right } = await told(page);
     assert.ok(!right);
     assert.match(said, /^No, it is acknowledged/);
+    // This is what a screen reader announces.
+    await page.getByRole("group", { name: "No, it is acknowledged." }).and(page.locator(":focus")).waitFor();
     assert.match(said, /The deciding event came earlier, at [\d.]+ s:\s+Broker 1 learns that it is now the only/);
     await closeClean(page);
   });
