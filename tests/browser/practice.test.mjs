@@ -297,6 +297,10 @@ for (const [route, count] of SCENES) describe(`${route} from its hook to its car
       steps.push(await page.evaluate(() => location.hash));
       // However one comes to a challenge, it begins: its goals are judged on its own run.
       if (steps.at(-1).includes("/challenge-")) await challengeIsAtHand(page);
+      if (steps.at(-1).endsWith("/build")) {
+        const choices = ".choices:has(+ .build-why)";
+        await (page.viewportSize().width === 390 ? isOneTapAway(page, choices, "Choices") : areInView(page, choices));
+      }
       if (/\/(search|pipeline)$/.test(steps.at(-1)) && page.viewportSize().width === 390) {
         await isOneTapAway(page, ".beat.open :is(.checker-controls, .pipeline) > .primary", "Search");
       }

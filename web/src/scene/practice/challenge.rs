@@ -17,9 +17,11 @@ use crate::scene::prose::{blocks, inlines, spans};
 use crate::scene::shortcut::Shortcuts;
 use crate::words::practice as words;
 
+const GOALS: &str = ".beat.open .conditions";
+
 /// On a phone there is room for any one of these under the stage.
 const PARTS: &[(&str, &str)] = &[
-    (words::TO_GOALS, ".beat.open .conditions"),
+    (words::TO_GOALS, GOALS),
     (words::TO_CONTROLS, ".acts-at-hand .acts-everyday"),
     (words::TO_MORE_CONTROLS, ".acts-at-hand .acts-more"),
     (words::TO_RESULT, ".beat.open .verdict"),
@@ -62,7 +64,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
         solution.set(commands.to_owned());
         // What it comes to, the goals say.
         stage.play(&shown.with(commands));
-        look_at(".beat.open .hints + .beat-controls", ".solution");
+        look_at(GOALS, ".solution");
     };
     let result = result(stage, lab, ways, &challenge, goal.clone(), was_shown);
     let hints = challenge.hints.iter().map(|hint| inlines(hint, &sight)).collect();
