@@ -201,7 +201,7 @@ test("of many hundred partitions one is found by a part of its name", async () =
   const page = await open();
   const part = await survey(page, dataFolder("many", 510));
   assert.equal(await part.locator("tbody tr").count(), 500);
-  assert.match(await part.innerText(), /10 more partitions are not listed/);
+  assert.match(await part.innerText(), /10 more partitions not listed/);
   await part.getByLabel("Filter by partition name").fill("plain-50");
   await page.waitForFunction(() => document.querySelectorAll("[aria-label='Partitions'] tbody tr").length === 11);
   await close(page);
@@ -225,7 +225,7 @@ test("a file can be dropped, and one that is no segment is said to be none", asy
   await drop(page, broken("truncated-in-header"));
   await page.locator(".segments-findings", { hasText: "ends 9 bytes into a batch" }).waitFor();
   await drop(page, broken("empty"), "00000000000000000000.timeindex");
-  assert.match(await page.getByRole("alert").innerText(), /a time index.*Choose that file/);
+  assert.match(await page.getByRole("alert").innerText(), /a time index.*Choose one of those/);
   assert.equal((await findings(page)).length, 1, "the file that was open still is");
   await close(page);
 });
