@@ -44,7 +44,7 @@ pub fn refused(refusal: Refusal) -> String {
         }
         Refusal::AlreadyAsked(request) => {
             format!(
-                "{} is still waiting for the reply to {request}; `wait 100` first, or deliver or drop it",
+                "{} is still waiting for the reply to {request}; `wait 100` first, or deliver or drop the message",
                 endpoint_name(request.from)
             )
         }
