@@ -106,7 +106,7 @@ fn role(id: BrokerId, tape: &Tape) -> Sentence {
             (true, false) => line.noun(Noun::Danger, "thinks it leads"),
             (false, true) => line.noun(Noun::Follower, "follower"),
             (false, false) if knows_epoch => line.noun(Noun::Follower, format!("still in epoch {}", belief.epoch)),
-            (false, false) => line.noun(Noun::Follower, "missed election"),
+            (false, false) => line.noun(Noun::Follower, format!("still follows {}", belief.leader)),
         },
     }
 }
