@@ -178,7 +178,7 @@ fn then(wrong: &Wrong, recovery: Recovery) -> String {
         Wrong::TooLong { .. } => "The lab skips it without checking its CRC.",
         Wrong::Unindexable { .. } => then_unindexable(recovery),
         Wrong::ReadableBehind { .. } => {
-            "A consumer can't get past the damage, and a broker that truncates the log deletes everything after it. \
+            "A consumer can't get past the damage, and a broker that truncates the log there deletes the rest. \
             `kafka-lab inspect FOLDER --export FILE` saves what can still be read."
         }
         _ => return then_beside(wrong, recovery),
