@@ -1,7 +1,7 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
-use kafka_lab::design::units::count;
 use kafka_lab::design::{Basis, Design, Knob, Part};
+use kafka_lab::words::count;
 
 pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
 pub(super) const NEEDS_SCRIPT: &str = "Changing the settings needs JavaScript.";

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::note::listed;
 use super::{Cluster, Topic};
 use crate::command::Acks;
-use crate::design::units::count;
 use crate::design::{Attack, Brief, Check, Design, Knob, Outage, Outcome, Part, Sizing, Verdict, Workload};
+use crate::words::count;
 
 /// So many topics whose verdict is already known are dealt with in one call.
 const TOPICS_A_CALL: usize = 100;

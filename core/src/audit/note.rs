@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use super::Source;
-use crate::design::units::count;
+use crate::words::count;
 
 const NOTES_MOST: usize = 50;
 const LISTED_MOST: usize = 6;

@@ -8,8 +8,9 @@ use clap::Args;
 
 use super::{Exit, Streams};
 use crate::audit::{self, Audit, BYTES_MOST, Cluster, Finding, Source, listed};
-use crate::design::units::{bytes, count};
+use crate::design::units::bytes;
 use crate::text;
+use crate::words::count;
 
 /// Exits with 1 if a setting breaks a promise or a partition is unhealthy, and with 2 if no topic could be read.
 #[derive(Debug, Args)]

@@ -175,7 +175,7 @@ fn formats(file: &mut ConfigFile, class: &str) {
 }
 
 fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> ConfigFile {
-    let purpose = format!("for {}", super::units::count(group.consumers, "Java consumer"));
+    let purpose = format!("for {}", crate::words::count(group.consumers, "Java consumer"));
     let mut file = ConfigFile::client(&format!("consumer-{}", group.name), &purpose);
     formats(&mut file, "Deserializer");
     file.explained("group.id", &group.name, "Consumers with the same id share the partitions.");

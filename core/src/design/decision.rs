@@ -7,8 +7,9 @@ use super::brief::Promise;
 use super::knob::{Knob, Part};
 use super::model::{Commit, Rebalance};
 use super::sizing::Sizing;
-use super::units::{MILLION, count, percent, scaled, time};
+use super::units::{MILLION, percent, scaled, time};
 use crate::command::Acks;
+use crate::words::count;
 
 /// A choice that hurts.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,18 +11,6 @@ pub(super) fn scaled(amount: u64, times: u64, per: u64) -> u64 {
     exact.and_then(|exact| u64::try_from(exact).ok()).unwrap_or(u64::MAX)
 }
 
-/// "1 broker", "3 brokers", "2 copies".
-#[must_use]
-pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
-    match (number.try_into().unwrap_or(u64::MAX), thing) {
-        (1, _) => format!("1 {thing}"),
-        (number, "copy") => format!("{} copies", counted(number)),
-        (number, "entry") => format!("{} entries", counted(number)),
-        (number, "batch") => format!("{} batches", counted(number)),
-        (number, _) => format!("{} {thing}s", counted(number)),
-    }
-}
-
 /// In powers of 1,000: "200 B", "4.5 TB", "125 MB".
 #[must_use]
 pub fn bytes(amount: u64) -> String {

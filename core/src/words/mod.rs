@@ -48,7 +48,7 @@ pub use goals::{condition, fate, fate_sentence, quantity, value};
 pub(crate) use members::{caption_of_groups, coordinator_lines};
 pub use members::{stopped_words, turn_words};
 pub(crate) use names::{brokers_listed, label, label_for, says_nothing_new, without_high_watermark};
-pub use names::{counted, message_label, partition_name, sentence_case};
+pub use names::{count, counted, message_label, partition_name, sentence_case};
 #[cfg(feature = "cli")]
 pub use promises::{premise_words, property_words, violation_words};
 pub use refusals::refused;

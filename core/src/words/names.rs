@@ -319,3 +319,15 @@ pub fn counted(number: u64) -> String {
     }
     out
 }
+
+/// "1 broker", "3 brokers", "2 copies".
+#[must_use]
+pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
+    match (number.try_into().unwrap_or(u64::MAX), thing) {
+        (1, _) => format!("1 {thing}"),
+        (number, "copy") => format!("{} copies", counted(number)),
+        (number, "entry") => format!("{} entries", counted(number)),
+        (number, "batch") => format!("{} batches", counted(number)),
+        (number, _) => format!("{} {thing}s", counted(number)),
+    }
+}

@@ -1,7 +1,7 @@
 //! The promises, each with its verdict. A broken one keeps its reason while the design is being repaired.
 
-use kafka_lab::design::units::count;
 use kafka_lab::design::{Outcome, Promise, Verdict};
+use kafka_lab::words::count;
 use leptos::prelude::*;
 
 use super::board::Board;

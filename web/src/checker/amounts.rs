@@ -1,6 +1,6 @@
 //! How much, in words: what a run costs, how far a question looks, how long it took.
 
-use kafka_lab::design::units::count;
+use kafka_lab::words::count;
 use kafka_lab::worst_case::{Asked, Knob};
 
 use super::words;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab::checker::durability::Harm;
-use kafka_lab::design::units::count;
+use kafka_lab::words::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Outcome, StopTold, Verdict};
 use leptos::html::H2;

@@ -1,7 +1,7 @@
 //! What was searched again: with one knob turned, and without one kind of fault.
 
 use kafka_lab::checker::durability::Harm;
-use kafka_lab::design::units::count;
+use kafka_lab::words::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Knob, Outcome, Turned};
 use leptos::prelude::*;

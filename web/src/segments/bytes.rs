@@ -2,9 +2,8 @@
 
 use std::sync::Arc;
 
-use kafka_lab::design::units::count;
 use kafka_lab::inspect::BatchBytes;
-use kafka_lab::words::counted;
+use kafka_lab::words::{count, counted};
 use leptos::prelude::*;
 
 use super::reading::Reading;

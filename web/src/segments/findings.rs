@@ -1,8 +1,7 @@
 //! What is wrong with the files, or worth knowing, each with its place.
 
-use kafka_lab::design::units::count;
 use kafka_lab::inspect::{Report, Sought, Told, side_name};
-use kafka_lab::words::{counted, sentence_case};
+use kafka_lab::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
 use super::reading::Reading;

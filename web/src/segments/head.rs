@@ -1,8 +1,7 @@
 //! What is open, how much of it there is, and how far it has been read.
 
-use kafka_lab::design::units::count;
 use kafka_lab::inspect::{Totals, side_name};
-use kafka_lab::words::counted;
+use kafka_lab::words::{count, counted};
 use leptos::prelude::*;
 
 use super::far::Far;

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use js_sys::Reflect;
-use kafka_lab::design::units::count;
 use kafka_lab::inspect::{data_folder, partitions};
+use kafka_lab::words::count;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

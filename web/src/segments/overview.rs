@@ -1,11 +1,10 @@
 //! What a folder holds, as tables: its segments, leader epochs, transactions, producers.
 
-use kafka_lab::design::units::count;
 use kafka_lab::ids::Offset;
 use kafka_lab::inspect::{
     EpochRow, LatestRow, Outcome, ProducerRow, SegmentRow, Sequence, SideView, TransactionRow, side_name,
 };
-use kafka_lab::words::counted;
+use kafka_lab::words::{count, counted};
 use leptos::prelude::*;
 
 use super::cleaning::Cleaning;

@@ -1,6 +1,6 @@
 //! The records that can be read after a damage, as a file to save.
 
-use kafka_lab::design::units::count;
+use kafka_lab::words::count;
 use leptos::prelude::*;
 
 use super::far::Far;

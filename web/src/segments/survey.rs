@@ -1,8 +1,7 @@
 //! A broker's data folder: whose it is, what is wrong with it, and its partitions in a table, the worst first.
 
-use kafka_lab::design::units::count;
 use kafka_lab::inspect::{DataFolder, PartitionTold, Told};
-use kafka_lab::words::{counted, sentence_case};
+use kafka_lab::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
 use super::far::Far;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::audit::Topic;
 use crate::audit::facts::{Facts, legal};
 use crate::audit::note::{Notes, listed};
-use crate::design::units::count;
 use crate::design::{BROKERS_MOST, Broker, Knob};
+use crate::words::count;
 
 pub(super) struct Brokers<'a> {
     ids: &'a BTreeSet<u32>,

@@ -12,9 +12,9 @@ use std::collections::BTreeMap;
 use super::Topic;
 use super::facts::{Facts, Said, TopicFacts};
 use super::note::{Notes, listed};
-use crate::design::units::count;
 use crate::design::{Design, Knob, Part};
 use crate::settings::SETTINGS;
+use crate::words::count;
 
 /// Each topic has its own copy of the brokers and groups, so this bounds the memory.
 const TOPICS_MOST: usize = 20_000;

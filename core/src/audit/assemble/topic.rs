@@ -3,8 +3,8 @@
 use crate::audit::Topic;
 use crate::audit::facts::{Said, Settings, TopicFacts};
 use crate::audit::note::{Notes, listed};
-use crate::design::units::count;
 use crate::design::{Knob, PARTITIONS_MOST, Part};
+use crate::words::count;
 
 /// Kafka's default of 1 would hide every other finding behind one that is probably false.
 const USUAL_REPLICAS: u8 = 3;

@@ -7,6 +7,7 @@ use crate::checker::durability::{
 use crate::checker::{Cost, Model};
 use crate::cli::{Exit, Streams};
 use crate::command::Acks;
+use crate::words::count;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
@@ -214,10 +215,6 @@ fn cost(found: Found) -> String {
 fn cost_of(Cost { faults, steps }: Cost) -> String {
     let (faults, steps) = (faults.into(), steps.into());
     format!("{}, {}", count(faults, "fault"), count(steps, "step"))
-}
-
-fn count(of: usize, thing: &str) -> String {
-    format!("{of} {thing}{}", if of == 1 { "" } else { "s" })
 }
 
 fn settings(question: &Question) -> String {

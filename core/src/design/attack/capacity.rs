@@ -6,7 +6,8 @@ use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
 use crate::design::sizing::Sizing;
-use crate::design::units::{HOUR_MS, MILLION, bytes, count, dollars, percent, scaled, time};
+use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, time};
+use crate::words::count;
 use crate::words::counted;
 
 fn calculated(says: &str) -> Verdict {

@@ -7,12 +7,13 @@ use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
 use crate::design::sizing::Sizing;
-use crate::design::units::{HOUR_MS, count, time};
+use crate::design::units::{HOUR_MS, time};
 use crate::design::workload::SinkKind;
 use crate::event::EventKind;
 use crate::goal::Quantity;
 use crate::groups::member::MemberTurn;
 use crate::ids::ConsumerIndex;
+use crate::words::count;
 
 pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
     judge(skips(sizing, place), "The lab crashed a consumer after each step of its work. No record was skipped.")

@@ -7,7 +7,7 @@ use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
 use crate::design::placement::{Hit, Outage};
 use crate::design::sizing::Sizing;
-use crate::design::units::count;
+use crate::words::count;
 
 pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
     let design = &sizing.design;

@@ -7,10 +7,9 @@ use crate::checker::durability::{Action, Bounds, Harm, Inquiry, Knobs, Question,
 use crate::command::Acks;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
-use crate::design::units::count;
 use crate::goal::Quantity;
 use crate::pipeline::{Pipeline, PipelineSearch};
-use crate::words::sentence_case;
+use crate::words::{count, sentence_case};
 use crate::worst_case::BYTES_MOST;
 
 /// The checker's model has no more.

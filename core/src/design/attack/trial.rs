@@ -5,11 +5,11 @@ use std::sync::Arc;
 use super::Verdict;
 use crate::command::{Command, ProducerSettings, Script};
 use crate::design::model::Design;
-use crate::design::units::count;
 use crate::event::EventKind;
 use crate::goal::{Quantity, Sight};
 use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
 use crate::timeline::Run;
+use crate::words::count;
 
 pub(super) const C1: ConsumerIndex = ConsumerIndex(1);
 /// A consumer that gets everything as soon as it can.

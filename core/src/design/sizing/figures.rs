@@ -3,9 +3,9 @@
 use super::{CONSUMER_PRICE, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
-use crate::design::units::{MILLION, bytes, count, decimal, dollars, percent, scaled, time};
+use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
 use crate::design::workload::KEYS_HASHED_MOST;
-use crate::words::counted;
+use crate::words::{count, counted};
 
 /// Something that follows from a design.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use super::{Basis, Figure, Reading, Sizing};
 use crate::command::Acks;
 use crate::design::model::{Commit, Group, Partitioner};
 use crate::design::placement::Outage;
-use crate::design::units::count;
+use crate::words::count;
 
 impl Sizing {
     /// The fewest copies that a record has when its producer takes it as sent.

@@ -1,6 +1,6 @@
 //! A table of the matrix: a row for each setting, a column for each number of faults.
 
-use kafka_lab::design::units::count;
+use kafka_lab::words::count;
 use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Asked, Knob, Outcome, RowTold};
 use leptos::prelude::*;
