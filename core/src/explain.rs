@@ -16,6 +16,7 @@ mod transaction;
 
 pub use decided::{Decided, decided, deciding_event};
 pub use fitting::{About, questions};
+pub(crate) use path::is_lost;
 pub use reason::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
 
 use crate::event::Subject;

@@ -202,6 +202,18 @@ fn the_caption_names_who_has_to_hold_a_record() {
 }
 
 #[test]
+fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
+    let said = |more: &str| caption(play(&format!("{THREE}{more}")).end()).to_string();
+    // The fetch that waits at the leader is answered, but the next one doesn't get there.
+    let copied = said("hold 3-1\nsend p1 key=bo value=+20\nwait 100\n");
+    assert!(copied.ends_with("= 1. Broker 3 has the record at offset 1 but hasn't confirmed it yet."), "{copied}");
+    let cut = "cut 1-3\nsend p1 key=bo value=+20\nwait 1000\n";
+    assert!(said(cut).ends_with("waiting for broker 3 to confirm the record at offset 1."), "{}", said(cut));
+    let healed = said(&format!("{cut}heal 1-3\nwait 1000\n"));
+    assert!(healed.ends_with("broker 3, whose last fetch was lost and won't time out until 31 s."), "{healed}");
+}
+
+#[test]
 fn the_caption_says_why_idle_followers_that_are_cut_off_stay_in_sync() {
     let said = |more: &str| caption(play(&format!("{THREE}cut 2-1\ncut 1-3\n{more}")).end()).to_string();
     let stay = "Broker 2 and broker 3 are cut off but aren't missing any records, so the leader keeps them in the ISR.";

@@ -33,7 +33,7 @@ fn a_moment_by_its_mark() {
             ISR {1, 2}.
             producer p1: acks=all, 1 record unacknowledged.
             consumer c1: position 0, no commit yet.
-            The high watermark is min(1, 0) = 0. The leader is waiting for broker 2 to confirm the record at offset 0.
+            The high watermark is min(1, 0) = 0. Broker 2 has the record at offset 0 but hasn't confirmed it yet.
         "#]],
         &expect![""],
     );

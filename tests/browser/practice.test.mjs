@@ -126,8 +126,10 @@ test("of several things that can happen each is put to each version of the rule"
   const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
     "also check which epoch the answer is for (KIP-279)", "send its epochs with every fetch (KIP-320, KIP-595)"];
   const kept = new Map(versions.map((version) => [version, 0]));
+  const told = new Set();
   for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
     await choose(trouble);
+    told.add(await page.locator(".build-trouble p:visible").innerText());
     for (const version of versions) {
       await choose(version);
       await verdict.waitFor({ state: "detached" });
@@ -136,6 +138,7 @@ test("of several things that can happen each is put to each version of the rule"
       if (/The promise is kept/.test(await verdict.innerText())) kept.set(version, kept.get(version) + 1);
     }
   }
+  assert.equal(told.size, 3, "each failure is described while it is chosen");
   const always = versions.filter((version) => kept.get(version) === 3);
   assert.deepEqual(always, versions.slice(3), JSON.stringify([...kept]));
   await closeClean(page);

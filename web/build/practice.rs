@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use crate::model::{
     Block, BuildText, ChallengeText, ChoiceText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText,
-    SearchText, WayText,
+    SearchText, TroubleText, WayText,
 };
 use crate::prose::{self, Section, still};
 use crate::scenes::{sections_of, settings_of, varied};
@@ -55,6 +55,8 @@ struct BuildSettings {
 struct TroubleSettings {
     id: String,
     name: String,
+    /// What happens in it.
+    says: String,
 }
 
 #[derive(Deserialize)]
@@ -219,7 +221,8 @@ fn build_text(folder: &Path, settings: BuildSettings, section: Section) -> Resul
     if choices.iter().filter(|choice| choice.kafka).count() != 1 {
         return Err("practice.toml: exactly one choice of the build is `kafka = true`".to_owned());
     }
-    let troubles = settings.trouble.into_iter().map(|trouble| trouble.name).collect();
+    let trouble = |trouble: TroubleSettings| Ok(TroubleText { name: trouble.name, says: prose::line(&trouble.says)? });
+    let troubles = settings.trouble.into_iter().map(trouble).collect::<Result<_, String>>()?;
     Ok(BuildText {
         text: still(section.text)?,
         rule: settings.rule,

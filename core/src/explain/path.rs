@@ -41,6 +41,11 @@ pub(super) fn asked(world: &World, asked: Asked) -> Obstacle {
     }
 }
 
+/// The request or its answer is gone, and only its timeout is still in the way.
+pub(crate) fn is_lost(world: &World, request: Asked) -> bool {
+    matches!(asked(world, request), Obstacle::AwaitsAnswer { .. })
+}
+
 /// The request itself or its answer, if one of them is on its way.
 pub(super) fn under_way(world: &World, request: MessageId) -> Option<MessageId> {
     let messages = world.network.on_the_way.values().map(|travel| &travel.message);

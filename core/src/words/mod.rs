@@ -7,6 +7,7 @@ mod aging;
 mod around;
 #[cfg(feature = "codecs")]
 mod beside;
+mod captions;
 mod cluster;
 mod differences;
 #[cfg(feature = "codecs")]
@@ -35,14 +36,14 @@ mod why;
 pub use aging::dirty_words;
 #[cfg(feature = "codecs")]
 pub(crate) use beside::abort_command;
+pub use captions::{caption, caption_of_partitions, differs_caption};
 pub(crate) use cluster::metadata_label;
 pub use differences::{DifferenceRow, frame_difference};
 #[cfg(feature = "codecs")]
 pub use findings::finding_words;
 pub(crate) use frames::actor_line_term;
 pub use frames::{
-    caption, caption_of_partitions, consumer_lines, controller_lines, describe, describe_cell, describe_table,
-    differs_caption, endpoint_name, producer_lines,
+    consumer_lines, controller_lines, describe, describe_cell, describe_table, endpoint_name, producer_lines,
 };
 pub use goals::{condition, fate, fate_sentence, quantity, value};
 pub(crate) use members::{caption_of_groups, coordinator_lines};

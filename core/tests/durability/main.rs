@@ -10,6 +10,7 @@ use kafka_lab::checker::durability::{
 };
 use kafka_lab::checker::{Cost, Model, Search};
 use kafka_lab::command::{Acks, Script};
+use kafka_lab::ids::BrokerId;
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::timeline::Run;
 
@@ -118,6 +119,24 @@ fn writing_stops_when_too_few_are_left() {
     assert_eq!(faults(Knobs { replicas: 1, initial_isr: 1, ..base }), Some((1, true)));
     assert_eq!(faults(with_faults(base, 1)), None);
 }
+
+/// The page gives this as the reason.
+#[test]
+fn a_leader_that_acknowledges_nothing_has_too_few_replicas_running() {
+    let mut met = 0;
+    for (replicas, min_isr) in [(2, 1), (2, 2), (3, 1), (3, 2), (3, 3)] {
+        for (acks, unclean) in [(Acks::Leader, false), (Acks::All, false), (Acks::All, true)] {
+            let knobs = Knobs { replicas, initial_isr: replicas, min_isr, acks, unclean, ..Knobs::default() };
+            let stop = stop(&Question::new(knobs).expect("knobs within range")).filter(|stop| !stop.is_leaderless);
+            let Some((_, last)) = stop.as_ref().and_then(|stop| stop.run.last()) else { continue };
+            let running = (1..=replicas).filter(|id| last.replica(BrokerId(*id)).up).count();
+            assert!(running < usize::from(min_isr), "{knobs:?}");
+            met += 1;
+        }
+    }
+    assert!(met > 0);
+}
+
 /// A run of so many steps, each drawn from what can happen and does something.
 fn random_run(question: &Question, seed: u64, steps: usize) -> Vec<(Action, State)> {
     let (mut state, mut run, mut drawn) = (question.initial(), Vec::<((Action, State), bool)>::new(), seed);

@@ -16,18 +16,18 @@ use super::turned::SearchedAgain;
 use super::words;
 use crate::scene::Lab;
 
-/// What is known so far of the answer.
+/// What is known so far of the answer. `with_stop`: it also says whether writes can be stopped.
 #[component]
-pub(super) fn Answered(lab: Lab, search: Search) -> impl IntoView {
+pub(super) fn Answered(lab: Lab, search: Search, with_stop: bool) -> impl IntoView {
     let answer = move || {
         let (verdict, asked) = (search.verdict.get()?, search.answered.get_untracked()?);
-        Some(view! { <Answer lab search verdict asked/> })
+        Some(view! { <Answer lab search verdict asked with_stop/> })
     };
     view! { <div>{move || answer()}</div> }
 }
 
 #[component]
-fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked) -> impl IntoView {
+fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked, with_stop: bool) -> impl IntoView {
     let heading: NodeRef<H2> = NodeRef::new();
     let is_wanted = search.takes_focus.try_update_value(std::mem::take).unwrap_or_default();
     if is_wanted && !is_late(search) {
@@ -51,7 +51,7 @@ fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked) -> impl
             <p class="note">{rests_on}</p>
             <Changed search/>
             {run}
-            {move || search.stop.get().map(|stop| view! { <Stops lab stop asked/> })}
+            {move || search.stop.get().filter(|_| with_stop).map(|stop| view! { <Stops lab stop asked/> })}
             {states(&verdict)}
         </section>
     }

@@ -1,5 +1,6 @@
 //! The question, and under it the answer.
 
+use kafka_lab::worst_case::Knob;
 use leptos::prelude::*;
 
 use super::answer::Answered;
@@ -33,11 +34,13 @@ pub(super) fn Panel(lab: Lab, base: Route, route: Signal<Route>, begins: Begins)
     if sets_stage {
         show_settings(lab, search);
     }
+    // Stopped writes are the price of a higher minimum, and beside the point where that can't be chosen.
+    let with_stop = knobs.is_empty() || knobs.contains(&Knob::MinIsr);
     view! {
         <div class="checker-panel">
             <NotUnderstood problems/>
             <Form search base knobs/>
-            <Answered lab search/>
+            <Answered lab search with_stop/>
             {has_matrix.then(|| view! { <Matrix wanted all_open=false/> })}
         </div>
     }

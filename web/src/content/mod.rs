@@ -12,7 +12,7 @@ pub(crate) use fetch::late_address;
 pub use model::{
     Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, ChoiceText, GoalText, HookText, Inline, LanguageText,
     LineText, MythText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText,
-    WayText, WorldText, WrongText,
+    TroubleText, WayText, WorldText, WrongText,
 };
 pub use noun::noun_class;
 #[cfg(feature = "ssr")]

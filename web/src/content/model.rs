@@ -116,10 +116,18 @@ pub struct BuildText {
     pub choices: Vec<ChoiceText>,
     /// What is chosen is a setting, not a rule of Kafka's.
     pub is_setting: bool,
-    /// What the runs are called; nothing if there is one.
-    pub troubles: Vec<String>,
+    /// The runs to choose from; nothing if there is one.
+    pub troubles: Vec<TroubleText>,
     /// What the rule should keep.
     pub promise: Vec<GoalText>,
+}
+
+/// One of several runs that a rule is put through.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TroubleText {
+    pub name: String,
+    /// What happens in it.
+    pub says: Vec<Inline>,
 }
 
 /// One version of a rule.

@@ -44,9 +44,10 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let late = after.replica(id).isr.minus(after.replica(id).in_flight);
             let isr = set(after.replica(id).in_flight);
             if action.faults(before) > 0 {
-                let (late, meanwhile) = (brokers_listed(late.iter()), "the old ISR counts until the controller agrees");
+                let late = brokers_listed(late.iter());
                 format!(
-                    "a pause on broker {id} makes {late} look slow, so broker {id} asks for the ISR {isr} ({meanwhile})"
+                    "broker {id} stalls and handles no fetches for a while, so it thinks that {late} fell behind, and \
+                    asks for the ISR {isr} (the old ISR counts until the controller agrees)"
                 )
             } else {
                 format!(

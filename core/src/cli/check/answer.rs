@@ -73,7 +73,7 @@ impl<'a> Answer<'a> {
         match &self.stop {
             Some(stop) => {
                 let how = if stop.is_leaderless { "no leader can be elected" } else { "no write succeeds" };
-                format!("writes stop after {}: {how}", count(usize::from(stop.cost.faults), "fault"))
+                format!("writes stop after {}: {how}", count(stop.cost.faults, "fault"))
             }
             None => "writes continue".to_owned(),
         }
@@ -98,7 +98,7 @@ impl<'a> Answer<'a> {
         let faults = self.found().map_or(0, |found| found.cost.faults);
         for WhatIf { otherwise, cost, no } in self.what_if() {
             let with = if matches!(otherwise, Otherwise::Turned(_)) { "with " } else { "" };
-            let said = cost.map_or_else(|| format!("none within {}", count(faults.into(), "fault")), cost_of);
+            let said = cost.map_or_else(|| format!("none within {}", count(faults, "fault")), cost_of);
             writeln!(out, "{with}{otherwise}: {said}")?;
             if let Some(parting) = no {
                 writeln!(out, "  at step {} {parting}", parting.step + 1)?;
@@ -213,7 +213,6 @@ fn cost(found: Found) -> String {
 }
 
 fn cost_of(Cost { faults, steps }: Cost) -> String {
-    let (faults, steps) = (faults.into(), steps.into());
     format!("{}, {}", count(faults, "fault"), count(steps, "step"))
 }
 
@@ -242,6 +241,6 @@ fn settings(question: &Question) -> String {
 
 fn bounds(knobs: &Knobs) -> String {
     let bounds = knobs.bounds;
-    let (records, epochs, faults) = (bounds.records.into(), bounds.epochs.into(), bounds.faults.into());
+    let (records, epochs, faults) = (bounds.records, bounds.epochs, bounds.faults);
     format!("{}, {}, {}", count(records, "record"), count(epochs, "epoch"), count(faults, "fault"))
 }

@@ -54,10 +54,16 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
     });
     let troubles = (!text.troubles.is_empty()).then(|| {
         let chosen = Signal::derive(move || Some(picked.trouble.get()));
+        let names = text.troubles.iter().map(|trouble| trouble.name.clone()).collect();
+        let told = text.troubles.iter().enumerate().map(|(place, trouble)| {
+            let is_hidden = move || (picked.trouble.get() != place).to_string();
+            view! { <p aria-hidden=is_hidden>{inlines(&trouble.says, &sight)}</p> }
+        });
         // Two rows of buttons would look like one.
         view! {
             <p class="kicker" aria-hidden="true">{words::TROUBLES}</p>
-            <Group label=words::TROUBLES names=text.troubles chosen pick=trouble/>
+            <Group label=words::TROUBLES names chosen pick=trouble/>
+            <div class="build-trouble" aria-live="polite">{told.collect_view()}</div>
             <p class="kicker" aria-hidden="true">{words::CHOOSE}</p>
         }
     });

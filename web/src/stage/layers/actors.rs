@@ -111,11 +111,12 @@ fn short_of(said: &str, room: f64) -> &str {
 }
 
 /// Where only some of it has room: what is amiss, then what became of a producer's records, which is said after its
-/// settings otherwise.
+/// settings and the leader that it knows otherwise.
 fn news_first(mut said: Vec<Sentence>) -> Vec<Sentence> {
     let is_setting = |words: &Sentence| matches!(words.spans.as_slice(), [Span::Noun(Noun::Data, _)]);
-    if let Some(setting) = said.iter().position(is_setting) {
-        said.rotate_left(setting + 1);
+    let names_leader = |words: &Sentence| words.spans.iter().any(|span| matches!(span, Span::Noun(Noun::Broker(_), _)));
+    if let Some(last) = said.iter().position(is_setting).or_else(|| said.iter().position(names_leader)) {
+        said.rotate_left(last + 1);
     }
     said.sort_by_key(|words| !words.spans.iter().any(|span| matches!(span, Span::Noun(Noun::Danger, _))));
     said

@@ -1,5 +1,6 @@
 //! Messages: a capsule with its content in words, on a thin dotted way from sender to receiver.
 
+use kafka_lab::command::Link;
 use kafka_lab::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
 use kafka_lab::ids::Endpoint;
 
@@ -24,6 +25,8 @@ const WORDS_PX: f64 = 130.0;
 /// Small squares for the records it carries; more are not told apart at this size.
 const SWATCHES: usize = 4;
 const SWATCH: f64 = 9.0;
+/// How far a message gets on a link that is cut. The cross in the middle stays in view.
+const SHORT_OF_CUT: f64 = 0.15;
 
 /// What is said on a message's way, and where it has come to.
 #[derive(Debug)]
@@ -61,13 +64,20 @@ pub fn placed<'a>(
     let mut placed: Vec<(&FlyingMessage, Capsule)> = Vec::new();
     for (message, route) in drawn(frame, layout) {
         let mut capsule = filled(message, layout);
-        capsule.at = place(&route, progress(message), capsule.width, layout);
+        let furthest = if meets_cut(message, frame) { SHORT_OF_CUT } else { 1.0 };
+        capsule.at = place(&route, progress(message).min(furthest), capsule.width, layout);
         placed.push((message, capsule));
     }
     let mut capsules: Vec<&mut Capsule> = placed.iter_mut().map(|(_, capsule)| capsule).collect();
     keep_off_answer(&mut capsules, layout);
     separate(&mut capsules);
     placed
+}
+
+/// Its link is cut in the direction that it travels.
+pub fn meets_cut(message: &FlyingMessage, frame: &Frame) -> bool {
+    let way = Link { from: message.id.from, to: message.id.to };
+    frame.wires.iter().any(|wire| (wire.link == way && wire.there.cut) || (wire.link.back() == way && wire.back.cut))
 }
 
 /// The messages that are on the stage, each with its way.

@@ -4,6 +4,7 @@
 use kafka_lab::frame::{Frame, Wire};
 use kafka_lab::words::wire_words;
 
+use super::messages::meets_cut;
 use super::n;
 use crate::stage::labels;
 use crate::stage::layout::{Layout, SizeClass};
@@ -27,7 +28,8 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let is_covered = |wire: &Wire| {
         let ends = [(wire.link.from, wire.link.to), (wire.link.to, wire.link.from)];
         let seen = frame.messages.iter().filter(|message| !message.routine || layout.with_routine);
-        seen.map(|message| (message.id.from, message.id.to)).any(|way| ends.contains(&way))
+        let passing = seen.filter(|message| !meets_cut(message, frame));
+        passing.map(|message| (message.id.from, message.id.to)).any(|way| ends.contains(&way))
     };
     drawn(frame, layout).filter_map(|wire| marks(wire, is_covered(wire), layout)).collect()
 }

@@ -1,3 +1,6 @@
+use kafka_lab::command::Link;
+use kafka_lab::frame::{Direction, Wire};
+
 use super::*;
 use crate::stage::sample;
 
@@ -61,6 +64,16 @@ fn the_picture_says_what_the_frame_holds() {
     {
         assert!(svg.contains(&format!(">{words}<")), "{words} is not in the picture");
     }
+}
+
+#[test]
+fn a_message_on_a_cut_link_leaves_the_word_cut_in_view() {
+    let mut frame = sample::replication();
+    let fetch = frame.messages.iter().find(|message| message.label == "fetch offset 8").expect("a fetch").id;
+    let link = Link { from: fetch.to, to: fetch.from };
+    let cut = Direction { cut: true, ..Direction::default() };
+    frame.wires = vec![Wire { link, there: cut, back: cut }];
+    assert!(draw(&frame, 928.0).contains(">cut<"));
 }
 
 /// The smallest stage there is, word for word: a change in how a tape is drawn shows here.
