@@ -28,7 +28,7 @@ pub enum Answer {
     WaitFor(Offset),
 }
 
-/// May the batch that ends at `last` be acknowledged?
+/// Can the batch that ends at `last` be acknowledged?
 #[must_use]
 pub fn may_acknowledge(acks: Acks, last: Offset, high_watermark: Offset) -> Answer {
     match acks {
@@ -47,8 +47,8 @@ pub enum Admission {
     NotEnoughReplicas,
 }
 
-/// May a batch be appended, with so many replicas in the committed ISR? `min_in_sync` is `min.insync.replicas`, but
-/// never more than there are replicas. It is looked at for acks=all alone.
+/// Can a batch be appended with this many replicas in the committed ISR? `min_in_sync` is `min.insync.replicas`, capped
+/// at the number of replicas. It only applies to acks=all.
 #[must_use]
 pub fn may_append(acks: Acks, in_sync: usize, min_in_sync: usize) -> Admission {
     if acks == Acks::All && in_sync < min_in_sync { Admission::NotEnoughReplicas } else { Admission::Append }
@@ -64,7 +64,8 @@ pub enum LateAnswer {
     NotEnoughReplicasAfterAppend,
 }
 
-/// May a request that waits for the mark to reach `required` be answered? Replicas that are about to join count.
+/// Can the leader reply to a request that is waiting for the high watermark to reach `required`? Replicas that are
+/// about to join the ISR count too.
 /// Source: `Partition.checkEnoughReplicasReachOffset`.
 #[must_use]
 pub fn answer_waiting(required: Offset, high_watermark: Offset, maximal_isr: usize, min_in_sync: usize) -> LateAnswer {

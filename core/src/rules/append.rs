@@ -14,7 +14,7 @@ pub struct Assigned {
     pub log_end: Offset,
 }
 
-/// The next `records` offsets, from the log end on. Nothing that is in the log ever moves.
+/// Assigns the next `records` offsets, starting at the log end. Records already in the log keep theirs.
 #[must_use]
 pub fn assign_offsets(log_end: Offset, records: u32) -> Assigned {
     let next = log_end.plus(i64::from(records));
@@ -36,7 +36,7 @@ pub enum Copy {
     Overlaps,
 }
 
-/// May a follower append a batch with these offsets?
+/// Can a follower append a batch with these offsets?
 #[must_use]
 pub fn copy_batch(log_end: Offset, base: Offset, last: Offset) -> Copy {
     if last < log_end {

@@ -19,7 +19,7 @@ pub enum BeginToFollow {
     FetchNaming(LeaderEpoch),
 }
 
-/// What does a replica do first? `latest_epoch`: the last one in its log, if it has any.
+/// What does a replica do first when it gets a new leader? `latest_epoch` is the last epoch in its log, if any.
 #[must_use]
 pub fn begin_to_follow(rule: TruncationRule, latest_epoch: Option<LeaderEpoch>) -> BeginToFollow {
     match (rule, latest_epoch) {

@@ -40,7 +40,7 @@ pub enum Cleaning {
 
 const MILLION: u128 = 1_000_000;
 
-/// Is the log worth a cleaning? Just the ratio is not enough.
+/// Is the log worth cleaning? The dirty ratio has to exceed the minimum, not just reach it.
 #[must_use]
 pub fn judge_log(log: DirtyLog) -> Cleaning {
     let dirty = u128::from(log.cleanable_bytes) * MILLION;

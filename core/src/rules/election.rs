@@ -130,7 +130,7 @@ pub enum Elected {
     Nobody,
 }
 
-/// Elects a leader, given the ISR and the ELR that there will be.
+/// Elects a leader, based on what the ISR and the ELR will be after the change.
 #[must_use]
 pub fn elect_leader<List: BrokerList>(
     partition: &Registration<List>,

@@ -17,8 +17,8 @@ pub enum Divergence {
     UnknownEpoch,
 }
 
-/// Holds a fetch at `offset`, whose sender's last record is of epoch `last_fetched`, against a log with these epochs
-/// that ends at `log_end`.
+/// Has the sender's log diverged from the leader's? The sender fetches at `offset`, and its last record is from the
+/// epoch `last_fetched`.
 #[must_use]
 pub fn check_divergence(
     entries: &[EpochEntry],

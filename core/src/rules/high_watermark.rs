@@ -43,9 +43,9 @@ pub enum Advance {
     UnderMinIsr,
 }
 
-/// May the high watermark move, and how far? It never goes back on a leader.
+/// Can the high watermark move, and how far? A leader's high watermark never moves backwards.
 ///
-/// Kafka's rule is the smallest log end among the replicas that are in sync.
+/// In Kafka, it is the smallest log end offset among the in-sync replicas.
 #[must_use]
 pub fn advance_high_watermark(
     rule: CommitRule,
@@ -88,7 +88,7 @@ pub enum Learn {
     Same,
 }
 
-/// A follower never believes in more than it holds.
+/// A follower takes the leader's high watermark, but never goes past the end of its own log.
 #[must_use]
 pub fn learn_high_watermark(known: Offset, told: Offset, log_start: Offset, log_end: Offset) -> Learn {
     let bounded = told.clamp(log_start, log_end.max(log_start));

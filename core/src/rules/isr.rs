@@ -63,7 +63,7 @@ pub enum Join {
     BelowEpochStart,
 }
 
-/// May `follower`, all of whose records are below `log_end`, join the ISR?
+/// Can `follower`, whose log ends at `log_end`, join the ISR?
 #[must_use]
 pub fn may_join(
     isr: Isr,
@@ -98,7 +98,7 @@ pub enum Shrink {
     AllInTime,
 }
 
-/// Who has to leave? The leader itself is never among those who are `late`.
+/// Which replicas have to leave the ISR? The leader itself is never `late`.
 #[must_use]
 pub fn shrink(isr: Isr, late: BrokerSet) -> Shrink {
     if isr.in_flight.is_some() {

@@ -19,7 +19,7 @@ pub enum LeaderAnswer {
     Undefined,
 }
 
-/// Where does `asked` end in a leader's log with these epochs that ends at `log_end`? The high watermark plays no part.
+/// Where did the epoch `asked` end in the leader's log? The answer doesn't depend on the high watermark.
 #[must_use]
 pub fn offset_for_leader_epoch(
     rule: TruncationRule,

@@ -3,7 +3,7 @@
 //! Equal keys go to the same partition for as long as the number of partitions stays the same. Add a partition, and
 //! most keys move: their older records stay where they were.
 
-/// The partition, 0 and up, for a key among `partitions`; none if there are no partitions.
+/// The partition for a key, counting from 0. Returns `None` if there are no partitions.
 ///
 /// ```
 /// # use kafka_lab::rules::partition_for_key::partition_for_key;

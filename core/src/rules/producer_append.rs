@@ -31,8 +31,8 @@ pub enum Verdict {
     NotTransactional,
 }
 
-/// Judges a batch. `verification` is what a transactional batch needs where brokers verify; `None` where they do not
-/// or need not. `verified` is whether it has been asked for on behalf of this batch.
+/// Does the leader accept this batch? `verification` is what a transactional batch needs if brokers verify
+/// transactions, and `None` otherwise. `verified` says whether it has been requested for this batch.
 #[must_use]
 pub fn check_batch(
     entry: Option<&ProducerEntry>,

@@ -25,7 +25,7 @@ pub enum Read {
     OutOfRange,
 }
 
-/// Reads at `asked`.
+/// What does a fetch at offset `asked` get?
 #[must_use]
 pub fn read_at(asked: Offset, log: Readable) -> Read {
     if asked < log.log_start || asked > log.log_end {

@@ -39,7 +39,8 @@ impl RecordRetention {
     }
 }
 
-/// Judges a record. `map_end` is the last offset that the map speaks of; the delete horizon is that of its batch.
+/// Does the cleaner keep this record? `map_end` is the last offset that the offset map covers. The delete horizon comes
+/// from the record's batch.
 #[must_use]
 pub fn judge_record(
     record: RecordFacts,

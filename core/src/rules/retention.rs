@@ -56,10 +56,10 @@ impl Verdict {
     }
 }
 
-/// Judges the oldest segment of a log of `log_bytes`, all segments counted.
+/// Should the oldest segment be deleted? `log_bytes` is the size of all segments together.
 #[must_use]
 pub fn judge_segment(segment: SegmentFacts, log_bytes: u64, by: Retention) -> Verdict {
-    // What would be left, and what has to be: both fit, or the size asks for nothing.
+    // The size that would be left, and the size to keep. If either is negative, the size limit doesn't apply.
     let left_bytes = log_bytes.checked_sub(segment.size_bytes);
     let keep_bytes = u64::try_from(by.retention_bytes).ok();
     if segment.end > by.high_watermark {

@@ -24,7 +24,7 @@ pub enum AfterCommit {
     Delete { below: Offset },
 }
 
-/// A reader has committed `committed`: does the log lose records?
+/// A consumer has committed the offset `committed`. Does that delete any records?
 #[must_use]
 pub fn after_commit(rule: StorageRule, committed: Offset, log_start: Offset, high_watermark: Offset) -> AfterCommit {
     let below = committed.min(high_watermark);

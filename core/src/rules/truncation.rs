@@ -24,8 +24,8 @@ pub enum TruncationPoint {
     LogEnd(Offset),
 }
 
-/// Where does a replica cut that has these epochs, and whose log ends at `log_end`, given the leader's answer? None is
-/// of one that did not ask, or has no epoch to ask about.
+/// Where does a replica truncate its log, given the leader's answer? There is no answer if the replica didn't ask, or
+/// had no epoch to ask about.
 #[must_use]
 pub fn truncation_point(
     entries: &[EpochEntry],
