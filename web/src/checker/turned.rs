@@ -1,8 +1,7 @@
 //! What was searched again: with one knob turned, and without one kind of fault.
 
 use kafka_lab::checker::durability::Harm;
-use kafka_lab::words::count;
-use kafka_lab::words::counted;
+use kafka_lab::words::{count, counted};
 use kafka_lab::worst_case::{Asked, Knob, Outcome, Turned};
 use leptos::prelude::*;
 
@@ -93,7 +92,9 @@ fn Line(search: Search, turned: Turned, harm: Harm) -> impl IntoView {
     let rule = asked.knobs.truncation;
     let is_rule = search.answered.get_untracked().is_some_and(|answered| answered.knobs.truncation != rule);
     let name = if is_rule { words::of_value(Knob::Truncation, rule.word()) } else { turned.says };
-    let label = format!("{}: {name}", words::ASK_THIS);
+    // That may be more failures than this line was searched with.
+    let ask = format!("{}{}", words::ASK_THIS, count(asked.knobs.bounds.faults, "failure"));
+    let label = format!("{ask}: {name}");
     view! {
         <li class=class>
             <span class="data">{name}</span>
@@ -102,7 +103,7 @@ fn Line(search: Search, turned: Turned, harm: Harm) -> impl IntoView {
             " "
             {no}
             <button class="button-plain" type="button" aria-label=label on:click=move |_| search.ask(asked)>
-                {words::ASK_THIS}
+                {ask}
             </button>
         </li>
     }

@@ -46,8 +46,8 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             if action.faults(before) > 0 {
                 let late = brokers_listed(late.iter());
                 format!(
-                    "broker {id} stalls and handles no fetches for a while, so it thinks that {late} fell behind, and \
-                    asks for the ISR {isr} (the old ISR counts until the controller agrees)"
+                    "broker {id} stalls, then recovers and thinks that {late} fell behind, so it asks for the ISR \
+                    {isr} (the old ISR counts until the controller agrees)"
                 )
             } else {
                 format!(
@@ -60,10 +60,21 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let replica = before.replica(id);
             let asked = if replica.asked_late.is_empty() { replica.in_flight } else { replica.asked_late };
             let verdict = if after.current().isr == asked { "accepts" } else { "rejects" };
-            let asked = set(asked);
-            format!("the controller {verdict} the ISR {asked} that broker {id} asked for")
+            let although = dropped_needlessly(before, after, id);
+            format!("the controller {verdict} the ISR {} that broker {id} asked for{although}", set(asked))
         }
     }
+}
+
+/// A leader's request may arrive when its reason is gone.
+fn dropped_needlessly(before: &State, after: &State, leader: BrokerId) -> String {
+    let dropped = before.current().isr.minus(after.current().isr);
+    let has_all = |id| after.replica(id).up && after.replica(id).records() == after.replica(leader).records();
+    if dropped.is_empty() || !dropped.iter().all(has_all) {
+        return String::new();
+    }
+    let is_not = if dropped.len() == 1 { "isn't" } else { "aren't" };
+    format!(", although {} {is_not} missing any records", brokers_listed(dropped.iter()))
 }
 
 fn news(after: &State, broker: BrokerId, epoch: u8) -> String {
@@ -94,6 +105,7 @@ fn logs(action: Action, before: &State, after: &State, id: BrokerId) -> Vec<Stri
     let lost: Vec<u8> = was.records().iter().copied().filter(|record| !is.holds(*record)).collect();
     let got: Vec<u8> = is.records().iter().copied().filter(|record| !was.holds(*record)).collect();
     if !lost.is_empty() {
+        said.extend(truncates_blindly(action, before, id).filter(|_| is.end == was.mark));
         said.push(format!("broker {id} loses {}", names(lost)));
     }
     if !got.is_empty() && !matches!(action, Action::Produce(_)) {
@@ -108,10 +120,34 @@ fn logs(action: Action, before: &State, after: &State, id: BrokerId) -> Vec<Stri
     said
 }
 
+/// Why a broker truncates its log at its own high watermark, in a step where it may.
+fn truncates_blindly(action: Action, before: &State, id: BrokerId) -> Option<String> {
+    let last_epoch = |id| before.epoch_cache(id).entries().last().map(|entry| entry.epoch);
+    match action {
+        Action::Learn { .. } => Some(format!("broker {id} truncates its log at its high watermark")),
+        Action::Fetch(_) if before.replica(id).asks => {
+            let leader = before.leader_of(id)?;
+            let asked = last_epoch(id).filter(|asked| Some(*asked) > last_epoch(leader))?;
+            let falls_back = "falls back to truncating at its high watermark";
+            Some(format!("broker {leader} doesn't know epoch {asked}, so broker {id} {falls_back}"))
+        }
+        _ => None,
+    }
+}
+
 /// What a step did to the partition as the controller has it.
 fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
     let (was, is) = (before.current(), after.current());
     let mut said = Vec::new();
+    if let Action::Restart(id) = action
+        && before.elr.contains(id)
+        && !after.elr.contains(id)
+    {
+        said.push(format!("broker {id} didn't shut down cleanly, so it is no longer eligible"));
+    }
+    if was.leader.is_none() && is.leader.is_some() && is.leader == before.last_known_leader && before.elr.is_empty() {
+        said.push("no replica is eligible, so the controller falls back on the last leader".to_owned());
+    }
     if before.newest != after.newest {
         let epoch = after.newest;
         said.push(match is.leader {
@@ -123,7 +159,7 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
     } else if was.isr != is.isr && !matches!(action, Action::AlterIsr(_)) {
         said.push(format!("the ISR is now {}", set(is.isr)));
     }
-    if before.elr != after.elr && !after.elr.is_empty() {
+    if !after.elr.minus(before.elr).is_empty() {
         said.push(format!("the controller keeps {} eligible to lead later", brokers_listed(after.elr.iter())));
     }
     said
