@@ -218,6 +218,16 @@ describe("the question of the second beat's mark", () => {
     assert.match(said, /The deciding event came at [\d.]+ s:\s+Broker 1 moves the high watermark/);
   }
 
+  test("End goes no further than the question", async () => {
+    const page = await openQuestion();
+    const asked = await moment(page);
+    await page.locator(".track").press("Home");
+    assert.ok(await moment(page) < asked);
+    await page.locator(".track").press("End");
+    assert.equal(await moment(page), asked);
+    await closeClean(page);
+  });
+
   test("rightly, with the mouse", async () => {
     const page = await openQuestion();
     const before = (await marks(page))[0];

@@ -309,6 +309,11 @@ impl Playback {
         self.command(PlayerCommand::Seek(moment));
     }
 
+    /// To the end of the run, or to a question that is open before it.
+    pub fn seek_end(self) {
+        self.seek(self.end().get_untracked().min(self.held_at.get_untracked()));
+    }
+
     pub fn set_speed(self, speed: f64) {
         self.command(PlayerCommand::Speed(speed));
     }
