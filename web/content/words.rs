@@ -271,6 +271,7 @@ pub(crate) mod compare {
     pub(crate) const CHOICE: &str = "Which run is shown";
     pub(crate) const DIFFERENCE: &str = "Difference";
     pub(crate) const NOW: &str = "What is different now";
+    pub(crate) const GHOSTS: &str = " (a dashed mark in one picture shows where something is in the other)";
     pub(crate) const NOW_SAME: &str = "At this moment, the logs are the same in both runs.";
     pub(crate) const ABOUT: &str = "What";
     pub(crate) const LIST: &str = "First difference for each item";

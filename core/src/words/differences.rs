@@ -87,7 +87,8 @@ fn tape(id: &TapeId) -> Sentence {
 fn role(role: ReplicaRole) -> &'static str {
     match role {
         ReplicaRole::Leader => "leader",
-        ReplicaRole::Follower => "follower",
+        // It may be down, or know of no leader.
+        ReplicaRole::Follower => "not the leader",
         ReplicaRole::None => "none",
     }
 }

@@ -121,7 +121,7 @@ pub(super) fn Now(differences: Memo<Arc<[FrameDifference]>>, names: [String; 2])
         let heads = heads.map(|(letter, name)| view! { <th scope="col" title=name>{letter}</th> }).collect_view();
         view! {
             <table class="compare-rows">
-                <caption>{words::NOW}</caption>
+                <caption>{words::NOW} {words::GHOSTS}</caption>
                 <thead><tr><th scope="col">{words::ABOUT}</th>{heads}</tr></thead>
                 <tbody>{rows}</tbody>
             </table>

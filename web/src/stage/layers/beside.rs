@@ -11,7 +11,15 @@ use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 
 /// What is marked on the stage of one side.
 pub fn layer(differences: &[FrameDifference], side: Side, layout: &Layout) -> Vec<Shape> {
-    differences.iter().filter_map(|difference| draw(difference, side, layout)).collect()
+    let drawn = differences.iter().filter(|difference| !is_crowded_out(difference, differences));
+    drawn.filter_map(|difference| draw(difference, side, layout)).collect()
+}
+
+/// Where records differ, the ghosts of the log's own marks would lie on those very records.
+fn is_crowded_out(difference: &FrameDifference, all: &[FrameDifference]) -> bool {
+    let is_record = |other: &FrameDifference| matches!(other, FrameDifference::Cell { .. });
+    matches!(difference, FrameDifference::Mark { mark: TapeMark::LogEnd | TapeMark::HighWatermark, .. })
+        && all.iter().any(|other| is_record(other) && other.tape() == difference.tape())
 }
 
 fn draw(difference: &FrameDifference, side: Side, layout: &Layout) -> Option<Shape> {
@@ -57,7 +65,7 @@ fn cell(key: String, is_here: bool, bounds: Bounds) -> Shape {
 fn ghost(key: String, mark: TapeMark, there: Offset, row: &TapeRow, layout: &Layout) -> Shape {
     let (height, at) = (row.cell_bottom - row.cell_top, point(layout.border_x(there), row.cell_top));
     let (d, class) = match mark {
-        TapeMark::HighWatermark => (format!("M0 -8V{}", n(height + 5.0)), "beside-mark high-watermark"),
+        TapeMark::HighWatermark => (format!("M0 0V{}", n(height + 5.0)), "beside-mark high-watermark"),
         TapeMark::LastStable => (format!("M0 -4V{}", n(height + 4.0)), "beside-mark last-stable"),
         TapeMark::LogStart => (format!("M0 -4V{}", n(height + 4.0)), "beside-mark"),
         TapeMark::LogEnd => (format!("M-5 -5H5V{}H-5", n(height + 5.0)), "beside-mark"),
@@ -104,12 +112,18 @@ mod tests {
             let shapes = layer(&differences, side, &layout(frame));
             shapes.into_iter().map(|shape| (shape.key, shape.inks.len())).collect()
         };
-        let of = |last: usize| {
-            [("beside/b1/8", last), ("beside/b1/high-watermark", 1), ("beside/b1/log-end", 1)]
-                .map(|(key, inks)| (key.to_owned(), inks))
-        };
+        let of = |inks: usize| [("beside/b1/8".to_owned(), inks)];
         assert_eq!(keys(Side::Left, &left), of(1), "a ring");
         assert_eq!(keys(Side::Right, &right), of(2), "an empty place with its word");
+    }
+
+    #[test]
+    fn a_mark_has_its_ghost_where_the_records_are_the_same() {
+        let mut other = sample::replication();
+        other.tapes[0].high_watermark = other.tapes[0].high_watermark.plus(-1);
+        let (left, _, differences) = beside(sample::replication(), other);
+        let shapes = layer(&differences, Side::Left, &layout(&left));
+        assert!(shapes.iter().any(|shape| shape.key == "beside/b1/high-watermark"));
     }
 
     #[test]
