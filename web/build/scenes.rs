@@ -39,7 +39,7 @@ struct AskSettings {
     subject: String,
     /// The mark where it is asked; without one, where the beat begins.
     at: Option<String>,
-    /// What the story says of the event that decides: the last that says so before the answer can be seen.
+    /// What the story says of the event that decides (see `deciding`).
     because: String,
 }
 
@@ -191,7 +191,8 @@ fn beats(folder: &Path, script: &str, asks: &mut BTreeMap<String, AskSettings>) 
         let told = tell(beat, &run, end).and_then(|()| {
             let Some((ask, because)) = beat.ask.as_mut().zip(because) else { return Ok(()) };
             let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
-            ask.because = deciding(&run, &because, shown.unwrap_or(end))?;
+            let asked = run.moment_of_mark(&ask.at).unwrap_or_default();
+            ask.because = deciding(&run, &because, asked, shown.unwrap_or(end))?;
             Ok(())
         });
         told.map_err(|problem| format!("`{}`: {problem}", beat.id))?;
@@ -223,10 +224,10 @@ fn tell(beat: &mut BeatText, run: &Arc<Run>, end: usize) -> Result<(), String> {
     Ok(())
 }
 
-/// The last event before the moment of which the story says this.
-fn deciding(run: &Run, said: &str, moment: usize) -> Result<usize, String> {
-    let happened = run.events().get(..moment).unwrap_or_default();
-    let event = happened.iter().rposition(|event| words::story(event).to_string().contains(said));
+/// The event of which the story says this: the first between the question and its answer, or else the last before.
+fn deciding(run: &Run, said: &str, asked: usize, answered: usize) -> Result<usize, String> {
+    let says_so = |place: &usize| words::story(&run.events()[*place]).to_string().contains(said);
+    let event = (asked..answered).find(says_so).or_else(|| (0..asked).rfind(says_so));
     event.ok_or_else(|| format!("nothing has happened there of which the story says `{said}`"))
 }
 
