@@ -209,8 +209,13 @@ fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
     assert!(copied.ends_with("= 1. Broker 3 has the record at offset 1 but hasn't confirmed it yet."), "{copied}");
     let cut = "cut 1-3\nsend p1 key=bo value=+20\nwait 1000\n";
     assert!(said(cut).ends_with("waiting for broker 3 to confirm the record at offset 1."), "{}", said(cut));
-    let healed = said(&format!("{cut}heal 1-3\nwait 1000\n"));
-    assert!(healed.ends_with("broker 3, whose last fetch was lost and won't time out until 31 s."), "{healed}");
+    // The same is said until it is over: before the fetch times out, and during the pause that follows.
+    let after = |ms: u32| said(&format!("{cut}heal 1-3\nwait {ms}\n"));
+    let mut captions = [1_000, 28_200, 28_700, 29_200, 29_700, 30_200, 30_700].map(after).to_vec();
+    captions.dedup();
+    let [retries, done] = &captions[..] else { panic!("{captions:?}") };
+    assert!(retries.ends_with("broker 3. Its last fetch failed, and it will try again at about 33 s."), "{retries}");
+    assert!(done.ends_with("Every replica is caught up."), "{done}");
 }
 
 #[test]

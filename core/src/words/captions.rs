@@ -10,8 +10,8 @@ use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, Tick};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
-use crate::state::Role;
-use crate::world::{Process, World};
+use crate::state::{Asking, Role};
+use crate::world::{FETCH_BACKOFF_MS, Process, World};
 
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.
 #[must_use]
@@ -103,9 +103,11 @@ fn held_up(world: &World, leader: BrokerId, counted: &[KnownReplica], known: Off
     let waiting = Sentence::new().say("The leader is waiting for ");
     let waiting = waiting.then(waits_for(world.topic.commit_rule, counted, Some(known)));
     if let [id] = ids[..]
-        && let Some(until) = lost_fetch_ends(world, id, leader)
+        && let Some(retry) = retries_at(world, id, leader)
     {
-        return waiting.say(format!(", whose last fetch was lost and won't time out until {}.", duration(until.0)));
+        // Rounded up, so that waiting until then is enough.
+        let retry = duration((retry.0 + 999) / 1_000 * 1_000);
+        return waiting.say(format!(". Its last fetch failed, and it will try again at about {retry}."));
     }
     let has_it = |id: &BrokerId| world.brokers.get(id).is_some_and(|at| at.log.log_end() > known);
     if ids.iter().all(has_it) {
@@ -116,11 +118,16 @@ fn held_up(world: &World, leader: BrokerId, counted: &[KnownReplica], known: Off
     waiting.say(" to confirm the record at offset ").span(offset(known)).say(".")
 }
 
-/// When a follower will give up on a fetch that was lost, if nothing else is in its way.
-fn lost_fetch_ends(world: &World, id: BrokerId, leader: BrokerId) -> Option<Tick> {
-    let Role::Follower(following) = &world.brokers.get(&id)?.role else { return None };
-    let asked = following.fetch.asked().filter(|_| following.leader == leader)?;
-    is_lost(world, asked).then_some(asked.give_up)
+/// When a follower will fetch again, if its last fetch was lost or refused.
+fn retries_at(world: &World, id: BrokerId, leader: BrokerId) -> Option<Tick> {
+    let follower = world.brokers.get(&id).filter(|follower| follower.process == Process::Up)?;
+    let Role::Follower(following) = &follower.role else { return None };
+    match following.fetch {
+        _ if following.leader != leader => None,
+        Asking::Asked(asked) => is_lost(world, asked).then(|| asked.give_up.plus_ms(FETCH_BACKOFF_MS)),
+        Asking::BackOff { until } => Some(until),
+        Asking::Idle | Asking::AwaitsMetadata => None,
+    }
 }
 
 /// Why followers that can't fetch stay in sync, however long that lasts, while nothing is written.

@@ -140,13 +140,14 @@ fn result(
         let others = if count > 0 { ways_found(found, count) } else { String::new() };
         format!("{}{acts} {moves}{}.{fewer} {others}", words::REACHED, words::WAITS).trim_end().to_owned()
     };
+    let ways_told = challenge.ways.iter().map(|way| way.name.clone()).collect::<Vec<_>>();
+    let told = Memo::new(move |_| gone.get().map(|way| ways_told.get(way).unwrap_or(&told).clone()));
     // Where the eyes are, too. The same is said where the goal stands.
-    let (above, ways_told) = (told.clone(), challenge.ways.iter().map(|way| way.name.clone()).collect::<Vec<_>>());
     let said = Callback::new(move |()| {
         let first = if was_shown.get() { words::WAS_SHOWN.to_owned() } else { solved_in() };
-        let said = match gone.get().map(|way| ways_told.get(way).unwrap_or(&above)) {
+        let said = match told.get() {
             Some(told) => {
-                view! { <p class="outcome-first">{first}</p><p class="outcome-more">{spans(told)}</p> }.into_any()
+                view! { <p class="outcome-first">{first}</p><p class="outcome-more">{spans(&told)}</p> }.into_any()
             }
             None => view! { <p class="note">{words::LET_IT_END}</p> }.into_any(),
         };
@@ -164,7 +165,7 @@ fn result(
     });
     move || {
         let verdict = |said: String| {
-            let told = (!told.is_empty()).then(|| view! { <p>{spans(&told)}</p> });
+            let told = told.get().filter(|told| !told.is_empty()).map(|told| view! { <p>{spans(&told)}</p> });
             Some(view! { <div class="verdict right"><p>{said}</p>{told}</div> }.into_any())
         };
         match (reached.get(), was_shown.get()) {

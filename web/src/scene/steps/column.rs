@@ -256,7 +256,7 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
         look_at_stage();
         if steps.read_on(index) {
             event.prevent_default();
-            look_at(BEING_READ, ".beat.open .beat-controls");
+            look_at(BEING_READ, ".beat.open");
         } else if steps.point_to_question(index) {
             event.prevent_default();
         }
