@@ -30,6 +30,22 @@ const isDone = (page) => page.getByRole("button", { name: "Cancel" }).waitFor({ 
 const knob = (page, name, value) => page.locator(`input[name="knob.${name}"][value="${value}"]`);
 const progress = (page) => page.locator(".checker-form .checker-progress");
 
+test("cancelling after the answer makes no claim about changes that weren't tried", async () => {
+  const page = await open();
+  await page.evaluate(() => new MutationObserver((_, observer) => {
+    if (!document.querySelector(".checker-answer")) return;
+    observer.disconnect();
+    [...document.querySelectorAll("button")].find((button) => button.textContent === "Cancel").click();
+  }).observe(document.body, { childList: true, subtree: true }));
+  await search(page);
+  await headline(page);
+  await isDone(page);
+  const said = await answer(page).innerText();
+  assert.match(said, /stopped before it had tried every change/);
+  assert.doesNotMatch(said, /No single setting/);
+  await closeClean(page);
+});
+
 test("the question that the page begins with is answered with a run that plays", async () => {
   const page = await open();
   await search(page);
@@ -135,7 +151,7 @@ test("without a run the answer is the number of states that were seen", async ()
   assert.equal(numbers.reduce((sum, number) => sum + number), Number(seen.replaceAll(",", "")));
   assert.doesNotMatch(text, /prove/i);
   await isDone(page);
-  assert.match(await answer(page).innerText(), /Writes stop after 1 failure/);
+  assert.match(await answer(page).innerText(), /Writes can stop after 1 failure/);
   await page.getByRole("button", { name: "Watch this happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
   await closeClean(page);

@@ -86,6 +86,7 @@ pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and allows as many \
     failures as this run needed. If a step is shown, that is where this run would have gone differently.";
 pub(super) const SAVED_BY_NONE: &str = "No single setting would have saved it.";
+pub(super) const CUT_SHORT: &str = "The search was stopped before it had tried every change.";
 pub(super) const SAVED_NOT: &str = "Changes that would not have saved it";
 pub(super) const AT_STEP: &str = "At step ";
 pub(super) const WITHOUT: &str = "Leaving out one kind of failure";
@@ -96,12 +97,12 @@ pub(super) const SAVES_NOT: &str = "it still happens: ";
 pub(super) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
 pub(super) const ASK_THIS: &str = "Search with up to ";
 pub(super) const STOPS: &str = "Can writes stop altogether?";
-pub(super) const STOPS_AFTER: &str = "Writes stop after ";
+pub(super) const STOPS_AFTER: &str = "Writes can stop after ";
 pub(super) const LEADERLESS: &str = ", because there is no leader and none can be elected until a broker restarts.";
 pub(super) const NOBODY_ACKNOWLEDGES: &str = ". There is a leader, but fewer than min.insync.replicas replicas are \
     running, so no write succeeds until a broker restarts.";
 pub(super) const NOT_WITHIN: &str = "No. The search allowed up to ";
-pub(super) const GOES_ON: &str = "Even with that many failures and no restarts, a write can still succeed.";
+pub(super) const GOES_ON: &str = "Within that limit, a write can always succeed, even if no broker restarts.";
 pub(super) const STATES: &str = "States checked";
 pub(super) const STATES_NOTE: &str = "By number of failures, then by steps from the start.";
 pub(super) const MET: &str = "Also found: ";
@@ -155,7 +156,7 @@ pub(super) mod matrix {
     pub(crate) const KEEPS: &str = "no loss";
     pub(crate) const KEEPS_LONG: &str = "no loss within these limits";
     pub(crate) const STOPS: &str = "stops";
-    pub(crate) const STOPS_LONG: &str = "no write succeeds until a broker restarts";
+    pub(crate) const STOPS_LONG: &str = "in the worst case, no write succeeds until a broker restarts";
     pub(crate) const WRITES: &str = "writes";
     pub(crate) const WRITES_LONG: &str = "writes continue";
     pub(crate) const WAITS: &str = "\u{b7}";

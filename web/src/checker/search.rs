@@ -20,6 +20,8 @@ pub(super) struct Search {
     pub(super) is_searching: RwSignal<bool>,
     /// Something is still being worked out, be it after the answer.
     pub(super) is_working: RwSignal<bool>,
+    /// It was cancelled or has failed, so what is missing is not known.
+    pub(super) is_cut_short: RwSignal<bool>,
     pub(super) looked: RwSignal<Looked>,
     /// How long the search has taken, in milliseconds.
     pub(super) took_ms: RwSignal<f64>,
@@ -42,6 +44,7 @@ impl Search {
             answered: RwSignal::new(None),
             is_searching: RwSignal::new(false),
             is_working: RwSignal::new(false),
+            is_cut_short: RwSignal::new(false),
             looked: RwSignal::new(Looked::default()),
             took_ms: RwSignal::new(0.0),
             verdict: RwSignal::new(None),
@@ -67,6 +70,7 @@ impl Search {
         self.began_ms.set_value(Date::now());
         self.is_searching.set(true);
         self.is_working.set(true);
+        self.is_cut_short.set(false);
         let hear = move |answer| match answer {
             Ok(answer) => self.take(answer),
             Err(problem) => self.fail(problem),
@@ -85,6 +89,7 @@ impl Search {
 
     /// Goes no further; what has been seen is said.
     pub(super) fn cancel(self) {
+        self.is_cut_short.set(true);
         self.line.cancel();
     }
 
@@ -111,6 +116,7 @@ impl Search {
     fn fail(self, problem: String) {
         self.is_searching.set(false);
         self.is_working.set(false);
+        self.is_cut_short.set(true);
         self.failed.set(Some(problem));
     }
 }

@@ -15,15 +15,18 @@ pub(super) fn SearchedAgain(search: Search, harm: Harm) -> impl IntoView {
     let how_many = move |is_listed: IsListed| {
         search.turned.with(|all| all.iter().filter(|turned| is_listed(turned)).count() as u64)
     };
+    let unfinished = move || match (search.is_working.get(), search.is_cut_short.get()) {
+        (true, _) => Some(words::SEARCHING),
+        (false, true) => Some(words::CUT_SHORT),
+        (false, false) => None,
+    };
     view! {
         <div class="checker-part">
             <div class="checker-part">
                 <h3>{words::SAVED}</h3>
                 <p class="note">{words::SAVED_NOTE}</p>
                 <Turns search harm is_listed=saves/>
-                <Show when=move || how_many(saves) == 0>
-                    <p>{move || if search.is_working.get() { words::SEARCHING } else { words::SAVED_BY_NONE }}</p>
-                </Show>
+                <Show when=move || how_many(saves) == 0 && unfinished().is_none()><p>{words::SAVED_BY_NONE}</p></Show>
                 <Show when=move || { how_many(saves_not) > 0 }>
                     <details class="checker-not">
                         <summary>{move || format!("{} ({})", words::SAVED_NOT, counted(how_many(saves_not)))}</summary>
@@ -31,12 +34,14 @@ pub(super) fn SearchedAgain(search: Search, harm: Harm) -> impl IntoView {
                     </details>
                 </Show>
             </div>
-            <div class="checker-part">
-                <h3>{words::WITHOUT}</h3>
-                <p class="note">{words::WITHOUT_NOTE}</p>
-                <Turns search harm is_listed=is_without/>
-            </div>
-            <Show when=move || search.is_working.get()><p class="note">{words::SEARCHING}</p></Show>
+            <Show when=move || { how_many(is_without) > 0 }>
+                <div class="checker-part">
+                    <h3>{words::WITHOUT}</h3>
+                    <p class="note">{words::WITHOUT_NOTE}</p>
+                    <Turns search harm is_listed=is_without/>
+                </div>
+            </Show>
+            {move || unfinished().map(|said| view! { <p class="note">{said}</p> })}
         </div>
     }
     .into_any()

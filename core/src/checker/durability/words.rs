@@ -46,8 +46,8 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             if action.faults(before) > 0 {
                 let late = brokers_listed(late.iter());
                 format!(
-                    "broker {id} stalls, then recovers and thinks that {late} fell behind, so it asks for the ISR \
-                    {isr} (the old ISR counts until the controller agrees)"
+                    "broker {id} stalls, and afterwards hasn't seen a fetch from {late} for too long, so it asks the \
+                    controller to shrink the ISR to {isr} (the old ISR counts until the controller agrees)"
                 )
             } else {
                 format!(
@@ -91,7 +91,7 @@ fn fetch(before: &State, id: BrokerId) -> String {
     let leader = before.leader_of(id).map_or_else(String::new, |leader| leader.to_string());
     let end = before.replica(id).end;
     if before.replica(id).asks {
-        format!("broker {id} asks broker {leader} where its own last epoch ended")
+        format!("broker {id} asks broker {leader} where the epoch of its last record ended")
     } else {
         format!("broker {id} fetches from broker {leader} at offset {end}")
     }

@@ -97,7 +97,8 @@ pub(super) fn Progress(filling: Filling) -> impl IntoView {
         if known == 0 && !is_working() {
             return String::new();
         }
-        let now = is_working().then(|| format!(" \u{b7} next: {} states so far", counted(filling.looked.get().states)));
+        let states = || counted(filling.looked.get().states);
+        let now = is_working().then(|| format!(" \u{b7} {} states so far in the current one", states()));
         format!("{known} of {all} combinations \u{b7} {}{}", seconds(filling.took_ms.get()), now.unwrap_or_default())
     };
     // The ears hear when it begins and when it is over.
