@@ -369,7 +369,7 @@ impl Layout {
     pub fn flag_words(&self, tape: &Tape) -> String {
         let high_watermark = tape.high_watermark;
         match tape.role {
-            _ if labels::is_down(tape) => format!("saved {high_watermark}"),
+            _ if labels::is_down(tape) => format!("saved mark {high_watermark}"),
             ReplicaRole::Follower => format!("knows {high_watermark}"),
             _ if self.width_px < NAMES_MARK_PX => format!("mark {high_watermark}"),
             _ => format!("high watermark {high_watermark}"),

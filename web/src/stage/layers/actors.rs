@@ -5,6 +5,7 @@ use kafka_lab::ids::Endpoint;
 use kafka_lab::words::{Noun, Sentence, Span};
 
 use super::n;
+use super::names::urgent_first;
 use crate::stage::key_fill;
 use crate::stage::labels;
 use crate::stage::layout::{ActorRow, Layout, SizeClass};
@@ -118,20 +119,20 @@ fn news_first(mut said: Vec<Sentence>) -> Vec<Sentence> {
     if let Some(last) = said.iter().position(is_setting).or_else(|| said.iter().position(names_leader)) {
         said.rotate_left(last + 1);
     }
-    said.sort_by_key(|words| !words.spans.iter().any(|span| matches!(span, Span::Noun(Noun::Danger, _))));
-    said
+    urgent_first(said)
 }
 
-/// What is said of an actor, one after the other in as few lines as have room for it.
+/// What is said of an actor, each part on the first line that has room for it. Often only the first line is shown.
 fn flowed(said: Vec<String>, room: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for words in said {
-        match lines.last_mut() {
-            Some(line) if text::width_px(&format!("{line} \u{b7} {words}"), TextStyle::Small) <= room => {
+        let has_room = |line: &&mut String| text::width_px(&format!("{line} \u{b7} {words}"), TextStyle::Small) <= room;
+        match lines.iter_mut().find(has_room) {
+            Some(line) => {
                 line.push_str(" \u{b7} ");
                 line.push_str(&words);
             }
-            _ => lines.push(words),
+            None => lines.push(words),
         }
     }
     lines

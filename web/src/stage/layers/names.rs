@@ -97,9 +97,12 @@ fn name_above(tape: &Tape, row: &TapeRow, taken: f64, layout: &Layout) -> Shape 
 }
 
 /// Where there is no room for all, what is amiss is said before what is usual.
-pub(super) fn urgent_first(mut said: Vec<Sentence>) -> Vec<Sentence> {
-    said.sort_by_key(|words| !matches!(words.spans.first(), Some(Span::Noun(Noun::Danger, _))));
-    said
+pub(super) fn urgent_first(said: Vec<Sentence>) -> Vec<Sentence> {
+    // Not the library's sort, which is large.
+    let is_amiss = |words: &Sentence| words.spans.iter().any(|span| matches!(span, Span::Noun(Noun::Danger, _)));
+    let (mut urgent, mut usual): (Vec<_>, Vec<_>) = said.into_iter().partition(is_amiss);
+    urgent.append(&mut usual);
+    urgent
 }
 
 /// Where a tape's name stands, and what around it is its own.
