@@ -119,6 +119,16 @@ test("the wrong version of the rule breaks its promise, Kafka's keeps it", async
   await closeClean(page);
 });
 
+test("choosing whom to act on leaves the story in view", async () => {
+  const page = await open("#/04/challenge-one-answers", { reducedMotion: true });
+  const story = page.getByRole("tab", { name: "Story" });
+  await story.waitFor();
+  await page.locator(".acts-choice").getByRole("button", { name: "broker 2", exact: true }).click();
+  await page.getByRole("button", { name: "broker 2: crash" }).waitFor();
+  assert.equal(await story.getAttribute("aria-selected"), "true");
+  await closeClean(page);
+});
+
 test("of several things that can happen each is put to each version of the rule", async () => {
   const page = await open("#/06/build");
   const choose = (name) => page.getByRole("button", { name, exact: true }).click();

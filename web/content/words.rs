@@ -270,7 +270,7 @@ pub(crate) mod compare {
     pub(crate) const NEXT: &str = "Next difference";
     pub(crate) const CHOICE: &str = "Which run is shown";
     pub(crate) const DIFFERENCE: &str = "Difference";
-    pub(crate) const NOW: &str = "What is different now";
+    pub(crate) const NOW: &str = "What is different in the logs now";
     pub(crate) const GHOSTS: &str = " (a dashed mark in one picture shows where something is in the other)";
     pub(crate) const NOW_SAME: &str = "At this moment, the logs are the same in both runs.";
     pub(crate) const ABOUT: &str = "What";
@@ -355,6 +355,7 @@ pub(crate) mod acting {
     pub(crate) const LET: &str = "Let";
     pub(crate) const FETCH: &str = "fetch";
     pub(crate) const POLL: &str = "poll";
+    pub(crate) const HAS_FETCHED: &str = "waiting for a reply";
     /// On its button, while it can't.
     pub(crate) const WAITS: &str = "It is already waiting for new records.";
     pub(crate) const COMMIT: &str = "commit";

@@ -40,6 +40,8 @@ pub struct Playback {
     set_commands: WriteSignal<u32>,
     /// What was clicked last, or has the focus of the drawer.
     pub selected: RwSignal<Option<Subject>>,
+    /// It was selected in a list of controls, to be acted on rather than asked about.
+    pub is_selected_to_act: StoredValue<bool>,
     /// Of several partitions, the one whose replicas are shown.
     pub unfolded: RwSignal<Option<PartitionId>>,
     question: RwSignal<Asked>,
@@ -96,6 +98,7 @@ impl Playback {
             commands,
             set_commands,
             selected: RwSignal::new(None),
+            is_selected_to_act: StoredValue::new(false),
             unfolded,
             question,
             candidate,

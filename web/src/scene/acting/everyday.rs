@@ -2,9 +2,10 @@
 
 use kafka_lab::command::{Command, Schedule, TopicChange};
 use kafka_lab::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
-use kafka_lab::ids::{ConsumerIndex, Endpoint, ProducerIndex};
+use kafka_lab::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
 use kafka_lab::rules::fold::Program;
 use kafka_lab::rules::storage::StorageRule;
+use kafka_lab::state::Role;
 use kafka_lab::words::endpoint_name;
 use kafka_lab::world::World;
 
@@ -48,9 +49,7 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     }
     for tape in frame.tapes.iter().filter(|tape| tape.role == ReplicaRole::Follower) {
         if let TapeId::Broker(broker) = tape.id {
-            let who = format!("broker {broker}");
-            let label = format!("{} {who} {}", words::LET, words::FETCH);
-            acts.push(Act::new(who, words::FETCH, label, vec![Command::Fetch { broker }]));
+            acts.push(fetch(broker, world));
         }
     }
     if !is_busy(world) || world.schedule == Schedule::ByHand {
@@ -74,6 +73,19 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     acts.extend(works.then(|| wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000)));
     acts.extend(ages(world).then(|| wait(words::PASSES_DAY, words::LET_PASS_DAY, DAY_MS)));
     acts
+}
+
+/// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
+fn fetch(broker: BrokerId, world: &World) -> Act {
+    let who = format!("broker {broker}");
+    let role = world.brokers.get(&broker).map(|at| &at.role);
+    let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
+    if has_asked && world.schedule == Schedule::ByHand {
+        let label = format!("{who}: {}", words::HAS_FETCHED);
+        return Act::new(who, words::HAS_FETCHED, label, Vec::new());
+    }
+    let label = format!("{} {who} {}", words::LET, words::FETCH);
+    Act::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
 }
 
 const DAY_MS: u32 = 86_400_000;

@@ -87,10 +87,7 @@ fn elections() -> [(&'static str, Command); 2] {
 fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
     let mut acts = at_machine(id.into());
     let disk = world.brokers.get(&id).map(|broker| (broker.disk, broker.log.log_end()));
-    let unflushed = disk.filter(|(disk, log_end)| disk.flushed < *log_end).map(|(disk, _)| disk.flushed);
-    if let Some(keep) = unflushed {
-        acts.push((words::LOSE_POWER, Command::Crash { at: id.into(), keep: Some(keep) }));
-    }
+    acts.extend(disk.map(|(disk, _)| (words::LOSE_POWER, Command::Crash { at: id.into(), keep: Some(disk.flushed) })));
     let is_slow = disk.is_some_and(|(disk, _)| disk.slow_ms > 0);
     let (does, ms) = if is_slow { (words::FAST_DISK, 0) } else { (words::SLOW_DISK, SLOW_DISK_MS) };
     acts.extend([
@@ -103,7 +100,7 @@ fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
         let does = if replicas.contains(&id) { words::ADD_REPLICA } else { words::REMOVE_REPLICA };
         (does, Command::Reassign { replicas })
     }));
-    if unflushed.is_some() {
+    if disk.is_some_and(|(disk, log_end)| disk.flushed < log_end) {
         acts.push((words::SYNC, Command::Sync { broker: id }));
     }
     if world.schedule == Schedule::ByHand {

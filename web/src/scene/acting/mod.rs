@@ -40,6 +40,7 @@ struct Act {
     does: String,
     /// The whole of it, for who hears the button alone.
     label: String,
+    /// None where the button only keeps a place.
     commands: Vec<Command>,
     /// The engine would do it now.
     is_possible: bool,
@@ -223,9 +224,10 @@ impl Acting {
         }
         let mut acts = acts(&self.lab.playback.frame().get(), &self.lab.world());
         let knows = |term: Term| self.lab.playback.knows(term);
-        acts.iter_mut().for_each(|act| act.is_possible = self.lab.can(&act.commands).is_ok());
-        // A reader that waits for records will poll again: its button keeps its place.
-        let stays = |act: &Act| act.is_possible || matches!(act.commands.first(), Some(Command::Poll { .. }));
+        acts.iter_mut()
+            .for_each(|act| act.is_possible = !act.commands.is_empty() && self.lab.can(&act.commands).is_ok());
+        // A reader or a follower that waits for records will ask again: its button keeps its place.
+        let stays = |act: &Act| act.is_possible || matches!(act.commands.first(), None | Some(Command::Poll { .. }));
         acts.retain(|act| stays(act) && terms_of(&act.commands).all(knows));
         acts
     }
@@ -233,6 +235,7 @@ impl Acting {
     /// The stage shows who is chosen; who is chosen already no longer is.
     fn choose(self, who: Who) {
         let chosen = (self.who.get_untracked() != Some(who)).then_some(who);
+        self.lab.playback.is_selected_to_act.set_value(true);
         self.lab.playback.selected.set(chosen.and_then(Who::subject));
         self.who.set(chosen);
         request_animation_frame(reveal_chosen);
