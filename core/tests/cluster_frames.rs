@@ -2,7 +2,7 @@
 
 use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
-use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Window, of_world};
+use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, of_world};
 use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{Noun, Span, caption, describe, story};
@@ -214,8 +214,20 @@ fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
     let mut captions = [1_000, 28_200, 28_700, 29_200, 29_700, 30_200, 30_700].map(after).to_vec();
     captions.dedup();
     let [retries, done] = &captions[..] else { panic!("{captions:?}") };
-    assert!(retries.ends_with("broker 3. Its last fetch failed, and it will try again at about 33 s."), "{retries}");
+    assert!(retries.ends_with("broker 3, whose last fetch failed. The next one is due at about 33 s."), "{retries}");
     assert!(done.ends_with("Every replica is caught up."), "{done}");
+}
+
+#[test]
+fn without_epochs_a_follower_of_a_leader_that_was_elected_anew_is_not_out_of_date() {
+    let said = |script: &str| {
+        let mut frame = of_world(play(&format!("{THREE}freeze 3\n{script}")).end(), Window::ALL);
+        frame.keep_to(Terms::ALL.without(Term::LeaderEpoch));
+        describe(&frame)
+    };
+    assert!(said("fence 1\nwait 4000\n").contains("Broker 3, still follows 1"));
+    let again = said("fence 1\nwait 4000\nelect preferred\nwait 100\n");
+    assert!(again.contains("Broker 1, leader") && again.contains("Broker 3, follower"), "{again}");
 }
 
 #[test]

@@ -181,6 +181,9 @@ impl Frame {
         let is_coordinators = |id: &TapeId| matches!(id, TapeId::Partition(id) if id.topic == TopicName::TRANSACTIONS);
         self.tapes.retain(|tape| knows(Term::TransactionLog) || !is_coordinators(&tape.id));
         self.tapes.iter_mut().for_each(|tape| tape.keep_to(terms));
+        if !knows(Term::LeaderEpoch) && !self.has_lanes() {
+            self.overlook_missed_epochs();
+        }
         self.metadata = self.metadata.take().filter(|_| knows(Term::MetadataTape));
         self.topic = self.topic.filter(|_| knows(Term::MinInSyncReplicas));
         if !knows(Term::Controller) {
@@ -206,6 +209,15 @@ impl Frame {
                 self.caption.spans.clear();
             }
             self.messages.iter_mut().for_each(|message| without_high_watermark(&mut message.label));
+        }
+    }
+
+    /// Without epochs, nothing is out of date about following the broker that leads, even if it was elected anew.
+    fn overlook_missed_epochs(&mut self) {
+        let mut beliefs = self.tapes.iter().filter_map(|tape| tape.standing.as_ref()?.belief);
+        let leader = beliefs.find(|belief| belief.is_current).map(|belief| belief.leader);
+        for belief in self.tapes.iter_mut().filter_map(|tape| tape.standing.as_mut()?.belief.as_mut()) {
+            belief.is_current |= Some(belief.leader) == leader;
         }
     }
 }

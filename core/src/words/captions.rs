@@ -107,7 +107,7 @@ fn held_up(world: &World, leader: BrokerId, counted: &[KnownReplica], known: Off
     {
         // Rounded up, so that waiting until then is enough.
         let retry = duration((retry.0 + 999) / 1_000 * 1_000);
-        return waiting.say(format!(". Its last fetch failed, and it will try again at about {retry}."));
+        return waiting.say(format!(", whose last fetch failed. The next one is due at about {retry}."));
     }
     let has_it = |id: &BrokerId| world.brokers.get(id).is_some_and(|at| at.log.log_end() > known);
     if ids.iter().all(has_it) {

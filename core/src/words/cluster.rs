@@ -64,7 +64,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
         EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
-            .say(" has done its periodic checks, and will next look for lagging replicas at ")
+            .say(" runs its periodic checks. The next check for lagging replicas is at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {

@@ -106,8 +106,6 @@ fn role(id: BrokerId, tape: &Tape) -> Sentence {
             (true, false) => line.noun(Noun::Danger, "thinks it leads"),
             (false, true) => line.noun(Noun::Follower, "follower"),
             (false, false) if knows_epoch => line.noun(Noun::Follower, format!("still in epoch {}", belief.epoch)),
-            // The next line says why it hasn't heard, and the leader that it knows may lead again.
-            (false, false) if standing.health == Health::Frozen => line.noun(Noun::Follower, "follower"),
             (false, false) => line.noun(Noun::Follower, format!("still follows {}", belief.leader)),
         },
     }
