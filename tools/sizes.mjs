@@ -10,7 +10,7 @@ const FIRST_LOAD_BUDGET_BYTES = 570 * 1024;
 const COMPRESSIBLE = /\.(html|js|css|wasm|json|svg|txt|bin)$/;
 
 const compress = (raw) => ({
-  // Small blocks follow a wasm's sections more closely, and short distances get codes of their own: 0.1 % less each.
+  // Small blocks follow a wasm's sections more closely, and short distances get their own codes: 0.1 to 0.2 % less.
   br: brotliCompressSync(raw, {
     params: {
       [constants.BROTLI_PARAM_SIZE_HINT]: raw.length,
