@@ -5,13 +5,16 @@ use super::of_world::{self, Window, carried, tape};
 use super::standing::{Current, Health};
 use super::{FlyingMessage, ReaderMark, ReaderMarkKind, ReplicaRole, Tape, TapeId};
 use crate::ids::{Endpoint, MessageId, Offset, PartitionId, TopicName};
+use crate::pairs::insertion_sort_by_key;
 use crate::words;
 use crate::world::{Body, OnTheWay, World};
 
 pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
     // Kafka's own topics stand below those that it is all about.
     let mut partitions = world.partitions();
-    partitions.sort_by_key(|partition| (partition.topic.is_internal(), partition.topic != TopicName::FIRST));
+    insertion_sort_by_key(&mut partitions, |partition| {
+        (partition.topic.is_internal(), partition.topic != TopicName::FIRST)
+    });
     let has_transactions = world.has_transactions();
     let has_room = world.partitions_of_users().len() == 1;
     let lanes = partitions.into_iter().filter_map(|partition| {

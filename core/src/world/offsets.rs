@@ -14,7 +14,7 @@ use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, Offset, PartitionId, ProducerIndex, RecordId,
     Tick, TopicName,
 };
-use crate::pairs::InOrder;
+use crate::pairs::{InOrder, insertion_sort_by_key};
 use crate::random::{Purpose, draw};
 use crate::records::OffsetCommit;
 use crate::rules::acknowledge::Answer;
@@ -77,7 +77,7 @@ impl World {
             was.tombstones().into_iter().map(move |record| (id, record.to_bytes(&name, &ids)))
         };
         let mut records: Vec<_> = whose.iter().map(key).chain(deserted.iter().flat_map(of_group)).collect();
-        records.sort_by_key(|(group, _)| *group);
+        insertion_sort_by_key(&mut records, |(group, _)| *group);
         self.written(records.into_iter().map(|(_, record)| record))
     }
 

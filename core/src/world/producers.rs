@@ -6,6 +6,7 @@ use crate::bytes::sequence_after;
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset, ProducerEpoch, ProducerId, ProducerIdAndEpoch, ProducerIndex, Tick};
 use crate::log::logged_batch;
+use crate::pairs::insertion_sort_by_key;
 use crate::rules::producer_append::{Origin, Verdict, check_batch};
 use crate::rules::producer_sequences::{OutOfOrder, Sequences};
 use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
@@ -65,7 +66,7 @@ impl Queue {
         let producer = self.sequences.producer;
         let asked = self.asked.iter_mut().map(|(_, sent)| &mut sent.batch);
         let mut batches: Vec<_> = asked.chain(self.again.iter_mut().map(|again| &mut again.batch)).collect();
-        batches.sort_by_key(|batch| batch.batch.base_sequence);
+        insertion_sort_by_key(&mut batches, |batch| batch.batch.base_sequence);
         let mut next = 0;
         for batch in batches {
             *batch = Arc::new(batch.numbered(producer, next));
