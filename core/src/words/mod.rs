@@ -17,6 +17,7 @@ mod goals;
 mod groups;
 #[cfg(feature = "codecs")]
 mod indexes;
+mod lag_check;
 mod members;
 mod names;
 #[cfg(feature = "cli")]
@@ -46,6 +47,7 @@ pub use frames::{
     consumer_lines, controller_lines, describe, describe_cell, describe_table, endpoint_name, producer_lines,
 };
 pub use goals::{condition, fate, fate_sentence, quantity, value};
+pub use lag_check::{lag_check, story_in};
 pub(crate) use members::{caption_of_groups, coordinator_lines};
 pub use members::{stopped_words, turn_words};
 pub(crate) use names::{brokers_listed, label, label_for, says_nothing_new, without_high_watermark};

@@ -3,6 +3,7 @@
 use kafka_lab::explain::decided;
 use leptos::prelude::*;
 
+use super::reveal::reveal;
 use crate::content::{Content, RuleText};
 use crate::scene::{Lab, sentence};
 use crate::words::{drawer as say, notices};
@@ -48,6 +49,7 @@ fn source(rule: &RuleText, variant: &str) -> AnyView {
     let place = format!("{}:{}", rule.file, marked.map_or(rule.first_line, |line| rule.first_line + line));
     let lines = rule.lines.iter().enumerate().map(|(number, pieces)| line(pieces, marked == Some(number)));
     let lines = lines.collect_view();
+    reveal(".code-line.marked");
     view! { <figure class="rule"><figcaption>{place}</figcaption><pre tabindex="0"><code>{lines}</code></pre></figure> }
         .into_any()
 }

@@ -4,6 +4,7 @@
 mod bytes;
 mod code;
 mod metrics;
+mod reveal;
 mod script;
 mod space_time;
 mod story;

@@ -238,7 +238,7 @@ impl Lab {
     /// That sentence, without what the reader has not been told yet.
     #[must_use]
     pub fn story(self, event: &Event) -> Sentence {
-        words::story(event).keep_to(self.playback.known_terms())
+        words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.known_terms())
     }
 
     /// The world once the handler at work has finished, turned to the partition whose replicas are on the stage.

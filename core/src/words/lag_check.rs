@@ -1,0 +1,35 @@
+//! A leader's check for lagging replicas. It has no event of its own unless it removes one, so what it found is read
+//! from the world.
+
+use super::names::{broker, brokers_listed, capital};
+use super::time::duration;
+use super::{Noun, Sentence, story};
+use crate::event::{Event, EventKind};
+use crate::timeline::Run;
+
+/// The event's [`story`], with what only its run can tell.
+#[must_use]
+pub fn story_in(run: &Run, event: &Event) -> Sentence {
+    lag_check(run, event).unwrap_or_else(|| story(event))
+}
+
+/// What the check found, if this event begins one that keeps a replica which the next check would remove.
+#[must_use]
+pub fn lag_check(run: &Run, event: &Event) -> Option<Sentence> {
+    let EventKind::DutiesPlanned { broker: id, next_isr_check, .. } = event.kind else { return None };
+    let world = run.world_at(usize::try_from(event.id.0).ok()?);
+    let (leader, leading) = world.leading(id).filter(|(leader, _)| leader.duties.next_isr_check <= event.tick)?;
+    let partition = world.partition_at(leader, leading);
+    let late_at = |ms: i64| {
+        let late = partition.late(ms + leader.clock_ahead_ms);
+        late.iter().filter(|follower| leading.isr.committed.contains(*follower)).collect::<Vec<_>>()
+    };
+    let kept = late_at(next_isr_check.0);
+    if kept.is_empty() || !late_at(event.tick.0).is_empty() || world.partitions().len() > 1 {
+        return None;
+    }
+    let checks = capital(Sentence::new().span(broker(id))).say(" checks for lagging replicas, but keeps ");
+    let keeps = checks.say(brokers_listed(kept.iter().copied())).say(", which ");
+    let keeps = keeps.say(if kept.len() == 1 { "has" } else { "have" }).say(" been behind for less than ");
+    Some(keeps.noun(Noun::Data, duration(world.topic.lag_max_ms.into())).say("."))
+}
