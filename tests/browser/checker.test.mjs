@@ -104,7 +104,7 @@ test("what would have saved it is the answer to the turned question", async () =
   }
   assert.equal(await kept.count(), await page.locator(".checker-turns").first().locator(".saved").count());
   const faults = (await saved.innerText()).match(/no loss with up to (\d+) failure/)[1];
-  await saved.getByRole("button", { name: /Search with up to \d failure/ }).click();
+  await saved.getByRole("button", { name: /Open this search|Search with up to \d failure/ }).click();
   await answer(page).waitFor({ state: "detached" }).catch(() => {});
   await headline(page);
   const said = await headline(page);
@@ -124,7 +124,7 @@ test("without one of its faults the same question is put again, and can be asked
   const told = /^without declaring a working broker dead\s+it still happens: (1 failure, \d+ steps)/;
   const [, cost] = said.match(told) ?? [];
   assert.ok(cost, said);
-  await without.first().getByRole("button", { name: /Search with up to \d failure/ }).click();
+  await without.first().getByRole("button", { name: /Open this search|Search with up to \d failure/ }).click();
   await page.locator(".checker-answer h2", { hasText: cost }).waitFor();
   assert.ok(await knob(page, "without", "fence").isChecked(), "the form says what is left out");
   assert.match(await answer(page).innerText(), /Limits: .*4 leader epochs, no working brokers declared dead\./);

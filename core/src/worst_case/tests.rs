@@ -271,3 +271,15 @@ fn a_row_of_the_matrix_is_the_answer_to_its_question() {
         assert_eq!(stops, Some(row.stop));
     }
 }
+
+#[test]
+fn the_step_that_loses_a_record_says_why() {
+    let told = |pairs: &[(&str, &str)]| {
+        format!("{:?}", verdict(&answered(&with(pairs))).run.as_ref().expect("a record is lost").steps)
+    };
+    let blindly = "truncates its log at its high watermark";
+    let old_rule = told(&[("truncation", "high-watermark"), ("power.loss", "false"), ("faults", "2")]);
+    assert!(old_rule.contains(blindly), "{old_rule}");
+    let today = told(&[]);
+    assert!(today.contains("loses power, and its log is now empty") && !today.contains(blindly), "{today}");
+}

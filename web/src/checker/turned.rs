@@ -16,8 +16,8 @@ pub(super) fn SearchedAgain(search: Search, harm: Harm) -> impl IntoView {
         search.turned.with(|all| all.iter().filter(|turned| is_listed(turned)).count() as u64)
     };
     let unfinished = move || match (search.is_working.get(), search.is_cut_short.get()) {
-        (true, _) => Some(words::SEARCHING),
-        (false, true) => Some(words::CUT_SHORT),
+        (true, _) => Some(format!("{}{}.", words::STILL_SEARCHING, counted(how_many(|_| true)))),
+        (false, true) => Some(words::CUT_SHORT.to_owned()),
         (false, false) => None,
     };
     view! {
@@ -97,8 +97,11 @@ fn Line(search: Search, turned: Turned, harm: Harm) -> impl IntoView {
     let rule = asked.knobs.truncation;
     let is_rule = search.answered.get_untracked().is_some_and(|answered| answered.knobs.truncation != rule);
     let name = if is_rule { words::of_value(Knob::Truncation, rule.word()) } else { turned.says };
-    // That may be more failures than this line was searched with.
-    let ask = format!("{}{}", words::ASK_THIS, count(asked.knobs.bounds.faults, "failure"));
+    // The form may allow more failures than this line was searched with.
+    let ask = match asked.knobs.bounds.faults {
+        allowed if allowed == faults => words::OPEN_THIS.to_owned(),
+        allowed => format!("{}{}", words::ASK_THIS, count(allowed, "failure")),
+    };
     let label = format!("{ask}: {name}");
     view! {
         <li class=class>

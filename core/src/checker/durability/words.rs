@@ -31,6 +31,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
         Action::Fence(id) => format!("the controller declares broker {id} dead"),
         Action::ElectPreferred => "the controller makes the preferred replica the leader".to_owned(),
         Action::Crash { broker, keep: None } => format!("broker {broker} crashes and keeps its log"),
+        Action::Crash { broker, keep: Some(0) } => format!("broker {broker} loses power, and its log is now empty"),
         Action::Crash { broker, keep: Some(keep) } => {
             format!("broker {broker} loses power, and its log now ends at offset {keep}")
         }
@@ -46,7 +47,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             if action.faults(before) > 0 {
                 let late = brokers_listed(late.iter());
                 format!(
-                    "broker {id} stalls, and afterwards hasn't seen a fetch from {late} for too long, so it asks the \
+                    "broker {id} stalls for so long that it thinks {late} stopped fetching, so it asks the \
                     controller to shrink the ISR to {isr} (the old ISR counts until the controller agrees)"
                 )
             } else {
