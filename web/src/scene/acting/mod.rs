@@ -108,7 +108,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     };
     view! {
         <div class="acts-row" class:acts-message=is_message role="group" aria-label=name.clone() node_ref=row>
-            <span class="acts-who">{name.clone()}</span>
+            <span class="acts-who">{super::unbroken(&name)}</span>
             {move || buttons()}
         </div>
     }

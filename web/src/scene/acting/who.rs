@@ -77,7 +77,7 @@ impl Who {
             Who::Machine(_) => None,
             Who::Producer(_) => Some(Term::Batch),
             Who::Link(_) | Who::Message(_) | Who::Messages => Some(Term::Leader),
-            Who::Isr => Some(Term::InSyncReplicas),
+            Who::Isr => Some(Term::MinInSyncReplicas),
             Who::Mark(_) | Who::Rules => Some(Term::HighWatermark),
         }
     }
