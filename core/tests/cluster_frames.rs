@@ -5,7 +5,7 @@ use kafka_lab::event::EventKind;
 use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, of_world};
 use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::timeline::Run;
-use kafka_lab::words::{Noun, Span, caption, describe, story};
+use kafka_lab::words::{Noun, Span, caption, describe, lag_check, story};
 
 const THREE: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\n\
     producer p1 acks=all linger.ms=0\nwait 600\nsend p1 key=ada value=+50\nwait 1200\n";
@@ -216,6 +216,32 @@ fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
     let [retries, done] = &captions[..] else { panic!("{captions:?}") };
     assert!(retries.ends_with("broker 3, whose last fetch failed. The next one is due at about 33 s."), "{retries}");
     assert!(done.ends_with("Every replica is caught up."), "{done}");
+}
+
+#[test]
+fn the_caption_says_why_it_counts_more_replicas_than_the_isr_has() {
+    let run = play(&format!("{THREE}crash 3\nwait 12000\nstart 3\nwait 3000\n"));
+    let asked = run.events().iter().rposition(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
+    let said = caption(&run.world_at(asked.expect("broker 3 rejoins") + 1)).to_string();
+    assert!(said.ends_with("min(1, 1, 1) = 1. A replica that is about to rejoin the ISR already counts."), "{said}");
+    assert!(caption(run.end()).to_string().ends_with("Every replica is caught up."));
+}
+
+#[test]
+fn a_check_for_lagging_replicas_is_told_if_it_is_the_last_to_keep_one() {
+    let told = |more: &str| {
+        let run = play(&format!("{THREE}{more}send p1 key=bo value=+20\nwait 70000\n"));
+        let told = run.events().iter().filter_map(|event| Some((event.tick.0, lag_check(&run, event)?.to_string())));
+        told.collect::<Vec<_>>()
+    };
+    let keeps = |whom: &str| {
+        [(30_000, format!("Broker 1 checks for lagging replicas, but keeps {whom} been behind for less than 30 s."))]
+    };
+    assert_eq!(told("cut 3-1 both=true\n"), keeps("broker 3, which has"));
+    assert_eq!(told("cut 3-1 both=true\ncut 2-1 both=true\n"), keeps("brokers 2 and 3, which have"));
+    assert_eq!(told(""), []);
+    // The controller has removed it by then.
+    assert_eq!(told("crash 3\n"), []);
 }
 
 #[test]

@@ -103,6 +103,7 @@ fn scene(folder: &Path, terms: Terms) -> Result<Scene, String> {
     let slug = folder.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
     let terms = if slug.starts_with(|first: char| first.is_ascii_digit()) { terms } else { Terms::NONE };
     let mut beats = beats(folder, &script, &mut settings.ask)?;
+    let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
     let Settings { title, lead, hook, leaves_out, .. } = settings;
@@ -133,20 +134,29 @@ pub(crate) fn settings_of<T: for<'a> Deserialize<'a>>(path: &Path) -> Result<T, 
     toml::from_str(&text_of(path)?).map_err(|problem| format!("{}: {problem}", path.display()))
 }
 
-/// Says of each beat what has been explained by then. A term is explained once.
+/// In `[introduces]`: the lead explains it, so the hook may show it.
+const LEAD: &str = "lead";
+
+/// `terms`, and those that are introduced `at` a beat or in the lead. A term is explained once.
+fn explain(at: &str, introduces: &mut BTreeMap<String, Vec<String>>, mut terms: Terms) -> Result<Terms, String> {
+    for name in introduces.remove(at).unwrap_or_default() {
+        let term = term_named(&name)?;
+        if terms.contains(term) {
+            return Err(format!("`{at}` introduces `{name}`, which the course has explained before"));
+        }
+        terms = terms.with(term);
+    }
+    Ok(terms)
+}
+
+/// Says of each beat what has been explained by then.
 fn introduce(
     beats: &mut [BeatText],
     mut introduces: BTreeMap<String, Vec<String>>,
     mut terms: Terms,
 ) -> Result<(), String> {
     for beat in beats {
-        for name in introduces.remove(&beat.id).unwrap_or_default() {
-            let term = term_named(&name)?;
-            if terms.contains(term) {
-                return Err(format!("`{}` introduces `{name}`, which the course has explained before", beat.id));
-            }
-            terms = terms.with(term);
-        }
+        terms = explain(&beat.id, &mut introduces, terms)?;
         beat.terms = terms;
     }
     match introduces.first_key_value() {
@@ -226,7 +236,7 @@ fn tell(beat: &mut BeatText, run: &Arc<Run>, end: usize) -> Result<(), String> {
 
 /// The event of which the story says this: the first between the question and its answer, or else the last before.
 fn deciding(run: &Run, said: &str, asked: usize, answered: usize) -> Result<usize, String> {
-    let says_so = |place: &usize| words::story(&run.events()[*place]).to_string().contains(said);
+    let says_so = |place: &usize| words::story_in(run, &run.events()[*place]).to_string().contains(said);
     let event = (asked..answered).find(says_so).or_else(|| (0..asked).rfind(says_so));
     event.ok_or_else(|| format!("nothing has happened there of which the story says `{said}`"))
 }

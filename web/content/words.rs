@@ -174,7 +174,7 @@ pub(crate) mod practice {
     pub(crate) const CHOOSE: &str = "Choose a rule";
     pub(crate) const TROUBLES: &str = "Choose a failure";
     /// Before the name of a function, which leads to its code.
-    pub(crate) const RULE: &str = "See the code for this rule: ";
+    pub(crate) const RULE: &str = "See the code behind this run: ";
     pub(crate) const LESSONS_END: &str = "This picture is left over from an earlier step.";
     pub(crate) const HOLDS: &str = "Achieved: ";
     pub(crate) const HOLDS_NOT: &str = "Not yet: ";

@@ -48,7 +48,13 @@ fn rule_at_work(world: &World) -> Sentence {
         }
         CommitRule::InSyncReplicas | CommitRule::AllReplicas => ("min", "Every replica is caught up."),
     };
-    let caught_up = if knows_too_much(world, &replicas) { AS_FAR_AS_KNOWN } else { caught_up };
+    let is_joining = |replica: &KnownReplica| replica.counts && !leading.isr.committed.contains(replica.broker);
+    let joins = commit == CommitRule::InSyncReplicas && replicas.iter().any(is_joining);
+    let caught_up = match knows_too_much(world, &replicas) {
+        true => AS_FAR_AS_KNOWN,
+        false if joins => "A replica that is about to rejoin the ISR already counts.",
+        false => caught_up,
+    };
     let counted: Vec<KnownReplica> = replicas.into_iter().filter(|replica| commit.counts(replica)).collect();
     let known = counted.iter().map(|replica| replica.log_end.map_or(String::from("?"), |end| end.to_string()));
     let ends: Vec<String> = [end.to_string()].into_iter().chain(known).collect();

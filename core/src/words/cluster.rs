@@ -36,6 +36,9 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
         EventKind::Crashed { at, lost_power: false, .. } => {
             of(*at).say(" crashes. Its process is gone, but the operating system still has the data it wrote.")
         }
+        EventKind::Crashed { at, log_end: Offset::ZERO, lost_power: true } => {
+            of(*at).say(" loses power. No record was on its disk, so its log is now empty.")
+        }
         EventKind::Crashed { at, log_end, lost_power: true } => of(*at)
             .say(" loses power. Only what was on its disk is left, so its log now ends at offset ")
             .span(offset(*log_end))

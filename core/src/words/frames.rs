@@ -58,7 +58,10 @@ fn belief(world: &World, known: &LeaderKnown) -> Option<Sentence> {
     }
     let say = Sentence::new();
     let Some(leader) = known.usable() else {
-        return Some(say.say("checking who leads"));
+        return Some(match known.asks.asked() {
+            Some(asked) => say.say("asking ").span(endpoint(asked.request.to)).say(" who leads"),
+            None => say.say("checking who leads"),
+        });
     };
     let (current, leading) = world.leader()?;
     match (leader == current.id, known.epoch == leading.epoch) {
@@ -137,7 +140,7 @@ const POSITION: &str = "position ";
 const COMMITTED: &str = "committed ";
 const NO_COMMIT: &str = "no commit yet";
 const NO_OFFSET: &str = "no offset committed";
-const OLD_EPOCH: &str = "last heard of epoch ";
+const OLD_EPOCH: &str = "still in epoch ";
 const CONTROLLER_EPOCH: &str = "epoch ";
 const ACTIVE: &str = "active";
 const UNCLEAN: &str = "unclean elections ";

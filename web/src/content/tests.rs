@@ -171,7 +171,7 @@ fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> S
     let said = |answer: i64| words::value(&quantity, answer);
     let mut told = format!("? {}\n", in_words(&ask.question, asked));
     let event = run.event(ask.because).expect("build.rs found it");
-    told.push_str(&format!("= {}, because: {}\n", said(right), words::story(event)));
+    told.push_str(&format!("= {}, because: {}\n", said(right), words::story_in(run, event)));
     for wrong in &ask.wrong {
         let answers = wrong.answers(&quantity, asked);
         assert!(!answers.contains(&said(right)), "{}: {answers:?} has the right answer", ask.at);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::{FrameDifference, Terms, shows_groups};
-use kafka_lab::ids::EventId;
+use kafka_lab::ids::{EventId, Tick};
 use kafka_lab::timeline::{Difference, Pair, Side};
 use kafka_lab::words as core_words;
 use leptos::prelude::*;
@@ -72,7 +72,14 @@ pub(super) fn is_worth_a_line(pair: &Pair, found: &Difference, terms: Terms) -> 
     };
     let is_news = |event: Option<&Event>| event.is_some_and(|event| !event.kind.is_bookkeeping() && !is_traffic(event));
     let is_told = |event: Option<&Event>| event.is_none_or(|event| can_tell(event, terms));
+    // The runs' names already say which rule each one starts with.
+    let is_premise = |event: Option<&Event>| {
+        event.is_some_and(|event| {
+            event.tick == Tick(0) && matches!(event.kind, EventKind::TruncationRuleSet(_) | EventKind::StorageSet(_))
+        })
+    };
     (is_news(left) || is_news(right))
+        && !(is_premise(left) && is_premise(right))
         && is_told(left)
         && is_told(right)
         && left.map(core_words::story) != right.map(core_words::story)
