@@ -80,8 +80,7 @@ pub(super) const FAULT: &str = "failure";
 pub(super) const PROMISED: &str = "acknowledged";
 pub(super) const NO_RETURN: (&str, &str) = ("After this step, ", " will be lost even if nothing else fails.");
 pub(super) const WHY_LOST: &str = "A record counts as lost if the leader doesn\u{2019}t have it, because followers \
-    delete what their leader lacks. Even with unclean elections off, a broker that has lost records can become \
-    the leader, because the controller can\u{2019}t see its log.";
+    delete what their leader lacks.";
 pub(super) const SAVED: &str = "What would have saved it";
 pub(super) const SAVED_NOTE: &str = "Each entry repeats the search with one setting changed and allows as many \
     failures as this run needed. If a step is shown, that is where this run would have gone differently.";
@@ -152,7 +151,8 @@ pub(super) mod matrix {
     pub(crate) const TEXT: &str = "Each row is a separate search with up to 3 failures, 1 record and 4 leader \
         epochs. All replicas are in sync at the start, and they follow the rules of Kafka 4.3. With \
         acks=0 nothing is ever acknowledged, so nothing that was promised can be lost. Click a cell to see the run \
-        that loses a record, or how many states were checked. Testing everything takes a few minutes.";
+        that loses a record, or how many states were checked. Testing everything can take a long time. \
+        Results appear as they are found.";
     pub(crate) const LOSES: &str = "loses";
     pub(crate) const LOSES_LONG: &str = "an acknowledged record is lost";
     pub(crate) const KEEPS: &str = "no loss";

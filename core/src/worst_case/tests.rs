@@ -281,5 +281,6 @@ fn the_step_that_loses_a_record_says_why() {
     let old_rule = told(&[("truncation", "high-watermark"), ("power.loss", "false"), ("faults", "2")]);
     assert!(old_rule.contains(blindly), "{old_rule}");
     let today = told(&[]);
+    assert!(today.contains("see that broker 1 is missing m0"), "{today}");
     assert!(today.contains("loses power, and its log is now empty") && !today.contains(blindly), "{today}");
 }

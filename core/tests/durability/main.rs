@@ -456,7 +456,7 @@ fn the_program_says_what_is_lost_and_how() {
     for line in [
         "an acknowledged record is lost: 1 fault, 3 steps; nothing simpler among 97 states\n",
         "writes stop after 3 faults: no leader can be elected\n",
-        "  1.       broker 1 writes m0; m0 is acknowledged\n",
+        "  1.       broker 1 writes m0; m0 is acknowledged with 1 copy\n",
         "  2. FAULT the controller declares broker 1 dead, but it is still running; broker 2 becomes the leader in ",
         "with acks=all: none within 1 fault\n  at step 1 m0 is not acknowledged because acks=all waits for",
         "\nwithout declaring a working broker dead: 1 fault, ",

@@ -1,6 +1,6 @@
 //! A step of a run in a sentence: what was done, and all that came of it.
 
-use super::{Action, Leadership, State};
+use super::{Action, Leadership, Record, State};
 use crate::ids::{BrokerId, BrokerSet};
 use crate::words::brokers_listed;
 use std::fmt::Write;
@@ -19,8 +19,15 @@ pub fn sentence(action: Action, before: &State, after: &State) -> String {
     controller(action, before, after).into_iter().for_each(&mut add);
     (0..after.next_record)
         .filter(|record| after.is_acknowledged(*record) && !before.is_acknowledged(*record))
-        .for_each(|record| add(format!("m{record} is acknowledged")));
+        .for_each(|record| add(format!("m{record} is acknowledged with {}", copies(after, record))));
     said
+}
+
+fn copies(state: &State, record: Record) -> String {
+    match state.replicas.iter().filter(|replica| replica.holds(record)).count() {
+        1 => "1 copy".to_owned(),
+        several => format!("{several} copies"),
+    }
 }
 
 fn main_clause(action: Action, before: &State, after: &State) -> String {
@@ -61,8 +68,8 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let replica = before.replica(id);
             let asked = if replica.asked_late.is_empty() { replica.in_flight } else { replica.asked_late };
             let verdict = if after.current().isr == asked { "accepts" } else { "rejects" };
-            let although = dropped_needlessly(before, after, id);
-            format!("the controller {verdict} the ISR {} that broker {id} asked for{although}", set(asked))
+            let needless = dropped_needlessly(before, after, id);
+            format!("the controller {verdict} the ISR {} that broker {id} asked for{needless}", set(asked))
         }
     }
 }
@@ -74,8 +81,8 @@ fn dropped_needlessly(before: &State, after: &State, leader: BrokerId) -> String
     if dropped.is_empty() || !dropped.iter().all(has_all) {
         return String::new();
     }
-    let is_not = if dropped.len() == 1 { "isn't" } else { "aren't" };
-    format!(", although {} {is_not} missing any records", brokers_listed(dropped.iter()))
+    let has = if dropped.len() == 1 { "has" } else { "have" };
+    format!("; it can't see that {} {has} every record", brokers_listed(dropped.iter()))
 }
 
 fn news(after: &State, broker: BrokerId, epoch: u8) -> String {
@@ -92,7 +99,7 @@ fn fetch(before: &State, id: BrokerId) -> String {
     let leader = before.leader_of(id).map_or_else(String::new, |leader| leader.to_string());
     let end = before.replica(id).end;
     if before.replica(id).asks {
-        format!("broker {id} asks broker {leader} where the epoch of its last record ended")
+        format!("broker {id} asks broker {leader} where its last epoch ended")
     } else {
         format!("broker {id} fetches from broker {leader} at offset {end}")
     }
@@ -157,6 +164,7 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
             }
             None => format!("there is no leader in epoch {epoch}"),
         });
+        said.extend(is.leader.and_then(|leader| elected_blindly(after, leader)));
     } else if was.isr != is.isr && !matches!(action, Action::AlterIsr(_)) {
         said.push(format!("the ISR is now {}", set(is.isr)));
     }
@@ -164,6 +172,13 @@ fn controller(action: Action, before: &State, after: &State) -> Vec<String> {
         said.push(format!("the controller keeps {} eligible to lead later", brokers_listed(after.elr.iter())));
     }
     said
+}
+
+/// Why a broker can be elected although it is missing an acknowledged record.
+fn elected_blindly(state: &State, leader: BrokerId) -> Option<String> {
+    let is_missing = |record: &Record| state.is_acknowledged(*record) && !state.replica(leader).holds(*record);
+    let record = (0..state.next_record).find(is_missing)?;
+    Some(format!("the controller can't see that broker {leader} is missing m{record}"))
 }
 
 /// As the ISR is written: {1, 2}.
