@@ -264,6 +264,7 @@ pub(crate) mod compare {
     pub(crate) const YOURS: &str = "your run";
     pub(crate) const SAME: &str = "The two runs are the same.";
     pub(crate) const FIRST: &str = "First difference at ";
+    pub(crate) const OVER: &str = "This is the end of both runs. ";
     pub(crate) const LATER: &str = "Difference at ";
     pub(crate) const ONLY: &str = "Only in ";
     pub(crate) const PREVIOUS: &str = "Previous difference";
@@ -366,8 +367,8 @@ pub(crate) mod acting {
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";
-    pub(crate) const KEEP: &str = "switch to a log";
-    pub(crate) const DELETE: &str = "switch to a queue";
+    pub(crate) const KEEP: &str = "keep records after they are read";
+    pub(crate) const DELETE: &str = "delete records once they are read";
     pub(crate) const TIME: &str = "time";
     pub(crate) const PASSES: &str = "wait 100 ms";
     pub(crate) const LET_PASS: &str = "Wait 100 ms";
@@ -408,9 +409,9 @@ pub(crate) mod acting {
     pub(crate) const CHECK_ISR: &str = "check the in-sync replicas";
     pub(crate) const CUT_OFF: &str = "cut off from everyone";
     pub(crate) const CONNECT: &str = "reconnect";
-    pub(crate) const CUT: &str = "cut";
+    pub(crate) const CUT: (&str, &str) = ("cut", "drops messages");
     pub(crate) const HEAL: &str = "restore";
-    pub(crate) const HOLD: &str = "hold";
+    pub(crate) const HOLD: (&str, &str) = ("hold", "delays messages");
     pub(crate) const RELEASE: &str = "release";
     pub(crate) const CUT_BOTH: &str = "cut both ways";
     pub(crate) const HEAL_BOTH: &str = "restore both ways";

@@ -50,7 +50,8 @@ fn rule_at_work(world: &World) -> Sentence {
     };
     let is_joining = |replica: &KnownReplica| replica.counts && !leading.isr.committed.contains(replica.broker);
     let joins = commit == CommitRule::InSyncReplicas && replicas.iter().any(is_joining);
-    let caught_up = match knows_too_much(world, &replicas) {
+    let is_gone = |replica: &KnownReplica| replica.counts && world.process(replica.broker.into()) != Process::Up;
+    let caught_up = match knows_too_much(world, &replicas) || replicas.iter().any(is_gone) {
         true => AS_FAR_AS_KNOWN,
         false if joins => "A replica that is about to rejoin the ISR already counts.",
         false => caught_up,

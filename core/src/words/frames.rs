@@ -63,12 +63,8 @@ fn belief(world: &World, known: &LeaderKnown) -> Option<Sentence> {
             None => say.say("checking who leads"),
         });
     };
-    let (current, leading) = world.leader()?;
-    match (leader == current.id, known.epoch == leading.epoch) {
-        (true, true) => None,
-        (true, false) => Some(say.say(format!("{OLD_EPOCH}{}", known.epoch))),
-        (false, _) => Some(say.say("still thinks ").span(broker(leader)).say(" leads")),
-    }
+    let (current, _) = world.leader()?;
+    (leader != current.id).then(|| say.say("still thinks ").span(broker(leader)).say(" leads"))
 }
 
 /// What a controller is, by which settings it elects if it does, and how much metadata there is.
@@ -140,7 +136,6 @@ const POSITION: &str = "position ";
 const COMMITTED: &str = "committed ";
 const NO_COMMIT: &str = "no commit yet";
 const NO_OFFSET: &str = "no offset committed";
-const OLD_EPOCH: &str = "still in epoch ";
 const CONTROLLER_EPOCH: &str = "epoch ";
 const ACTIVE: &str = "active";
 const UNCLEAN: &str = "unclean elections ";
@@ -162,7 +157,6 @@ pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
         (COMMITTED, Term::CommittedOffset),
         (NO_COMMIT, Term::CommittedOffset),
         (NO_OFFSET, Term::CommittedOffset),
-        (OLD_EPOCH, Term::LeaderEpoch),
         (ACTIVE, Term::MetadataLog),
         (CONTROLLER_EPOCH, Term::MetadataLog),
         (UNCLEAN, Term::UncleanElections),

@@ -161,11 +161,11 @@ fn on_link(link: Link, world: &World) -> Vec<(String, Command)> {
         acts.push(if is_cut {
             (format!("{} {way}", words::HEAL), Command::Heal { link, both_ways: false })
         } else {
-            (format!("{} {way}", words::CUT), Command::Cut { link, both_ways: false })
+            (format!("{} {way} ({})", words::CUT.0, words::CUT.1), Command::Cut { link, both_ways: false })
         });
         acts.push(match network.held.contains_key(&link) {
             true => (format!("{} {way}", words::RELEASE), Command::Release { link }),
-            false => (format!("{} {way}", words::HOLD), Command::Hold { link }),
+            false => (format!("{} {way} ({})", words::HOLD.0, words::HOLD.1), Command::Hold { link }),
         });
         if let Some(kind) = copies_by(link, world) {
             let does = format!("{} {} {way}", words::LOSE_NEXT, kind.word());

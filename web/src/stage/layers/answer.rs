@@ -160,7 +160,7 @@ fn flag(answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
 const FLAG_ROW: f64 = 12.0;
 
 /// Its words keep clear of the mark's flag, which flies to the left if the answer is to its right: they stand to the
-/// left, or to the right, or behind the flag.
+/// left, or to the right, or behind the flag. Just before the flag there is only room for the number.
 fn bracket(answer: &Answer, tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
     let height = layout.metrics.cell_height;
     let text = layout.answer_words(&answer.said());
@@ -169,12 +169,15 @@ fn bracket(answer: &Answer, tape: &Tape, row: &TapeRow, layout: &Layout) -> Shap
     let width = text::width_px(&text, TextStyle::SmallBold);
     let mark_at = layout.border_x(tape.high_watermark) - border;
     let (mark_words, flies) = marks::own_flag(tape, layout);
-    let (x, anchor) = if answer.candidate < tape.high_watermark.0 && width + 8.0 < room {
-        (-8.0, Anchor::End)
-    } else if flies == Flies::Right && mark_at < 12.0 + width + 4.0 {
-        (12.0_f64.max(mark_at + marks::flag_width(&mark_words) + 6.0), Anchor::Start)
+    let is_before_mark = answer.candidate < tape.high_watermark.0;
+    let (x, anchor, text) = if is_before_mark && width + 8.0 < room {
+        (-8.0, Anchor::End, text)
+    } else if flies != Flies::Right || mark_at >= 12.0 + width + 4.0 {
+        (12.0, Anchor::Start, text)
+    } else if is_before_mark {
+        (8.0, Anchor::Start, answer.said())
     } else {
-        (12.0, Anchor::Start)
+        (12.0_f64.max(mark_at + marks::flag_width(&mark_words) + 6.0), Anchor::Start, text)
     };
     // Above the cells, if there is a row for flags.
     let y = if row.cell_top - row.flag_top < FLAG_ROW { height / 2.0 + 4.0 } else { -4.0 };
