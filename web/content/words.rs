@@ -367,8 +367,8 @@ pub(crate) mod acting {
     pub(crate) const SEEK: &str = "seek";
     pub(crate) const RUN: &str = "run";
     pub(crate) const RULE: &str = "rule";
-    pub(crate) const KEEP: &str = "keep records after they are read";
-    pub(crate) const DELETE: &str = "delete records once they are read";
+    pub(crate) const KEEP: &str = "switch to a log";
+    pub(crate) const DELETE: &str = "switch to a queue";
     pub(crate) const TIME: &str = "time";
     pub(crate) const PASSES: &str = "wait 100 ms";
     pub(crate) const LET_PASS: &str = "Wait 100 ms";
