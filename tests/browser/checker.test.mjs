@@ -104,7 +104,7 @@ test("what would have saved it is the answer to the turned question", async () =
   }
   assert.equal(await kept.count(), await page.locator(".checker-turns").first().locator(".saved").count());
   const faults = (await saved.innerText()).match(/no loss with up to (\d+) failure/)[1];
-  await saved.getByRole("button", { name: /Open this search|Search with up to \d failure/ }).click();
+  await saved.getByRole("button", { name: "Search with up to 3 failures" }).click();
   await answer(page).waitFor({ state: "detached" }).catch(() => {});
   await headline(page);
   const said = await headline(page);
@@ -115,7 +115,7 @@ test("what would have saved it is the answer to the turned question", async () =
 
 test("without one of its faults the same question is put again, and can be asked", async () => {
   // A false alarm does it, and so does a crash.
-  const page = await open(link({ acks: 1, "power.loss": false }));
+  const page = await open(link({ acks: 1, "power.loss": false, faults: 1 }));
   await search(page);
   await headline(page);
   await isDone(page);
@@ -124,7 +124,7 @@ test("without one of its faults the same question is put again, and can be asked
   const told = /^without declaring a working broker dead\s+it still happens: (1 failure, \d+ steps)/;
   const [, cost] = said.match(told) ?? [];
   assert.ok(cost, said);
-  await without.first().getByRole("button", { name: /Open this search|Search with up to \d failure/ }).click();
+  await without.first().getByRole("button", { name: "Open this search" }).click();
   await page.locator(".checker-answer h2", { hasText: cost }).waitFor();
   assert.ok(await knob(page, "without", "fence").isChecked(), "the form says what is left out");
   assert.match(await answer(page).innerText(), /Limits: .*4 leader epochs, no working brokers declared dead\./);
@@ -165,7 +165,7 @@ test("a change starts nothing, and the page answers while it searches", async ()
   await page.waitForTimeout(300);
   assert.equal(await answer(page).count() + await progress(page).count(), 0);
   await search(page);
-  await progress(page).getByText(/[1-9][\d,]* states/).waitFor();
+  await progress(page).getByText(/[1-9][\d,]* states checked/).waitFor();
   await page.evaluate(() => {
     window.longest = 0;
     let before = performance.now();
@@ -268,8 +268,13 @@ test("scene 06 has the question for each rule of truncation", async () => {
   assert.match(await headline(page), /^Record m0 was acknowledged and then lost \(2 failures/);
   await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
+  const leftOver = page.getByText("This picture is left over");
+  assert.equal(await leftOver.count(), 0);
   await knob(page, "truncation", "kip-320").check();
   await page.getByText("You have changed the settings.").waitFor();
+  await search(page);
+  await leftOver.waitFor();
+  assert.doesNotMatch(await page.locator(".stage-words").textContent(), /m0/, "a new search takes the old run away");
   await page.getByRole("button", { name: "Link to this search" }).click();
   assert.match(await page.getByLabel("Link", { exact: true }).inputValue(), /#\/06\/search\?.*truncation=kip-320/);
   await closeClean(page);

@@ -160,7 +160,7 @@ pub(super) mod matrix {
     pub(crate) const STOPS: &str = "stops";
     pub(crate) const STOPS_LONG: &str = "in the worst case, no write succeeds until a broker restarts";
     pub(crate) const WRITES: &str = "writes";
-    pub(crate) const WRITES_LONG: &str = "writes continue";
+    pub(crate) const WRITES_LONG: &str = "a write can still succeed, even in the worst case";
     pub(crate) const WAITS: &str = "\u{b7}";
     pub(crate) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
     pub(crate) const FILL: &str = "Test every combination";

@@ -1,7 +1,7 @@
 //! How much, in words: what a run costs, how far a question looks, how long it took.
 
-use kafka_lab::words::count;
-use kafka_lab::worst_case::{Asked, Knob};
+use kafka_lab::words::{count, counted};
+use kafka_lab::worst_case::{Asked, Knob, Looked};
 
 use super::words;
 
@@ -17,6 +17,11 @@ pub(super) fn bounds(asked: &Asked) -> String {
     let left_out = asked.without.iter().map(|fault| words::of_value(Knob::Without, fault.word()));
     let left_out: String = left_out.map(|faults| format!(", no {faults}")).collect();
     format!("{}, {}, {}{left_out}", count(faults, "failure"), count(records, "record"), count(epochs, "leader epoch"))
+}
+
+/// "73,404 states checked". Those that were found and still wait don't count, as in an answer.
+pub(super) fn checked(looked: Looked) -> String {
+    format!("{} states checked", counted(looked.states.saturating_sub(looked.waiting)))
 }
 
 /// "0.4 s".

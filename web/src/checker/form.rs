@@ -1,12 +1,11 @@
 //! The question as a form: a row for each knob. Nothing is searched until it is sent.
 
 use kafka_lab::checker::durability::Fault;
-use kafka_lab::words::counted;
 use kafka_lab::worst_case::Knob;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
-use super::amounts::{bounds, cost, seconds};
+use super::amounts::{bounds, checked, cost, seconds};
 use super::answer::announced;
 use super::link::LinkToQuestion;
 use super::search::Search;
@@ -145,7 +144,7 @@ fn Progress(search: Search) -> impl IntoView {
     let far = move || {
         let (looked, took_ms) = (search.looked.get(), search.took_ms.get());
         let cost = cost(looked.faults, looked.steps);
-        format!("{} states \u{b7} {cost} \u{b7} {}", counted(looked.states), seconds(took_ms))
+        format!("{} \u{b7} {cost} \u{b7} {}", checked(looked), seconds(took_ms))
     };
     let failed = move || {
         search.failed.get().map(|said| {

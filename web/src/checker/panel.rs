@@ -31,6 +31,12 @@ pub(super) fn Panel(lab: Lab, base: Route, route: Signal<Route>, begins: Begins)
             untrack(|| search.ask(asked));
         }
     });
+    // The run of an earlier answer would be taken for that of the new one.
+    Effect::new(move |_| {
+        if search.answered.with(Option::is_some) {
+            untrack(|| lab.back_to_lesson());
+        }
+    });
     if sets_stage {
         show_settings(lab, search);
     }

@@ -4,12 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Date;
-use kafka_lab::words::counted;
 use kafka_lab::worst_case::{Answer, Ask, Looked, RowTold, rows};
 use leptos::prelude::*;
 use litemap::LiteMap;
 
-use super::super::amounts::seconds;
+use super::super::amounts::{checked, seconds};
 use super::super::line::Line;
 use super::{table_of, words};
 
@@ -97,8 +96,7 @@ pub(super) fn Progress(filling: Filling) -> impl IntoView {
         if known == 0 && !is_working() {
             return String::new();
         }
-        let states = || counted(filling.looked.get().states);
-        let now = is_working().then(|| format!(" \u{b7} {} states so far in the current one", states()));
+        let now = is_working().then(|| format!(" \u{b7} {} in the current one", checked(filling.looked.get())));
         format!("{known} of {all} combinations \u{b7} {}{}", seconds(filling.took_ms.get()), now.unwrap_or_default())
     };
     // The ears hear when it begins and when it is over.
