@@ -1,6 +1,7 @@
-//! Leader epochs: a band under the cells that one leadership wrote, with its number (KIP-101).
+//! Leader epochs: a band under the cells that one leadership wrote, with its number (KIP-101). A leader's epoch that
+//! has no record yet gets a dashed band where its first one will go.
 
-use kafka_lab::frame::{Frame, Tape};
+use kafka_lab::frame::{EpochBand, Frame, Tape, TapeId};
 use kafka_lab::ids::Offset;
 
 use super::{n, readers, tape_key};
@@ -20,9 +21,12 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
     let drop = baseline(layout);
     // A band that begins out of sight has its number where it can be seen.
     let seen_from = if layout.scroll_px > 0.0 { layout.scroll_px + layout.metrics.tape_x } else { f64::MIN };
-    let ends = tape.epochs.iter().skip(1).map(|band| band.start).chain([tape.log_end]);
+    let empty = empty_epoch(tape);
+    let all = || tape.epochs.iter().chain(&empty);
+    let last_end = Offset(tape.log_end.0 + i64::from(empty.is_some()));
+    let ends = all().skip(1).map(|band| band.start).chain([last_end]);
     let mut shapes = Vec::new();
-    for (band, end) in tape.epochs.iter().zip(ends) {
+    for (band, end) in all().zip(ends) {
         let start = band.start.max(Offset(layout.visible.start));
         if end <= start {
             continue;
@@ -30,11 +34,12 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         let left = layout.x_from_offset(start);
         let right = layout.x_from_offset(end) - (layout.metrics.pitch - layout.metrics.cell_width);
         let key = format!("epoch/{}/{}", tape_key(&tape.id), band.epoch);
+        let class = if end > tape.log_end { "epoch-band epoch-empty" } else { "epoch-band" };
         let mut shape = Shape::new(key, point(left, row.epoch_top), "epoch")
-            .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), "epoch-band");
+            .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), class);
         // A band of one narrow cell has room for less.
-        let right = if end < tape.log_end { right - BETWEEN } else { right };
-        let is_tight = layout.size == SizeClass::Phone && tape.epochs.len() > 1;
+        let right = if end < last_end { right - BETWEEN } else { right };
+        let is_tight = layout.size == SizeClass::Phone && all().count() > 1;
         for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch)].into_iter().skip(is_tight.into())
         {
             if let Some(x) = free_place(&words, left.max(seen_from), right, row.epoch_top + drop, &taken) {
@@ -45,6 +50,15 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         shapes.push(shape);
     }
     shapes
+}
+
+/// The epoch in which this replica leads, if the last record of its log is from an earlier one.
+fn empty_epoch(tape: &Tape) -> Option<EpochBand> {
+    let belief = tape.standing.as_ref()?.belief.filter(|belief| tape.id == TapeId::Broker(belief.leader))?;
+    // Otherwise the epoch's records may be out of sight, or cleaned away.
+    let shows_last = tape.cells.iter().any(|cell| cell.offset.0 + 1 == tape.log_end.0);
+    (shows_last && tape.epochs.last()?.epoch < belief.epoch)
+        .then_some(EpochBand { epoch: belief.epoch, start: tape.log_end })
 }
 
 /// From the row's top to the baseline of its words.
@@ -70,4 +84,26 @@ fn free_place(words: &str, left: f64, right: f64, y: f64, taken: &[Bounds]) -> O
         }
     }
     (x + text::width_px(words, TextStyle::Small) <= right).then_some(x)
+}
+
+#[cfg(test)]
+mod tests {
+    use kafka_lab::ids::LeaderEpoch;
+
+    use super::*;
+    use crate::stage::layout::View;
+    use crate::stage::sample;
+
+    #[test]
+    fn only_the_leader_shows_an_epoch_that_has_no_record_yet() {
+        let mut frame = sample::cluster();
+        assert!(frame.tapes.iter().all(|tape| empty_epoch(tape).is_none()), "epoch 5 has records");
+        for belief in frame.tapes[1..].iter_mut().filter_map(|tape| tape.standing.as_mut()?.belief.as_mut()) {
+            belief.epoch = LeaderEpoch(6);
+        }
+        let layout = Layout::of(&frame, &View::of_width(928.0));
+        let shapes = layer(&frame, &layout);
+        let drawn = shapes.iter().filter(|shape| shape.key.ends_with("/6")).map(|shape| (&*shape.key, shape.at.x));
+        assert_eq!(drawn.collect::<Vec<_>>(), [("epoch/b3/6", layout.x_from_offset(frame.tapes[2].log_end))]);
+    }
 }
