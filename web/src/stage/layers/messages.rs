@@ -70,7 +70,7 @@ pub fn placed<'a>(
     }
     let mut capsules: Vec<&mut Capsule> = placed.iter_mut().map(|(_, capsule)| capsule).collect();
     keep_off_answer(&mut capsules, layout);
-    separate(&mut capsules);
+    separate(&mut capsules, layout.height_px - 1.0);
     placed
 }
 
@@ -233,8 +233,8 @@ fn keep_off_answer(capsules: &mut [&mut Capsule], layout: &Layout) {
 
 const GAP: f64 = 4.0;
 
-/// Moves capsules that would lie on each other apart, downwards, in the order they are given.
-fn separate(capsules: &mut [&mut Capsule]) {
+/// Moves capsules that would lie on each other apart, in the order they are given: downwards, but not past `floor`.
+fn separate(capsules: &mut [&mut Capsule], floor: f64) {
     // From the highest to the lowest; there are few, and a library's sort is large.
     let mut order: Vec<usize> = Vec::with_capacity(capsules.len());
     for capsule in 0..capsules.len() {
@@ -245,12 +245,21 @@ fn separate(capsules: &mut [&mut Capsule]) {
     for position in 1..order.len() {
         for before in 0..position {
             let (here, there) = (capsules[order[position]].bounds(), capsules[order[before]].bounds());
-            let beside = here.x >= there.right() + GAP || there.x >= here.right() + GAP;
-            if !beside && here.y < there.bottom() + GAP {
+            if !is_beside(here, there) && here.y < there.bottom() + GAP {
                 capsules[order[position]].at.y = there.bottom() + GAP + here.height / 2.0;
             }
         }
     }
+    for position in (0..order.len()).rev() {
+        let here = capsules[order[position]].bounds();
+        let below = order[position + 1..].iter().map(|other| capsules[*other].bounds());
+        let lowest = below.filter(|there| !is_beside(here, *there)).fold(floor, |y, there| y.min(there.y - GAP));
+        capsules[order[position]].at.y -= (here.bottom() - lowest).max(0.0);
+    }
+}
+
+fn is_beside(here: Bounds, there: Bounds) -> bool {
+    here.x >= there.right() + GAP || there.x >= here.right() + GAP
 }
 
 #[cfg(test)]
@@ -264,10 +273,18 @@ mod tests {
     #[test]
     fn capsules_at_one_place_are_moved_apart() {
         let mut capsules = [capsule(10.0), capsule(12.0), capsule(400.0)];
-        separate(&mut capsules.iter_mut().collect::<Vec<_>>());
+        separate(&mut capsules.iter_mut().collect::<Vec<_>>(), 500.0);
         let at = capsules.map(|capsule| capsule.at);
         assert!((at[1].y - at[0].y).abs() >= HEIGHT, "{at:?}");
         assert_eq!(at[2], point(400.0, 50.0), "what lies beside stays");
+    }
+
+    #[test]
+    fn at_the_bottom_of_the_stage_capsules_stack_upwards() {
+        let mut capsules = [capsule(10.0), capsule(12.0), capsule(400.0)];
+        separate(&mut capsules.iter_mut().collect::<Vec<_>>(), 70.0);
+        let at = capsules.map(|capsule| capsule.at);
+        assert_eq!(at, [point(10.0, 27.0), point(12.0, 57.0), point(400.0, 50.0)]);
     }
 
     #[test]
