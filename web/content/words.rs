@@ -398,7 +398,7 @@ pub(crate) mod acting {
     pub(crate) const STOP: &str = "stop cleanly";
     pub(crate) const FREEZE: &str = "freeze";
     pub(crate) const THAW: &str = "thaw";
-    pub(crate) const FENCE: &str = "fence";
+    pub(crate) const FENCE: &str = "fence (declare it dead)";
     pub(crate) const SLOW_DISK: &str = "slow its disk";
     pub(crate) const FAST_DISK: &str = "restore its disk speed";
     pub(crate) const WIPE: &str = "wipe its disk";

@@ -63,7 +63,9 @@ pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
         Who::Rules => {
             let settings = knobs::min_in_sync(world).chain(knobs::unclean_elections(world));
             let rules = settings.chain(commit_rules(world)).chain(truncation_rules(world));
-            rules.map(|(does, command)| act(does, vec![command])).chain([rule(world)]).collect()
+            // A queue only differs from a log once something is read.
+            let storage = (!world.consumers.is_empty()).then(|| rule(world));
+            rules.map(|(does, command)| act(does, vec![command])).chain(storage).collect()
         }
     }
 }
