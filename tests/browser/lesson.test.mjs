@@ -501,6 +501,11 @@ describe("the drawer", () => {
     assert.equal(await page.locator(".code-line.marked").count(), 1);
     assert.match(await page.locator(".code-line.marked").innerText(), /Advance::To\(end\)/);
     assert.match(await page.locator(".rule figcaption").innerText(), /core\/src\/rules\/high_watermark\.rs:\d+/);
+    await page.waitForFunction(() => {
+      const [line, panel] = [".code-line.marked", "#drawer-panel"]
+        .map((selector) => document.querySelector(selector).getBoundingClientRect());
+      return line.top >= panel.top && line.bottom <= Math.min(panel.bottom, innerHeight);
+    });
     await closeClean(page);
   });
 
