@@ -300,7 +300,7 @@ async function challengeIsAtHand(page) {
 }
 
 /** Scenes, and how many steps everybody takes: the hook, the beats, what comes after them. */
-const SCENES = [["#/02", 1 + 9 + 7], ["#/04", 1 + 9 + 7], ["#/05", 1 + 6 + 8], ["#/06", 1 + 6 + 8],
+const SCENES = [["#/02", 1 + 9 + 7], ["#/04", 1 + 9 + 7], ["#/05", 1 + 6 + 8], ["#/06", 1 + 7 + 8],
   ["#/08", 1 + 6 + 8]];
 for (const [route, count] of SCENES) describe(`${route} from its hook to its card`, () => {
   /** Goes from step to step with `press`, having each question shown, until there is no way on. */
