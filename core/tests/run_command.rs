@@ -26,10 +26,10 @@ fn a_moment_by_its_mark() {
         &expect![[r#"
             At 0 ms.
             Broker 1, leader: offset 0, high watermark 0.
-              0: ada +50, not committed
+              0: ada +50, not known to be committed
               consumer c1's position: 0
             Broker 2, follower: offset 0, high watermark 0.
-              0: ada +50, not committed
+              0: ada +50, not known to be committed
             ISR {1, 2}.
             producer p1: acks=all, 1 record unacknowledged.
             consumer c1: position 0, no commit yet.

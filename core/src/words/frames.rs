@@ -295,7 +295,7 @@ fn describe_compaction(tape: &Tape, view: &CompactionView, text: &mut String) {
     }
 }
 
-/// "4: ada +50, not committed".
+/// "4: ada +50, not known to be committed". A follower or a new leader learns of a commit late.
 #[must_use]
 pub fn describe_cell(cell: &Cell) -> String {
     let epoch = || cell.value.as_ref().map(|epoch| format!(" from producer epoch {epoch}")).unwrap_or_default();
@@ -312,7 +312,7 @@ pub fn describe_cell(cell: &Cell) -> String {
     };
     let state = match cell.state {
         CellState::Committed => "",
-        CellState::NotCommitted => ", not committed",
+        CellState::NotCommitted => ", not known to be committed",
         CellState::BelowLogStart => ", before the log start",
         CellState::Lost => ", lost",
     };

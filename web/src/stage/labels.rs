@@ -79,7 +79,7 @@ pub fn cell(tape_drawn: &Tape, cell: &Cell) -> String {
         // Beside transactions, "committed" would mean something else.
         CellState::Committed if tape_drawn.last_stable.is_some() => "below the high watermark",
         CellState::Committed => "committed",
-        CellState::NotCommitted => "not committed yet",
+        CellState::NotCommitted => "not known to be committed",
         CellState::BelowLogStart => "before the log start",
         CellState::Lost => "lost",
     };
