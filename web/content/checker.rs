@@ -100,8 +100,8 @@ pub(super) const ASK_THIS: &str = "Search with up to ";
 pub(super) const STOPS: &str = "Can writes stop altogether?";
 pub(super) const STOPS_AFTER: &str = "Writes can stop after ";
 pub(super) const LEADERLESS: &str = ", because there is no leader and none can be elected until a broker restarts.";
-pub(super) const NOBODY_ACKNOWLEDGES: &str = ". There is a leader, but fewer than min.insync.replicas replicas are \
-    running, so no write succeeds until a broker restarts.";
+pub(super) const NOBODY_ACKNOWLEDGES: &str = ". Fewer than min.insync.replicas replicas are running, so even \
+    with a leader, no write succeeds until a broker restarts.";
 pub(super) const NOT_WITHIN: &str = "No. The search allowed up to ";
 pub(super) const GOES_ON: &str = "Within that limit, a write can always succeed, even if no broker restarts.";
 pub(super) const STATES: &str = "States checked";

@@ -54,7 +54,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             if action.faults(before) > 0 {
                 let late = brokers_listed(late.iter());
                 format!(
-                    "broker {id} stalls for so long that it thinks {late} stopped fetching, so it asks the \
+                    "broker {id} stalls, then resumes and wrongly blames {late} for not fetching, so it asks the \
                     controller to shrink the ISR to {isr} (the old ISR counts until the controller agrees)"
                 )
             } else {
