@@ -172,6 +172,16 @@ test("a link to a fork opens both runs, at the same moment, and one alone leads 
   for (const opened of [page, other, cut]) await closeClean(opened);
 });
 
+test("a difference in something that the scene hasn't explained yet is left out", async () => {
+  const page = await openPage(browser, `${site.address}#/05`, { reducedMotion: true });
+  await page.getByRole("button", { name: "Compare", exact: true }).click();
+  await twice(page);
+  assert.match(await text(page, ".compare-first"), /^First difference at/);
+  const said = await page.locator(".compare-first, .compare-difference").allInnerTexts();
+  assert.doesNotMatch(said.join("\n"), /Eligible leaders|epoch/);
+  await closeClean(page);
+});
+
 test("a hook's two worlds are compared, and left again", async () => {
   const page = await openPage(browser, `${site.address}#/02`, { reducedMotion: true });
   await page.getByRole("button", { name: "Compare", exact: true }).click();

@@ -6,7 +6,7 @@ use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::{FrameDifference, Terms, shows_groups};
 use kafka_lab::ids::{EventId, Tick};
 use kafka_lab::timeline::{Difference, Pair, Side};
-use kafka_lab::words as core_words;
+use kafka_lab::words::{self as core_words, Sentence};
 use leptos::prelude::*;
 
 use super::pair::pair_of;
@@ -49,7 +49,7 @@ pub(crate) fn Differences(lab: Lab) -> impl IntoView {
 pub(super) fn List(pair: Arc<Pair>, names: [String; 2], terms: Terms, go: Callback<usize>) -> impl IntoView {
     let worth = pair.differences().iter().filter(|found| is_worth_a_line(&pair, found, terms));
     let all = worth.clone().count();
-    let items = worth.take(LISTED_MOST).map(|found| item(&pair, found, go)).collect_view();
+    let items = worth.take(LISTED_MOST).map(|found| item(&pair, found, terms, go)).collect_view();
     let more = all.saturating_sub(LISTED_MOST);
     let heads = words::LETTERS.iter().zip(&names).filter(|(letter, name)| **letter != name.as_str());
     let legend = heads.map(|(letter, name)| format!("{letter}: {}. ", name.trim_end_matches('.'))).collect::<String>();
@@ -82,7 +82,12 @@ pub(super) fn is_worth_a_line(pair: &Pair, found: &Difference, terms: Terms) -> 
         && !(is_premise(left) && is_premise(right))
         && is_told(left)
         && is_told(right)
-        && left.map(core_words::story) != right.map(core_words::story)
+        && left.map(|event| told(event, terms)) != right.map(|event| told(event, terms))
+}
+
+/// The story's sentence, without what the reader has not been told yet.
+fn told(event: &Event, terms: Terms) -> Sentence {
+    core_words::story(event).keep_to(terms)
 }
 
 fn event_of(pair: &Pair, side: Side, id: Option<EventId>) -> Option<&Event> {
@@ -90,22 +95,20 @@ fn event_of(pair: &Pair, side: Side, id: Option<EventId>) -> Option<&Event> {
 }
 
 /// What happens in each of the two runs, or in the only one where it does. In one of them it may happen later.
-pub(super) fn in_words(pair: &Pair, found: &Difference) -> impl Iterator<Item = AnyView> {
+pub(super) fn in_words(pair: &Pair, found: &Difference, terms: Terms) -> impl Iterator<Item = AnyView> {
     let shows = pair.tick(pair.steps_to_difference(found));
     let only = (found.left.is_none() || found.right.is_none()).then_some(words::ONLY);
     let sides = [(Side::Left, found.left), (Side::Right, found.right)].into_iter().zip(words::LETTERS);
     sides.filter_map(move |((side, id), letter)| {
         let event = event_of(pair, side, id)?;
         let later = (event.tick > shows).then(|| format!(", at {}", seconds(event.tick)));
-        Some(
-            view! { " " {only} <strong>{letter}</strong> {later} ": " {sentence(core_words::story(event))} }.into_any(),
-        )
+        Some(view! { " " {only} <strong>{letter}</strong> {later} ": " {sentence(told(event, terms))} }.into_any())
     })
 }
 
-fn item(pair: &Pair, found: &Difference, go: Callback<usize>) -> impl IntoView + use<> {
+fn item(pair: &Pair, found: &Difference, terms: Terms, go: Callback<usize>) -> impl IntoView + use<> {
     let steps = pair.steps_to_difference(found);
-    let said = in_words(pair, found).map(|said| view! { <span class="compare-of">{said}</span> });
+    let said = in_words(pair, found, terms).map(|said| view! { <span class="compare-of">{said}</span> });
     view! {
         <li>
             <button class="compare-difference" type="button" on:click=move |_| go.run(steps)>
