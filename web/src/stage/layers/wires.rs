@@ -83,7 +83,10 @@ fn marks(wire: &Wire, is_covered: bool, layout: &Layout) -> Option<Shape> {
     let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
     let room = layout.width_px - middle.x - GAP - EDGE;
     let short = words.split(' ').next().unwrap_or_default();
-    let words = if text::width_px(&words, TextStyle::Small) <= room { &words } else { short };
+    // The mark is halfway along the link, which may be next to a third machine: "held k1→2" still says whose it is.
+    let arrowed = words.replace(" from ", " ").replace(" to ", "\u{2192}");
+    let fits = |words: &&str| text::width_px(words, TextStyle::Small) <= room;
+    let words = [words.as_str(), &arrowed].into_iter().find(fits).unwrap_or(short);
     if !words.is_empty() && !is_covered {
         shape = shape.text(Line {
             at: point(x + GAP, y + 4.0),
