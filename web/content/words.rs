@@ -123,6 +123,7 @@ pub(crate) mod scene {
     pub(crate) const UNKNOWN: &str = "not known yet";
     pub(crate) const DONE: &str =
         "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
+    pub(crate) const BY_PARAGRAPH: &str = "\u{201c}Continue\u{201d} plays the next paragraph.";
     pub(crate) const TO_QUESTION: &str = "Question";
     pub(crate) const DEEPER_FIRST: &str = "Or go deeper first.";
 }
@@ -272,10 +273,10 @@ pub(crate) mod compare {
     pub(crate) const CHOICE: &str = "Which run is shown";
     pub(crate) const DIFFERENCE: &str = "Difference";
     pub(crate) const NOW: &str = "What is different in the logs now";
-    pub(crate) const GHOSTS: &str = " (a dashed mark in one picture shows where something is in the other)";
+    pub(crate) const GHOSTS: &str = " (outlines show where the other run has a record or a flag)";
     pub(crate) const NOW_SAME: &str = "At this moment, the logs are the same in both runs.";
     pub(crate) const ABOUT: &str = "What";
-    pub(crate) const LIST: &str = "First difference for each item";
+    pub(crate) const LIST: &str = "Where the runs start to differ";
     pub(crate) const IN_STEP: &str =
         "Both runs are at the same point in time. When something happens in only one of them, the other waits.";
     pub(crate) const MORE: &str = "more";
@@ -415,7 +416,8 @@ pub(crate) mod acting {
     pub(crate) const RELEASE: &str = "release";
     pub(crate) const CUT_BOTH: &str = "cut both ways";
     pub(crate) const HEAL_BOTH: &str = "restore both ways";
-    pub(crate) const LOSE_NEXT: &str = "drop the next";
+    pub(crate) const LOSE_FETCH: &str = "drop the next fetch";
+    pub(crate) const LOSE_FETCH_REPLY: &str = "drop the next fetch reply";
     pub(crate) const LOSE_NEXT_TOO: &str = "drop the next one of its kind";
     pub(crate) const ADD_REPLICA: &str = "add a replica";
     pub(crate) const REMOVE_REPLICA: &str = "remove its replica";

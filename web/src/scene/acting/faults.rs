@@ -169,20 +169,19 @@ fn on_link(link: Link, world: &World) -> Vec<(String, Command)> {
             true => (format!("{} {way}", words::RELEASE), Command::Release { link }),
             false => (format!("{} {way} ({})", words::HOLD.0, words::HOLD.1), Command::Hold { link }),
         });
-        if let Some(kind) = copies_by(link, world) {
-            let does = format!("{} {} {way}", words::LOSE_NEXT, kind.word());
-            acts.push((does, Command::DropNext { kind, link }));
+        if let Some((kind, loses)) = copies_by(link, world) {
+            acts.push((format!("{loses} {way}"), Command::DropNext { kind, link }));
         }
     }
     acts
 }
 
-/// What is sent this way while a follower copies its leader's log.
-fn copies_by(link: Link, world: &World) -> Option<MessageKind> {
+/// What is sent this way while a follower copies its leader's log, and the words for losing one.
+fn copies_by(link: Link, world: &World) -> Option<(MessageKind, &'static str)> {
     let leader = world.leader().map(|(leader, _)| Endpoint::Broker(leader.id))?;
     match (link.from, link.to) {
-        (Endpoint::Broker(_), to) if to == leader => Some(MessageKind::Fetch),
-        (from, Endpoint::Broker(_)) if from == leader => Some(MessageKind::FetchResponse),
+        (Endpoint::Broker(_), to) if to == leader => Some((MessageKind::Fetch, words::LOSE_FETCH)),
+        (from, Endpoint::Broker(_)) if from == leader => Some((MessageKind::FetchResponse, words::LOSE_FETCH_REPLY)),
         _ => None,
     }
 }

@@ -135,6 +135,10 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             {asked(steps, index, asking)}
             {move || after()}
             <BeatControls steps index asking/>
+            {(index == 0).then(|| {
+                let is_read = move || steps.reading(index) + 1 >= before;
+                view! { <p class="note" hidden=is_read>{words::BY_PARAGRAPH}</p> }
+            })}
             {(index + 1 == steps.main_count()).then(|| {
                 let is_to_come = move || asking.get() || steps.is_to_come(index);
                 let next = (index + 1 < steps.count()).then_some(Step::Beat(index + 1));
