@@ -26,5 +26,5 @@ pub(super) fn checked(looked: Looked) -> String {
 
 /// "0.4 s".
 pub(super) fn seconds(ms: f64) -> String {
-    format!("{:.1} s", ms / 1_000.0)
+    format!("{:.1}\u{a0}s", ms / 1_000.0)
 }

@@ -31,7 +31,7 @@ pub(super) fn Panel(lab: Lab, base: Route, route: Signal<Route>, begins: Begins)
             untrack(|| search.ask(asked));
         }
     });
-    // The run of an earlier answer would be taken for that of the new one.
+    // An earlier answer's run would be mistaken for the new one's.
     Effect::new(move |_| {
         if search.answered.with(Option::is_some) {
             untrack(|| lab.back_to_lesson());

@@ -23,7 +23,7 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
     let seen_from = if layout.scroll_px > 0.0 { layout.scroll_px + layout.metrics.tape_x } else { f64::MIN };
     let empty = empty_epoch(tape);
     let all = || tape.epochs.iter().chain(&empty);
-    let last_end = Offset(tape.log_end.0 + i64::from(empty.is_some()));
+    let last_end = tape.log_end.plus(i64::from(empty.is_some()));
     let ends = all().skip(1).map(|band| band.start).chain([last_end]);
     let mut shapes = Vec::new();
     for (band, end) in all().zip(ends) {
@@ -56,7 +56,7 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
 fn empty_epoch(tape: &Tape) -> Option<EpochBand> {
     let belief = tape.standing.as_ref()?.belief.filter(|belief| tape.id == TapeId::Broker(belief.leader))?;
     // Otherwise the epoch's records may be out of sight, or cleaned away.
-    let shows_last = tape.cells.iter().any(|cell| cell.offset.0 + 1 == tape.log_end.0);
+    let shows_last = tape.cells.iter().any(|cell| cell.offset.plus(1) == tape.log_end);
     (shows_last && tape.epochs.last()?.epoch < belief.epoch)
         .then_some(EpochBand { epoch: belief.epoch, start: tape.log_end })
 }
