@@ -40,6 +40,11 @@ final class Story implements AutoCloseable {
     static final int RETENTION_CHECK_MS = 1_000;
     /** Something is to happen meanwhile, so it is waited for in full. */
     private static final long SHORT_WAIT_MS = 1_000;
+    /**
+     * A metadata record has the timestamp of its batch, which stays open for 25 ms, or longer on a busy machine. So an
+     * election can look older than the act that caused it.
+     */
+    private static final long BATCH_OPEN_MS = 100;
     /** What a script says of the whole cluster; the rest of its first line is about the topic. */
     private static final Set<String> OF_CLUSTER =
         Set.of("brokers", "controllers", "replication.factor", "replica.lag.time.max.ms",
@@ -287,7 +292,8 @@ final class Story implements AutoCloseable {
         tellMetrics(facts);
         ObjectNode noted = marks.addObject().put("mark", mark);
         noted.set("facts", JSON.valueToTree(facts));
-        acts.stream().filter(act -> act.fromMs <= metadata.ledSinceMs()).reduce((first, second) -> second)
+        acts.stream().filter(act -> act.fromMs <= metadata.ledSinceMs() + BATCH_OPEN_MS)
+            .reduce((first, second) -> second)
             .ifPresent(act -> noted.putObject("led").put("after", act.command)
                 .put("ms", Math.max(0, metadata.ledSinceMs() - act.toMs)));
     }
