@@ -23,6 +23,10 @@ const type = async (page, line) => {
   await page.locator(".terminal-line").press("Enter");
 };
 const answers = (page) => page.locator(".terminal-answer").allTextContents();
+const outcome = (page) => page.locator(".stage-outcome");
+
+/** Waits until a screen reader is given this text, all in one element. */
+const announces = (page, text) => page.locator("[role=status]:not(:has(*))", { hasText: text }).waitFor();
 
 describe("a challenge", () => {
   test("is solved by buttons, counted against its par, and stays solved", async () => {
@@ -37,6 +41,7 @@ describe("a challenge", () => {
     await act("Let c1 poll").click();
     await reached(page).waitFor();
     assert.match(await reached(page).innerText(), /Solved in 2 moves /);
+    await announces(page, /^Solved in 2 moves .+ The log still had every record/);
     await page.goto(`${site.address}#/02/myths`);
     await page.goto(`${site.address}#/02/challenge-repair`);
     await page.getByText("You have solved this before.").waitFor();
@@ -113,9 +118,10 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
 test("the wrong version of the rule breaks its promise, Kafka's keeps it", async () => {
   const page = await open("#/02/build");
   await page.getByRole("button", { name: "delete on commit", exact: true }).click();
-  await page.getByText("The promise is broken.").waitFor({ timeout: 30_000 });
+  await outcome(page).getByText("The promise is broken.").waitFor({ timeout: 30_000 });
+  await announces(page, /^The promise is broken\. Achieved: ?c1 got .+\. Failed: ?c2 got .+\. c1 committed before/);
   await page.getByRole("button", { name: "keep everything", exact: true }).click();
-  await page.getByText("The promise is kept. This is what Kafka does.").waitFor({ timeout: 30_000 });
+  await outcome(page).getByText("The promise is kept. This is what Kafka does.").waitFor({ timeout: 30_000 });
   await closeClean(page);
 });
 
@@ -164,9 +170,9 @@ for (const scene of ["02", "05", "06"]) test(`${scene}: each myth is refuted on 
     await shows.nth(at).click();
     // The first is watched, of the others the end is sought: what is judged is the run.
     if (at > 0) await page.keyboard.press("End");
-    const outcome = page.locator(".stage-outcome p");
-    await outcome.waitFor({ timeout: 30_000 });
-    assert.doesNotMatch(await outcome.innerText(), /\?|^$/);
+    const said = outcome(page).locator("p");
+    await said.waitFor({ timeout: 30_000 });
+    assert.doesNotMatch(await said.innerText(), /\?|^$/);
     const shown = page.locator("[aria-pressed=true]", { hasText: "Show me" });
     assert.equal(await shown.count(), 1, "one is shown at a time");
   }
@@ -400,14 +406,14 @@ test("the search of a pipeline counts its states, and a run that it found plays 
   await axeFindsNothing(page, page.url());
   await rows.nth(1).getByRole("button", { name: /No duplicates/ }).click();
   await page.locator(".track").press("End");
-  await page.getByText("an order has two results").waitFor();
-  await page.getByText("a batch was sent again").waitFor();
+  await outcome(page).getByText("an order has two results").waitFor();
+  await outcome(page).getByText("a batch was sent again").waitFor();
   const delayed = [[/Nothing lost/, "to end a transaction was sent again"],
     [/Offset matches/, "an offset was sent again"]];
   for (const [promise, cause] of delayed) {
     await rows.last().getByRole("button", { name: promise }).click();
     await page.locator(".track").press("End");
-    await page.getByText(cause).waitFor();
+    await outcome(page).getByText(cause).waitFor();
   }
   await closeClean(page);
 });

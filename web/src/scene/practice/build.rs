@@ -72,7 +72,7 @@ pub(super) fn Build(lab: Lab, text: BuildText) -> impl IntoView {
             {blocks(&text.text, &sight)}
             {troubles}
             <Group label=words::CHOOSE names chosen=picked.choice pick=choose/>
-            <div class="build-why" role="status">{move || explained()}</div>
+            <div class="build-why">{move || explained()}</div>
             {move || choice.get().and_then(|_| rule_note(lab, &text.rule))}
             <Shortcuts to=&[(words::TO_CHOICES, ".choices:has(+ .build-why)")]/>
         </div>
@@ -122,9 +122,12 @@ impl Picked {
         let trouble = untrack(|| self.trouble.get());
         let Some(script) = choice.scripts.get(trouble) else { return };
         let (promise, best) = (Arc::clone(promise), choice.kafka.then_some(best));
+        let why = choice.why.get(trouble).cloned().unwrap_or_default();
         let outcome = move |end: Sight| {
             look_at(".choices:has(+ .build-why) [aria-pressed=true]", ".build-why");
-            verdict(&promise, best, &end)
+            // The reason is shown under the choices, but announced with the verdict.
+            let why = view! { <p class="unseen" aria-hidden="true">{inlines(&why, &end)}</p> };
+            view! { {verdict(&promise, best, &end)} {why} }.into_any()
         };
         self.stage.show(script, Callback::new(outcome));
     }

@@ -77,7 +77,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <ActsAtHand lab/>
             <Shortcuts to=PARTS/>
             // Below what is pressed: nothing moves away under the pointer.
-            <div role="status">{move || result()}</div>
+            <div>{move || result()}</div>
             <Hints hints/>
             <div class="beat-controls">
                 <button class="button-plain" type="button" disabled=move || !(stage.is_shown() && lab.can_undo())
@@ -142,7 +142,7 @@ fn result(
     };
     let ways_told = challenge.ways.iter().map(|way| way.name.clone()).collect::<Vec<_>>();
     let told = Memo::new(move |_| gone.get().map(|way| ways_told.get(way).unwrap_or(&told).clone()));
-    // Where the eyes are, too. The same is said where the goal stands.
+    // Above the picture, from where it is announced. A screen reader that walks the page finds it under the goals.
     let said = Callback::new(move |()| {
         let first = if was_shown.get() { words::WAS_SHOWN.to_owned() } else { solved_in() };
         let said = match told.get() {
