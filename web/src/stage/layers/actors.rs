@@ -87,7 +87,7 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
             anchor: Anchor::Start,
             style: TextStyle::Small,
             class: "quiet",
-            text: text::elide(short_of(&shown, room), TextStyle::Small, room),
+            text: text::elide(&short_of(&shown, room), TextStyle::Small, room),
         });
         y += LINE_PX;
     }
@@ -105,10 +105,12 @@ fn said_of(lines: &[Sentence]) -> Vec<String> {
     lines.iter().map(ToString::to_string).collect()
 }
 
-/// An error's name says more than that something failed.
-fn short_of(said: &str, room: f64) -> &str {
-    let is_long = text::width_px(said, TextStyle::Small) > room;
-    said.split_once(": ").filter(|_| is_long).map_or(said, |(_, name)| name)
+/// An error's name says more than that something failed. If there is room, "last: " still says that it is in the past.
+fn short_of(said: &str, room: f64) -> String {
+    let Some((what, name)) = said.split_once(": ") else { return said.to_owned() };
+    let first_word = what.split(' ').next().unwrap_or(what);
+    let fits = |words: &String| text::width_px(words, TextStyle::Small) <= room;
+    [said.to_owned(), format!("{first_word}: {name}")].into_iter().find(fits).unwrap_or_else(|| name.to_owned())
 }
 
 /// Where only some of it has room: what is amiss, then what became of a producer's records, which is said after its
@@ -201,4 +203,17 @@ fn chip_words(pending: &PendingRecord) -> String {
     let value = pending.value.as_deref().unwrap_or("null");
     let words = pending.key.as_deref().map_or_else(|| value.to_owned(), |key| format!("{key} {value}"));
     text::elide(&words, TextStyle::Small, CHIP_ROOM)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_past_error_is_only_reduced_to_its_name_as_a_last_resort() {
+        let whole = "last error: NOT_ENOUGH_REPLICAS";
+        for fits in [whole, "last: NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS"] {
+            assert_eq!(short_of(whole, text::width_px(fits, TextStyle::Small)), fits);
+        }
+    }
 }
