@@ -19,7 +19,7 @@ const fn help(word: &'static str, usage: &'static str, says: &'static str) -> Co
 pub const COMMANDS: [CommandHelp; 53] = [
     help("cluster", "cluster brokers=3 controllers=1", "starts brokers 1 to n; broker 1 leads"),
     help("network", "network latency.ms=10 jitter.ms=0", "sets the latency of every link"),
-    help("link", "link 2-1 latency.ms=200", "sets the latency of one direction"),
+    help("link", "link 2-1 latency.ms=200", "sets the latency in one direction"),
     help("producer", "producer p1 acks=all linger.ms=5 batch.size=16384", "adds a producer"),
     help("consumer", "consumer c1 poll=loop auto.offset.reset=latest", "adds a consumer"),
     help("schedule", "schedule auto", "auto: messages arrive when due; hand: you deliver them"),

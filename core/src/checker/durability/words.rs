@@ -37,7 +37,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
         }
         Action::Fence(id) => format!("the controller declares broker {id} dead"),
         Action::ElectPreferred => "the controller makes the preferred replica the leader".to_owned(),
-        Action::Crash { broker, keep: None } => format!("broker {broker} crashes and keeps its log"),
+        Action::Crash { broker, keep: None } => format!("broker {broker} crashes but keeps its log"),
         Action::Crash { broker, keep: Some(0) } => format!("broker {broker} loses power, and its log is now empty"),
         Action::Crash { broker, keep: Some(keep) } => {
             format!("broker {broker} loses power, and its log now ends at offset {keep}")
@@ -59,7 +59,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
                 )
             } else {
                 format!(
-                    "broker {id} asks for the ISR {isr}, because {} didn't catch up in time",
+                    "broker {id} proposes the ISR {isr}, because {} didn't catch up in time",
                     brokers_listed(late.iter())
                 )
             }
@@ -69,7 +69,7 @@ fn main_clause(action: Action, before: &State, after: &State) -> String {
             let asked = if replica.asked_late.is_empty() { replica.in_flight } else { replica.asked_late };
             let verdict = if after.current().isr == asked { "accepts" } else { "rejects" };
             let needless = dropped_needlessly(before, after, id);
-            format!("the controller {verdict} the ISR {} that broker {id} asked for{needless}", set(asked))
+            format!("the controller {verdict} the ISR {} that broker {id} proposed{needless}", set(asked))
         }
     }
 }
@@ -123,7 +123,7 @@ fn logs(action: Action, before: &State, after: &State, id: BrokerId) -> Vec<Stri
         said.push(format!("broker {id}'s high watermark moves to {}", is.mark));
     }
     if matches!(action, Action::Fetch(_) | Action::AskInVain(_)) && is.in_flight != was.in_flight {
-        said.push(format!("broker {id} asks for the ISR {}", set(is.in_flight)));
+        said.push(format!("broker {id} proposes the ISR {}", set(is.in_flight)));
     }
     said
 }
