@@ -268,7 +268,7 @@ test("scene 06 has the question for each rule of truncation", async () => {
   assert.match(await headline(page), /^Record m0 was acknowledged and then lost \(2 failures/);
   await page.getByRole("button", { name: "Watch it happen" }).click();
   await page.locator(".stage-column").getByRole("button", { name: "Pause" }).waitFor();
-  const leftOver = page.getByText("This picture is left over");
+  const leftOver = page.locator(".stage-outcome").getByText("This picture is left over");
   assert.equal(await leftOver.count(), 0);
   await knob(page, "truncation", "kip-320").check();
   await page.getByText("You have changed the settings.").waitFor();
