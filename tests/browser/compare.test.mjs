@@ -265,6 +265,8 @@ test("a message that is clicked is where the stage goes, its chain lights up, an
 test("by keys: from thing to thing, there, and out again", async () => {
   const page = await diagram();
   const focused = () => page.evaluate(() => document.activeElement.dataset.key ?? "");
+  const roles = await page.locator("svg:has([role=button])").evaluateAll((all) => all.map((svg) => svg.role));
+  assert.deepEqual(new Set(roles), new Set(["none"]), "Orca is silent in a stage or diagram whose svg has a role");
   await page.locator(".spacetime-svg [tabindex='0']").focus();
   const newest = await focused();
   await page.keyboard.press("ArrowLeft");

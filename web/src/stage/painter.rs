@@ -260,6 +260,8 @@ impl Painter {
 fn plane(document: &Document, class: &str) -> Result<SvgsvgElement, JsValue> {
     let svg: SvgsvgElement = document.create_element_ns(Some(SVG), "svg")?.unchecked_into();
     svg.set_attribute("class", class)?;
+    // With any other role, Orca stays silent when Tab moves the focus into the picture. The element around it is named.
+    svg.set_attribute("role", "none")?;
     Ok(svg)
 }
 
