@@ -260,7 +260,7 @@ impl Painter {
 fn plane(document: &Document, class: &str) -> Result<SvgsvgElement, JsValue> {
     let svg: SvgsvgElement = document.create_element_ns(Some(SVG), "svg")?.unchecked_into();
     svg.set_attribute("class", class)?;
-    // With any other role, Orca stays silent when Tab moves the focus into the picture. The element around it is named.
+    // Without this, Orca says nothing when Tab moves into the picture. The surrounding element has the label.
     svg.set_attribute("role", "none")?;
     Ok(svg)
 }

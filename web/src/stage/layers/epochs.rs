@@ -40,8 +40,8 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         // A band of one narrow cell has room for less.
         let right = if end < last_end { right - BETWEEN } else { right };
         let is_tight = layout.size == SizeClass::Phone && all().count() > 1;
-        for words in [format!("epoch {}", band.epoch), format!("ep. {}", band.epoch)].into_iter().skip(is_tight.into())
-        {
+        for name in ["epoch ", "ep. ", ""].into_iter().skip(is_tight.into()) {
+            let words = format!("{name}{}", band.epoch);
             if let Some(x) = free_place(&words, left.max(seen_from), right, row.epoch_top + drop, &taken) {
                 shape = shape.text(line(words, x - left, drop));
                 break;
@@ -72,7 +72,7 @@ fn line(text: String, x: f64, y: f64) -> Line {
 
 /// The first place in the band at which the words touch no reader's mark; `None` if there is none.
 fn free_place(words: &str, left: f64, right: f64, y: f64, taken: &[Bounds]) -> Option<f64> {
-    const CLEAR: f64 = 2.0;
+    const CLEAR: f64 = 1.0;
     let mut x = left;
     // Each mark can push the words on once.
     for _ in 0..=taken.len() {
@@ -88,11 +88,23 @@ fn free_place(words: &str, left: f64, right: f64, y: f64, taken: &[Bounds]) -> O
 
 #[cfg(test)]
 mod tests {
+    use kafka_lab::frame::ReaderMarkKind;
     use kafka_lab::ids::LeaderEpoch;
 
     use super::*;
     use crate::stage::layout::View;
     use crate::stage::sample;
+
+    #[test]
+    fn an_epoch_keeps_its_number_when_a_reader_is_at_its_first_record() {
+        let mut frame = sample::cluster();
+        let tape = &mut frame.tapes[1];
+        tape.epochs[1].epoch = LeaderEpoch(11);
+        tape.marks = vec![sample::reader(1, ReaderMarkKind::Position, tape.epochs[1].start.0)];
+        let shapes = layer(&frame, &Layout::of(&frame, &View::of_width(390.0)));
+        let band = shapes.iter().filter(|shape| shape.key == "epoch/b2/11");
+        assert_eq!(band.flat_map(Shape::text_bounds).map(|(words, _)| words).collect::<Vec<_>>(), ["11"]);
+    }
 
     #[test]
     fn only_the_leader_shows_an_epoch_that_has_no_record_yet() {
