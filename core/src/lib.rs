@@ -3,45 +3,36 @@
 //! Nothing in here knows that a browser, a wall clock, a thread or a colour exists:
 //! time, randomness and the order of the network are arguments.
 
-pub mod assignors;
-#[cfg(feature = "design")]
-pub mod audit;
-pub mod bytes;
-pub mod checker;
-#[cfg(feature = "codecs")]
-pub mod cleanup;
 #[cfg(feature = "cli")]
 pub mod cli;
-pub mod command;
-pub mod deployment;
+
+#[doc(inline)]
+pub use kafka_lab_checker::{checker, worst_case};
 #[cfg(feature = "design")]
-pub mod design;
-pub mod event;
-pub mod explain;
-pub mod files;
-pub mod fingerprint;
-pub mod frame;
-pub mod goal;
-pub mod groups;
-pub mod ids;
-pub mod inspect;
-mod java;
+#[doc(inline)]
+pub use kafka_lab_design::{audit, design};
+#[cfg(feature = "codecs")]
+#[doc(inline)]
+pub use kafka_lab_inspect::cleanup;
+#[doc(inline)]
+pub use kafka_lab_inspect::inspect;
+#[doc(inline)]
+pub use kafka_lab_model::{assignors, bytes, files, ids, log, random, records, rules, settings, text};
+#[doc(inline)]
+pub use kafka_lab_sim::{
+    command, deployment, event, fingerprint, groups, pipeline, sample, soak, state, timeline, transactions, world,
+};
 #[cfg(feature = "link")]
-pub mod link;
-pub mod log;
-pub mod metrics;
-mod pairs;
-pub mod pipeline;
-pub mod random;
-pub mod records;
-pub mod rules;
-pub mod sample;
-pub mod settings;
-pub mod soak;
-pub mod state;
-pub mod text;
-pub mod timeline;
-pub mod transactions;
-pub mod words;
-pub mod world;
-pub mod worst_case;
+#[doc(inline)]
+pub use kafka_lab_view::link;
+#[doc(inline)]
+pub use kafka_lab_view::{explain, frame, goal, metrics};
+
+/// The core's English text: stories, captions, descriptions of frames, and findings in files.
+pub mod words {
+    #[cfg(feature = "codecs")]
+    #[doc(inline)]
+    pub use kafka_lab_inspect::words::finding_words;
+    #[doc(inline)]
+    pub use kafka_lab_view::words::*;
+}

@@ -3,7 +3,7 @@
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 
 use crate::bytes::legacy::MESSAGE_BYTES_MIN;
 use crate::bytes::{Fault, FieldName, HEADER_BYTES, LOG_OVERHEAD_BYTES, Problem};

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 use data_encoding::BASE64;
 use serde_json::{Map, Value as Json, json};
 

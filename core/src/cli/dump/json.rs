@@ -4,7 +4,7 @@
 
 use std::io::{self, Write};
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 

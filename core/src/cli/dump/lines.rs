@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 
 use super::entries::{Entries, Entry, Step};
 use super::gaps::Gaps;

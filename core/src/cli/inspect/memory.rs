@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 
 /// Where what is read begins: some processors copy to any other place five times as slowly.
 const ALIGNED_BYTES: usize = 64;

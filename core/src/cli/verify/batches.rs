@@ -2,7 +2,7 @@
 //! `MemoryRecords.filterTo`). Each is decoded and described again, column by column; encoded again; and, if it is not
 //! compressed, built from its description alone.
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 use data_encoding::HEXLOWER_PERMISSIVE;
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! `fetch.jsonl`: a leader's log, and what fetches of it are answered (Kafka: Fetch, OffsetForLeaderEpoch).
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 
 use super::fields::Fields;
 use super::row::Checks;

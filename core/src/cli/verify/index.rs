@@ -1,7 +1,7 @@
 //! `index.jsonl`: batches appended to one segment, its two indexes and what they find (Kafka: `LogSegment`,
 //! `OffsetIndex`, `TimeIndex`).
 
-use bytes::Bytes;
+use crate::bytes::Bytes;
 use data_encoding::HEXLOWER;
 
 use super::fields::Fields;

@@ -1,0 +1,132 @@
+//! What makes a consumer a member of a group.
+
+use crate::assignors::Assignor;
+use crate::ids::GroupIndex;
+
+/// The settings of a consumer with a `group.id`, with Kafka's defaults. The consumer protocol's times are the broker's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Membership {
+    /// `group.id`.
+    pub group: GroupIndex,
+    pub protocol: GroupProtocol,
+    /// `partition.assignment.strategy`, of the classic protocol.
+    pub strategies: Strategies,
+    /// `group.remote.assignor`, of the consumer protocol.
+    pub remote_assignor: RemoteAssignor,
+    /// It has a `group.instance.id`, which is its own name.
+    pub is_static: bool,
+    /// It subscribes to all topics of users (`subscribe(Pattern)`), not to the first alone.
+    pub every_topic: bool,
+    /// `session.timeout.ms`.
+    pub session_ms: u32,
+    /// `heartbeat.interval.ms`.
+    pub heartbeat_ms: u32,
+    /// `max.poll.interval.ms`.
+    pub max_poll_interval_ms: u32,
+}
+
+/// `group.protocol`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum GroupProtocol {
+    #[default]
+    Classic,
+    Consumer,
+}
+
+/// An assignor of the broker's.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RemoteAssignor {
+    #[default]
+    Uniform,
+    Range,
+}
+
+/// The assignors that a member knows, the one that it wants most first: one or two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Strategies {
+    pub first: Assignor,
+    pub second: Option<Assignor>,
+}
+
+impl Default for Strategies {
+    fn default() -> Self {
+        Strategies { first: Assignor::Range, second: Some(Assignor::CooperativeSticky) }
+    }
+}
+
+impl Strategies {
+    pub fn all(self) -> impl Iterator<Item = Assignor> {
+        [self.first].into_iter().chain(self.second)
+    }
+
+    /// Whether a member keeps its partitions while the group agrees on new ones. All its assignors must allow that.
+    #[must_use]
+    pub fn are_cooperative(self) -> bool {
+        self.all().all(|assignor| assignor == Assignor::CooperativeSticky)
+    }
+
+    /// As in `range,cooperative-sticky`.
+    #[must_use]
+    pub fn read(text: &str) -> Option<Strategies> {
+        let of_clients = |word| Assignor::of_client(word);
+        match text.split_once(',') {
+            None => Some(Strategies { first: of_clients(text)?, second: None }),
+            Some((first, second)) if first != second => {
+                Some(Strategies { first: of_clients(first)?, second: Some(of_clients(second)?) })
+            }
+            Some(_) => None,
+        }
+    }
+}
+
+impl std::fmt::Display for Strategies {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.first.name())?;
+        self.second.map_or(Ok(()), |second| write!(f, ",{}", second.name()))
+    }
+}
+
+impl RemoteAssignor {
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            RemoteAssignor::Uniform => "uniform",
+            RemoteAssignor::Range => "range",
+        }
+    }
+}
+
+impl Membership {
+    /// Of this group, everything else by default.
+    #[must_use]
+    pub fn of(group: GroupIndex) -> Self {
+        Membership {
+            group,
+            protocol: GroupProtocol::default(),
+            strategies: Strategies::default(),
+            remote_assignor: RemoteAssignor::default(),
+            is_static: false,
+            every_topic: false,
+            session_ms: 45_000,
+            heartbeat_ms: 3_000,
+            max_poll_interval_ms: 300_000,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::command::Script;
+
+    #[test]
+    fn what_is_written_is_read_again() {
+        let of_groups = "group=g2 group.protocol=consumer partition.assignment.strategy=roundrobin,sticky \
+            group.remote.assignor=range static=true every.topic=true session.timeout.ms=6000 \
+            heartbeat.interval.ms=1000 max.poll.interval.ms=5000";
+        let line = format!("consumer c1 {of_groups}");
+        let parsed = Script::parse(&line);
+        assert_eq!(parsed.problems, []);
+        let printed = parsed.script.commands().next().expect("a command").to_string();
+        assert!(printed.ends_with(of_groups), "{printed}");
+    }
+}

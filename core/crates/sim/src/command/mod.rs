@@ -1,0 +1,495 @@
+//! The one command language: lessons, links, tests, the sandbox and counterexamples are all scripts in it.
+//!
+//! One command a line. [`Display`](std::fmt::Display) prints a command as [`parse`] reads it.
+
+mod aging;
+mod clients;
+mod complete;
+mod membership;
+mod parse;
+mod print;
+mod words;
+
+pub use crate::rules::acknowledge::Acks;
+pub use crate::rules::unasked_election::ElectionType;
+pub use aging::{CleanupPolicy, LogChange, LogSettings};
+pub use clients::{
+    AUTO_COMMIT_MS, ConsumerSettings, MAX_IN_FLIGHT, METADATA_MAX_AGE_MS, OffsetReset, Polls, ProducerSettings,
+};
+pub use complete::{Known, complete};
+pub use membership::{GroupProtocol, Membership, RemoteAssignor, Strategies};
+#[doc(hidden)]
+pub use parse::read_partition;
+pub use parse::{Expected, Parsed, Problem};
+pub use words::{COMMANDS, CommandHelp};
+
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Rack, TopicName,
+};
+use crate::rules::commit_rule::CommitRule;
+use crate::rules::fences::Fences;
+use crate::rules::fold::Program;
+use crate::rules::storage::StorageRule;
+use crate::rules::transaction_checks::TransactionChecks;
+use crate::rules::truncation_rule::TruncationRule;
+pub use crate::transactions::TransactionVersion;
+
+/// The version of the language that scripts are printed in, and that a text is read in unless it names another.
+pub const VERSION: u32 = 1;
+
+/// The same language, but producers have Kafka's defaults: they are idempotent, and they retry.
+pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
+
+/// A parsed script: what a run is made of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Script {
+    /// Seeds every draw of the world.
+    pub seed: u64,
+    pub lines: Vec<ScriptLine>,
+}
+
+/// A command and where it stood.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptLine {
+    /// 1 for the first line of the text; 0 if it came from no text.
+    pub number: u32,
+    pub command: Command,
+}
+
+impl Script {
+    /// A script of these commands, without a text behind it.
+    #[must_use]
+    pub fn of(seed: u64, commands: Vec<Command>) -> Self {
+        let lines = commands.into_iter().map(|command| ScriptLine { number: 0, command }).collect();
+        Script { seed, lines }
+    }
+
+    /// Adds a command. Steps that follow each other are one line.
+    pub fn push(&mut self, command: Command) {
+        let last = self.lines.last_mut().map(|line| &mut line.command);
+        match (last, command) {
+            (Some(Command::Step { count }), Command::Step { count: more }) => *count += more,
+            (_, command) => self.lines.push(ScriptLine { number: 0, command }),
+        }
+    }
+
+    /// Reads a text. Total: what was understood, and a list of problems with their places.
+    #[must_use]
+    pub fn parse(text: &str) -> Parsed {
+        parse::script(text)
+    }
+
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.lines.iter().map(|line| &line.command)
+    }
+}
+
+/// What can be asked of a world.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Command {
+    /// Puts up the brokers and their one partition, which broker 1 leads in epoch 0. The first command of a script.
+    Cluster(ClusterSettings),
+    /// Latency of every link, one way; each message draws up to `jitter_ms` more.
+    Network {
+        latency_ms: u32,
+        jitter_ms: u32,
+    },
+    /// Latency of one link, in one direction.
+    Link {
+        link: Link,
+        latency_ms: u32,
+    },
+    /// Adds a producer.
+    Producer {
+        id: ProducerIndex,
+        settings: ProducerSettings,
+    },
+    /// Adds a consumer: a member of a group, or one of its own. Where it begins is looked up without a message.
+    Consumer {
+        id: ConsumerIndex,
+        settings: ConsumerSettings,
+    },
+    /// Who decides when messages arrive and followers fetch.
+    Schedule(Schedule),
+    /// `KafkaProducer.send`: the record goes into the accumulator's open batch.
+    Send {
+        producer: ProducerIndex,
+        key: Option<String>,
+        value: Option<String>,
+    },
+    /// `beginTransaction`, `commitTransaction` or `abortTransaction`.
+    Transaction {
+        producer: ProducerIndex,
+        step: TransactionStep,
+    },
+    /// `sendOffsetsToTransaction`: where the consumer is, is committed with the producer's transaction, or not at all.
+    SendOffsets {
+        producer: ProducerIndex,
+        consumer: ConsumerIndex,
+    },
+    /// `KafkaProducer.flush`: the open batch goes now, whatever linger.ms says.
+    Flush {
+        producer: ProducerIndex,
+    },
+    /// Lets a follower fetch now.
+    Fetch {
+        broker: BrokerId,
+    },
+    /// `KafkaConsumer.poll`, once.
+    Poll {
+        consumer: ConsumerIndex,
+    },
+    /// Commits the consumer's position.
+    Commit {
+        consumer: ConsumerIndex,
+    },
+    /// `KafkaConsumer.seek`.
+    Seek {
+        consumer: ConsumerIndex,
+        offset: Offset,
+    },
+    /// `KafkaConsumer.close`: a member leaves its group, unless it is a static one.
+    Close {
+        consumer: ConsumerIndex,
+    },
+    /// The consumer's process ends and starts again: the position is gone, the committed offset is not.
+    Restart {
+        consumer: ConsumerIndex,
+    },
+    /// Another program takes the consumer over: an empty table, from the log start on.
+    Deploy {
+        consumer: ConsumerIndex,
+        program: Program,
+    },
+    /// Changes settings of the topic (`kafka-configs --alter`), through the controller.
+    Config(TopicChange),
+    /// When a record counts as committed. All but in-sync replicas are famous wrong versions.
+    CommitRule(CommitRule),
+    /// Where a replica cuts its log when it begins to follow. All but KIP-320 are Kafka's past.
+    TruncationRule(TruncationRule),
+    /// A process dies. With `keep` the machine loses power: of what was not flushed, only what lies below stays. A
+    /// producer's process takes with it what was not sent, and starts anew when it is used.
+    Crash {
+        at: Endpoint,
+        keep: Option<Offset>,
+    },
+    /// A broker stops of its own accord: it hands over what it leads first (`SIGTERM`).
+    Stop {
+        broker: BrokerId,
+    },
+    /// A process that is down starts.
+    Start {
+        at: Endpoint,
+    },
+    /// A process stands still; its connections stay open.
+    Freeze {
+        at: Endpoint,
+    },
+    Thaw {
+        at: Endpoint,
+    },
+    /// Everything on the disk of a broker that is down is gone.
+    Wipe {
+        broker: BrokerId,
+    },
+    /// What a broker has written so far is forced to its disk (`fsync`).
+    Sync {
+        broker: BrokerId,
+    },
+    /// Each write of this broker takes so long.
+    SlowDisk {
+        broker: BrokerId,
+        ms: u32,
+    },
+    /// The broker's clock is so far ahead of the others'.
+    Clock {
+        broker: BrokerId,
+        ahead_ms: i64,
+    },
+    /// What brokers look at before they take something from a client. Kafka looks at all three.
+    Fencing(Fences),
+    /// A client's connection to a broker breaks. It gives up on what it has asked there; what is under way may still
+    /// arrive.
+    Disconnect {
+        link: Link,
+    },
+    /// Messages on this link are lost until it is healed.
+    Cut {
+        link: Link,
+        both_ways: bool,
+    },
+    Heal {
+        link: Link,
+        both_ways: bool,
+    },
+    /// The next message of this kind on this link will be lost.
+    DropNext {
+        kind: MessageKind,
+        link: Link,
+    },
+    /// Gives the partition to these brokers, in this order of preference: `kafka-reassign-partitions`.
+    Reassign {
+        replicas: Vec<BrokerId>,
+    },
+    /// The controller elects (`kafka-leader-election`).
+    Elect(ElectionType),
+    /// The controller takes a broker for dead, as when its session has run out.
+    Fence {
+        broker: BrokerId,
+    },
+    /// Lets a broker fetch the metadata now.
+    Learn {
+        broker: BrokerId,
+    },
+    /// Lets a broker send its heartbeat now.
+    Heartbeat {
+        broker: BrokerId,
+    },
+    /// Lets a broker that has started ask for its registration now.
+    Register {
+        broker: BrokerId,
+    },
+    /// Lets a leader look for replicas that are late now.
+    CheckIsr {
+        broker: BrokerId,
+    },
+    /// Lets a broker write its high watermark down now.
+    Checkpoint {
+        broker: BrokerId,
+    },
+    /// Lets a broker look for segments to delete now.
+    CheckRetention {
+        broker: BrokerId,
+    },
+    /// `kafka-delete-records`: the log starts at this offset from now on; without one, at the high watermark.
+    DeleteRecords {
+        before: Option<Offset>,
+    },
+    /// Messages on this link wait until it is released.
+    Hold {
+        link: Link,
+    },
+    Release {
+        link: Link,
+    },
+    /// What becomes of records that have been read, from now on. Not a setting of Kafka's, which always keeps them.
+    Storage(StorageRule),
+    /// Lets one message arrive now.
+    Deliver {
+        message: MessageId,
+    },
+    /// Loses one message.
+    Drop {
+        message: MessageId,
+    },
+    /// Virtual time passes; what is due in it happens.
+    Wait {
+        ms: u32,
+    },
+    /// The next due things happen, this many of them, however far away they are.
+    Step {
+        count: u32,
+    },
+    /// A command that is about another partition than t1-0, or a record for a partition that is chosen.
+    On {
+        partition: PartitionId,
+        command: Box<Command>,
+    },
+    /// A command that is about another topic than t1: a record for it, a consumer of it, its settings.
+    OnTopic {
+        topic: TopicName,
+        command: Box<Command>,
+    },
+    /// Creates a topic with this many partitions, or adds partitions to one (`kafka-topics`), through the controller.
+    Topic {
+        topic: TopicName,
+        partitions: u16,
+        /// Of a new topic; all brokers, if it is not said.
+        replication_factor: Option<u8>,
+        /// Of a new topic, as far as they are not Kafka's defaults.
+        settings: TopicChange,
+    },
+    /// Names this place of the script. Changes nothing.
+    Mark {
+        name: String,
+    },
+}
+
+/// What a cluster is made of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClusterSettings {
+    pub brokers: u8,
+    /// None: nobody changes the metadata, so the leader stays and all replicas are in sync for good.
+    pub controllers: u8,
+    /// How many of the brokers have a replica of each partition: of the first, the first ones.
+    pub replication_factor: u8,
+    /// Of topic t1.
+    pub partitions: u16,
+    pub storage: StorageRule,
+    pub topic: TopicSettings,
+    /// `eligible.leader.replicas.version` is 1.
+    pub elr: bool,
+    /// `replica.lag.time.max.ms`.
+    pub lag_max_ms: u32,
+    /// None: logs keep everything in one file.
+    pub log: Option<LogSettings>,
+    /// `offsets.topic.num.partitions`; 0: committed offsets are kept without a log.
+    pub offsets_partitions: u16,
+    /// `transaction.state.log.num.partitions`; 0: there are no transactions.
+    pub transaction_partitions: u16,
+    /// `transaction.version`.
+    pub transaction_version: TransactionVersion,
+    pub transaction_checks: TransactionChecks,
+    /// `broker.rack` of each broker, if they have racks. Replicas of a partition are spread over them.
+    pub racks: Racks,
+}
+
+/// The racks of brokers 1 and up.
+pub type Racks = [Option<Rack>; BROKERS_MOST];
+
+/// A cluster has this many brokers at most.
+pub const BROKERS_MOST: usize = 5;
+
+impl ClusterSettings {
+    /// So many brokers and no controller, everything else by default.
+    #[must_use]
+    pub fn of_brokers(brokers: u8) -> Self {
+        ClusterSettings {
+            brokers,
+            controllers: 0,
+            replication_factor: brokers,
+            partitions: 1,
+            storage: StorageRule::Keep,
+            topic: TopicSettings::default(),
+            elr: true,
+            lag_max_ms: LAG_MAX_MS,
+            log: None,
+            offsets_partitions: 0,
+            transaction_partitions: 0,
+            transaction_version: TransactionVersion::V2,
+            transaction_checks: TransactionChecks::default(),
+            racks: [None; BROKERS_MOST],
+        }
+    }
+
+    /// The rack of this broker.
+    #[must_use]
+    pub fn rack_of(&self, broker: BrokerId) -> Option<Rack> {
+        let place = usize::from(broker.0).checked_sub(1)?;
+        self.racks.get(place).copied().flatten()
+    }
+}
+
+/// The default of `replica.lag.time.max.ms`.
+pub const LAG_MAX_MS: u32 = 30_000;
+
+/// Settings of the topic that are set; the others stay as they are.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TopicChange {
+    /// `min.insync.replicas`.
+    pub min_in_sync: Option<u8>,
+    /// `unclean.leader.election.enable`.
+    pub unclean_elections: Option<bool>,
+    pub log: LogChange,
+}
+
+impl TopicChange {
+    /// Sets this one.
+    #[must_use]
+    pub fn min_in_sync(to: u8) -> Self {
+        TopicChange { min_in_sync: Some(to), ..TopicChange::default() }
+    }
+
+    /// Sets this one.
+    #[must_use]
+    pub fn unclean_elections(to: bool) -> Self {
+        TopicChange { unclean_elections: Some(to), ..TopicChange::default() }
+    }
+
+    /// The settings afterwards.
+    #[must_use]
+    pub fn of(self, before: TopicSettings) -> TopicSettings {
+        TopicSettings {
+            min_in_sync: self.min_in_sync.unwrap_or(before.min_in_sync),
+            unclean_elections: self.unclean_elections.unwrap_or(before.unclean_elections),
+        }
+    }
+}
+
+impl From<TopicSettings> for TopicChange {
+    fn from(all: TopicSettings) -> Self {
+        let (min_in_sync, unclean_elections) = (Some(all.min_in_sync), Some(all.unclean_elections));
+        TopicChange { min_in_sync, unclean_elections, log: LogChange::default() }
+    }
+}
+
+/// One direction between two ends, written `2-1`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Link {
+    pub from: Endpoint,
+    pub to: Endpoint,
+}
+
+impl Link {
+    /// The other direction.
+    #[must_use]
+    pub fn back(self) -> Link {
+        Link { from: self.to, to: self.from }
+    }
+}
+
+/// What a program tells its transactional producer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TransactionStep {
+    Begin,
+    Commit,
+    Abort,
+}
+
+impl TransactionStep {
+    pub const WORDS: [&str; 3] = ["begin", "commit", "abort"];
+
+    #[must_use]
+    pub fn read(word: &str) -> Option<TransactionStep> {
+        let all = [TransactionStep::Begin, TransactionStep::Commit, TransactionStep::Abort];
+        all.into_iter().find(|step| step.word() == word)
+    }
+
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            TransactionStep::Begin => "begin",
+            TransactionStep::Commit => "commit",
+            TransactionStep::Abort => "abort",
+        }
+    }
+}
+
+/// Who moves the messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Schedule {
+    /// Messages arrive when they are due; followers fetch in a loop.
+    Automatic,
+    /// Nothing arrives and nobody fetches unless a command says so.
+    ByHand,
+}
+
+// Long names of settings, which scripts spell as Kafka does.
+const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+const VERIFIES_PARTITIONS: &str = "transaction.partition.verification.enable";
+const TIMED_OUT_CHECK: &str = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
+
+/// The settings of the topic that replication goes by. Defaults are Kafka's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TopicSettings {
+    /// `min.insync.replicas`.
+    pub min_in_sync: u8,
+    /// `unclean.leader.election.enable`.
+    pub unclean_elections: bool,
+}
+
+impl Default for TopicSettings {
+    fn default() -> Self {
+        TopicSettings { min_in_sync: 1, unclean_elections: false }
+    }
+}

@@ -1,0 +1,18 @@
+//! A deterministic simulation of an Apache Kafka cluster: scripts, state, events and runs.
+//!
+//! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
+
+pub mod command;
+pub mod deployment;
+pub mod event;
+pub mod fingerprint;
+pub mod groups;
+pub mod pipeline;
+pub mod sample;
+pub mod soak;
+pub mod state;
+pub mod timeline;
+pub mod transactions;
+pub mod world;
+
+use kafka_lab_model::{assignors, bytes, format, ids, java, log, pairs, random, records, rules, settings, text};

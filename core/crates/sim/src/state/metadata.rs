@@ -1,0 +1,209 @@
+//! The cluster's metadata: a log of named records, and what they come to when they are replayed.
+//!
+//! Controllers write it; each broker reads it at its own pace, so what two of them believe may differ for a while.
+//! Source: `MetadataImage`, `ReplicationControlManager`, `ClusterControlManager`.
+
+use crate::command::{ClusterSettings, LogSettings, TopicSettings};
+use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, TopicName};
+use crate::rules::election::{Elected, Registration};
+use crate::rules::replica_placement::{Placement, UsableBroker, place_replicas};
+use litemap::LiteMap;
+use std::sync::Arc;
+
+/// One record of `__cluster_metadata`. Names are Kafka's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MetadataRecord {
+    /// A controller leads the quorum from here on. It has to be committed before anything else of this epoch is.
+    LeaderChange {
+        controller: ControllerId,
+        epoch: i32,
+    },
+    /// A broker's start is registered, fenced at first (KIP-631).
+    RegisterBroker {
+        broker: BrokerId,
+        start: u32,
+        /// The broker epoch: where the log ended when the controller took the request. What it wrote before this
+        /// record lies between.
+        epoch: i64,
+        rack: Option<Rack>,
+    },
+    BrokerRegistrationChange {
+        broker: BrokerId,
+        fenced: bool,
+        shutting_down: bool,
+    },
+    /// The partition as it is created.
+    Partition(Registration),
+    /// The partition after a change. `elected`: how the leader was found, if the record names it; a new leader epoch
+    /// begins then. Kafka's record has the name alone.
+    PartitionChange {
+        partition: Registration,
+        elected: Option<Elected>,
+    },
+    /// The topic's settings from here on.
+    Config(TopicSettings),
+    /// How its logs age from here on.
+    LogConfig(LogSettings),
+}
+
+/// A record in the metadata log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Written {
+    /// Of the controller that wrote it.
+    pub epoch: i32,
+    /// Whose partition it is about; the first, where it is about none.
+    pub partition: PartitionId,
+    pub record: Arc<MetadataRecord>,
+}
+
+impl Written {
+    /// Whether it changes what is known of this partition, or of the brokers.
+    fn concerns(&self, partition: PartitionId) -> bool {
+        match &*self.record {
+            MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. } => self.partition == partition,
+            MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => self.partition.topic == partition.topic,
+            MetadataRecord::LeaderChange { .. }
+            | MetadataRecord::RegisterBroker { .. }
+            | MetadataRecord::BrokerRegistrationChange { .. } => true,
+        }
+    }
+}
+
+/// A broker as it is registered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RegisteredBroker {
+    /// The broker epoch of this start.
+    pub epoch: i64,
+    /// The offset of the record that registered it.
+    pub registered_at: Offset,
+    /// Which of its starts registered.
+    pub start: u32,
+    pub fenced: bool,
+    pub shutting_down: bool,
+    pub rack: Option<Rack>,
+}
+
+impl RegisteredBroker {
+    /// May it lead, or be in an ISR?
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        !self.fenced && !self.shutting_down
+    }
+}
+
+/// The metadata as somebody knows it who has replayed the log up to `end`: the brokers, and the partition that the
+/// world shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Image {
+    /// Records below this are replayed.
+    pub end: Offset,
+    pub brokers: LiteMap<BrokerId, RegisteredBroker>,
+    pub partition: Registration,
+    pub topic: TopicSettings,
+    /// None: nobody has said anything of it, and the log stays as it is.
+    pub log: Option<LogSettings>,
+}
+
+impl Image {
+    #[must_use]
+    pub fn empty() -> Self {
+        let (brokers, topic) = (LiteMap::new(), TopicSettings::default());
+        Image { end: Offset::ZERO, brokers, partition: Registration::unknown(), topic, log: None }
+    }
+
+    /// Replays the next record, which is not about another partition than this one.
+    pub fn replay(&mut self, record: &MetadataRecord) {
+        match record {
+            MetadataRecord::LeaderChange { .. } => {}
+            MetadataRecord::RegisterBroker { broker, start, epoch, rack } => {
+                let (epoch, start, rack, registered_at) = (*epoch, *start, *rack, self.end);
+                let (fenced, shutting_down) = (true, false);
+                let registered = RegisteredBroker { epoch, registered_at, start, fenced, shutting_down, rack };
+                self.brokers.insert(*broker, registered);
+            }
+            MetadataRecord::BrokerRegistrationChange { broker, fenced, shutting_down } => {
+                if let Some(registered) = self.brokers.get_mut(broker) {
+                    registered.fenced = *fenced;
+                    registered.shutting_down = *shutting_down;
+                }
+            }
+            MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
+                self.partition = partition.clone();
+            }
+            MetadataRecord::Config(topic) => self.topic = *topic,
+            MetadataRecord::LogConfig(log) => self.log = Some(*log),
+        }
+        self.end = self.end.plus(1);
+    }
+
+    /// What a log comes to, as a world has it that shows this partition.
+    #[must_use]
+    pub fn of<'a>(log: impl IntoIterator<Item = &'a Written>, shown: PartitionId) -> Self {
+        let mut image = Image::empty();
+        for written in log {
+            if written.concerns(shown) {
+                image.replay(&written.record);
+            } else {
+                image.end = image.end.plus(1);
+            }
+        }
+        image
+    }
+
+    /// `min.insync.replicas`, but never more than there are replicas.
+    #[must_use]
+    pub fn min_in_sync(&self) -> usize {
+        self.partition.min_in_sync(self.topic.min_in_sync)
+    }
+}
+
+/// What the log begins with: every broker is registered and unfenced, and each partition is led by the first in its
+/// list.
+#[must_use]
+pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
+    let ids = || (1..=settings.brokers).map(BrokerId);
+    let mut records = vec![MetadataRecord::LeaderChange { controller: ControllerId(1), epoch: 1 }];
+    // Each stands at the offset that is its epoch.
+    let registers = |broker: BrokerId| {
+        let rack = settings.rack_of(broker);
+        MetadataRecord::RegisterBroker { broker, start: 1, epoch: broker.0.into(), rack }
+    };
+    records.extend(ids().map(registers));
+    let unfenced = |broker| MetadataRecord::BrokerRegistrationChange { broker, fenced: false, shutting_down: false };
+    records.extend(ids().map(unfenced));
+    records.push(MetadataRecord::Config(settings.topic));
+    records.extend(settings.log.map(MetadataRecord::LogConfig));
+    let written = |partition, record| Written { epoch: 1, partition, record: Arc::new(record) };
+    let offsets = (PartitionId { topic: TopicName::OFFSETS, index: 0 }, LogSettings::of_offsets_topic());
+    let of_offsets =
+        (settings.offsets_partitions > 0).then(|| written(offsets.0, MetadataRecord::LogConfig(offsets.1)));
+    // It is compacted, as committed offsets are (`TransactionLog`).
+    let transactions = PartitionId { topic: TopicName::TRANSACTIONS, index: 0 };
+    let of_transactions = (settings.transaction_partitions > 0)
+        .then(|| written(transactions, MetadataRecord::LogConfig(LogSettings::of_offsets_topic())));
+    let of_cluster = records.into_iter().map(|record| written(PartitionId::FIRST, record));
+    let of_partitions = first_partitions(settings)
+        .into_iter()
+        .map(|(partition, replicas)| written(partition, MetadataRecord::Partition(Registration::created(replicas))));
+    of_cluster.chain(of_offsets).chain(of_transactions).chain(of_partitions).collect()
+}
+
+/// The partitions that a cluster comes with, those of its first topic and of Kafka's own, and the replicas of each.
+#[must_use]
+pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<BrokerId>)> {
+    let usable = |id| UsableBroker { id, rack: settings.rack_of(id), fenced: false };
+    let brokers: Vec<UsableBroker> = (1..=settings.brokers).map(BrokerId).map(usable).collect();
+    let topics = [
+        (TopicName::FIRST, settings.partitions),
+        (TopicName::OFFSETS, settings.offsets_partitions),
+        (TopicName::TRANSACTIONS, settings.transaction_partitions),
+    ];
+    let of_topic = |(topic, partitions): (TopicName, u16)| {
+        let placed = match place_replicas(&brokers, &[], settings.replication_factor, partitions) {
+            Placement::On(placed) => placed,
+            Placement::TooFewBrokers | Placement::AllFenced => Vec::new(),
+        };
+        (0..partitions).map(move |index| PartitionId { topic, index }).zip(placed).collect::<Vec<_>>()
+    };
+    topics.into_iter().flat_map(of_topic).collect()
+}

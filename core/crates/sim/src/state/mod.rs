@@ -1,0 +1,47 @@
+//! What a world is made of: plain values that a snapshot shares. Only `world/apply.rs` changes them, as an event says.
+
+mod asking;
+mod batch;
+mod broker;
+mod client;
+mod compaction;
+mod controller;
+mod ledger;
+mod log;
+mod message;
+mod metadata;
+mod network;
+mod parted;
+mod partition;
+mod premise;
+mod segments;
+mod topic;
+mod transaction;
+
+pub use asking::{Asked, Asking};
+pub(crate) use batch::record;
+pub use batch::{PendingSend, StoredBatch};
+pub use broker::{AnsweredPart, Broker, Disk, Duties, Following, Leading, Process, Replica, Role, Waiting, Wants};
+pub use client::{
+    Again, Consumer, Folded, GroupMembership, LeaderKnown, NoOffset, Place, Producer, Queue, Sent, Sticky,
+};
+pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
+pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
+pub use ledger::Ledger;
+pub use log::ReplicaLog;
+pub use message::{
+    Body, ControllerError, ErrorCode, Fetched, HeartbeatAnswer, Message, MetadataFetched, Part, QuorumFetched,
+    QuorumRefusal,
+};
+pub(crate) use metadata::bootstrap;
+#[doc(hidden)]
+pub use metadata::first_partitions;
+pub use metadata::{Image, MetadataRecord, RegisteredBroker, Written};
+pub use network::{Network, OnTheWay};
+pub use partition::{Known, PartitionState};
+pub use premise::{Premise, Premises};
+pub use segments::{Segment, Segments};
+pub use topic::Topic;
+pub use transaction::{
+    CoordinatedTransaction, HeldBatch, InTransaction, Produced, Transacting, TransactionAsk, TxnOffsets,
+};

@@ -1,0 +1,551 @@
+//! What happens next by itself, and time passing.
+
+use super::{
+    Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants,
+    PRODUCER_ID_CHECK_MS, PartitionState, Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
+};
+use crate::command::{LogSettings, Polls, Schedule};
+use crate::event::{EventKind, Subject};
+use crate::groups::GroupAnswer;
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, GroupIndex, MessageId, PartitionId, ProducerIndex, Tick,
+    TransactionalId,
+};
+use crate::rules::broker_session::expiry_seen_at;
+use crate::rules::election::Registration;
+use crate::rules::offset_expiry::next_expiry_check;
+use crate::rules::produce_retry::RETRY_BACKOFF_MS;
+use crate::rules::unasked_election::next_election_check;
+use crate::state::Place;
+
+/// Something that will happen at a tick unless the world changes before.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Due {
+    /// A message arrives. Of those that arrive at one tick the one sent first is first.
+    Delivery {
+        sent: Tick,
+        message: MessageId,
+    },
+    /// linger.ms is over.
+    Linger(ProducerIndex),
+    /// A batch that failed is sent again.
+    SendAgain(ProducerIndex),
+    /// delivery.timeout.ms is over.
+    DeliveryOver(ProducerIndex),
+    /// A waiting request is answered with what there is.
+    WaitOver {
+        broker: BrokerId,
+        request: MessageId,
+    },
+    /// A follower's pause after a failed fetch is over.
+    BackOff(BrokerId),
+    /// A follower that is idle fetches.
+    FollowerFetch(BrokerId),
+    /// A member of a group joins, says that it is alive, or gets to its partitions: a poll does that before it returns
+    /// records (`ConsumerCoordinator.poll`).
+    Member(ConsumerIndex),
+    /// A consumer that polls in a loop polls.
+    Poll(ConsumerIndex),
+    /// A client that doubts who leads asks again.
+    AskLeader(Endpoint),
+    /// metadata.max.age.ms is over: a client asks who leads without a reason.
+    RefreshMetadata(Endpoint),
+    /// A broker that has started asks for its registration.
+    Register(BrokerId),
+    Heartbeat(BrokerId),
+    /// A broker fetches the metadata.
+    Learn(BrokerId),
+    /// A leader asks again for the ISR that it has in flight.
+    AskIsr(BrokerId),
+    /// A broker looks at its ISR, or writes its mark down.
+    RegularWork(BrokerId),
+    /// A broker's log cleaner begins with a log.
+    Cleaner(BrokerId),
+    /// It has written the log anew.
+    Cleaned(BrokerId),
+    /// A broker deletes old segments.
+    Retention(BrokerId),
+    /// A round of a group is over, or a member's session.
+    GroupTime {
+        broker: BrokerId,
+        group: GroupIndex,
+    },
+    /// A transactional producer asks, or ends its transaction.
+    Transacting(ProducerIndex),
+    /// A transaction has been open for too long, or its end has to be written.
+    TransactionTime {
+        broker: BrokerId,
+        id: TransactionalId,
+    },
+    /// The offset that a member begins at is known for good.
+    OffsetStable(ConsumerIndex),
+    /// A coordinator forgets old committed offsets.
+    OffsetExpiry(BrokerId),
+    /// A replica forgets producers that have been silent.
+    ProducerExpiry(BrokerId),
+    /// A fetch of the metadata is answered with nothing.
+    MetadataWaitOver {
+        controller: ControllerId,
+        request: MessageId,
+    },
+    /// The controller has not heard of a broker for too long.
+    SessionOver {
+        controller: ControllerId,
+        broker: BrokerId,
+    },
+    /// The controller looks whether partitions have the leaders that they should.
+    Elect(ControllerId),
+    /// A controller has waited long enough for a leader, for votes, or for its voters.
+    QuorumTime(ControllerId),
+    /// A controller that follows fetches the metadata log.
+    QuorumFetch(ControllerId),
+    /// No answer came in time.
+    TimeOut(MessageId),
+}
+
+/// The soonest of what was offered; of what is due at one tick, the least.
+struct Soonest {
+    now: Tick,
+    /// Whose partition's things are offered.
+    partition: PartitionId,
+    next: Option<(Tick, Due, PartitionId)>,
+}
+
+impl Soonest {
+    /// Whether something at this tick could still be the next. If not, nobody has to work out whether it is due.
+    fn could_be(&self, at: Tick) -> bool {
+        self.next.as_ref().is_none_or(|(next, ..)| at <= *next)
+    }
+
+    fn offer(&mut self, at: Tick, due: Due) {
+        if self.could_be(at) {
+            self.keep_if_least(at, due);
+        }
+    }
+
+    #[inline(never)]
+    fn keep_if_least(&mut self, at: Tick, due: Due) {
+        let offered = (at.max(self.now), due, self.partition);
+        if self.next.is_none_or(|next| offered < next) {
+            self.next = Some(offered);
+        }
+    }
+
+    /// As [`Soonest::offer`], if it is due at all.
+    fn offer_if(&mut self, at: Option<Tick>, due: Due) {
+        if let Some(at) = at {
+            self.offer(at, due);
+        }
+    }
+
+    /// What was asked for has to be answered in time.
+    fn offer_time_out(&mut self, asked: Option<Asked>) {
+        if let Some(asked) = asked {
+            self.offer(asked.give_up, Due::TimeOut(asked.request));
+        }
+    }
+}
+
+impl World {
+    /// The next thing that is due, when, and in which partition; never before now.
+    pub(super) fn next_due(&self) -> Option<(Tick, Due, PartitionId)> {
+        let mut soonest = Soonest { now: self.tick, partition: self.shown(), next: None };
+        self.due_messages(&mut soonest);
+        for producer in self.producers.values() {
+            due_at_queue(self, producer.id, &producer.queue, &mut soonest);
+            self.due_of_looking(&producer.leader, Endpoint::Producer(producer.id), &mut soonest);
+            if let Some(transacting) = producer.transacting.as_ref() {
+                soonest.offer_time_out(transacting.asking.asked());
+                soonest.offer_if(self.transacting_due(producer.id), Due::Transacting(producer.id));
+            }
+        }
+        for consumer in self.consumers.values() {
+            self.due_at_place(consumer, &consumer.place, &mut soonest);
+            self.due_of_looking(&consumer.leader, Endpoint::Consumer(consumer.id), &mut soonest);
+            if let Some(membership) = consumer.membership.as_ref().filter(|_| self.runs_by_itself()) {
+                soonest.offer_if(self.member_due(consumer.id), Due::Member(consumer.id));
+                soonest.offer_time_out(membership.asked);
+            }
+        }
+        for broker in self.brokers.values().filter(|broker| broker.process == Process::Up) {
+            self.due_at_replica(broker, &broker.replica, broker.image.log, &mut soonest);
+            self.due_to_controller(broker, &mut soonest);
+            if let Some((at, group)) = self.group_due(broker.id).filter(|_| self.runs_by_itself()) {
+                soonest.offer(at, Due::GroupTime { broker: broker.id, group });
+            }
+            broker.asked_of_markers().for_each(|asked| soonest.offer_time_out(Some(asked)));
+            if let Some((at, id)) = self.transaction_due(broker.id).filter(|_| self.runs_by_itself()) {
+                soonest.offer(at, Due::TransactionTime { broker: broker.id, id });
+            }
+        }
+        for controller in self.controllers.values().filter(|controller| controller.process == Process::Up) {
+            self.due_at_controller(controller, &mut soonest);
+        }
+        let looks_soon = |broker: &Broker| soonest.could_be(next_expiry_check(broker.duties.up_since, self.tick));
+        if self.brokers.values().any(looks_soon)
+            && let Some((at, coordinator)) = self.offsets_expire()
+        {
+            soonest.offer(at, Due::OffsetExpiry(coordinator));
+        }
+        for (partition, other) in &self.others {
+            soonest.partition = *partition;
+            self.due_aside(other, &mut soonest);
+        }
+        soonest.next
+    }
+
+    /// Whether a producer has to wait before it sends more to this broker.
+    fn is_crowded(&self, id: ProducerIndex, to: BrokerId) -> bool {
+        let Some(producer) = self.producers.get(&id) else { return false };
+        let most = usize::try_from(producer.settings.max_in_flight).unwrap_or(usize::MAX);
+        !self.may_send_batches(id) || self.in_flight(id).get(&to).is_some_and(|waiting| *waiting >= most)
+    }
+
+    /// What is due in a partition that is not shown.
+    fn due_aside(&self, other: &PartitionState, soonest: &mut Soonest) {
+        for (id, queue) in &other.queues {
+            due_at_queue(self, *id, queue, soonest);
+            self.due_of_doubt(&queue.leader, (*id).into(), soonest);
+        }
+        for (id, place) in &other.places {
+            if let Some(consumer) = self.consumers.get(id) {
+                self.due_at_place(consumer, place, soonest);
+                self.due_of_doubt(&place.leader, (*id).into(), soonest);
+            }
+        }
+        for (id, replica) in &other.replicas {
+            if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
+                let log = other.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
+                self.due_at_replica(broker, replica, log, soonest);
+            }
+        }
+        for controller in self.controllers.values().filter(|at| at.process == Process::Up && at.is_active()) {
+            if let Some(known) = other.known.get(&Endpoint::Controller(controller.id)) {
+                self.due_election(controller, &known.partition, known.topic, soonest);
+            }
+        }
+    }
+
+    /// When the next thing will happen by itself, if the world is left alone.
+    #[must_use]
+    pub fn next_due_at(&self) -> Option<Tick> {
+        self.next_due().map(|(tick, ..)| tick)
+    }
+
+    /// The event that made this due: a message was sent, a timer began.
+    fn set_off_by(&self, due: Due) -> Option<EventId> {
+        let subject = match due {
+            Due::Delivery { message, .. } => Subject::Message(message),
+            Due::Linger(producer) | Due::SendAgain(producer) | Due::DeliveryOver(producer) => {
+                // Its last record for this partition, not for any.
+                let newest = self.producers.get(&producer).and_then(|producer| producer.queue.open.last());
+                newest.map_or(Subject::Producer(producer), |send| Subject::Record(send.name))
+            }
+            Due::WaitOver { request, .. } | Due::TimeOut(request) | Due::MetadataWaitOver { request, .. } => {
+                Subject::Message(request)
+            }
+            Due::BackOff(broker) | Due::FollowerFetch(broker) => Subject::Fetcher(broker),
+            Due::Poll(consumer) => Subject::Position(consumer),
+            Due::AskLeader(client) | Due::RefreshMetadata(client) => Subject::Leader(client),
+            Due::Register(broker) | Due::Heartbeat(broker) | Due::Learn(broker) | Due::RegularWork(broker) => {
+                Subject::Duties(broker)
+            }
+            Due::Retention(broker) | Due::Cleaner(broker) | Due::Cleaned(broker) | Due::ProducerExpiry(broker) => {
+                Subject::Segments(broker)
+            }
+            Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
+            Due::Member(consumer) => Subject::Member(consumer),
+            Due::GroupTime { group, .. } => Subject::Group(group),
+            Due::Transacting(producer) => Subject::Producer(producer),
+            Due::TransactionTime { id, .. } => Subject::Transaction(id),
+            Due::OffsetStable(consumer) => Subject::Position(consumer),
+            Due::AskIsr(_) => Subject::Isr,
+            Due::SessionOver { broker, .. } => Subject::Session(broker),
+            Due::Elect(_) => Subject::Partition,
+            Due::QuorumTime(controller) | Due::QuorumFetch(controller) => Subject::Quorum(controller),
+        };
+        self.last_touch(subject).or_else(|| self.last_touch(Subject::Cluster))
+    }
+
+    fn due_messages(&self, soonest: &mut Soonest) {
+        for travel in self.network.on_the_way.values().filter(|_| self.runs_by_itself()) {
+            let link = travel.message.link();
+            if !self.network.held.contains_key(&link) && self.process(link.to) != Process::Frozen {
+                let due = travel.due.max(self.polls_for(&travel.message));
+                soonest.offer(due, Due::Delivery { sent: travel.sent, message: travel.message.id });
+            }
+        }
+    }
+
+    /// A client reads the answer to a join or a sync only while its program polls: its heartbeat thread rests meanwhile
+    /// (Kafka: `AbstractCoordinator.joinGroupIfNeeded`).
+    fn polls_for(&self, message: &Message) -> Tick {
+        let Body::GroupResponse { answer, .. } = &message.body else { return Tick::ZERO };
+        let Endpoint::Consumer(id) = message.id.to else { return Tick::ZERO };
+        let consumer = self.consumers.get(&id).filter(|_| matches!(**answer, GroupAnswer::Classic(_)));
+        consumer.map_or(Tick::ZERO, |consumer| consumer.busy_until)
+    }
+
+    fn due_at_place(&self, consumer: &Consumer, place: &Place, soonest: &mut Soonest) {
+        let able = place.assigned && !place.unstable && (place.leader.usable().is_some() || place.has_records());
+        let prepares = || consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
+        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares();
+        let polls = consumer.settings.polls == Polls::InALoop && place.fetch.is_none() && able;
+        if polls && self.runs_by_itself() {
+            soonest.offer(consumer.busy_until, Due::Poll(consumer.id));
+        }
+        if place.unstable && self.runs_by_itself() && !self.is_unstable(consumer.id, soonest.partition) {
+            soonest.offer(self.tick, Due::OffsetStable(consumer.id));
+        }
+        place.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
+    }
+
+    /// A client that doubts who leads this partition asks again after a while.
+    fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
+        if known.stale
+            && let Some(at) = self.leader_known(client).and_then(LeaderKnown::asks_again_at)
+        {
+            soonest.offer(at, Due::AskLeader(client));
+        }
+    }
+
+    /// A client that looks for the leader, or makes sure that it is still the same.
+    fn due_of_looking(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
+        match known.asks {
+            Asking::Asked(asked) => soonest.offer_time_out(Some(asked)),
+            _ if known.stale => soonest.offer_if(known.asks_again_at(), Due::AskLeader(client)),
+            Asking::BackOff { .. } | Asking::Idle | Asking::AwaitsMetadata => {
+                let may_ask = known.asks.may_ask_at(self.tick).filter(|_| self.metadata_moves());
+                let at = may_ask.map(|at| at.max(known.answered.plus_ms(self.metadata_max_age_ms(client))));
+                soonest.offer_if(at, Due::RefreshMetadata(client));
+            }
+        }
+    }
+
+    fn due_at_replica(&self, broker: &Broker, replica: &Replica, log: Option<LogSettings>, soonest: &mut Soonest) {
+        let id = broker.id;
+        if let Some(log) = log.filter(|_| self.runs_by_itself()) {
+            match &replica.compaction.running {
+                Some(running) => soonest.offer(running.until, Due::Cleaned(id)),
+                None if !soonest.could_be(broker.next_look_at_log(log, self.tick)) => {}
+                None => {
+                    soonest.offer_if(self.retention_due(broker, replica, log), Due::Retention(id));
+                    soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));
+                }
+            }
+        }
+        if self.runs_by_itself() && soonest.could_be(broker.duties.up_since.plus_ms(PRODUCER_ID_CHECK_MS)) {
+            soonest.offer_if(self.producers_expire(broker, replica), Due::ProducerExpiry(id));
+        }
+        match &replica.role {
+            Role::Leader(leading) => {
+                for waiting in &leading.waiting {
+                    soonest.offer(waiting.until, Due::WaitOver { broker: id, request: waiting.request });
+                }
+                if leading.isr.in_flight.is_some() && self.has_controllers() {
+                    soonest.offer_if(replica.alter_partition.may_ask_at(self.tick), Due::AskIsr(id));
+                }
+            }
+            Role::Follower(following) => match following.fetch {
+                Asking::Idle if self.runs_by_itself() && self.fetches_from(id, following.leader).is_none() => {
+                    soonest.offer(self.tick, Due::FollowerFetch(id));
+                }
+                Asking::BackOff { until } => soonest.offer(until, Due::BackOff(id)),
+                Asking::Idle | Asking::Asked(_) | Asking::AwaitsMetadata => {}
+            },
+            Role::None => {}
+        }
+        replica.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
+    }
+
+    /// What a broker owes the controller. Without one, or by hand, it owes nothing unless told to.
+    fn due_to_controller(&self, broker: &Broker, soonest: &mut Soonest) {
+        broker.asked_of_duty().for_each(|asked| soonest.offer_time_out(Some(asked)));
+        if !self.has_controllers() {
+            return;
+        }
+        let (id, duties, now) = (broker.id, &broker.duties, self.tick);
+        if duties.epoch.is_none() {
+            soonest.offer_if(duties.registration.may_ask_at(now), Due::Register(id));
+        } else {
+            soonest.offer_if(duties.heartbeat.may_ask_at(now), Due::Heartbeat(id));
+        }
+        soonest.offer_if(duties.metadata.may_ask_at(now), Due::Learn(id));
+        soonest.offer(duties.next_isr_check.min(duties.next_checkpoint), Due::RegularWork(id));
+    }
+
+    /// Whether there is a controller, and things happen by themselves.
+    fn has_controllers(&self) -> bool {
+        !self.controllers.is_empty() && self.runs_by_itself()
+    }
+
+    fn due_at_controller(&self, controller: &Controller, soonest: &mut Soonest) {
+        let id = controller.id;
+        for waiting in &controller.waiting {
+            if let MetadataWants::Records { until, .. } | MetadataWants::Voter { until, .. } = waiting.wants {
+                soonest.offer(until, Due::MetadataWaitOver { controller: id, request: waiting.request });
+            }
+        }
+        if let Asking::Asked(asked) = controller.fetch {
+            soonest.offer_time_out(Some(asked));
+        }
+        if !self.runs_by_itself() {
+            return;
+        }
+        soonest.offer_if(controller.voter.due(), Due::QuorumTime(id));
+        soonest.offer_if(self.voter_may_fetch(controller), Due::QuorumFetch(id));
+        if !controller.is_active() {
+            return;
+        }
+        self.due_election(controller, &controller.image.partition, controller.image.topic, soonest);
+        for (broker, known) in &controller.image.brokers {
+            if let Some(session) = controller.sessions.get(broker).filter(|_| !known.fenced) {
+                let seen_at = expiry_seen_at(session.heard, controller.active_since, SESSION_TIMEOUT_MS);
+                soonest.offer(seen_at, Due::SessionOver { controller: id, broker: *broker });
+            }
+        }
+    }
+}
+
+impl World {
+    /// The controller's next look at who leads, if it would change something in this partition.
+    fn due_election(
+        &self,
+        controller: &Controller,
+        partition: &Registration,
+        topic: TopicSettings,
+        soonest: &mut Soonest,
+    ) {
+        let acts = self.runs_by_itself() && controller.is_active();
+        let at = next_election_check(controller.active_since, self.tick);
+        if acts && soonest.could_be(at) && controller.unasked_election(partition, topic, self.topic.elr).is_some() {
+            soonest.offer(at, Due::Elect(controller.id));
+        }
+    }
+}
+
+fn due_at_queue(world: &World, id: ProducerIndex, queue: &Queue, soonest: &mut Soonest) {
+    if queue.open.is_empty() && queue.again.is_empty() && queue.asked.is_empty() {
+        return;
+    }
+    let has_room = |leader: BrokerId| queue.has_room() && !world.is_crowded(id, leader);
+    if queue.leader.usable().is_some_and(has_room) {
+        match (queue.again.first(), queue.open.first()) {
+            (Some(again), _) => soonest.offer(queue.may_send_again_at(again), Due::SendAgain(id)),
+            (None, Some(first)) => {
+                let linger_ms = i64::from(queue.settings.linger_ms);
+                soonest.offer(first.timestamp.plus_ms(linger_ms), Due::Linger(id));
+            }
+            (None, None) => {}
+        }
+    }
+    soonest.offer_if(queue.delivery_over_at(), Due::DeliveryOver(id));
+    for (request, sent) in queue.asked.iter() {
+        soonest.offer(sent.give_up, Due::TimeOut(*request));
+    }
+}
+
+impl LeaderKnown {
+    /// When a client asks again that doubts something. The last answer may have helped with other partitions only.
+    fn asks_again_at(&self) -> Option<Tick> {
+        match self.asks {
+            Asking::BackOff { until } => Some(until),
+            Asking::Idle => Some(self.answered.plus_ms(RETRY_BACKOFF_MS)),
+            Asking::Asked(_) | Asking::AwaitsMetadata => None,
+        }
+    }
+}
+
+impl Acting<'_> {
+    /// What is due up to then happens; then it is then.
+    pub(super) fn wait(&mut self, ms: u32) {
+        let asked = self.trigger;
+        let until = self.world.tick.plus_ms(i64::from(ms));
+        while let Some((tick, due, partition)) = self.world.next_due()
+            && tick <= until
+        {
+            if self.is_full() {
+                return;
+            }
+            self.happen(tick, due, partition);
+        }
+        let left = until.0 - self.world.tick.0;
+        if left > 0 {
+            self.trigger = asked;
+            self.emit(EventKind::TimePassed { ms: left });
+        }
+        self.end_step();
+    }
+
+    /// The next `count` due things happen. Says whether there were so many.
+    pub(super) fn step(&mut self, count: u32) -> bool {
+        for _ in 0..count {
+            let Some((tick, due, partition)) = self.world.next_due() else { return false };
+            if self.is_full() {
+                return true;
+            }
+            self.happen(tick, due, partition);
+        }
+        true
+    }
+
+    fn happen(&mut self, tick: Tick, due: Due, partition: PartitionId) {
+        self.world.tick = tick;
+        self.on(partition, |acting| acting.happen_here(due));
+        self.end_step();
+    }
+
+    fn happen_here(&mut self, due: Due) {
+        self.trigger = self.world.set_off_by(due);
+        match due {
+            Due::Delivery { message, .. } => self.deliver(message),
+            Due::Linger(producer) => self.send_if_ready(producer),
+            Due::SendAgain(producer) => self.send_again(producer),
+            Due::DeliveryOver(producer) => self.delivery_time_over(producer),
+            Due::WaitOver { broker, request } => self.wait_over(broker, request),
+            Due::BackOff(broker) => {
+                self.emit(EventKind::BackOffEnded { broker });
+            }
+            Due::FollowerFetch(broker) => self.follower_fetch(broker),
+            Due::Poll(consumer) => self.poll(consumer),
+            Due::AskLeader(client) => {
+                self.emit_then(EventKind::LeaderDoubted { client });
+                self.ask_who_leads(client);
+            }
+            Due::RefreshMetadata(client) => self.ask_who_leads(client),
+            Due::Register(broker) => self.register(broker),
+            Due::Heartbeat(broker) => self.heartbeat(broker),
+            Due::Learn(broker) => self.fetch_metadata(broker),
+            Due::AskIsr(broker) => self.ask_for_isr(broker),
+            Due::RegularWork(broker) => self.regular_work(broker),
+            Due::Cleaner(broker) => self.look_for_dirt(broker),
+            Due::Cleaned(broker) => self.end_cleaning(broker),
+            Due::Retention(broker) => self.check_retention(broker),
+            Due::OffsetExpiry(broker) => self.expire_offsets(broker),
+            Due::ProducerExpiry(broker) => self.expire_producers(broker),
+            Due::Member(consumer) => self.member_acts(consumer),
+            Due::GroupTime { broker, group } => self.group_time(broker, group),
+            Due::Transacting(producer) => self.transacting_acts(producer),
+            Due::TransactionTime { broker, id } => self.transaction_time(broker, id),
+            Due::OffsetStable(consumer) => self.begin_at_stable_offset(consumer),
+            Due::MetadataWaitOver { controller, request } => self.metadata_wait_over(controller, request),
+            Due::SessionOver { controller, broker } => self.fence(controller, broker),
+            Due::Elect(controller) => self.elect_unasked(controller),
+            Due::QuorumTime(controller) => self.quorum_time_over(controller),
+            Due::QuorumFetch(controller) => self.fetch_of_voter(controller),
+            Due::TimeOut(request) => self.time_out(request),
+        }
+    }
+}
+
+impl World {
+    /// Whether messages arrive and followers fetch by themselves.
+    pub(super) fn runs_by_itself(&self) -> bool {
+        self.schedule == Schedule::Automatic
+    }
+
+    /// Whether there may be news of who leads, by itself: without a controller there is none, by hand nobody asks.
+    pub(super) fn metadata_moves(&self) -> bool {
+        self.runs_by_itself() && !self.controllers.is_empty()
+    }
+}

@@ -1,0 +1,291 @@
+//! A whole cluster as a value: brokers and their logs, a network with messages in flight, producers, consumers,
+//! a virtual clock. `Clone` is a snapshot; the same script and seed give the same world on every machine.
+//!
+//! What it has: partitions and their replicas, a controller with the metadata log, clients that write and read, and all
+//! that can go wrong with them.
+//!
+//! All of this is written for one partition; which one is said once, beside it ([`turning`]).
+//!
+//! A world changes in one place only, [`World::apply_event`]; handlers read it and emit events.
+
+mod accumulator;
+mod acting;
+mod apply;
+mod changes;
+mod check;
+mod cleaning;
+mod clients;
+mod controller;
+mod coordinator;
+mod due;
+mod epoch_end;
+mod faults;
+mod follower;
+#[doc(hidden)]
+pub mod harness;
+mod hash;
+mod leader;
+mod machines;
+mod members;
+mod offsets;
+mod partitioner;
+mod parts;
+mod producers;
+mod quorum;
+mod readers;
+mod requests;
+mod retention;
+mod roles;
+mod sending;
+mod session;
+mod topics;
+mod transacting;
+mod transaction_leader;
+mod transactions;
+mod transit;
+mod turning;
+mod watch;
+mod watch_groups;
+mod who_leads;
+
+pub use crate::command::TopicSettings;
+pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};
+pub use crate::state::{
+    Again, Asked, Asking, Body, Broker, CleanedLog, Compaction, Consumer, Controller, ControllerError, Disk, Duties,
+    ErrorCode, Fetched, Folded, Following, HeartbeatAnswer, Image, LeaderKnown, Leading, Ledger, Message,
+    MetadataFetched, MetadataRecord, MetadataWaiting, MetadataWants, Network, NoOffset, OnTheWay, Part, PartitionState,
+    Premise, Premises, Process, Producer, Queue, QuorumFetched, QuorumRefusal, RegisteredBroker, Replica, ReplicaLog,
+    Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, Waiting, Wants, Written,
+};
+pub use check::{Property, Violation};
+pub use cleaning::CLEANING_MS;
+pub use offsets::OFFSETS_COMMIT_TIMEOUT_MS;
+pub use producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
+pub use readers::Turn;
+pub use watch::Watch;
+
+use crate::command::Schedule;
+use crate::event::{Event, EventKind, Subject};
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, EventId, PartitionId, ProducerId, ProducerIndex, Tick};
+use litemap::LiteMap;
+use rpds::RedBlackTreeMapSync;
+use std::sync::Arc;
+
+/// How long a client or a follower waits for an answer: `request.timeout.ms`, `replica.socket.timeout.ms`.
+pub const REQUEST_TIMEOUT_MS: i64 = 30_000;
+/// How long a fetch waits at the broker: `fetch.max.wait.ms`, `replica.fetch.wait.max.ms`.
+pub const FETCH_WAIT_MS: i64 = 500;
+/// How long a follower waits after a fetch that failed: `replica.fetch.backoff.ms`.
+pub const FETCH_BACKOFF_MS: i64 = 1_000;
+/// After this long a client asks who leads, whether it has a reason to or not: `metadata.max.age.ms`.
+pub const METADATA_MAX_AGE_MS: i64 = 300_000;
+/// How long a leader waits for the controller to judge an ISR: `controller.socket.timeout.ms`.
+pub const CONTROLLER_SOCKET_TIMEOUT_MS: i64 = 30_000;
+/// How long a fetch of the metadata waits at the controller.
+pub const METADATA_FETCH_WAIT_MS: i64 = 500;
+/// `replica.high.watermark.checkpoint.interval.ms`.
+pub const MARK_CHECKPOINT_INTERVAL_MS: i64 = 5_000;
+/// The latency of a link that was never set.
+pub const LATENCY_MS: u32 = 10;
+
+/// How many events lie between two snapshots of a recording.
+pub const SNAPSHOT_EVERY: usize = 64;
+
+/// One moment of a cluster.
+#[derive(Clone, Debug)]
+pub struct World {
+    pub seed: u64,
+    pub tick: Tick,
+    pub schedule: Schedule,
+    pub topic: Topic,
+    pub brokers: LiteMap<BrokerId, Broker>,
+    /// Without one the metadata never changes.
+    pub controllers: LiteMap<ControllerId, Controller>,
+    pub producers: LiteMap<ProducerIndex, Producer>,
+    pub consumers: LiteMap<ConsumerIndex, Consumer>,
+    pub network: Network,
+    pub ledger: Ledger,
+    /// The first that no producer has had.
+    pub next_producer_id: ProducerId,
+    /// The partition that all of this shows.
+    shown: PartitionId,
+    /// The other ones.
+    others: LiteMap<PartitionId, Arc<PartitionState>>,
+    history: History,
+}
+
+/// What is remembered of how the world came to be. Not part of its hash.
+#[derive(Clone, Debug, Default)]
+struct History {
+    next_event: u32,
+    /// See [`World::without_causes`].
+    skips_causes: bool,
+    /// Shared between snapshots, as the logs are: it grows with the run.
+    touched: RedBlackTreeMapSync<(Subject, PartitionId), EventId>,
+    readers: readers::Readers,
+}
+
+impl World {
+    /// Before anything has happened.
+    #[must_use]
+    pub fn new(seed: u64) -> Self {
+        World {
+            seed,
+            tick: Tick::ZERO,
+            schedule: Schedule::Automatic,
+            topic: Topic::default(),
+            brokers: LiteMap::new(),
+            controllers: LiteMap::new(),
+            producers: LiteMap::new(),
+            consumers: LiteMap::new(),
+            network: Network {
+                latency_ms: LATENCY_MS,
+                jitter_ms: 0,
+                links: LiteMap::new(),
+                held: LiteMap::new(),
+                cut: LiteMap::new(),
+                drop_next: LiteMap::new(),
+                on_the_way: LiteMap::new(),
+                counts: LiteMap::new(),
+            },
+            ledger: Ledger::default(),
+            next_producer_id: ProducerId(0),
+            shown: PartitionId::FIRST,
+            others: LiteMap::new(),
+            history: History::default(),
+        }
+    }
+
+    /// A world for soaks and searches, which never ask why and never seek. The same things happen in it, but it doesn't
+    /// note who touched what, and its recordings get no snapshots.
+    #[must_use]
+    pub fn without_causes(seed: u64) -> Self {
+        World { history: History { skips_causes: true, ..History::default() }, ..World::new(seed) }
+    }
+
+    /// The broker that leads the partition: of those that think so, the one with the latest epoch.
+    #[must_use]
+    pub fn leader(&self) -> Option<(&Broker, &Leading)> {
+        let leading = self.brokers.keys().filter_map(|id| self.leading(*id));
+        leading.max_by_key(|(_, leading)| leading.epoch)
+    }
+
+    /// The event that last changed this, if any did.
+    #[must_use]
+    pub fn last_touch(&self, subject: Subject) -> Option<EventId> {
+        self.history.touched.get(&self.named(subject)).copied()
+    }
+
+    /// The same, in whichever partition that was.
+    #[must_use]
+    pub fn last_touch_anywhere(&self, subject: Subject) -> Option<EventId> {
+        let touches = self.partitions().into_iter().map(|partition| self.history.touched.get(&(subject, partition)));
+        touches.flatten().max().copied()
+    }
+
+    /// Where a subject is one of many, each partition has its own.
+    fn named(&self, subject: Subject) -> (Subject, PartitionId) {
+        (subject, if subject.is_of_partition() { self.shown } else { PartitionId::FIRST })
+    }
+}
+
+/// What came of a world's work: its events, and the places between two handlers.
+#[derive(Clone, Debug)]
+pub struct Recording {
+    /// Shared, not copied, by whoever keeps one.
+    pub events: Vec<Arc<Event>>,
+    /// After so many events a handler had finished; ascending. Only there can a run be forked: a handler is atomic.
+    pub steps: Vec<u32>,
+    /// No further step is begun once there are this many events.
+    pub events_most: usize,
+    /// The world after 0, 1, 2 … times [`SNAPSHOT_EVERY`] events.
+    pub snapshots: Vec<World>,
+}
+
+impl Recording {
+    /// Nothing yet, of a run that ends after about so many events.
+    #[must_use]
+    pub fn at_most(events: usize) -> Self {
+        Recording { events: Vec::new(), steps: Vec::new(), events_most: events, snapshots: Vec::new() }
+    }
+
+    /// Forgets what was recorded so far. Who judges each step as it goes by keeps no history.
+    pub fn forget(&mut self) {
+        self.events.clear();
+        self.steps.clear();
+        self.snapshots.clear();
+    }
+}
+
+/// A world at work: handlers read the world and emit events, each of which changes it at once.
+pub(crate) struct Acting<'a> {
+    pub(crate) world: &'a mut World,
+    recording: &'a mut Recording,
+    /// What the next event is set off by.
+    trigger: Option<EventId>,
+}
+
+impl<'a> Acting<'a> {
+    pub(crate) fn new(world: &'a mut World, recording: &'a mut Recording) -> Self {
+        Acting { world, recording, trigger: None }
+    }
+
+    /// Makes it happen: the event gets its causes, is kept, and changes the world.
+    fn emit(&mut self, kind: EventKind) -> EventId {
+        let id = EventId(self.world.history.next_event);
+        // Ascending, each once: what set the event off is said apart.
+        let mut rests_on: Vec<EventId> = Vec::new();
+        let has_causes = !self.world.history.skips_causes;
+        let decided_by = if has_causes { kind.decided_by() } else { Vec::new() };
+        for cause in decided_by.into_iter().filter_map(|subject| self.world.last_touch(subject)) {
+            if let (Err(place), false) = (rests_on.binary_search(&cause), Some(cause) == self.trigger) {
+                rests_on.insert(place, cause);
+            }
+        }
+        let partition = (!self.world.others.is_empty()).then_some(self.world.shown);
+        let event = Event { id, tick: self.world.tick, partition, kind, trigger: self.trigger, rests_on };
+        self.world.apply_event(&event);
+        self.recording.events.push(Arc::new(event));
+        if has_causes && self.recording.events.len().is_multiple_of(SNAPSHOT_EVERY) {
+            self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
+        }
+        id
+    }
+
+    /// Acts on another partition, then goes on with this one.
+    fn on<T>(&mut self, partition: PartitionId, act: impl FnOnce(&mut Self) -> T) -> T {
+        let shown = self.world.turn_to(partition);
+        let done = act(self);
+        self.world.turn_to(shown);
+        done
+    }
+
+    /// Acts on each partition.
+    fn on_each(&mut self, mut act: impl FnMut(&mut Self)) {
+        let (trigger, shown) = (self.trigger, self.world.shown);
+        for partition in self.world.partitions() {
+            self.trigger = trigger;
+            self.world.turn_to(partition);
+            act(self);
+        }
+        self.world.turn_to(shown);
+    }
+
+    /// Emits, and makes the new event the trigger of what follows.
+    fn emit_then(&mut self, kind: EventKind) {
+        self.trigger = Some(self.emit(kind));
+    }
+
+    /// A handler has finished.
+    fn end_step(&mut self) {
+        let events = u32::try_from(self.recording.events.len()).unwrap_or(u32::MAX);
+        if self.recording.steps.last() != Some(&events) {
+            self.recording.steps.push(events);
+        }
+        self.trigger = None;
+    }
+
+    fn is_full(&self) -> bool {
+        self.recording.events.len() >= self.recording.events_most
+    }
+}

@@ -1,0 +1,343 @@
+//! A world as a frame.
+
+use super::links::wires;
+use super::standing::Current;
+use super::{
+    Actor, BatchSpan, Cell, CellKind, CellState, EpochBand, FlyingMessage, Frame, PendingRecord, ReaderMark,
+    ReaderMarkKind, ReplicaRole, SegmentBorder, TableView, Tape, TapeId, Terms,
+};
+use super::{compaction, metadata, transactions};
+use super::{groups, lanes};
+use crate::bytes::Record;
+use crate::command::Schedule;
+use crate::event::PendingSend;
+use crate::format::readable;
+use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, RecordId, TopicName};
+use crate::records::OffsetCommit;
+use crate::words;
+use crate::world::{
+    Body, Broker, Consumer, Controller, Message, OnTheWay, Process, Producer, Queue, Role, StoredBatch, World,
+};
+
+/// The offsets that a frame shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Window {
+    pub from: Offset,
+    /// The first offset not shown.
+    pub to: Offset,
+}
+
+impl Window {
+    /// Everything; for small worlds.
+    pub const ALL: Window = Window { from: Offset(0), to: Offset(i64::MAX) };
+
+    fn shows(self, batch: &StoredBatch) -> bool {
+        batch.last_offset() >= self.from && batch.base_offset() < self.to
+    }
+}
+
+/// The frame of this world. Costs what is inside the window, not what is in the logs.
+#[must_use]
+pub fn of_world(world: &World, window: Window) -> Frame {
+    if world.partitions().len() == 1 {
+        return replicas(world, window);
+    }
+    if let Some(frame) = groups::frame(world) {
+        return frame;
+    }
+    let tapes = lanes::tapes(world, window);
+    let messages = travels(world).into_iter().flat_map(|travel| lanes::flying(world, &tapes, travel)).collect();
+    Frame {
+        tick: world.tick,
+        tapes,
+        groups: Vec::new(),
+        actors: actors(world),
+        wires: Vec::new(),
+        metadata: metadata::view(world),
+        topic: None,
+        messages,
+        caption: match world.partitions_of_users().len() {
+            1 => words::caption(world),
+            _ => words::caption_of_partitions(world),
+        },
+        ruler: None,
+    }
+}
+
+/// One partition of several, with the logs of all its replicas.
+#[must_use]
+pub fn of_partition(world: &World, partition: PartitionId, window: Window) -> Frame {
+    replicas(&world.showing(partition), window)
+}
+
+/// The logs of the partition that the world shows.
+fn replicas(world: &World, window: Window) -> Frame {
+    let current = Current::of(world);
+    let tapes: Vec<Tape> = world.brokers.values().map(|broker| tape(world, broker, &current, window)).collect();
+    let differs = world.brokers.keys().zip(&tapes).find_map(|(id, tape)| Some((*id, tape.parts_at?)));
+    let caption = differs.map_or_else(|| words::caption(world), |(id, at)| words::differs_caption(id, at));
+    Frame {
+        tick: world.tick,
+        tapes,
+        groups: Vec::new(),
+        actors: actors(world),
+        wires: wires(world),
+        metadata: metadata::view(world),
+        topic: current.topic(),
+        messages: travels(world).into_iter().filter_map(|travel| about_shown(world, travel)).collect(),
+        caption,
+        ruler: None,
+    }
+}
+
+fn actors(world: &World) -> Vec<Actor> {
+    let clients = clients(world, world.consumers.values());
+    clients.into_iter().chain(world.controllers.values().map(controller)).collect()
+}
+
+/// All producers, and these consumers.
+pub(super) fn clients<'a>(world: &World, consumers: impl Iterator<Item = &'a Consumer>) -> Vec<Actor> {
+    let producers = world.producers.values().map(|producer| writer(world, producer));
+    producers.chain(consumers.map(|consumer| reader(world, consumer))).collect()
+}
+
+/// In order of departure; what leaves together is in order of its id, as it is kept.
+pub(super) fn travels(world: &World) -> Vec<&OnTheWay> {
+    let mut travels: Vec<&OnTheWay> = Vec::new();
+    for travel in world.network.on_the_way.values() {
+        travels.insert(travels.partition_point(|other| other.sent <= travel.sent), travel);
+    }
+    travels
+}
+
+/// What a message says of the partition that the world shows, if it says anything of it.
+fn about_shown(world: &World, travel: &OnTheWay) -> Option<FlyingMessage> {
+    let whole = flying(world, travel);
+    if world.partitions().len() == 1 || travel.message.id.kind.is_of_metadata() {
+        return Some(whole);
+    }
+    let (_, body) = travel.message.parts().find(|(partition, _)| *partition == world.shown())?;
+    let (label, records) = (words::label(body), carried(body));
+    Some(FlyingMessage { label, records, routine: travel.message.routine || words::says_nothing_new(body), ..whole })
+}
+
+/// The same as a stage shows it, whole: a record is only lost once somebody leads without it. Of several partitions one
+/// may be unfolded: then its replicas are shown instead.
+#[must_use]
+pub fn on_stage(world: &World, unfolded: Option<PartitionId>) -> Frame {
+    let unfolded = unfolded.filter(|partition| world.partitions().contains(partition));
+    let mut frame = match unfolded {
+        Some(partition) => of_partition(world, partition, Window::ALL),
+        None => of_world(world, Window::ALL),
+    };
+    for tape in frame.tapes.iter_mut().filter(|tape| tape.role != ReplicaRole::Leader) {
+        tape.cells.retain(|cell| cell.state != CellState::Lost);
+    }
+    frame
+}
+
+pub(super) fn tape(world: &World, broker: &Broker, current: &Current<'_>, window: Window) -> Tape {
+    let shown = || broker.log.batches_from(window.from).take_while(|batch| window.shows(batch));
+    let transactions = transactions::Seen::of(world, broker);
+    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(batch, broker)));
+    let leads = matches!(broker.role, Role::Leader(_));
+    let standing = current.standing(broker);
+    let reference = current.reference();
+    let is_reference = reference.is_some_and(|other| other.id == broker.id);
+    let mut cells: Vec<Cell> = cells.filter(|cell| cell.offset >= window.from && cell.offset < window.to).collect();
+    compaction::fill_gaps(world, broker, &mut cells, window);
+    if is_reference {
+        cells.extend(lost(world, broker).into_iter().filter(|cell| cell.offset < window.to));
+    }
+    Tape {
+        id: TapeId::Broker(broker.id),
+        role: if leads { ReplicaRole::Leader } else { ReplicaRole::Follower },
+        in_sync: standing.membership.is_in(),
+        led_by: None,
+        standing: Some(standing),
+        parts_at: reference.and_then(|other| broker.log.parts_at(&other.log, window.from)),
+        cells,
+        batches: shown().map(|batch| span(batch)).collect(),
+        segments: broker.log.segments.iter().map(|segment| border(segment.base)).collect(),
+        epochs: epochs(shown().map(AsRef::as_ref)),
+        log_start: broker.log.log_start,
+        high_watermark: broker.high_watermark,
+        last_stable: transactions.last_stable(broker),
+        log_end: broker.log.log_end(),
+        compaction: compaction::view(world, broker, window),
+        marks: reader_marks(world, broker.id, reference.map(|other| other.id)),
+        terms: Terms::ALL,
+    }
+}
+
+/// Acknowledged records that would stand where this log, the leader's, has ended: they are gone.
+fn lost(world: &World, leader: &Broker) -> Vec<Cell> {
+    let mut lost: Vec<Cell> = Vec::new();
+    for (record, offset) in world.ledger.acknowledged.iter().filter(|(_, offset)| **offset >= leader.log.log_end()) {
+        let place = lost.partition_point(|cell| cell.offset < *offset);
+        // Of two that were promised the same offset one is enough to see that it is lost.
+        if lost.get(place).is_none_or(|cell| cell.offset != *offset) {
+            let (kind, state) = (CellKind::Record, CellState::Lost);
+            lost.insert(place, Cell { offset: *offset, kind, state, record: Some(*record), key: None, value: None });
+        }
+    }
+    lost
+}
+
+fn border(base: Offset) -> SegmentBorder {
+    SegmentBorder { base, file_name: format!("{base:020}.log") }
+}
+
+fn span(batch: &StoredBatch) -> BatchSpan {
+    let size_bytes = u32::try_from(batch.batch.encoded_len()).unwrap_or(u32::MAX);
+    BatchSpan { base: batch.base_offset(), last: batch.last_offset(), size_bytes }
+}
+
+fn cells(batch: &StoredBatch, broker: &Broker) -> impl Iterator<Item = Cell> {
+    batch.batch.records.iter().zip(&batch.names).map(|(record, name)| cell(record, *name, broker))
+}
+
+fn cell(record: &Record, name: RecordId, broker: &Broker) -> Cell {
+    let is_down = matches!(broker.process, Process::Down { .. });
+    let tombstone = record.key.is_some() && record.value.is_none();
+    Cell {
+        offset: record.offset,
+        kind: if tombstone { CellKind::Tombstone } else { CellKind::Record },
+        state: match record.offset {
+            offset if offset < broker.log.log_start => CellState::BelowLogStart,
+            // What a broker that is down has saved of its mark says nothing of these.
+            offset if offset < broker.high_watermark || is_down => CellState::Committed,
+            _ => CellState::NotCommitted,
+        },
+        record: Some(name),
+        key: texts(record).0,
+        value: texts(record).1,
+    }
+}
+
+/// Key and value; of a committed offset whose it is, and what it says.
+fn texts(record: &Record) -> (Option<String>, Option<String>) {
+    let (key, value) = (record.key.as_deref(), record.value.as_deref());
+    if let Some(texts) = transactions::texts(key, value) {
+        return texts;
+    }
+    let Some((group, topic, partition)) = key.and_then(OffsetCommit::read_key) else {
+        return (key.map(readable), value.map(readable));
+    };
+    let whose = match topic == TopicName::FIRST.as_str() {
+        true => format!("{group}/{partition}"),
+        false => format!("{group}/{topic}-{partition}"),
+    };
+    let commit = key.zip(value).and_then(|(key, value)| OffsetCommit::read(key, value));
+    (Some(whose), commit.map(|commit| commit.offset.to_string()))
+}
+
+fn epochs<'a>(batches: impl Iterator<Item = &'a StoredBatch>) -> Vec<EpochBand> {
+    let mut bands: Vec<EpochBand> = Vec::new();
+    for batch in batches {
+        if bands.last().is_none_or(|band| band.epoch != batch.leader_epoch()) {
+            bands.push(EpochBand { epoch: batch.leader_epoch(), start: batch.base_offset() });
+        }
+    }
+    bands
+}
+
+/// The consumers that read from this broker, or take nobody for the leader while this one is held to be it.
+fn reader_marks(world: &World, broker: BrokerId, reference: Option<BrokerId>) -> Vec<ReaderMark> {
+    let mut marks = Vec::new();
+    for consumer in world.consumers.values() {
+        let reads_from = consumer.leader.leader.or(reference);
+        if reads_from != Some(broker) {
+            continue;
+        }
+        let mark = |kind, offset| ReaderMark { consumer: consumer.id, kind, offset };
+        marks.push(mark(ReaderMarkKind::Position, consumer.position));
+        if let Some(offset) = world.committed(consumer.id) {
+            marks.push(mark(ReaderMarkKind::Committed, offset));
+        }
+    }
+    marks
+}
+
+fn writer(world: &World, producer: &Producer) -> Actor {
+    Actor {
+        id: Endpoint::Producer(producer.id),
+        lines: words::producer_lines(world, producer),
+        pending: world.queues(producer.id).flat_map(Queue::open_batches).flat_map(pending).collect(),
+        table: None,
+    }
+}
+
+fn reader(world: &World, consumer: &Consumer) -> Actor {
+    let rows = || consumer.table.iter().map(|(key, row)| (key.clone(), *row)).collect();
+    Actor {
+        id: Endpoint::Consumer(consumer.id),
+        lines: words::consumer_lines(world, consumer),
+        pending: Vec::new(),
+        table: consumer.settings.program.map(|program| TableView {
+            program,
+            rows: rows(),
+            folded: consumer.folded.clone(),
+        }),
+    }
+}
+
+fn controller(controller: &Controller) -> Actor {
+    let id = Endpoint::Controller(controller.id);
+    Actor { id, lines: words::controller_lines(controller), pending: Vec::new(), table: None }
+}
+
+fn pending(batch: &[PendingSend]) -> impl Iterator<Item = PendingRecord> {
+    batch.iter().enumerate().map(|(place, send)| PendingRecord {
+        record: send.name,
+        key: send.key.clone(),
+        value: send.value.clone(),
+        begins_batch: place == 0,
+    })
+}
+
+pub(super) fn flying(world: &World, travel: &OnTheWay) -> FlyingMessage {
+    let message = &travel.message;
+    let moves = world.schedule == Schedule::Automatic && !world.network.held.contains_key(&message.link());
+    FlyingMessage {
+        id: message.id,
+        lane: None,
+        label: words::message_label(message),
+        sent: travel.sent,
+        due: moves.then_some(travel.due),
+        routine: message.is_quiet() && !will_find_records(world, message),
+        records: carried(&message.body),
+    }
+}
+
+/// Whether it is a fetch for records that its broker already has. That is news, however often it was asked before.
+fn will_find_records(world: &World, message: &Message) -> bool {
+    let (Body::Fetch { offset, .. }, Endpoint::Broker(to)) = (&message.body, message.id.to) else { return false };
+    let leader = world.leading(to).map(|(leader, _)| leader);
+    leader.is_some_and(|leader| match message.id.from {
+        Endpoint::Broker(_) => *offset < leader.log.log_end(),
+        _ => *offset < leader.high_watermark,
+    })
+}
+
+/// The records that a message carries.
+pub(super) fn carried(body: &Body) -> Vec<PendingRecord> {
+    let of_batch = |batch: &StoredBatch| -> Vec<PendingRecord> {
+        let records = batch.batch.records.iter().zip(&batch.names).enumerate();
+        let named = |(place, (record, name)): (usize, (&Record, &RecordId))| PendingRecord {
+            begins_batch: place == 0,
+            record: *name,
+            key: record.key.as_deref().map(readable),
+            value: record.value.as_deref().map(readable),
+        };
+        records.map(named).collect()
+    };
+    match body {
+        Body::Parts(parts) => parts.iter().flat_map(|part| carried(&part.body)).collect(),
+        Body::Produce { batch, .. } => of_batch(batch),
+        Body::FetchResponse { answer: Ok(fetched), .. } => {
+            fetched.batches.iter().flat_map(|batch| of_batch(batch)).collect()
+        }
+        _ => Vec::new(),
+    }
+}

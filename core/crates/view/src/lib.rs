@@ -1,0 +1,14 @@
+//! Read-only views of a simulated Kafka cluster: frames, English text, explanations, goals, metrics and links.
+//!
+//! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
+
+pub mod explain;
+pub mod frame;
+pub mod goal;
+#[cfg(feature = "link")]
+pub mod link;
+pub mod metrics;
+pub mod words;
+
+use kafka_lab_model::{bytes, format, ids, pairs, records, rules};
+use kafka_lab_sim::{command, event, fingerprint, groups, pipeline, state, timeline, transactions, world};
