@@ -2,86 +2,21 @@
 //!
 //! The world calls them, the checker calls them, and the page prints them with the line that just ran
 //! marked. A rule returns a decision enum; the line that makes the variant is the line that decided.
+//!
+//! The files are grouped by subject, but their public paths are flat: `rules::isr`.
 
-pub mod acknowledge;
-pub mod alter_partition;
-pub mod alter_partition_check;
-pub mod append;
-pub mod append_check;
-pub mod batch_retention;
-pub mod begin_to_follow;
-pub mod broker_registration;
-pub mod broker_session;
-pub mod broker_state;
-pub mod cleanable_offsets;
-pub mod cleaned_transactions;
-pub mod commit_rule;
-pub mod controller_contact;
-pub mod dirtiest_log;
-pub mod election;
-pub mod eligible_leader_replicas;
-pub mod end_txn_marker;
-pub mod epoch_cache;
-pub mod fences;
-pub mod fencing;
-pub mod fetch_answer;
-pub mod fetch_divergence;
-pub mod fetch_error;
-pub mod fetch_size;
-pub mod fold;
-pub mod high_watermark;
-pub mod in_flight;
-pub mod isr;
-pub mod last_stable_offset;
-pub mod latest_offset;
-pub mod librdkafka_partition;
-pub mod linger;
-pub mod list_offsets;
-pub mod log_start;
-pub mod min_isr;
-pub mod offset_expiry;
-pub mod offset_for_leader_epoch;
-pub mod out_of_range;
-pub mod partition;
-pub mod partition_change;
-pub mod partition_fetch;
-pub mod partition_for_group;
-pub mod partition_for_key;
-pub mod produce_retry;
-pub mod producer_append;
-pub mod producer_entry;
-pub mod producer_expiry;
-pub mod producer_sequences;
-pub mod producer_snapshot;
-pub mod producer_state;
-pub mod quorum_election;
-pub mod quorum_fetch;
-pub mod quorum_high_watermark;
-pub mod quorum_resignation;
-pub mod quorum_role;
-#[cfg(test)]
-mod quorum_story;
-pub mod quorum_timer;
-pub mod quorum_vote;
-pub mod quorum_voter;
-pub mod quorum_voting;
-pub mod read;
-pub mod reassignment;
-pub mod reconnect;
-pub mod record_retention;
-pub mod regular_check;
-pub mod replica;
-pub mod replica_placement;
-pub mod retention;
-pub mod roll;
-pub mod segment_groups;
-pub mod sticky_partition;
-pub mod storage;
+mod consumer;
+mod controller;
+mod log;
+mod producer;
+mod quorum;
+mod replication;
 #[cfg(test)]
 mod testing;
-pub mod transaction_checks;
-pub mod truncate;
-pub mod truncation;
-pub mod truncation_rule;
-pub mod unasked_election;
-pub mod verification;
+
+pub use consumer::*;
+pub use controller::*;
+pub use log::*;
+pub use producer::*;
+pub use quorum::*;
+pub use replication::*;

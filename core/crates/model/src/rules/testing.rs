@@ -1,9 +1,9 @@
 //! What the tests of several rules begin with.
 
-use super::election::Registration;
-use super::epoch_cache::EpochEntry;
-use super::producer_entry::ProducerBatch;
-use super::producer_state::{Content, LoggedBatch, ProducerState};
+use super::controller::election::Registration;
+use super::producer::producer_entry::ProducerBatch;
+use super::producer::producer_state::{Content, LoggedBatch, ProducerState};
+use super::replication::epoch_cache::EpochEntry;
 use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, ProducerEpoch, ProducerId};
 
 /// How long a producer is remembered, by default.

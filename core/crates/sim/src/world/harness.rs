@@ -3,7 +3,7 @@
 //!
 //! Nothing is decided here. Each function calls one handler, and reads the outcome from its events.
 
-use super::leader::FetchAsked;
+use super::broker::leader::FetchAsked;
 use super::{Acting, Body, Broker, ErrorCode, Fetched, Recording, Replica, StoredBatch, World};
 use crate::command::{Acks, Command, Script};
 use crate::event::EventKind;
@@ -17,7 +17,7 @@ use crate::state::{InTransaction, Produced, TxnOffsets};
 use crate::transactions::{TransactionAnswer, TransactionRequest, TxnMarker};
 use std::sync::Arc;
 
-pub use super::transaction_leader::MarkerRefused;
+pub use super::broker::transaction_leader::MarkerRefused;
 
 const BROKER: BrokerId = BrokerId(1);
 /// The sender of requests. No world of a harness has this producer, so nobody reacts to the replies.

@@ -8,45 +8,20 @@
 //!
 //! A world changes in one place only, [`World::apply_event`]; handlers read it and emit events.
 
-mod accumulator;
 mod acting;
 mod apply;
-mod changes;
-mod check;
-mod cleaning;
-mod clients;
+mod broker;
+mod consumer;
 mod controller;
-mod coordinator;
 mod due;
-mod epoch_end;
 mod faults;
-mod follower;
 #[doc(hidden)]
 pub mod harness;
 mod hash;
-mod leader;
-mod machines;
-mod members;
-mod offsets;
-mod partitioner;
-mod parts;
-mod producers;
-mod quorum;
-mod readers;
-mod requests;
-mod retention;
-mod roles;
-mod sending;
-mod session;
-mod topics;
-mod transacting;
-mod transaction_leader;
-mod transactions;
-mod transit;
+mod invariants;
+mod network;
+mod producer;
 mod turning;
-mod watch;
-mod watch_groups;
-mod who_leads;
 
 pub use crate::command::TopicSettings;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};
@@ -57,12 +32,12 @@ pub use crate::state::{
     Premise, Premises, Process, Producer, Queue, QuorumFetched, QuorumRefusal, RegisteredBroker, Replica, ReplicaLog,
     Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, Waiting, Wants, Written,
 };
-pub use check::{Property, Violation};
-pub use cleaning::CLEANING_MS;
-pub use offsets::OFFSETS_COMMIT_TIMEOUT_MS;
-pub use producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
-pub use readers::Turn;
-pub use watch::Watch;
+pub use broker::cleaning::CLEANING_MS;
+pub use consumer::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
+pub use consumer::readers::Turn;
+pub use invariants::check::{Property, Violation};
+pub use invariants::watch::Watch;
+pub use producer::producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
 
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
@@ -122,7 +97,7 @@ struct History {
     skips_causes: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.
     touched: RedBlackTreeMapSync<(Subject, PartitionId), EventId>,
-    readers: readers::Readers,
+    readers: consumer::readers::Readers,
 }
 
 impl World {

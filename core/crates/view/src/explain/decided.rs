@@ -28,7 +28,7 @@ use std::sync::Arc;
 /// A rule's decision, by the names that they have in the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decided {
-    /// The function, below `core/src/rules`.
+    /// The function, as a path within `rules`.
     pub rule: &'static str,
     /// The variant of its decision; of a struct, the struct's name. Empty where it is a plain value.
     pub variant: String,

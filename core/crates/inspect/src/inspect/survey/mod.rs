@@ -3,12 +3,6 @@
 
 mod told;
 
-#[cfg(feature = "codecs")]
-mod brokers_files;
-#[cfg(feature = "codecs")]
-mod reading;
 mod text;
 
-#[cfg(feature = "codecs")]
-pub use reading::Survey;
 pub use told::{DataFolder, Owner, PartitionTold};

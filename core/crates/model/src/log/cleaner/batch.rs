@@ -65,8 +65,13 @@ fn packed(batch: &RecordBatch) -> Result<Vec<u8>, Problem> {
     batch.encode_packed().map_err(|fault| Problem::new(crate::bytes::HEADER_BYTES, fault))
 }
 
-/// Without the codecs, a compressed batch has not been read in the first place.
+/// Without the codecs, only a batch that needs no compression can be written.
 #[cfg(not(feature = "codecs"))]
 fn packed(batch: &RecordBatch) -> Result<Vec<u8>, Problem> {
+    use crate::bytes::{Compression, Fault, HEADER_BYTES};
+    let compression = batch.attributes.compression().map_err(|fault| Problem::new(HEADER_BYTES, fault))?;
+    if compression != Compression::None && !batch.records.is_empty() {
+        return Err(Problem::new(HEADER_BYTES, Fault::CodecLeftOut { compression }));
+    }
     Ok(batch.encode())
 }

@@ -1,0 +1,602 @@
+//! What the leader does with a request. Each handler is atomic: nothing happens in between.
+//!
+//! What it decides is in the rules, [`Partition`] first of all: a handler asks it what comes of the request, and tells
+//! the difference as events.
+
+use super::transaction_leader::First;
+use crate::command::Acks;
+use crate::event::EventKind;
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId};
+use crate::pairs::map_of;
+use crate::rules::acknowledge::{Answer, LateAnswer, answer_waiting, may_acknowledge};
+use crate::rules::fencing::{Fencing, check_leader_epoch};
+use crate::rules::fetch_answer::{FetchAnswer, FetchRequest, FetchedLog, Reader, fetch_answer};
+use crate::rules::high_watermark::Advance;
+use crate::rules::isr::BrokerFacts;
+use crate::rules::last_stable_offset::AbortedTxn;
+use crate::rules::partition::Partition;
+use crate::rules::partition_fetch::{FetchOutcome, FollowerFetch};
+use crate::rules::producer_append::Verdict;
+use crate::state::Produced;
+use crate::transactions::MarkerError;
+use crate::world::producer::producers::refusal_of;
+use crate::world::{
+    Acting, Body, Broker, ErrorCode, FETCH_WAIT_MS, Fetched, Leading, Part, PartitionState, Role, World,
+};
+use crate::world::{StoredBatch, Waiting, Wants};
+use std::sync::Arc;
+
+/// A fetch, without who sent it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::world) struct FetchAsked {
+    pub offset: Offset,
+    pub leader_epoch: Option<LeaderEpoch>,
+    pub last_fetched: Option<LeaderEpoch>,
+    pub broker_epoch: i64,
+    pub most_records: u32,
+}
+
+impl FetchAsked {
+    pub(in crate::world) fn of(body: &Body) -> Option<FetchAsked> {
+        let Body::Fetch { offset, leader_epoch, last_fetched, broker_epoch, most_records } = *body else { return None };
+        Some(FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records })
+    }
+}
+
+/// What a fetch comes to, before it is told to anybody.
+enum Judged {
+    Refused(ErrorCode),
+    /// The logs part there.
+    Diverging(LeaderEpoch, Offset),
+    /// With what was aborted of them, for a reader of committed records.
+    Records(Vec<Arc<StoredBatch>>, Vec<AbortedTxn>),
+    NothingYet,
+}
+
+impl World {
+    /// The broker, and what it keeps as a leader, if it takes itself for one.
+    #[must_use]
+    pub fn leading(&self, id: BrokerId) -> Option<(&Broker, &Leading)> {
+        let broker = self.brokers.get(&id)?;
+        match &broker.role {
+            Role::Leader(leading) => Some((broker, leading)),
+            Role::Follower(_) | Role::None => None,
+        }
+    }
+
+    /// What a broker's own clock shows.
+    pub(in crate::world) fn now_at(&self, broker: &Broker) -> i64 {
+        self.tick.0.saturating_add(broker.clock_ahead_ms)
+    }
+
+    /// The partition as its leader knows it, for the rules.
+    #[must_use]
+    pub fn partition_at(&self, leader: &Broker, leading: &Leading) -> Partition {
+        let facts = leader.image.brokers.iter().map(|(id, registered)| {
+            let facts = BrokerFacts {
+                fenced: registered.fenced,
+                shutting_down: registered.shutting_down,
+                epoch: registered.epoch,
+            };
+            (*id, facts)
+        });
+        Partition {
+            followers: leading.followers.clone(),
+            brokers: map_of(facts),
+            isr: leading.isr,
+            log_end: leader.log.log_end(),
+            high_watermark: leader.high_watermark,
+            leader_epoch: leading.epoch,
+            partition_epoch: leading.partition_epoch,
+            epoch_start: leading.epoch_start,
+            min_in_sync: leader.image.min_in_sync(),
+            lag_max_ms: i64::from(self.topic.lag_max_ms),
+            commit_rule: self.topic.commit_rule,
+        }
+    }
+
+    /// The rule of the high watermark, asked with what this leader knows.
+    #[must_use]
+    pub fn decide_high_watermark(&self, leader: &Broker, leading: &Leading) -> Advance {
+        self.partition_at(leader, leading).decide_high_watermark(self.now_at(leader))
+    }
+
+    /// The log ends of the replicas that the mark waits for, the leader's own first.
+    fn ends_that_count(&self, leader: &Broker, leading: &Leading) -> Vec<(BrokerId, Offset)> {
+        let partition = self.partition_at(leader, leading);
+        let known = partition.known_replicas(self.now_at(leader));
+        let followers = known.filter(|replica| replica.counts);
+        let ends = followers.filter_map(|replica| Some((replica.broker, replica.log_end?)));
+        [(leader.id, leader.log.log_end())].into_iter().chain(ends).collect()
+    }
+
+    /// What a fetch comes to, and what is read.
+    fn judge_fetch(&self, leader: &Broker, leading: &Leading, from: Endpoint, asked: FetchAsked) -> Judged {
+        let reader = match from {
+            Endpoint::Broker(follower) => Reader::Follower {
+                is_replica: leading.followers.contains_key(&follower),
+                broker_epoch: asked.broker_epoch,
+                alive_epoch: leader.image.brokers.get(&follower).filter(|known| !known.fenced).map(|known| known.epoch),
+            },
+            Endpoint::Consumer(consumer) if self.reads_committed(consumer) => Reader::ReadCommitted,
+            _ => Reader::ReadUncommitted,
+        };
+        let FetchAsked { offset, leader_epoch, last_fetched, most_records, .. } = asked;
+        let log = FetchedLog {
+            leader_epoch: leading.epoch,
+            epochs: leader.epochs.entries(),
+            log_start: leader.log.log_start,
+            last_stable_offset: leader.last_stable_offset(),
+            high_watermark: leader.high_watermark,
+            log_end: leader.log.log_end(),
+        };
+        match fetch_answer(log, FetchRequest { offset, leader_epoch, last_fetched, reader }) {
+            FetchAnswer::Refused(fencing) => Judged::Refused(error_of(fencing)),
+            FetchAnswer::NotAReplica if leader_epoch.is_some() => Judged::Refused(ErrorCode::UnknownLeaderEpoch),
+            FetchAnswer::NotAReplica | FetchAnswer::StaleBrokerEpoch => Judged::Refused(ErrorCode::NotLeaderOrFollower),
+            FetchAnswer::Diverging { epoch, end } => Judged::Diverging(epoch, end),
+            FetchAnswer::OutOfRange => Judged::Refused(ErrorCode::OffsetOutOfRange),
+            FetchAnswer::NothingYet => Judged::NothingYet,
+            FetchAnswer::Records { from, end } => match leader.log.read(from, end, most_records) {
+                // The mark is inside a batch, and batches are read whole.
+                batches if batches.is_empty() => Judged::NothingYet,
+                batches => {
+                    // Kafka lists them up to its next index entry, which in a short log is the log end
+                    // (`LocalLog.addAbortedTransactions`).
+                    let aborted = (reader == Reader::ReadCommitted).then(|| leader.aborted(from, log.log_end));
+                    Judged::Records(batches, aborted.unwrap_or_default())
+                }
+            },
+        }
+    }
+}
+
+/// A refusal by Kafka's name.
+pub(in crate::world) fn error_of(fencing: Fencing) -> ErrorCode {
+    match fencing {
+        Fencing::UnknownLeaderEpoch => ErrorCode::UnknownLeaderEpoch,
+        Fencing::FencedLeaderEpoch | Fencing::Pass => ErrorCode::FencedLeaderEpoch,
+    }
+}
+
+impl World {
+    /// What a request gets that only a leader answers, at a broker that leads no more or never did. The epochs are
+    /// compared first (`Partition.getLocalLog`); a broker without a replica knows of none.
+    pub(in crate::world) fn refusal(&self, id: BrokerId, known: Option<LeaderEpoch>) -> ErrorCode {
+        let registered = self.brokers.get(&id).map(|broker| &broker.image.partition);
+        let current = registered.filter(|at| at.replicas.contains(&id)).map(|at| at.leader_epoch);
+        match current.map_or(Fencing::Pass, |current| check_leader_epoch(known, current)) {
+            Fencing::Pass => ErrorCode::NotLeaderOrFollower,
+            refused => error_of(refused),
+        }
+    }
+}
+
+impl Acting<'_> {
+    /// A produce request: append, maybe commit, answer now or later.
+    pub(in crate::world) fn produce(&mut self, id: BrokerId, produced: &Produced) {
+        match self.ask_first(id, produced) {
+            First::Append => self.append_and_answer(id, produced, false),
+            First::Waits => {}
+            First::Refuse(error) => self.answer_produce(id, produced.request, produced.acks, Err(error)),
+        }
+    }
+
+    /// `is_guarded`: the transaction's coordinator has agreed, and no marker has arrived since it was asked.
+    pub(in crate::world) fn append_and_answer(&mut self, id: BrokerId, produced: &Produced, is_guarded: bool) {
+        let Produced { request, acks, timeout_ms, .. } = *produced;
+        let checked = produced.offsets.as_deref().map_or(Ok(()), |said| self.check_txn_commit(id, said));
+        match checked.and_then(|()| self.take_guarded_batch(id, &produced.batch, acks, is_guarded)) {
+            Err(error) => self.answer_produce(id, request, acks, Err(error)),
+            Ok((base, answer)) => {
+                match answer {
+                    Answer::Never => {}
+                    Answer::Now | Answer::Committed => self.answer_produce(id, request, acks, Ok(base)),
+                    Answer::WaitFor(mark) => {
+                        self.park(id, request, Wants::HighWatermark { base, mark }, timeout_ms.into());
+                    }
+                }
+                self.serve_waiting_fetches(id);
+            }
+        }
+    }
+
+    /// The same with a batch for each of several partitions. It is answered once there is something to say of all.
+    pub(in crate::world) fn produce_parts(&mut self, id: BrokerId, request: MessageId, parts: &[Part]) {
+        let (mut answers, mut waits, mut written, mut is_held) = (Vec::new(), Vec::new(), Vec::new(), false);
+        for Part { partition, body } in parts {
+            let Some(produced) = self.world.produced(request, body) else { continue };
+            let Produced { batch, acks, timeout_ms, .. } = &produced;
+            let taken = match self.on(*partition, |acting| acting.ask_first(id, &produced)) {
+                First::Append => self.on(*partition, |acting| acting.take_batch(id, batch, *acks)),
+                First::Refuse(error) => Err(error),
+                First::Waits => {
+                    is_held = true;
+                    continue;
+                }
+            };
+            written.extend(taken.is_ok().then_some(*partition));
+            match taken {
+                Ok((_, Answer::Never)) => {}
+                Ok((base, Answer::WaitFor(mark))) => {
+                    waits.push((*partition, Wants::HighWatermark { base, mark }, i64::from(*timeout_ms)));
+                }
+                Ok((base, Answer::Now | Answer::Committed)) => answers.push((*partition, Ok(base))),
+                Err(error) if *acks != Acks::None => answers.push((*partition, Err(error))),
+                Err(_) => {}
+            }
+        }
+        if waits.is_empty() && !is_held {
+            self.send_produce_answers(id, request, answers);
+        } else {
+            for (partition, answer) in answers {
+                self.on(partition, |acting| acting.emit(EventKind::PartAnswered { broker: id, request, answer }));
+            }
+            for (partition, wants, for_ms) in waits {
+                self.on(partition, |acting| acting.park(id, request, wants, for_ms));
+            }
+        }
+        for partition in written {
+            self.on(partition, |acting| acting.serve_waiting_fetches(id));
+        }
+    }
+
+    /// Writes a batch, if this broker leads and may; says where, and when its producer is answered.
+    pub(in crate::world) fn take_batch(
+        &mut self,
+        id: BrokerId,
+        sent: &Arc<StoredBatch>,
+        acks: Acks,
+    ) -> Result<(Offset, Answer), ErrorCode> {
+        self.take_guarded_batch(id, sent, acks, false)
+    }
+
+    fn take_guarded_batch(
+        &mut self,
+        id: BrokerId,
+        sent: &Arc<StoredBatch>,
+        acks: Acks,
+        is_guarded: bool,
+    ) -> Result<(Offset, Answer), ErrorCode> {
+        let (leader, leading) = self.world.leading(id).ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let blind = self.world.in_current_epoch(leader, sent);
+        let sent = blind.as_ref().unwrap_or(sent);
+        let records = i64::try_from(sent.names.len()).unwrap_or(i64::MAX);
+        let before = self.world.partition_at(leader, leading);
+        let mut after = before.clone();
+        let appended = after.append(acks, records, self.world.now_at(leader));
+        let base = appended.map_err(|_| ErrorCode::NotEnoughReplicas)?;
+        let is_compacted = leader.image.log.is_some_and(|settings| settings.cleanup.compacts());
+        if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
+            return Err(ErrorCode::InvalidRecord);
+        }
+        let judged = self.world.judge_producer(leader, sent, is_guarded);
+        if let Verdict::Duplicate(cached) = judged {
+            let answer = may_acknowledge(acks, cached.last_offset, leader.high_watermark);
+            let (base, records) = (cached.first_offset, sent.names.clone());
+            self.emit(EventKind::DuplicateFound { broker: id, records, base });
+            return Ok((base, answer));
+        }
+        refusal_of(judged).map_or(Ok(()), Err)?;
+        let batch = Arc::new(sent.placed(base, leading.epoch));
+        let last = batch.last_offset();
+        self.roll_for(id, &batch);
+        self.emit_then(EventKind::BatchAppended { broker: id, batch });
+        self.settle(id, &before, &after);
+        Ok((base, may_acknowledge(acks, last, after.high_watermark)))
+    }
+
+    /// A fetch, of a follower or a consumer.
+    pub(in crate::world) fn fetch(&mut self, id: BrokerId, request: MessageId, asked: FetchAsked) {
+        match self.take_fetch(id, request, asked) {
+            (answer, true) => self.answer_fetch(id, request, answer),
+            (_, false) => self.park_fetch(id, request, asked),
+        }
+    }
+
+    /// The same for several partitions. It is answered as soon as there is something to say of one.
+    pub(in crate::world) fn fetch_parts(&mut self, id: BrokerId, request: MessageId, parts: &[Part]) {
+        let asked = parts.iter().filter_map(|part| Some((part.partition, FetchAsked::of(&part.body)?)));
+        let asked: Vec<(PartitionId, FetchAsked)> = asked.collect();
+        let mut answers = Vec::new();
+        let mut has_news = false;
+        for (partition, asked) in &asked {
+            let (answer, news) = self.on(*partition, |acting| acting.take_fetch(id, request, *asked));
+            has_news |= news;
+            answers.push((*partition, answer));
+        }
+        if has_news {
+            self.send_fetch_answers(id, request, answers);
+        } else {
+            for (partition, asked) in asked {
+                self.on(partition, |acting| acting.park_fetch(id, request, asked));
+            }
+        }
+    }
+
+    /// What a fetch gets, and whether that is anything yet.
+    ///
+    /// What is read and the mark that is told are those from before the fetch was counted
+    /// (`Partition.fetchRecords` reads first): a follower learns of the mark that its own fetch moved one fetch late.
+    fn take_fetch(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        asked: FetchAsked,
+    ) -> (Result<Fetched, ErrorCode>, bool) {
+        let Some((leader, leading)) = self.world.leading(id) else {
+            return (Err(self.world.refusal(id, asked.leader_epoch)), true);
+        };
+        let judged = self.world.judge_fetch(leader, leading, request.from, asked);
+        let answer = told(leader, &judged);
+        if let (Endpoint::Broker(follower), Judged::Records(..) | Judged::NothingYet) = (request.from, &judged) {
+            let before = self.world.partition_at(leader, leading);
+            let mut after = before.clone();
+            let (broker_epoch, leader_epoch) = (asked.broker_epoch, leading.epoch);
+            let fetch = FollowerFetch { follower, broker_epoch, leader_epoch, offset: asked.offset };
+            if matches!(after.fetch(fetch, self.world.now_at(leader)), FetchOutcome::Read { .. }) {
+                self.settle(id, &before, &after);
+            }
+        }
+        (answer, !matches!(judged, Judged::NothingYet))
+    }
+
+    fn park_fetch(&mut self, id: BrokerId, request: MessageId, asked: FetchAsked) {
+        let FetchAsked { offset, most_records, leader_epoch, last_fetched, .. } = asked;
+        let wants = Wants::Records { offset, most_records, leader_epoch, last_fetched };
+        self.park(id, request, wants, FETCH_WAIT_MS);
+    }
+
+    /// Tells as events how a leader's view of its partition has changed, and serves who waited for it.
+    pub(in crate::world) fn settle(&mut self, id: BrokerId, before: &Partition, after: &Partition) {
+        let arrived = self.trigger;
+        for (follower, known) in &after.followers {
+            let (leader, follower, known) = (id, *follower, *known);
+            match before.followers.get(&follower) {
+                Some(same) if *same == known => {}
+                Some(was) if was.log_end == known.log_end => {
+                    self.emit(EventKind::FollowerSeen { leader, follower, known });
+                }
+                _ => {
+                    let log_end = known.log_end.unwrap_or(Offset::ZERO);
+                    self.emit_then(EventKind::FollowerNoted { leader, follower, log_end, known });
+                }
+            }
+        }
+        let trigger = self.trigger;
+        if let Some(isr) = after.isr.in_flight.filter(|_| before.isr.in_flight.is_none()) {
+            self.emit_then(EventKind::IsrProposed { broker: id, isr });
+            self.ask_for_isr(id);
+            self.trigger = trigger;
+        }
+        self.advance_to(id, after.high_watermark);
+        self.trigger = arrived;
+    }
+
+    /// Moves the high watermark there, if it is not there yet, and serves who waited for it.
+    pub(in crate::world) fn advance_to(&mut self, id: BrokerId, to: Offset) {
+        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let from = leader.high_watermark;
+        if to > from {
+            let ends = self.world.ends_that_count(leader, leading);
+            let before = self.trigger;
+            self.emit_then(EventKind::HighWatermarkAdvanced { broker: id, from, to, ends });
+            self.serve_waiting_produces(id);
+            self.serve_waiting_consumers(id);
+            self.transactions_committed(id, to);
+            self.trigger = before;
+        }
+    }
+
+    pub(in crate::world) fn park(&mut self, broker: BrokerId, request: MessageId, wants: Wants, for_ms: i64) {
+        let until = self.world.tick.plus_ms(for_ms);
+        self.emit(EventKind::RequestParked { broker, waiting: Waiting { request, wants, until } });
+    }
+
+    /// Produces with acks=all whose records are committed now.
+    fn serve_waiting_produces(&mut self, id: BrokerId) {
+        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let (mark, in_sync) = (leader.high_watermark, leading.isr.maximal().len());
+        let min_in_sync = leader.image.min_in_sync();
+        let mut ready = Vec::new();
+        for waiting in &leading.waiting {
+            let Wants::HighWatermark { base, mark: required } = waiting.wants else { continue };
+            match answer_waiting(required, mark, in_sync, min_in_sync) {
+                LateAnswer::Waits => {}
+                LateAnswer::Committed => ready.push((waiting.request, Ok(base))),
+                LateAnswer::NotEnoughReplicasAfterAppend => {
+                    ready.push((waiting.request, Err(ErrorCode::NotEnoughReplicasAfterAppend)));
+                }
+            }
+        }
+        for (request, answer) in ready {
+            self.answer_produce(id, request, Acks::All, answer);
+        }
+    }
+
+    /// Followers' fetches that wait for records, after an append.
+    pub(in crate::world) fn serve_waiting_fetches(&mut self, id: BrokerId) {
+        self.serve_waiting(id, |from| matches!(from, Endpoint::Broker(_)));
+    }
+
+    /// Consumers' fetches that wait for records, after the mark has moved. A follower's fetch stays where it is:
+    /// news of the mark alone does not answer it.
+    fn serve_waiting_consumers(&mut self, id: BrokerId) {
+        self.serve_waiting(id, |from| matches!(from, Endpoint::Consumer(_)));
+    }
+
+    /// Whoever waits since another epoch is refused, whatever else there is for it (`DelayedFetch`, case E).
+    fn serve_waiting(&mut self, id: BrokerId, whose: impl Fn(Endpoint) -> bool) {
+        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let mut ready = Vec::new();
+        for waiting in &leading.waiting {
+            let Some(judged) = self.world.read_again(leader, leading, waiting) else { continue };
+            let is_served = !matches!(judged, Judged::NothingYet) && whose(waiting.request.from);
+            if is_served || matches!(judged, Judged::Refused(_)) {
+                ready.push((waiting.request, told(leader, &judged)));
+            }
+        }
+        for (request, answer) in ready {
+            self.answer_fetch(id, request, answer);
+        }
+    }
+
+    /// A waiting request's time is up: an empty answer, or an error.
+    pub(in crate::world) fn wait_over(&mut self, id: BrokerId, request: MessageId) {
+        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let Some(waiting) = leading.waiting.iter().find(|waiting| waiting.request == request) else { return };
+        match self.world.read_again(leader, leading, waiting) {
+            Some(judged) => {
+                let answer = told(leader, &judged);
+                self.answer_fetch(id, request, answer);
+            }
+            None => {
+                if waiting.wants == Wants::Coordinator {
+                    self.emit(EventKind::BatchReleased { broker: id, request });
+                }
+                self.answer_produce(id, request, Acks::All, Err(ErrorCode::RequestTimedOut));
+            }
+        }
+    }
+
+    /// The leadership ends: whoever waits here is told to look elsewhere. A fetch names the epoch that is over.
+    pub(in crate::world) fn turn_away(&mut self, id: BrokerId) {
+        self.turn_members_away(id);
+        self.turn_producers_away(id);
+        let Some((_, leading)) = self.world.leading(id) else { return };
+        for waiting in leading.waiting.clone() {
+            match waiting.wants {
+                Wants::Records { leader_epoch, .. } => {
+                    self.answer_fetch(id, waiting.request, Err(self.world.refusal(id, leader_epoch)));
+                }
+                Wants::HighWatermark { .. } | Wants::Coordinator => {
+                    self.answer_produce(id, waiting.request, Acks::All, Err(ErrorCode::NotLeaderOrFollower));
+                }
+            }
+        }
+    }
+
+    /// Of a request that has other parts, the answer is kept until the last of them has one.
+    pub(in crate::world) fn answer_produce(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        acks: Acks,
+        answer: Result<Offset, ErrorCode>,
+    ) {
+        if acks == Acks::None {
+            return;
+        }
+        if request.kind == MessageKind::OffsetCommit {
+            return self.offsets_written(id, request, answer);
+        }
+        if request.kind.is_of_group() {
+            return self.group_written(id, request, answer.map(|_| ()));
+        }
+        if request.kind == MessageKind::WriteTxnMarkers {
+            return self.marker_written(id, request, answer.map(|_| ()).map_err(|_| MarkerError::Retriable));
+        }
+        if request.kind == MessageKind::TxnOffsetCommit {
+            let body = Body::TxnOffsetCommitResponse { request, answer: answer.map(|_| ()) };
+            return self.send(id.into(), request.from, body, false);
+        }
+        let shown = self.world.shown();
+        if !self.world.waits_elsewhere(id, request).is_empty() {
+            self.emit(EventKind::PartAnswered { broker: id, request, answer });
+            return;
+        }
+        let known = self.world.brokers.get(&id).map_or(&[][..], |broker| &broker.answered);
+        let of_it = known.iter().filter(|part| part.request == request).map(|part| (part.partition, part.answer));
+        let mut answers: Vec<(PartitionId, Result<Offset, ErrorCode>)> = of_it.collect();
+        answers.insert(answers.partition_point(|(other, _)| *other < shown), (shown, answer));
+        self.send_produce_answers(id, request, answers);
+    }
+
+    fn send_produce_answers(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        answers: Vec<(PartitionId, Result<Offset, ErrorCode>)>,
+    ) {
+        let part = |(partition, answer)| (Part { partition, body: Body::ProduceResponse { request, answer } }, false);
+        self.send_parts(Endpoint::Broker(id), request.from, answers.into_iter().map(part).collect());
+    }
+
+    /// Of a request that has other parts, all are answered with what there is.
+    fn answer_fetch(&mut self, id: BrokerId, request: MessageId, answer: Result<Fetched, ErrorCode>) {
+        let shown = self.world.shown();
+        let mut answers = Vec::new();
+        for partition in self.world.waits_elsewhere(id, request) {
+            let answer = self.on(partition, |acting| acting.world.told_again(id, request));
+            answers.extend(answer.map(|answer| (partition, answer)));
+        }
+        answers.insert(answers.partition_point(|(other, _)| *other < shown), (shown, answer));
+        self.send_fetch_answers(id, request, answers);
+    }
+
+    fn send_fetch_answers(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        answers: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
+    ) {
+        let mut parts = Vec::new();
+        for (partition, answer) in answers {
+            let is_routine = |acting: &mut Self| {
+                answer.as_ref().is_ok_and(|fetched| acting.brings_nothing_new(request.from, fetched))
+            };
+            let routine = self.on(partition, is_routine);
+            parts.push((Part { partition, body: Body::FetchResponse { request, answer } }, routine));
+        }
+        self.send_parts(Endpoint::Broker(id), request.from, parts);
+    }
+
+    fn brings_nothing_new(&self, to: Endpoint, fetched: &Fetched) -> bool {
+        let news_of_the_mark = match to {
+            Endpoint::Broker(id) => {
+                self.world.brokers.get(&id).is_some_and(|broker| broker.high_watermark < fetched.high_watermark)
+            }
+            _ => false,
+        };
+        fetched.batches.is_empty() && fetched.diverging.is_none() && !news_of_the_mark
+    }
+}
+
+impl World {
+    /// Reads for a fetch that waits. None for a produce.
+    fn read_again(&self, leader: &Broker, leading: &Leading, waiting: &Waiting) -> Option<Judged> {
+        let Wants::Records { offset, most_records, leader_epoch, last_fetched } = waiting.wants else { return None };
+        // Its broker epoch was checked when it came.
+        let broker_epoch = i64::MAX;
+        let asked = FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records };
+        Some(self.judge_fetch(leader, leading, waiting.request.from, asked))
+    }
+
+    /// What a waiting fetch would get now.
+    fn told_again(&self, id: BrokerId, request: MessageId) -> Option<Result<Fetched, ErrorCode>> {
+        let (leader, leading) = self.leading(id)?;
+        let waiting = leading.waiting.iter().find(|waiting| waiting.request == request)?;
+        Some(told(leader, &self.read_again(leader, leading, waiting)?))
+    }
+
+    /// The partitions that are not shown and in which a request waits at a broker.
+    fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
+        let waits = |other: &PartitionState| match other.replicas.get(&id).map(|replica| &replica.role) {
+            Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
+            _ => false,
+        };
+        self.others.iter().filter(|(_, other)| waits(other)).map(|(partition, _)| *partition).collect()
+    }
+}
+
+/// What the reader is told, with the marks as they are.
+fn told(leader: &Broker, judged: &Judged) -> Result<Fetched, ErrorCode> {
+    let (batches, aborted, diverging) = match judged {
+        Judged::Refused(error) => return Err(*error),
+        Judged::Diverging(epoch, end) => (Vec::new(), Vec::new(), Some((*epoch, *end))),
+        Judged::Records(batches, aborted) => (batches.clone(), aborted.clone(), None),
+        Judged::NothingYet => (Vec::new(), Vec::new(), None),
+    };
+    let (high_watermark, log_start) = (leader.high_watermark, leader.log.log_start);
+    Ok(Fetched { batches, high_watermark, log_start, diverging, aborted })
+}

@@ -1,0 +1,10 @@
+//! What a broker does as leader and follower, for its logs, and to keep its session.
+
+pub(super) mod cleaning;
+mod epoch_end;
+pub(super) mod follower;
+pub(super) mod leader;
+mod retention;
+mod roles;
+mod session;
+pub(super) mod transaction_leader;

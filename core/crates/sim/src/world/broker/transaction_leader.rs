@@ -1,0 +1,281 @@
+//! What a partition's leader has to do with transactions: it asks the coordinator before the first batch of one, writes
+//! the markers that end them, and knows how far committed reads may go.
+
+use crate::bytes::{ControlRecord, Record, RecordBatch};
+use crate::command::Acks;
+use crate::event::EventKind;
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, MessageId, Offset, ProducerId, ProducerIndex, RecordId, Tick, TopicName,
+    TransactionalId,
+};
+use crate::rules::acknowledge::Answer;
+use crate::rules::end_txn_marker::{MarkerVerdict, check_marker};
+use crate::rules::last_stable_offset::{AbortedTxn, last_stable_offset};
+use crate::rules::producer_append::Origin;
+use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
+use crate::state::{CoordinatedTransaction, HeldBatch, InTransaction, Produced};
+use crate::transactions::{
+    BeforeAppend, MarkerError, TransactionAnswer, TransactionError, TransactionRequest, TransactionSupport,
+    TransactionVersion, TxnMarker, before_append, told_to_producer,
+};
+use crate::world::{Acting, Body, ErrorCode, Replica, Role, StoredBatch, Wants, World};
+use std::sync::Arc;
+
+/// How long a leader of a partition may take to write a marker: the coordinator's `request.timeout.ms`.
+const MARKER_TIMEOUT_MS: i64 = 30_000;
+
+/// Markers are nobody's records.
+const MARKER: RecordId = RecordId { producer: ProducerIndex(0), count: 1 };
+
+/// What a leader does with a batch before it appends it.
+pub(in crate::world) enum First {
+    Append,
+    /// It waits for the transaction's coordinator.
+    Waits,
+    Refuse(ErrorCode),
+}
+
+/// Why a marker was not written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum MarkerRefused {
+    /// It belongs to an older transaction, or comes from an older coordinator.
+    Fenced(MarkerVerdict),
+    /// The broker doesn't lead, or too few replicas are in sync.
+    NotNow,
+}
+
+impl Replica {
+    /// Up to where the fate of every transaction is known.
+    #[must_use]
+    pub fn last_stable_offset(&self) -> Offset {
+        last_stable_offset(self.first_unstable.map(|(first, _)| first), self.high_watermark).offset()
+    }
+
+    /// Keeps a batch while the coordinator is asked, and notes the verification that it waits for.
+    pub(in crate::world) fn hold(&mut self, held: &Arc<HeldBatch>, now_ms: i64) {
+        let Role::Leader(leading) = &mut self.role else { return };
+        leading.held.push(Arc::clone(held));
+        if let Some(LoggedBatch { producer, content: Content::Data(batch), .. }) = held.produced.batch.logged() {
+            let bumps = held.produced.transaction.is_some_and(|transaction| transaction.support.adds_partition());
+            self.producers.begin_verification(producer, batch, bumps, now_ms);
+        }
+    }
+
+    /// If an append has ended this producer's verification, the batches that wait for it can't rely on it any more.
+    pub(in crate::world) fn drop_guards(&mut self, producer: ProducerId) {
+        if let Role::Leader(leading) = &mut self.role
+            && !self.producers.verifications.contains_key(&producer)
+        {
+            let of_producer = leading.held.iter_mut().filter(|held| held.produced.batch.batch.producer_id == producer);
+            of_producer.for_each(|held| Arc::make_mut(held).is_guarded = false);
+        }
+    }
+
+    /// The aborted transactions that reach into these offsets.
+    #[doc(hidden)]
+    pub fn aborted(&self, from: Offset, end: Offset) -> Vec<AbortedTxn> {
+        let mut state = ProducerState::default();
+        let logged = self.log.batches().filter_map(|batch| batch.logged());
+        let rows = logged.filter_map(|batch| state.update(&batch));
+        rows.filter(|row| row.last_offset >= from && row.first_offset < end).collect()
+    }
+
+    /// What a reader of committed records gets to see: all that is decided, and not aborted.
+    #[doc(hidden)]
+    pub fn committed_records(&self) -> impl Iterator<Item = (&Record, RecordId)> {
+        let end = self.last_stable_offset();
+        let aborted = self.aborted(Offset::ZERO, end);
+        let is_seen = move |batch: &&Arc<StoredBatch>| batch.next_offset() <= end && batch.is_for_reader(&aborted);
+        let batches = self.log.batches().filter(is_seen);
+        batches.flat_map(|batch| batch.batch.records.iter().zip(batch.names.iter().copied()))
+    }
+}
+
+impl StoredBatch {
+    /// The control batch that ends a transaction.
+    #[doc(hidden)]
+    pub fn of_marker(marker: TxnMarker, coordinator_epoch: i32, now: Tick) -> StoredBatch {
+        let control = match marker.aborts {
+            true => ControlRecord::Abort { coordinator_epoch },
+            false => ControlRecord::Commit { coordinator_epoch },
+        };
+        let mut batch = RecordBatch::of_records(vec![control.record(Offset::ZERO, now.0)]);
+        batch.attributes = batch.attributes.with_transactional().with_control();
+        (batch.producer_id, batch.producer_epoch) = (marker.producer.id, marker.producer.epoch);
+        StoredBatch { batch, names: vec![MARKER] }
+    }
+
+    /// What a program with this isolation level gets to see.
+    #[doc(hidden)]
+    pub fn is_for_reader(&self, aborted: &[AbortedTxn]) -> bool {
+        let is_in = |row: &AbortedTxn| {
+            row.producer == self.batch.producer_id
+                && row.first_offset <= self.base_offset()
+                && self.last_offset() <= row.last_offset
+        };
+        let attributes = self.batch.attributes;
+        !(attributes.is_control() || attributes.is_transactional() && aborted.iter().any(is_in))
+    }
+}
+
+impl World {
+    #[doc(hidden)]
+    pub fn reads_committed(&self, id: ConsumerIndex) -> bool {
+        self.consumers.get(&id).is_some_and(|consumer| consumer.settings.reads_committed)
+    }
+
+    /// The transactional id whose coordinator has asked for a marker, while it waits for it.
+    fn transaction_of_marker(&self, request: MessageId) -> Option<TransactionalId> {
+        let Endpoint::Broker(coordinator) = request.from else { return None };
+        let waits = |known: &CoordinatedTransaction| known.markers.values().any(|asking| asking.waits_for(request));
+        let known = self.transactions_of(coordinator)?;
+        known.iter().find(|(_, known)| waits(known)).map(|(id, _)| *id)
+    }
+
+    /// Clients are of the same version as their cluster.
+    pub(in crate::world) fn in_transaction(&self, id: TransactionalId) -> InTransaction {
+        let version = if self.topic.transaction_version.supports_epoch_bump() { 12 } else { 11 };
+        InTransaction { id, support: TransactionSupport::of_produce(version) }
+    }
+
+    /// What a `Produce` request asks of a leader.
+    pub(in crate::world) fn produced(&self, request: MessageId, body: &Body) -> Option<Produced> {
+        let Body::Produce { batch, acks, timeout_ms } = body else { return None };
+        let id = match request.from {
+            Endpoint::Producer(producer) => self.producers.get(&producer).and_then(|at| at.settings.transactional_id),
+            _ => None,
+        };
+        let transaction = id.map(|id| self.in_transaction(id));
+        let (batch, acks, timeout_ms) = (Arc::clone(batch), *acks, *timeout_ms);
+        Some(Produced { request, batch, acks, timeout_ms, transaction, offsets: None })
+    }
+}
+
+impl Acting<'_> {
+    /// Whether a transactional batch may be appended to the partition that is shown, or the coordinator is asked first.
+    pub(in crate::world) fn ask_first(&mut self, at: BrokerId, produced: &Produced) -> First {
+        let verifies = self.world.topic.transaction_checks.verifies_partitions;
+        let transaction = produced.transaction.filter(|is| verifies || is.support.adds_partition());
+        let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.world.leading(at)) else {
+            return First::Append;
+        };
+        let batch = self.world.in_current_epoch(leader, &produced.batch).unwrap_or_else(|| Arc::clone(&produced.batch));
+        let data = match batch.logged().map(|logged| logged.content) {
+            Some(Content::Data(data)) if data.transactional => data,
+            _ => return First::Append,
+        };
+        let (producer, partition) = (batch.identity(), self.world.shown());
+        match before_append(leader.producers.producers.get(&producer.id), data) {
+            BeforeAppend::Nothing => return First::Append,
+            BeforeAppend::Refuse => return First::Refuse(ErrorCode::InvalidProducerEpoch),
+            BeforeAppend::AskCoordinator => {}
+        }
+        let home = self.world.partition_of_transaction(id);
+        let Some(coordinator) = home.and_then(|home| self.world.coordinator(home)) else {
+            return First::Refuse(ErrorCode::NotEnoughReplicas);
+        };
+        let held = HeldBatch { produced: Produced { batch, ..produced.clone() }, asked: None, is_guarded: true };
+        let trigger = self.trigger;
+        self.emit_then(EventKind::BatchHeld { broker: at, held: Arc::new(held) });
+        self.park(at, produced.request, Wants::Coordinator, produced.timeout_ms.into());
+        let said = if support.adds_partition() {
+            TransactionRequest::AddPartitions {
+                producer,
+                partitions: [partition].into(),
+                version: TransactionVersion::V2,
+            }
+        } else {
+            TransactionRequest::VerifyPartition { producer, partition }
+        };
+        self.send(at.into(), coordinator.into(), Body::Transaction { id, said: Arc::new(said) }, false);
+        self.trigger = trigger;
+        First::Waits
+    }
+
+    /// The coordinator has answered a leader, or can't: the batch is appended, or refused.
+    pub(in crate::world) fn coordinator_answered(
+        &mut self,
+        at: BrokerId,
+        question: MessageId,
+        answer: TransactionAnswer,
+    ) {
+        let Some((_, leading)) = self.world.leading(at) else { return };
+        let asked = |held: &&Arc<HeldBatch>| held.asked.is_some_and(|asked| asked.request == question);
+        let Some(held) = leading.held.iter().find(asked).cloned() else { return };
+        let Produced { request, acks, transaction: Some(transaction), .. } = held.produced else { return };
+        self.emit_then(EventKind::BatchReleased { broker: at, request });
+        match answer {
+            Ok(_) => self.append_and_answer(at, &held.produced, held.is_guarded),
+            Err(error) => {
+                self.answer_produce(at, request, acks, Err(code_of(told_to_producer(transaction.support, error))));
+            }
+        }
+    }
+
+    /// A coordinator has the end of a transaction written into the partition that is shown.
+    pub(in crate::world) fn marker_asked(
+        &mut self,
+        at: BrokerId,
+        request: MessageId,
+        marker: TxnMarker,
+        coordinator_epoch: i32,
+    ) {
+        match self.take_marker(at, marker, coordinator_epoch) {
+            Ok((base, Answer::WaitFor(mark))) => {
+                self.park(at, request, Wants::HighWatermark { base, mark }, MARKER_TIMEOUT_MS);
+            }
+            Ok(_) => self.marker_written(at, request, Ok(())),
+            Err(MarkerRefused::Fenced(_)) => self.marker_written(at, request, Err(MarkerError::Fenced)),
+            Err(MarkerRefused::NotNow) => self.marker_written(at, request, Err(MarkerError::Retriable)),
+        }
+        self.serve_waiting_fetches(at);
+    }
+
+    /// Writes a marker, if this broker leads and may. Says where, and when the coordinator is answered.
+    pub(in crate::world) fn take_marker(
+        &mut self,
+        at: BrokerId,
+        marker: TxnMarker,
+        coordinator_epoch: i32,
+    ) -> Result<(Offset, Answer), MarkerRefused> {
+        let (leader, _) = self.world.leading(at).ok_or(MarkerRefused::NotNow)?;
+        let entry = leader.producers.producers.get(&marker.producer.id);
+        let (epoch, version) = (marker.producer.epoch, marker.version.level());
+        match check_marker(entry, epoch, coordinator_epoch, version, Origin::Coordinator) {
+            MarkerVerdict::Append => {
+                let batch = StoredBatch::of_marker(marker, coordinator_epoch, self.world.tick);
+                self.take_batch(at, &Arc::new(batch), Acks::All).map_err(|_| MarkerRefused::NotNow)
+            }
+            fenced => Err(MarkerRefused::Fenced(fenced)),
+        }
+    }
+
+    /// The marker is committed, or won't be. With it, the offsets of the transaction count.
+    pub(in crate::world) fn marker_written(
+        &mut self,
+        at: BrokerId,
+        request: MessageId,
+        answer: Result<(), MarkerError>,
+    ) {
+        if answer.is_ok() && self.world.shown().topic == TopicName::OFFSETS {
+            self.offsets_count(at);
+        }
+        let Some(id) = self.world.transaction_of_marker(request) else { return };
+        self.send(at.into(), request.from, Body::WriteTxnMarkersResponse { request, id, answer }, false);
+    }
+}
+
+/// What a producer is told, by its code.
+pub(in crate::world) fn code_of(error: TransactionError) -> ErrorCode {
+    match error {
+        TransactionError::ConcurrentTransactions => ErrorCode::ConcurrentTransactions,
+        TransactionError::CoordinatorNotAvailable | TransactionError::NotEnoughReplicas => ErrorCode::NotEnoughReplicas,
+        TransactionError::InvalidProducerEpoch => ErrorCode::InvalidProducerEpoch,
+        TransactionError::InvalidProducerIdMapping => ErrorCode::InvalidProducerIdMapping,
+        TransactionError::NotCoordinator => ErrorCode::NotCoordinator,
+        TransactionError::ProducerFenced => ErrorCode::ProducerFenced,
+        TransactionError::TransactionAbortable => ErrorCode::TransactionAbortable,
+        _ => ErrorCode::InvalidTxnState,
+    }
+}

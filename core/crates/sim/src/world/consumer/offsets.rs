@@ -1,0 +1,464 @@
+//! Committed offsets as Kafka keeps them: records of `__consumer_offsets`, written by the group's coordinator, which is
+//! the broker that leads the group's partition of it (Kafka: `GroupCoordinatorService`, `OffsetMetadataManager`).
+//!
+//! A cluster has the topic if its script asks for it (`offsets.topic.num.partitions`). Without it a leader keeps the
+//! offsets of its own partition. Who coordinates is looked up without a message.
+
+use super::coordinator::group_named;
+use crate::bytes::{Record, RecordBatch};
+use crate::command::{Acks, Polls};
+use crate::event::EventKind;
+use crate::groups::{Coordinated, GroupTurn, Who};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, Offset, PartitionId, ProducerIndex, RecordId,
+    Tick, TopicName,
+};
+use crate::pairs::{InOrder, insertion_sort_by_key};
+use crate::random::{Purpose, draw};
+use crate::records::OffsetCommit;
+use crate::rules::acknowledge::Answer;
+use crate::rules::offset_expiry::{OffsetOwner, next_expiry_check, offset_expires_at};
+use crate::rules::producer_state::Content;
+use crate::rules::storage::{AfterCommit, after_commit};
+use crate::state::{InTransaction, Produced, TxnOffsets};
+use crate::transactions::{CommittedOffset, GroupOffsets};
+use crate::world::{Acting, Body, Broker, ErrorCode, Part, Process, StoredBatch, World};
+use litemap::LiteMap;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// `offsets.commit.timeout.ms`: so long a commit waits for the other replicas.
+pub const OFFSETS_COMMIT_TIMEOUT_MS: i64 = 5_000;
+
+/// `max.poll.interval.ms`: a member that has not polled for so long is taken out of its group.
+const MAX_POLL_INTERVAL_MS: i64 = 300_000;
+
+/// Whose records a coordinator writes: no producer has this number.
+const COORDINATOR: ProducerIndex = ProducerIndex(0);
+
+impl World {
+    /// The partition of `__consumer_offsets` that has a consumer's offsets, if there is such a topic.
+    #[doc(hidden)]
+    pub fn group_partition(&self, id: ConsumerIndex) -> Option<PartitionId> {
+        self.partition_of_group(self.group_of(id))
+    }
+
+    /// The same of a group.
+    pub(in crate::world) fn partition_of_group(&self, group: GroupId) -> Option<PartitionId> {
+        self.home_in(TopicName::OFFSETS, &group)
+    }
+
+    pub(in crate::world) fn has_offsets_topic(&self) -> bool {
+        self.partitions().iter().any(|partition| partition.topic == TopicName::OFFSETS)
+    }
+
+    /// Whom a consumer sends its commits to; none while nobody leads.
+    pub(in crate::world) fn coordinator(&self, partition: PartitionId) -> Option<BrokerId> {
+        let leading = self.brokers.keys().filter_map(|id| Some((*id, self.leads(*id, partition)?.epoch)));
+        leading.max_by_key(|(_, epoch)| *epoch).map(|(id, _)| id)
+    }
+
+    /// The batch with a record for each partition.
+    fn offset_records(&self, consumer: ConsumerIndex, offsets: &[(PartitionId, Offset)]) -> StoredBatch {
+        self.written(offsets.iter().map(|(partition, offset)| {
+            let commit = self.offset_commit(self.group_of(consumer), *partition, *offset);
+            let epoch = self.place(consumer, *partition).and_then(|place| place.position_epoch);
+            let commit = OffsetCommit { leader_epoch: epoch.map_or(-1, |epoch| epoch.0), ..commit };
+            (commit.key(), Some(commit.value()))
+        }))
+    }
+
+    /// The batch that says that these offsets are gone, and these groups.
+    fn tombstones(&self, whose: &[(GroupId, PartitionId)], deserted: &[(GroupIndex, Arc<Coordinated>)]) -> StoredBatch {
+        let key = |(group, partition): &(GroupId, PartitionId)| {
+            (*group, (self.offset_commit(*group, *partition, Offset::ZERO).key(), None))
+        };
+        let of_group = |(group, was): &(GroupIndex, Arc<Coordinated>)| {
+            let (id, name, ids) = (GroupId::Named(*group), group.to_string(), self.topic_ids());
+            was.tombstones().into_iter().map(move |record| (id, record.to_bytes(&name, &ids)))
+        };
+        let mut records: Vec<_> = whose.iter().map(key).chain(deserted.iter().flat_map(of_group)).collect();
+        insertion_sort_by_key(&mut records, |(group, _)| *group);
+        self.written(records.into_iter().map(|(_, record)| record))
+    }
+
+    /// Groups of a coordinator without a member, and without an offset but these.
+    fn deserted(&self, id: BrokerId, expired: &[(GroupId, PartitionId)]) -> Vec<(GroupIndex, Arc<Coordinated>)> {
+        let has_offset = |group: GroupId| {
+            self.partitions().into_iter().any(|partition| {
+                let committed = match self.others.get(&partition) {
+                    Some(other) => other.committed_at.contains_key(&group),
+                    None => self.topic.committed_at.contains_key(&group),
+                };
+                committed && !expired.contains(&(group, partition))
+            })
+        };
+        let is_left = |(group, coordinated): &(&GroupIndex, &Arc<Coordinated>)| {
+            coordinated.empty_since().is_some() && !has_offset(GroupId::Named(**group))
+        };
+        let groups = self.groups_of(id).into_iter().flat_map(LiteMap::iter).filter(is_left);
+        groups.map(|(group, coordinated)| (*group, Arc::clone(coordinated))).collect()
+    }
+
+    fn offset_commit(&self, group: GroupId, partition: PartitionId, offset: Offset) -> OffsetCommit {
+        OffsetCommit {
+            group: group.to_string(),
+            topic: partition.topic.to_string(),
+            partition: partition.index.into(),
+            offset: offset.0,
+            leader_epoch: -1,
+            metadata: String::new(),
+            committed_ms: self.tick.0,
+            topic_id: Some(self.topic_id(partition.topic)),
+        }
+    }
+
+    /// Keys and values as a coordinator writes them now.
+    pub(in crate::world) fn written(&self, records: impl Iterator<Item = (Vec<u8>, Option<Vec<u8>>)>) -> StoredBatch {
+        let record = |(at, (key, value)): (i64, (Vec<u8>, Option<Vec<u8>>))| {
+            let (key, value) = (Some(key.into()), value.map(Into::into));
+            Record { offset: Offset(at), timestamp_ms: self.tick.0, key, value, headers: Vec::new(), attributes: 0 }
+        };
+        let records: Vec<Record> = (0..).zip(records).map(record).collect();
+        let names = (1..).take(records.len()).map(|count| RecordId { producer: COORDINATOR, count }).collect();
+        StoredBatch { batch: RecordBatch::of_records(records), names }
+    }
+
+    /// Kafka draws it when the topic is created.
+    pub(in crate::world) fn topic_id(&self, topic: TopicName) -> [u8; 16] {
+        let entity = topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+        let half = |count| draw(self.seed, entity, Purpose::TopicId, count, u64::MAX);
+        ((u128::from(half(0)) << 64) | u128::from(half(1))).to_be_bytes()
+    }
+}
+
+impl Acting<'_> {
+    /// A commit has come to the coordinator: it writes a record a partition, and answers once they are committed.
+    pub(in crate::world) fn commit_offsets(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        who: Option<&Who>,
+        offsets: &[(PartitionId, Offset)],
+    ) {
+        let Endpoint::Consumer(consumer) = request.from else { return };
+        let group = self.world.group_of(consumer);
+        let Some(partition) = self.world.partition_of_group(group) else { return };
+        if let (Some(who), GroupId::Named(group)) = (who, group) {
+            for (committed, _) in offsets {
+                if let Err(error) = self.check_commit(id, group, who, *committed) {
+                    return self.offsets_written(id, request, Err(error));
+                }
+            }
+        }
+        let batch = Arc::new(self.world.offset_records(consumer, offsets));
+        self.on(partition, |acting| match acting.take_batch(id, &batch, Acks::All) {
+            Ok((base, Answer::WaitFor(mark))) => {
+                let wants = crate::world::Wants::HighWatermark { base, mark };
+                acting.park(id, request, wants, OFFSETS_COMMIT_TIMEOUT_MS);
+                acting.serve_waiting_fetches(id);
+            }
+            Ok((base, _)) => {
+                acting.offsets_written(id, request, Ok(base));
+                acting.serve_waiting_fetches(id);
+            }
+            Err(error) => acting.offsets_written(id, request, Err(error)),
+        });
+    }
+
+    /// Writes a tombstone for each offset that has expired, and for each group of which nothing is left. Both are
+    /// forgotten.
+    pub(in crate::world) fn expire_offsets(&mut self, id: BrokerId) {
+        let mut expired: Vec<(PartitionId, GroupId, PartitionId, Offset)> = Vec::new();
+        for partition in self.world.partitions() {
+            let world = self.world.showing(partition);
+            for (group, committed) in &world.topic.committed_at {
+                let is_due = world.offset_expires(*group, *committed) == Some((world.tick, id));
+                let home = world.partition_of_group(*group).filter(|_| is_due);
+                let offset = world.topic.committed.get(group).copied();
+                expired.extend(home.zip(offset).map(|(home, offset)| (home, *group, partition, offset)));
+            }
+        }
+        for home in self.world.partitions() {
+            let of_one = || expired.iter().filter(|(of, ..)| *of == home);
+            let whose: Vec<_> = of_one().map(|(_, group, partition, _)| (*group, *partition)).collect();
+            let is_here =
+                |(group, _): &(GroupIndex, _)| self.world.partition_of_group(GroupId::Named(*group)) == Some(home);
+            let deserted: Vec<_> = self.world.deserted(id, &whose).into_iter().filter(is_here).collect();
+            if whose.is_empty() && deserted.is_empty() {
+                continue;
+            }
+            let batch = Arc::new(self.world.tombstones(&whose, &deserted));
+            let written = self.on(home, |acting| {
+                let written = acting.take_batch(id, &batch, Acks::All).is_ok();
+                acting.serve_waiting_fetches(id);
+                written
+            });
+            for (_, group, partition, offset) in of_one().filter(|_| written) {
+                let (group, offset) = (*group, *offset);
+                self.on(*partition, |acting| acting.emit(EventKind::OffsetExpired { broker: id, group, offset }));
+            }
+            for (group, coordinated) in deserted.into_iter().filter(|_| written) {
+                self.emit(EventKind::GroupTurned { broker: id, group, turn: GroupTurn::Deleted, coordinated });
+            }
+        }
+    }
+
+    /// The records at `base` are committed, or won't be.
+    pub(in crate::world) fn offsets_written(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        written: Result<Offset, ErrorCode>,
+    ) {
+        let Endpoint::Consumer(consumer) = request.from else { return };
+        let offsets: Vec<(PartitionId, Offset)> = match written {
+            Ok(base) => self.world.offsets_at(id, base),
+            Err(_) => Vec::new(),
+        };
+        let mut parts = Vec::new();
+        for (partition, offset) in offsets {
+            self.on(partition, |acting| acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset }));
+            parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Ok(offset) } }, false));
+        }
+        if let Err(error) = written {
+            let partition = self.world.awaited_in(request).unwrap_or(PartitionId::FIRST);
+            parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Err(error) } }, false));
+        }
+        self.send_parts(Endpoint::Broker(id), request.from, parts);
+    }
+}
+
+/// The group with this `group.id`. A consumer without one is a group of its own.
+fn group_called(name: &str) -> Option<GroupId> {
+    let alone = || name.strip_prefix('c')?.parse().ok().map(|id| GroupId::Alone(ConsumerIndex(id)));
+    group_named(name).map(GroupId::Named).or_else(alone)
+}
+
+impl World {
+    /// What groups have committed, as the log of the partition that is shown has it.
+    fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
+        self.brokers.get(&id).map(|broker| World::offsets_in(broker, broker.log.log_end())).unwrap_or_default()
+    }
+
+    /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
+    fn offsets_in(replica: &crate::world::Replica, markers_end: Offset) -> GroupOffsets {
+        let mut offsets = GroupOffsets::default();
+        for batch in replica.log.batches() {
+            let producer = batch.batch.producer_id;
+            if let Some(Content::Marker { aborts, .. }) = batch.logged().map(|logged| logged.content) {
+                if batch.base_offset() < markers_end {
+                    offsets.end_transaction(producer, aborts);
+                }
+                continue;
+            }
+            let producer = batch.batch.attributes.is_transactional().then_some(producer);
+            for record in &batch.batch.records {
+                let of = record.key.as_deref().and_then(|key| {
+                    let (group, topic, index) = OffsetCommit::read_key(key)?;
+                    let partition = PartitionId { topic: TopicName::read(&topic)?, index: u16::try_from(index).ok()? };
+                    Some((group_called(&group)?, partition, key))
+                });
+                let Some((group, partition, key)) = of else { continue };
+                match record.value.as_deref().and_then(|value| OffsetCommit::read(key, value)) {
+                    Some(commit) => {
+                        let (offset, time) = (Offset(commit.offset), Tick(commit.committed_ms));
+                        let commit = CommittedOffset { offset, written_at: record.offset, time };
+                        offsets.commit(producer, group, partition, commit);
+                    }
+                    None => offsets.forget(group, partition),
+                }
+            }
+        }
+        offsets
+    }
+
+    /// Whether an open transaction may still change the offset at which this consumer begins in a partition. It may
+    /// until its marker is replicated, and while there is no coordinator to ask.
+    #[doc(hidden)]
+    pub fn is_unstable(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
+        let group = self.group_of(id);
+        let home = self.partition_of_group(group).filter(|_| self.has_transactions());
+        home.is_some_and(|home| {
+            let known = self.leader_of(home).map(|(_, log)| World::offsets_in(log, log.high_watermark));
+            known.is_none_or(|known| known.is_unstable(group, partition))
+        })
+    }
+}
+
+impl Acting<'_> {
+    /// A broker coordinates the groups of the partition that is shown, but for those that it `knows` already. From now
+    /// on its log says what they have committed.
+    pub(in crate::world) fn load_offsets(&mut self, id: BrokerId, knows: &[GroupIndex]) {
+        let (home, in_log) = (self.world.shown(), self.world.offsets_in_log(id));
+        self.on_each(|acting| {
+            let partition = acting.world.shown();
+            let committed = acting.world.topic.committed.keys().filter_map(|group| match group {
+                GroupId::Named(group) => Some(*group),
+                GroupId::Alone(_) => None,
+            });
+            let loaded = in_log.groups(partition).filter_map(|group| match group {
+                GroupId::Named(group) => Some(group),
+                GroupId::Alone(_) => None,
+            });
+            let groups: BTreeSet<GroupIndex> =
+                committed.chain(loaded).filter(|group| !knows.contains(group)).in_order();
+            for group in groups {
+                let id_of = GroupId::Named(group);
+                let is = in_log.committed(id_of, partition).map(|is| (is.offset, is.time));
+                let was = acting.world.topic.committed.get(&id_of).copied();
+                let is_here = acting.world.partition_of_group(id_of) == Some(home);
+                if is_here && is.map(|(offset, _)| offset) != was {
+                    acting.emit(EventKind::OffsetLoaded { broker: id, group: id_of, committed: is });
+                }
+            }
+        });
+    }
+}
+
+impl Acting<'_> {
+    /// `TxnOffsetCommit`: the offsets are written like any other batch of the transaction, and count once it commits.
+    pub(in crate::world) fn commit_txn_offsets(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        transaction: InTransaction,
+        said: &Arc<TxnOffsets>,
+    ) {
+        let Some(home) = self.world.group_partition(said.consumer) else { return };
+        let mut batch = self.world.offset_records(said.consumer, &said.offsets);
+        batch.batch.attributes = batch.batch.attributes.with_transactional();
+        (batch.batch.producer_id, batch.batch.producer_epoch) = (said.producer.id, said.producer.epoch);
+        let produced = Produced {
+            request,
+            batch: Arc::new(batch),
+            acks: Acks::All,
+            timeout_ms: u32::try_from(OFFSETS_COMMIT_TIMEOUT_MS).unwrap_or(u32::MAX),
+            transaction: Some(transaction),
+            offsets: Some(Arc::clone(said)),
+        };
+        self.on(home, |acting| acting.produce(id, &produced));
+    }
+
+    /// A transaction with offsets in the partition that is shown has committed: its offsets are its group's now.
+    pub(in crate::world) fn offsets_count(&mut self, id: BrokerId) {
+        let (home, in_log) = (self.world.shown(), self.world.offsets_in_log(id));
+        for consumer in self.world.consumers.keys().copied().collect::<Vec<_>>() {
+            let group = self.world.group_of(consumer);
+            if self.world.partition_of_group(group) != Some(home) {
+                continue;
+            }
+            self.on_each(|acting| {
+                let is = in_log.committed(group, acting.world.shown()).map(|is| is.offset);
+                let was = acting.world.topic.committed.get(&group).copied();
+                if let Some(offset) = is.filter(|_| is != was) {
+                    // The log only names the group. The offset is told as that of the member who has the partition.
+                    let world = &*acting.world;
+                    let owns =
+                        |id: &ConsumerIndex| world.group_of(*id) == group && world.may_commit(*id, world.shown());
+                    let consumer = world.consumers.keys().copied().find(owns).unwrap_or(consumer);
+                    acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset });
+                }
+            });
+        }
+    }
+}
+
+impl World {
+    /// When the next committed offsets are forgotten, and by which coordinator.
+    pub(in crate::world) fn offsets_expire(&self) -> Option<(Tick, BrokerId)> {
+        let aside = self.others.values().map(|other| &other.committed_at);
+        let committed = aside.chain([&self.topic.committed_at]).flat_map(LiteMap::iter);
+        let offsets = committed.filter_map(|(group, at)| self.offset_expires(*group, *at));
+        offsets.chain(self.groups_expire()).min()
+    }
+
+    /// When coordinators find that nothing is left of a group.
+    fn groups_expire(&self) -> impl Iterator<Item = (Tick, BrokerId)> {
+        let coordinators = self.brokers.values().filter(|broker| !broker.groups.is_empty());
+        let running = coordinators.filter(|broker| broker.process == Process::Up);
+        running.flat_map(move |broker| {
+            let deserted = self.deserted(broker.id, &[]).into_iter();
+            let homes = deserted.filter_map(|(group, _)| self.partition_of_group(GroupId::Named(group)));
+            homes.map(move |home| (self.next_look(broker, home, self.tick), broker.id))
+        })
+    }
+
+    /// When a coordinator looks next for what has expired, at `from` or later. If it can't write that down now, it does
+    /// so at its next look.
+    fn next_look(&self, broker: &Broker, home: PartitionId, from: Tick) -> Tick {
+        let at = next_expiry_check(broker.duties.up_since, from);
+        let is_in_vain = at == self.tick && !self.writes(broker.id, home).0;
+        if is_in_vain { next_expiry_check(broker.duties.up_since, at.plus_ms(1)) } else { at }
+    }
+
+    /// When a coordinator looks and finds that an offset has expired. Only one that runs looks.
+    fn offset_expires(&self, group: GroupId, committed: Tick) -> Option<(Tick, BrokerId)> {
+        let expires = offset_expires_at(self.owner(group, committed)?, committed)?;
+        let home = self.partition_of_group(group)?;
+        let coordinator = self.coordinator(home)?;
+        let broker = self.brokers.get(&coordinator).filter(|broker| broker.process == Process::Up)?;
+        Some((self.next_look(broker, home, expires.max(self.tick)), coordinator))
+    }
+
+    /// A consumer that is a group of its own is taken to have left it when it has not polled for
+    /// `max.poll.interval.ms`; a poll that returned nothing is not counted.
+    fn owner(&self, group: GroupId, committed: Tick) -> Option<OffsetOwner> {
+        let id = match group {
+            GroupId::Alone(id) => id,
+            GroupId::Named(group) => return self.owner_of_group(group, committed),
+        };
+        let consumer = self.consumers.get(&id)?;
+        let polls = consumer.settings.polls == Polls::InALoop && consumer.stopped.is_none();
+        Some(match (consumer.settings.assigned, polls) {
+            (true, _) => OffsetOwner::Assigned,
+            (false, true) => OffsetOwner::Group,
+            (false, false) => {
+                let polled = consumer.busy_until.max(committed);
+                OffsetOwner::EmptyGroup { since: polled.plus_ms(MAX_POLL_INTERVAL_MS) }
+            }
+        })
+    }
+
+    fn owner_of_group(&self, group: GroupIndex, committed: Tick) -> Option<OffsetOwner> {
+        let coordinator = self.coordinator(self.partition_of_group(GroupId::Named(group))?)?;
+        let coordinated = self.coordinated(coordinator, group);
+        Some(coordinated.map_or(OffsetOwner::EmptyGroup { since: committed }, |coordinated| coordinated.owner()))
+    }
+
+    /// What the batch at this place of the partition that is shown says.
+    fn offsets_at(&self, id: BrokerId, base: Offset) -> Vec<(PartitionId, Offset)> {
+        let batch = self.brokers.get(&id).and_then(|broker| broker.log.batches_from(base).next());
+        let records = batch.into_iter().flat_map(|batch| &batch.batch.records);
+        let commits = records.filter_map(|record| OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?));
+        let offset = |commit: OffsetCommit| {
+            let topic = TopicName::read(&commit.topic)?;
+            let index = u16::try_from(commit.partition).ok()?;
+            Some((PartitionId { topic, index }, Offset(commit.offset)))
+        };
+        commits.filter_map(offset).collect()
+    }
+}
+
+impl Acting<'_> {
+    /// A group's commit. `__consumer_offsets` is not a log of its own in this world.
+    pub(in crate::world) fn offset_commit(&mut self, id: BrokerId, request: MessageId, offset: Offset) {
+        let Endpoint::Consumer(consumer) = request.from else { return };
+        self.emit_then(EventKind::OffsetCommitted { broker: id, consumer, offset });
+        self.maybe_delete(id, offset);
+        let body = Body::OffsetCommitResponse { request, answer: Ok(offset) };
+        self.send(Endpoint::Broker(id), request.from, body, false);
+    }
+
+    /// A queue forgets what was acknowledged; a log does not.
+    fn maybe_delete(&mut self, id: BrokerId, committed: Offset) {
+        let Some((leader, _)) = self.world.leading(id) else { return };
+        let from = leader.log.log_start;
+        match after_commit(self.world.topic.storage, committed, from, leader.high_watermark) {
+            AfterCommit::Stay => {}
+            AfterCommit::Delete { below } => {
+                self.emit(EventKind::LogStartMoved { broker: id, from, to: below });
+            }
+        }
+    }
+}

@@ -1,0 +1,192 @@
+//! Delivers a message to the handler of its receiver.
+
+use crate::event::EventKind;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, ProducerIndex};
+use crate::world::broker::leader::FetchAsked;
+use crate::world::network::who_leads::LeaderTold;
+use crate::world::{Acting, Body, ErrorCode, Message, Part, Process};
+use std::sync::Arc;
+
+impl Acting<'_> {
+    /// Hands a message that arrived to whoever it is for. On a cut link nothing arrives, nor does what was
+    /// chosen to be lost; and nobody is there at a process that is down.
+    pub(in crate::world) fn deliver(&mut self, id: MessageId) {
+        let Some(travel) = self.world.network.on_the_way.get(&id) else { return };
+        let message = Arc::clone(&travel.message);
+        self.on(message.partition, |acting| acting.deliver_here(id, message));
+    }
+
+    fn deliver_here(&mut self, id: MessageId, message: Arc<Message>) {
+        let network = &self.world.network;
+        let is_to_be_lost = network.drop_next.contains_key(&(id.kind, id.from, id.to));
+        if is_to_be_lost || network.cut.contains_key(&message.link()) {
+            self.emit(EventKind::MessageDropped { message });
+            return;
+        }
+        if let Process::Down { .. } = self.world.process(id.to) {
+            self.emit_then(EventKind::MessageDropped { message });
+            self.connection_lost(id);
+            return;
+        }
+        let request = message.body.request();
+        let awaited = request.map_or_else(Vec::new, |request| self.world.awaiting(request));
+        let in_vain = request.is_some() && awaited.is_empty();
+        let waits_for_room = self.world.waits_for_room(id);
+        self.emit_then(EventKind::MessageDelivered { message: Arc::clone(&message) });
+        if in_vain {
+            return;
+        }
+        match &message.body {
+            Body::Parts(parts) if request.is_none() || id.kind == MessageKind::MetadataResponse => {
+                self.parts_arrived(id, parts);
+            }
+            // Who has taken up another part in a partition meanwhile waits for nothing there.
+            Body::Parts(parts) => {
+                let awaited =
+                    parts.iter().filter(|part| awaited.contains(&part.partition)).cloned().collect::<Vec<_>>();
+                self.parts_arrived(id, &awaited);
+            }
+            body => self.arrived(id, body),
+        }
+        if let Some(producer) = waits_for_room {
+            self.on_each(|acting| acting.send_again(producer));
+        }
+    }
+
+    fn arrived(&mut self, id: MessageId, body: &Body) {
+        match id.to {
+            Endpoint::Broker(broker) => self.arrived_at_broker(broker, id, body),
+            Endpoint::Controller(controller) => self.arrived_at_controller(controller, id, body),
+            Endpoint::Producer(producer) => self.arrived_at_producer(producer, body),
+            Endpoint::Consumer(consumer) => self.arrived_at_consumer(consumer, body),
+        }
+    }
+
+    /// A message about several partitions. Most of them are as several messages that arrive at once.
+    fn parts_arrived(&mut self, id: MessageId, parts: &[Part]) {
+        match (id.kind, id.to) {
+            (MessageKind::Produce, Endpoint::Broker(broker)) => self.produce_parts(broker, id, parts),
+            (MessageKind::Fetch, Endpoint::Broker(broker)) => self.fetch_parts(broker, id, parts),
+            (MessageKind::OffsetCommit, Endpoint::Broker(broker)) if self.world.has_offsets_topic() => {
+                let offset = |part: &Part| match part.body {
+                    Body::OffsetCommit { offset, .. } => Some((part.partition, offset)),
+                    _ => None,
+                };
+                let who = parts.iter().find_map(|part| match &part.body {
+                    Body::OffsetCommit { who, .. } => who.as_deref(),
+                    _ => None,
+                });
+                self.commit_offsets(broker, id, who, &parts.iter().filter_map(offset).collect::<Vec<_>>());
+            }
+            (MessageKind::MetadataResponse, _) => {
+                let told = parts.iter().filter_map(|part| match part.body {
+                    Body::MetadataResponse { leader, leader_epoch, .. } => Some((part.partition, leader, leader_epoch)),
+                    _ => None,
+                });
+                let told: Vec<LeaderTold> = told.collect();
+                if let Some(request) = parts.first().and_then(|part| part.body.request()) {
+                    self.leaders_told(request, &told);
+                }
+            }
+            (MessageKind::FetchResponse, Endpoint::Consumer(consumer)) => {
+                let mut is_free = true;
+                for Part { partition, body } in parts {
+                    if let Body::FetchResponse { request, answer } = body {
+                        let act = |acting: &mut Self| acting.fetched_by_consumer(consumer, *request, answer, is_free);
+                        is_free &= !self.on(*partition, act);
+                    }
+                }
+            }
+            _ => parts.iter().for_each(|part| self.on(part.partition, |acting| acting.arrived(id, &part.body))),
+        }
+    }
+
+    fn arrived_at_producer(&mut self, producer: ProducerIndex, body: &Body) {
+        match body {
+            Body::ProduceResponse { request, answer } => {
+                self.produce_answered(producer, *request, *answer);
+                if matches!(answer, Err(ErrorCode::NotLeaderOrFollower)) {
+                    self.doubt_leader(Endpoint::Producer(producer));
+                }
+            }
+            Body::TransactionResponse { answer, .. } => self.transaction_answered(producer, *answer),
+            Body::TxnOffsetCommitResponse { answer, .. } => self.txn_offsets_answered(producer, *answer),
+            Body::MetadataResponse { request, leader, leader_epoch } => {
+                self.leaders_told(*request, &[(self.world.shown(), *leader, *leader_epoch)]);
+            }
+            _ => {}
+        }
+    }
+
+    fn arrived_at_consumer(&mut self, consumer: ConsumerIndex, body: &Body) {
+        match body {
+            Body::FetchResponse { request, answer } => {
+                self.fetched_by_consumer(consumer, *request, answer, true);
+            }
+            Body::OffsetCommitResponse { answer: Ok(offset), .. } => {
+                self.emit(EventKind::CommitConfirmed { consumer, offset: *offset });
+            }
+            Body::OffsetCommitResponse { answer: Err(error), .. } if self.world.membership(consumer).is_some() => {
+                self.commit_refused(consumer, *error);
+            }
+            Body::GroupResponse { answer, .. } => self.member_told(consumer, answer),
+            Body::OffsetForLeaderEpochResponse { answer, .. } => self.position_judged(consumer, *answer),
+            Body::MetadataResponse { request, leader, leader_epoch } => {
+                self.leaders_told(*request, &[(self.world.shown(), *leader, *leader_epoch)]);
+            }
+            _ => {}
+        }
+    }
+
+    fn arrived_at_broker(&mut self, broker: BrokerId, id: MessageId, body: &Body) {
+        match body {
+            Body::Produce { .. } => {
+                if let Some(produced) = self.world.produced(id, body) {
+                    self.produce(broker, &produced);
+                }
+            }
+            Body::Fetch { .. } => {
+                if let Some(asked) = FetchAsked::of(body) {
+                    self.fetch(broker, id, asked);
+                }
+            }
+            Body::OffsetCommit { offset, who } => match id.from {
+                Endpoint::Consumer(consumer) if self.world.group_partition(consumer).is_some() => {
+                    self.commit_offsets(broker, id, who.as_deref(), &[(self.world.shown(), *offset)]);
+                }
+                _ => self.offset_commit(broker, id, *offset),
+            },
+            Body::OffsetForLeaderEpoch { leader_epoch, asked } => {
+                self.offset_for_leader_epoch(broker, id, *leader_epoch, *asked);
+            }
+            Body::Group { group, said } => self.group_asked(broker, id, *group, said),
+            Body::Transaction { id: transactional_id, said } => {
+                self.transaction_asked(broker, id, *transactional_id, said);
+            }
+            Body::TransactionResponse { request, answer } => self.coordinator_answered(broker, *request, *answer),
+            Body::WriteTxnMarkers { marker, coordinator_epoch, .. } => {
+                self.marker_asked(broker, id, *marker, *coordinator_epoch);
+            }
+            Body::WriteTxnMarkersResponse { request, id, answer } => {
+                self.marker_answered(broker, *request, *id, *answer);
+            }
+            Body::TxnOffsetCommit { id: transactional_id, said } => {
+                self.commit_txn_offsets(broker, id, self.world.in_transaction(*transactional_id), said);
+            }
+            Body::Metadata => self.metadata_for_client(broker, id),
+            Body::FetchResponse { request, answer } => self.fetched_by_follower(broker, *request, answer),
+            Body::OffsetForLeaderEpochResponse { request, answer } => {
+                self.epoch_end_told(broker, *request, *answer);
+            }
+            Body::BrokerRegistrationResponse { request, answer } => {
+                self.registration_answered(broker, *request, *answer);
+            }
+            Body::BrokerHeartbeatResponse { request, answer } => self.heartbeat_answered(broker, *request, *answer),
+            Body::FetchMetadataResponse { request, answer } => self.metadata_fetched(broker, *request, answer),
+            Body::AlterPartitionResponse { request, proposal, answer, leader_epoch } => {
+                self.alter_partition_answered(broker, *request, *proposal, (*answer, *leader_epoch));
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,6 @@
+//! Sending messages, waiting for responses, and finding the leader.
+
+mod delivery;
+mod requests;
+mod sending;
+pub(super) mod who_leads;

@@ -1,0 +1,300 @@
+//! Who waits for which answer, and what becomes of a request that gets none.
+
+use crate::command::Link;
+use crate::event::EventKind;
+use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, Tick};
+use crate::rules::controller_contact::{ControllerContact, next_contact_ms};
+use crate::rules::produce_retry::RETRY_BACKOFF_MS;
+use crate::rules::quorum_timer;
+use crate::rules::reconnect::{RECONNECT_BACKOFF_MAX_MS, reconnect_backoff_ms};
+use crate::state::Asked;
+use crate::world::{
+    Acting, Asking, Body, Broker, CONTROLLER_SOCKET_TIMEOUT_MS, ErrorCode, FETCH_BACKOFF_MS, HEARTBEAT_INTERVAL_MS,
+    REQUEST_TIMEOUT_MS, Role, World,
+};
+
+/// `JOIN_GROUP_TIMEOUT_LAPSE`.
+const JOIN_GRACE_MS: i64 = 5_000;
+
+impl Broker {
+    /// Where the broker keeps what it has asked with a request of this kind.
+    #[doc(hidden)]
+    pub fn asking(&self, kind: MessageKind) -> Option<&Asking> {
+        match kind {
+            MessageKind::BrokerRegistration => Some(&self.duties.registration),
+            MessageKind::BrokerHeartbeat => Some(&self.duties.heartbeat),
+            MessageKind::FetchMetadata => Some(&self.duties.metadata),
+            _ => self.replica.asking(kind),
+        }
+    }
+
+    pub(in crate::world) fn asking_mut(&mut self, kind: MessageKind) -> Option<&mut Asking> {
+        match (kind, &mut self.replica.role) {
+            (MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch, Role::Follower(following)) => {
+                Some(&mut following.fetch)
+            }
+            (MessageKind::AlterPartition, _) => Some(&mut self.replica.alter_partition),
+            (MessageKind::BrokerRegistration, _) => Some(&mut self.duties.registration),
+            (MessageKind::BrokerHeartbeat, _) => Some(&mut self.duties.heartbeat),
+            (MessageKind::FetchMetadata, _) => Some(&mut self.duties.metadata),
+            _ => None,
+        }
+    }
+
+    /// Its requests for markers that wait for an answer.
+    pub(in crate::world) fn asked_of_markers(&self) -> impl Iterator<Item = Asked> {
+        let markers = self.transactions.values().flat_map(|known| known.markers.values());
+        markers.filter_map(Asking::asked)
+    }
+
+    fn awaits_marker(&self, request: MessageId) -> bool {
+        self.asked_of_markers().any(|asked| asked.request == request)
+    }
+
+    /// The kinds of request that are about no partition.
+    const DUTIES: [MessageKind; 3] =
+        [MessageKind::BrokerRegistration, MessageKind::BrokerHeartbeat, MessageKind::FetchMetadata];
+
+    /// Its requests to the controller that wait for an answer.
+    pub(in crate::world) fn asked_of_duty(&self) -> impl Iterator<Item = Asked> {
+        Broker::DUTIES.into_iter().filter_map(|kind| self.asking(kind)?.asked())
+    }
+}
+
+impl Asking {
+    /// Whether this request is the one that is waited for.
+    #[must_use]
+    pub fn waits_for(&self, request: MessageId) -> bool {
+        matches!(self, Asking::Asked(asked) if asked.request == request)
+    }
+
+    /// When it may be asked again, at the earliest; none while it waits.
+    #[must_use]
+    pub fn may_ask_at(&self, now: Tick) -> Option<Tick> {
+        match self {
+            Asking::Idle => Some(now),
+            Asking::BackOff { until } => Some(*until),
+            Asking::Asked(_) | Asking::AwaitsMetadata => None,
+        }
+    }
+}
+
+impl Body {
+    /// The request that this answers.
+    #[must_use]
+    pub fn request(&self) -> Option<MessageId> {
+        match self {
+            Body::ProduceResponse { request, .. }
+            | Body::FetchResponse { request, .. }
+            | Body::OffsetCommitResponse { request, .. }
+            | Body::OffsetForLeaderEpochResponse { request, .. }
+            | Body::MetadataResponse { request, .. }
+            | Body::BrokerRegistrationResponse { request, .. }
+            | Body::BrokerHeartbeatResponse { request, .. }
+            | Body::FetchMetadataResponse { request, .. }
+            | Body::AlterPartitionResponse { request, .. }
+            | Body::FetchQuorumResponse { request, .. }
+            | Body::TransactionResponse { request, .. }
+            | Body::WriteTxnMarkersResponse { request, .. }
+            | Body::TxnOffsetCommitResponse { request, .. }
+            | Body::GroupResponse { request, .. } => Some(*request),
+            Body::Parts(parts) => parts.first()?.body.request(),
+            Body::Produce { .. }
+            | Body::Fetch { .. }
+            | Body::OffsetCommit { .. }
+            | Body::Group { .. }
+            | Body::Transaction { .. }
+            | Body::WriteTxnMarkers { .. }
+            | Body::TxnOffsetCommit { .. }
+            | Body::OffsetForLeaderEpoch { .. }
+            | Body::Metadata
+            | Body::BrokerRegistration { .. }
+            | Body::BrokerHeartbeat { .. }
+            | Body::FetchMetadata { .. }
+            | Body::AlterPartition { .. }
+            | Body::Quorum(_)
+            | Body::FetchQuorum(_) => None,
+        }
+    }
+}
+
+impl World {
+    /// How long the sender of a request waits for its answer.
+    pub(in crate::world) fn patience_ms(&self, request: MessageId) -> i64 {
+        match (request.from, request.kind) {
+            (Endpoint::Controller(_), _) => quorum_timer::REQUEST_TIMEOUT_MS,
+            (Endpoint::Producer(id), _) => {
+                let settings = self.producers.get(&id).map(|producer| producer.settings);
+                settings.map_or(REQUEST_TIMEOUT_MS, |settings| i64::from(settings.request_timeout_ms))
+            }
+            (_, MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat) => HEARTBEAT_INTERVAL_MS,
+            (_, MessageKind::FetchMetadata) => quorum_timer::REQUEST_TIMEOUT_MS,
+            (_, MessageKind::AlterPartition) => CONTROLLER_SOCKET_TIMEOUT_MS,
+            // A join waits for the others as long as they may take (`ConsumerCoordinator`).
+            (Endpoint::Consumer(id), MessageKind::JoinGroup) => {
+                let most_ms = self.membership(id).map_or(0, |at| at.member.settings.max_poll_interval_ms);
+                REQUEST_TIMEOUT_MS.max(i64::from(most_ms) + JOIN_GRACE_MS)
+            }
+            _ => REQUEST_TIMEOUT_MS,
+        }
+    }
+
+    /// How long a broker waits after a request that got no answer.
+    fn pause_of_broker_ms(&self, id: BrokerId, kind: MessageKind, error: ErrorCode) -> i64 {
+        match kind {
+            MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch => FETCH_BACKOFF_MS,
+            MessageKind::WriteTxnMarkers | MessageKind::AddPartitionsToTxn => RETRY_BACKOFF_MS,
+            _ if self.next_controller(id).is_none() => RECONNECT_BACKOFF_MAX_MS,
+            MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat if error == ErrorCode::RequestTimedOut => {
+                next_contact_ms(ControllerContact::Failed)
+            }
+            _ => next_contact_ms(ControllerContact::NoController),
+        }
+    }
+
+    /// The partitions about which the sender of a request waits for its answer, ascending.
+    pub(in crate::world) fn awaiting(&self, request: MessageId) -> Vec<PartitionId> {
+        let others = self.others.iter().filter(|(_, other)| other.awaits(request)).map(|(id, _)| *id);
+        let mut all: Vec<PartitionId> = others.collect();
+        if self.awaits_here(request) {
+            all.insert(all.partition_point(|other| *other < self.shown), self.shown);
+        }
+        all
+    }
+
+    /// The partition that the request is about, if its sender still waits for the answer: a time-out or a
+    /// restart may have come first.
+    pub(in crate::world) fn awaited_in(&self, request: MessageId) -> Option<PartitionId> {
+        if self.awaits_here(request) {
+            return Some(self.shown);
+        }
+        self.others.iter().find(|(_, other)| other.awaits(request)).map(|(id, _)| *id)
+    }
+
+    fn awaits_here(&self, request: MessageId) -> bool {
+        match request.from {
+            Endpoint::Broker(id) => {
+                let asking = self.brokers.get(&id).and_then(|broker| broker.asking(request.kind));
+                let holds = |broker: &Broker| broker.replica.awaits(request) || broker.awaits_marker(request);
+                asking.is_some_and(|asking| asking.waits_for(request)) || self.brokers.get(&id).is_some_and(holds)
+            }
+            Endpoint::Producer(id) => self.producers.get(&id).is_some_and(|producer| {
+                let of_transaction = producer.transacting.as_ref().is_some_and(|at| at.asking.waits_for(request));
+                producer.asked.contains_key(&request) || producer.leader.asks.waits_for(request) || of_transaction
+            }),
+            Endpoint::Consumer(id) => self.consumers.get(&id).is_some_and(|consumer| {
+                let of_group = consumer.membership.as_ref().and_then(|at| at.asked);
+                let is_of_group = of_group.is_some_and(|asked| asked.request == request);
+                is_of_group || consumer.leader.asks.waits_for(request) || consumer.place.awaits(request)
+            }),
+            Endpoint::Controller(id) => {
+                self.controllers.get(&id).is_some_and(|controller| controller.fetch.waits_for(request))
+            }
+        }
+    }
+
+    /// Requests whose answers somebody waits for on this link.
+    pub(in crate::world) fn requests_on(&self, link: Link) -> Vec<MessageId> {
+        let mut asked = self.requests_to(link.to);
+        asked.retain(|request| request.from == link.from);
+        asked.dedup();
+        asked
+    }
+
+    /// Requests whose answers others wait for from here.
+    pub(in crate::world) fn requests_to(&self, at: Endpoint) -> Vec<MessageId> {
+        let of_brokers = self
+            .brokers
+            .values()
+            .flat_map(|broker| broker.replica.asked().chain(broker.asked_of_duty()).chain(broker.asked_of_markers()));
+        let of_producers = self.producers.values().flat_map(|producer| {
+            let sent = producer.asked.keys().copied();
+            let of_transaction = producer.transacting.as_ref().and_then(|at| at.asking.request());
+            sent.chain(producer.leader.asks.request()).chain(of_transaction)
+        });
+        let of_consumers = self.consumers.values().flat_map(|consumer| {
+            let of_group = consumer.membership.as_ref().and_then(|at| at.asked);
+            let asked = consumer.place.asked().chain(of_group).map(|asked| asked.request);
+            asked.chain(consumer.leader.asks.request())
+        });
+        let of_controllers = self.controllers.values().filter_map(|controller| controller.fetch.request());
+        of_brokers
+            .map(|asked| asked.request)
+            .chain(of_producers)
+            .chain(of_consumers)
+            .chain(of_controllers)
+            .chain(self.others.values().flat_map(|other| other.asked()))
+            .filter(|request| request.to == at)
+            .collect()
+    }
+}
+
+impl Asking {
+    fn request(&self) -> Option<MessageId> {
+        self.asked().map(|asked| asked.request)
+    }
+}
+
+impl Acting<'_> {
+    /// A request's time is up: its sender no longer waits for it.
+    pub(in crate::world) fn time_out(&mut self, request: MessageId) {
+        self.give_up(request, ErrorCode::RequestTimedOut);
+    }
+
+    /// The connection that a request was sent on is gone.
+    pub(in crate::world) fn connection_lost(&mut self, request: MessageId) {
+        if let Some(partition) = self.world.awaited_in(request) {
+            self.on(partition, |acting| acting.give_up(request, ErrorCode::NetworkException));
+        }
+    }
+
+    fn give_up(&mut self, request: MessageId, error: ErrorCode) {
+        let before = self.trigger;
+        let pause_ms = match (request.from, error) {
+            (Endpoint::Broker(broker), _) => self.world.pause_of_broker_ms(broker, request.kind, error),
+            (Endpoint::Controller(_), _) => quorum_timer::RETRY_BACKOFF_MS,
+            (client, ErrorCode::NetworkException) => {
+                reconnect_backoff_ms(self.world.leader_known(client).map_or(0, |known| known.in_vain))
+            }
+            _ => 0,
+        };
+        let retry_at = self.world.tick.plus_ms(pause_ms);
+        let partitions = self.world.awaiting(request);
+        self.emit_then(EventKind::RequestGivenUp { request, error, retry_at });
+        if request.kind.is_of_transaction() || request.kind == MessageKind::TxnOffsetCommit {
+            self.transaction_not_heard(request);
+            self.trigger = before;
+            return;
+        }
+        match request.from {
+            Endpoint::Producer(producer) => {
+                if request.kind == MessageKind::Produce {
+                    for partition in partitions {
+                        self.on(partition, |acting| acting.produce_answered(producer, request, Err(error)));
+                    }
+                }
+            }
+            Endpoint::Broker(broker) => self.controller_is_silent(broker, request),
+            Endpoint::Consumer(consumer) if request.kind.is_of_group() => {
+                self.member_not_heard(consumer);
+                self.trigger = before;
+                return;
+            }
+            Endpoint::Consumer(_) | Endpoint::Controller(_) => {}
+        }
+        if matches!(request.from, Endpoint::Producer(_) | Endpoint::Consumer(_)) {
+            self.doubt_leader(request.from);
+        }
+        self.trigger = before;
+    }
+
+    /// A controller that does not answer may be gone: the next one is tried.
+    fn controller_is_silent(&mut self, id: BrokerId, request: MessageId) {
+        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let silent = request.to == Endpoint::Controller(broker.duties.controller);
+        let next = self.world.next_controller(id).filter(|next| silent && broker.duties.controller != *next);
+        if let Some(controller) = next {
+            self.emit(EventKind::ControllerKnown { broker: id, controller });
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! How a client finds out who leads, and whom it can send to (Kafka: `Metadata`, `NetworkClient`).
+
+use crate::event::EventKind;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, PartitionId};
+use crate::rules::produce_retry::retry_backoff_ms;
+use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, World};
+
+impl Acting<'_> {
+    /// Something went wrong at the one who should lead: the client asks anew.
+    pub(in crate::world) fn doubt_leader(&mut self, client: Endpoint) {
+        let Some(known) = self.world.leader_known(client) else { return };
+        if !known.stale {
+            self.emit(EventKind::LeaderDoubted { client });
+        }
+        self.ask_who_leads(client);
+    }
+
+    /// Asks one broker after the other who leads.
+    pub(in crate::world) fn ask_who_leads(&mut self, client: Endpoint) {
+        let Some(known) = self.world.leader_known(client) else { return };
+        if known.asks.may_ask_at(self.world.tick).is_some_and(|at| at <= self.world.tick) {
+            self.send(client, Endpoint::Broker(self.world.next_to_ask(known)), Body::Metadata, true);
+        }
+    }
+
+    /// Whom the client can send to. It has no connection to a leader that is gone: then what it would send stays with
+    /// it, no attempt is spent, and it asks who leads (Kafka: `Sender.sendProducerData`, `NetworkClient.ready`).
+    pub(in crate::world) fn connected_leader(&mut self, client: Endpoint) -> Option<BrokerId> {
+        match self.world.leader_known(client)?.usable() {
+            Some(leader) if self.world.accepts_connections(leader) => return Some(leader),
+            Some(_) => self.doubt_leader(client),
+            None => self.ask_who_leads(client),
+        }
+        None
+    }
+
+    /// A broker says what it believes of each partition.
+    pub(in crate::world) fn metadata_for_client(&mut self, id: BrokerId, request: MessageId) {
+        let mut parts = Vec::new();
+        self.on_each(|acting| {
+            let partition = acting.world.shown();
+            let Some(broker) = acting.world.brokers.get(&id) else { return };
+            let known = &broker.image.partition;
+            if known.is_known() || partition == PartitionId::FIRST {
+                let body = Body::MetadataResponse { request, leader: known.leader, leader_epoch: known.leader_epoch };
+                parts.push((Part { partition, body }, true));
+            }
+        });
+        self.send_parts(Endpoint::Broker(id), request.from, parts);
+    }
+
+    /// The client takes what is not older than what it knows. If nobody leads, or only who is gone, it asks another
+    /// broker a little later.
+    pub(in crate::world) fn leaders_told(&mut self, request: MessageId, told: &[LeaderTold]) {
+        let client = request.from;
+        let in_vain = self.world.leader_known(client).map_or(0, |known| known.in_vain);
+        let mut helps = false;
+        for (partition, leader, epoch) in told {
+            helps |= self.on(*partition, |acting| acting.leader_told(client, *leader, *epoch));
+        }
+        if let Endpoint::Consumer(id) = client {
+            self.member_hears_of(id, told.iter().map(|(partition, ..)| *partition));
+        }
+        if !helps {
+            let until = Some(self.world.tick.plus_ms(retry_backoff_ms(in_vain)));
+            self.emit(EventKind::AskLater { request, until });
+        } else if let Endpoint::Producer(id) = client {
+            for (partition, ..) in told {
+                self.on(*partition, |acting| acting.send_again(id));
+            }
+        }
+    }
+
+    /// Says whether that helps the client.
+    fn leader_told(&mut self, client: Endpoint, leader: Option<BrokerId>, epoch: LeaderEpoch) -> bool {
+        let Some(known) = self.world.leader_known(client) else { return false };
+        let (is_news, is_new) = ((leader, epoch) != (known.leader, known.epoch), known.epoch.0 < 0);
+        let helps = is_news || known.stale && leader.is_some_and(|leader| self.world.accepts_connections(leader));
+        let learns = leader.is_some() && epoch >= known.epoch && helps;
+        if learns {
+            self.emit_then(EventKind::LeaderLearnt { client, leader, epoch });
+        }
+        if let (Endpoint::Consumer(id), true, true) = (client, learns, is_new) {
+            self.find_partition(id);
+        }
+        learns
+    }
+
+    /// A consumer that reads a topic has heard of a partition that is new to it.
+    fn find_partition(&mut self, id: ConsumerIndex) {
+        let (topic, settings) = (self.world.shown().topic, self.world.consumers.get(&id).map(|at| at.settings));
+        let reads = |partition: PartitionId| {
+            partition.topic == topic && self.world.place(id, partition).is_some_and(|place| place.assigned)
+        };
+        let is_found = self.world.partitions().into_iter().any(reads) && !reads(self.world.shown());
+        if let Some(settings) = settings.filter(|settings| is_found && !settings.assigned && settings.member.is_none())
+        {
+            self.begin_to_read(id, settings);
+        }
+    }
+}
+
+/// Who leads a partition, as a broker says.
+pub(in crate::world) type LeaderTold = (PartitionId, Option<BrokerId>, LeaderEpoch);
+
+impl LeaderKnown {
+    /// Whom to send to, unless that is in doubt.
+    #[must_use]
+    pub fn usable(&self) -> Option<BrokerId> {
+        self.leader.filter(|_| !self.stale)
+    }
+}
+
+impl World {
+    /// Whether a client can connect to the broker. One that stands still has its connections open; one that starts
+    /// opens its door when it has caught up with the metadata (`BrokerServer.startup`).
+    fn accepts_connections(&self, id: BrokerId) -> bool {
+        !self.is_down(id.into()) && self.brokers.get(&id).is_some_and(|broker| broker.duties.caught_up)
+    }
+
+    /// Whom a client asks next who leads: one broker after the other, of those that it can connect to, and not first
+    /// the one that it doubts (Kafka: `NetworkClient.leastLoadedNode`).
+    fn next_to_ask(&self, known: &LeaderKnown) -> BrokerId {
+        let doubted = known.leader.filter(|_| known.stale && known.in_vain == 0);
+        let all = || self.brokers.keys().copied();
+        let in_turn = all().filter(|id| *id >= known.next).chain(all().filter(|id| *id < known.next));
+        let fit: Vec<BrokerId> = in_turn.filter(|id| self.accepts_connections(*id)).collect();
+        let other = fit.iter().copied().find(|id| Some(*id) != doubted);
+        other.or_else(|| fit.first().copied()).unwrap_or(known.next)
+    }
+
+    /// Clients that have been sending to this broker and wait for nothing: they too notice that it is gone. While they
+    /// can connect to no other broker, there is nobody to ask.
+    pub(in crate::world) fn idle_clients_of(&self, leader: BrokerId) -> Vec<Endpoint> {
+        if !self.brokers.keys().any(|id| self.accepts_connections(*id)) {
+            return Vec::new();
+        }
+        let producers = self.producers.keys().map(|id| Endpoint::Producer(*id));
+        let clients = producers.chain(self.consumers.keys().map(|id| Endpoint::Consumer(*id)));
+        let knows = |client: &Endpoint| self.leader_known(*client).is_some_and(|known| known.usable() == Some(leader));
+        clients.filter(knows).collect()
+    }
+
+    /// How old a client lets its metadata grow.
+    pub(in crate::world) fn metadata_max_age_ms(&self, client: Endpoint) -> i64 {
+        match client {
+            Endpoint::Producer(id) => self.producers.get(&id).map(|producer| producer.settings.metadata_max_age_ms),
+            _ => None,
+        }
+        .map_or(METADATA_MAX_AGE_MS, i64::from)
+    }
+
+    /// What a client knows of who leads.
+    #[must_use]
+    pub fn leader_known(&self, client: Endpoint) -> Option<&LeaderKnown> {
+        match client {
+            Endpoint::Producer(id) => self.producers.get(&id).map(|producer| &producer.leader),
+            Endpoint::Consumer(id) => self.consumers.get(&id).map(|consumer| &consumer.leader),
+            Endpoint::Broker(_) | Endpoint::Controller(_) => None,
+        }
+    }
+}
+
+impl World {
+    /// What a client that has just come knows: who leads now, without a message.
+    pub(in crate::world) fn first_known(&self) -> LeaderKnown {
+        let leader = self.leader().map(|(broker, leading)| (broker.id, leading.epoch));
+        LeaderKnown {
+            leader: leader.map(|(id, _)| id),
+            epoch: leader.map_or(LeaderEpoch(-1), |(_, epoch)| epoch),
+            asks: Asking::Idle,
+            stale: leader.is_none(),
+            next: BrokerId(1),
+            in_vain: 0,
+            answered: self.tick,
+        }
+    }
+}
