@@ -7,6 +7,8 @@ pub mod frame;
 pub mod goal;
 #[cfg(feature = "link")]
 pub mod link;
+#[cfg(test)]
+mod manual;
 pub mod metrics;
 pub mod words;
 

@@ -8,6 +8,8 @@ mod complete;
 mod membership;
 mod parse;
 mod print;
+#[doc(hidden)]
+pub mod reference;
 mod words;
 
 pub use crate::rules::acknowledge::Acks;

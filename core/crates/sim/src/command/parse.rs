@@ -1,29 +1,28 @@
 //! Text to commands. Total: every line is either understood or a problem with its place; nothing is lost.
 
+mod clients;
 mod line;
 mod problem;
 
 use super::aging::Millionths;
-use super::{
-    AUTO_COMMIT_MS, Acks, BROKERS_MOST, ClusterSettings, Command, ConsumerSettings, ElectionType, IN_FLIGHT, Link,
-    MAX_IN_FLIGHT,
-};
-use super::{CleanupPolicy, GroupProtocol, LogChange, Membership, RemoteAssignor, Strategies};
-use super::{OffsetReset, Polls, ProducerSettings, Racks, Schedule, Script, ScriptLine, TopicChange, TopicSettings};
+use super::reference::Parameter;
+use super::words::WORDS;
+use super::{BROKERS_MOST, ClusterSettings, Command, ElectionType, Link};
+use super::{CleanupPolicy, LogChange};
+use super::{Racks, Schedule, Script, ScriptLine, TopicChange, TopicSettings};
 use super::{TIMED_OUT_CHECK, TransactionChecks, TransactionStep, TransactionVersion, VERIFIES_PARTITIONS};
 use super::{VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, Offset, PartitionId,
-    ProducerIndex, Rack, TopicName, TransactionalId,
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Rack,
+    TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
-use crate::rules::fold::Program;
 use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
-use crate::settings::value::duration_ms;
 use crate::text::{lines, without_mark};
-use line::{Arguments, Read, tokens};
+use clients::{consumer_settings, deployed, producer_settings};
+use line::{Arguments, Read};
 pub use problem::{Expected, Problem};
 
 /// What a text said, and what of it could not be understood.
@@ -35,8 +34,10 @@ pub struct Parsed {
     pub problems: Vec<Problem>,
 }
 
-/// Longest text that is read as one script, in bytes; more is refused as a whole.
-const LINES_MAX: usize = 20_000;
+/// Lines after this many are not read, and are reported as one problem.
+pub const LINES_MAX: usize = 20_000;
+
+pub(super) const DEFAULT_LATENCY_MS: u32 = 10;
 
 pub(super) fn script(text: &str) -> Parsed {
     let mut script = Script { seed: 0, lines: Vec::new() };
@@ -48,7 +49,7 @@ pub(super) fn script(text: &str) -> Parsed {
             problems.push(Problem { line: number, column: 1, found: String::from("more lines"), expected });
             break;
         }
-        match read_line(line, number, &mut version, &mut script.seed) {
+        match Arguments::new(line, number).and_then(|mut rest| read_line(&mut rest, &mut version, &mut script.seed)) {
             Ok(Some(command)) => script.lines.push(ScriptLine { number, command }),
             Ok(None) => {}
             Err(problem) => problems.push(*problem),
@@ -57,10 +58,17 @@ pub(super) fn script(text: &str) -> Parsed {
     Parsed { script, problems }
 }
 
+/// The arguments that the parser looks for in this line, present or not. Empty if the line is invalid.
+#[must_use]
+pub fn parameters(line: &str) -> Vec<Parameter> {
+    let Ok(mut rest) = Arguments::new(line, 1) else { return Vec::new() };
+    let (mut version, mut seed) = (VERSION, 0);
+    rest.trace = Some(Vec::new());
+    read_line(&mut rest, &mut version, &mut seed).ok().and(rest.trace).unwrap_or_default()
+}
+
 /// A command, nothing (an empty line, a comment, `version`, `seed`), or the first problem of the line.
-fn read_line(line: &str, number: u32, version: &mut u32, seed: &mut u64) -> Read<Option<Command>> {
-    let tokens = tokens(line, number)?;
-    let mut rest = Arguments::new(tokens, number, line);
+fn read_line(rest: &mut Arguments, version: &mut u32, seed: &mut u64) -> Read<Option<Command>> {
     let Some(word) = rest.verb() else { return Ok(None) };
     let command = match word.as_str() {
         "version" => {
@@ -73,11 +81,12 @@ fn read_line(line: &str, number: u32, version: &mut u32, seed: &mut u64) -> Read
             *seed = rest.fits(most, |text| text.parse().ok())?;
             None
         }
+        word if !WORDS.contains(&word) => return Err(rest.problem_at_verb(Expected::CommandWord)),
         _ => {
-            let topic = if HAVE_TOPIC.contains(&word.as_str()) { topic_of(&mut rest)? } else { None };
+            let topic = if HAVE_TOPIC.contains(&word.as_str()) { topic_of(rest)? } else { None };
             let has_partition = HAVE_PARTITION.contains(&word.as_str());
-            let partition = if has_partition { partition(&mut rest, topic)? } else { None };
-            let command = command(&word, &mut rest, *version)?;
+            let partition = if has_partition { partition(rest, topic)? } else { None };
+            let command = command(&word, rest, *version)?;
             Some(match (partition, topic) {
                 (Some(partition), _) => Command::On { partition, command: Box::new(command) },
                 (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) },
@@ -142,7 +151,7 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
     Ok(match word {
         "cluster" => Command::Cluster(cluster(rest)?),
         "network" => Command::Network {
-            latency_ms: rest.number("latency.ms", 0, 600_000)?.unwrap_or(10),
+            latency_ms: rest.number("latency.ms", 0, 600_000)?.unwrap_or(DEFAULT_LATENCY_MS),
             jitter_ms: rest.number("jitter.ms", 0, 600_000)?.unwrap_or(0),
         },
         "link" => Command::Link { link: link(rest)?, latency_ms: rest.needed_number("latency.ms", 0, 600_000)? },
@@ -368,138 +377,6 @@ fn read_kind(word: &str) -> Option<MessageKind> {
     MessageKind::ALL.into_iter().find(|kind| kind.word() == word)
 }
 
-fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSettings> {
-    let default = ProducerSettings::default();
-    let linger_ms = rest.number("linger.ms", 0, 86_400_000)?.unwrap_or(default.linger_ms);
-    let request_timeout_ms = rest.number("request.timeout.ms", 0, 86_400_000)?.unwrap_or(default.request_timeout_ms);
-    // A record has to be sent once at least.
-    let once_ms: u32 = linger_ms + request_timeout_ms;
-    let delivery_timeout_ms = rest.number("delivery.timeout.ms", once_ms.into(), i64::from(i32::MAX))?;
-    let transactional_id = rest.take("transactional.id", Expected::TransactionalId, read_transactional_id)?;
-    let words: &'static [&'static str] = if transactional_id.is_some() { &["true"] } else { &["true", "false"] };
-    let read = |word: &str| word.parse().ok().filter(|_| words.contains(&word));
-    let chosen = rest.option("enable.idempotence", words, read)?;
-    let has_kafkas_defaults = version >= VERSION_WITH_IDEMPOTENCE;
-    let is_required = transactional_id.is_some() || chosen == Some(true);
-    let is_default = has_kafkas_defaults && chosen.is_none();
-    // An idempotent producer waits for all replicas, retries, and has at most five requests in flight. If it is only
-    // idempotent by default, other `acks` or `retries` switch that off (Kafka: `ProducerConfig`).
-    let (acks, retries_least): (&[&str], _) = if is_required { (&["all"], 1) } else { (&["all", "0", "1"], 0) };
-    let in_flight_most = if is_required || is_default { MAX_IN_FLIGHT.into() } else { i64::from(i32::MAX) };
-    let retries = rest.number("retries", retries_least, i64::from(i32::MAX))?;
-    let retries = retries.unwrap_or(ProducerSettings::default_retries(is_required || has_kafkas_defaults));
-    let acks = rest.option("acks", acks, |word| read_acks(word).filter(|_| acks.contains(&word)))?;
-    let acks = acks.unwrap_or(default.acks);
-    let idempotence = is_required || is_default && acks == Acks::All && retries > 0;
-    Ok(ProducerSettings {
-        acks,
-        linger_ms,
-        batch_size_bytes: rest.number("batch.size", 0, 1_048_576)?.unwrap_or(default.batch_size_bytes),
-        retries,
-        delivery_timeout_ms: delivery_timeout_ms.unwrap_or(default.delivery_timeout_ms.max(once_ms)),
-        request_timeout_ms,
-        metadata_max_age_ms: rest
-            .number("metadata.max.age.ms", 0, i64::from(i32::MAX))?
-            .unwrap_or(default.metadata_max_age_ms),
-        max_in_flight: rest.number(IN_FLIGHT, 1, in_flight_most)?.unwrap_or(default.max_in_flight),
-        idempotence,
-        transactional_id,
-        transaction_timeout_ms: rest
-            .number("transaction.timeout.ms", 1, i64::from(i32::MAX))?
-            .unwrap_or(default.transaction_timeout_ms),
-    })
-}
-
-fn consumer_settings(rest: &mut Arguments) -> Read<ConsumerSettings> {
-    let default = ConsumerSettings::default();
-    let polls = rest.option("poll", &["loop", "hand"], |word| match word {
-        "loop" => Some(Polls::InALoop),
-        "hand" => Some(Polls::ByHand),
-        _ => None,
-    })?;
-    let reset = rest.option("auto.offset.reset", &RESETS, read_reset)?;
-    let commits = yes_or_no(rest, "enable.auto.commit")?.unwrap_or(false);
-    let interval_ms = rest.number("auto.commit.interval.ms", 0, i64::from(i32::MAX))?.unwrap_or(AUTO_COMMIT_MS);
-    Ok(ConsumerSettings {
-        polls: polls.unwrap_or(default.polls),
-        auto_offset_reset: reset.unwrap_or(default.auto_offset_reset),
-        max_poll_records: rest.number("max.poll.records", 1, 1_000_000)?.unwrap_or(default.max_poll_records),
-        work_ms: rest.number("work.ms", 0, 86_400_000)?.unwrap_or(default.work_ms),
-        program: rest.option("program", &PROGRAMS, read_program)?,
-        assigned: default.assigned,
-        auto_commit_ms: commits.then_some(interval_ms),
-        reads_committed: rest
-            .option("isolation.level", &["read_uncommitted", "read_committed"], |word| match word {
-                "read_uncommitted" => Some(false),
-                "read_committed" => Some(true),
-                _ => None,
-            })?
-            .unwrap_or(default.reads_committed),
-        member: membership(rest)?,
-    })
-}
-
-/// What belongs to a group, if there is one.
-fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
-    let Some(group) = rest.take("group", Expected::GroupName, read_group)? else { return Ok(None) };
-    let default = Membership::of(group);
-    let protocol = rest.option("group.protocol", &["classic", "consumer"], |word| match word {
-        "classic" => Some(GroupProtocol::Classic),
-        "consumer" => Some(GroupProtocol::Consumer),
-        _ => None,
-    })?;
-    let remote_assignor = rest.option("group.remote.assignor", &["uniform", "range"], |word| match word {
-        "uniform" => Some(RemoteAssignor::Uniform),
-        "range" => Some(RemoteAssignor::Range),
-        _ => None,
-    })?;
-    Ok(Some(Membership {
-        protocol: protocol.unwrap_or_default(),
-        strategies: rest
-            .take("partition.assignment.strategy", Expected::Strategies, Strategies::read)?
-            .unwrap_or(default.strategies),
-        remote_assignor: remote_assignor.unwrap_or_default(),
-        is_static: yes_or_no(rest, "static")?.unwrap_or(default.is_static),
-        every_topic: yes_or_no(rest, "every.topic")?.unwrap_or(default.every_topic),
-        session_ms: rest.number("session.timeout.ms", 6_000, 1_800_000)?.unwrap_or(default.session_ms),
-        heartbeat_ms: rest.number("heartbeat.interval.ms", 1, 600_000)?.unwrap_or(default.heartbeat_ms),
-        max_poll_interval_ms: rest
-            .number("max.poll.interval.ms", 1, i64::from(i32::MAX))?
-            .unwrap_or(default.max_poll_interval_ms),
-        ..default
-    }))
-}
-
-fn read_group(text: &str) -> Option<GroupIndex> {
-    text.strip_prefix('g')?.parse().ok().filter(|number| (1..=99).contains(number)).map(GroupIndex)
-}
-
-fn read_transactional_id(text: &str) -> Option<TransactionalId> {
-    text.strip_prefix('x')?.parse().ok().filter(|number| (1..=99).contains(number)).map(TransactionalId)
-}
-
-const RESETS: [&str; 4] = ["earliest", "latest", "none", "by_duration:P1D"];
-
-fn read_reset(word: &str) -> Option<OffsetReset> {
-    match word {
-        "earliest" => Some(OffsetReset::Earliest),
-        "latest" => Some(OffsetReset::Latest),
-        "none" => Some(OffsetReset::None),
-        _ => duration_ms(word.strip_prefix("by_duration:")?).map(OffsetReset::ByDuration),
-    }
-}
-
-const PROGRAMS: [&str; 4] = ["balances-v1", "balances-v2", "orders", "latest"];
-
-fn read_program(word: &str) -> Option<Program> {
-    Program::ALL.into_iter().find(|program| program.word() == word)
-}
-
-fn deployed(rest: &mut Arguments) -> Read<Program> {
-    let program = rest.option("program", &PROGRAMS, read_program)?;
-    program.ok_or_else(|| rest.lacks("program"))
-}
-
 fn storage(rest: &mut Arguments) -> Read<StorageRule> {
     Ok(rest.option("storage", &STORAGE, read_storage)?.unwrap_or(StorageRule::Keep))
 }
@@ -510,15 +387,6 @@ fn read_storage(word: &str) -> Option<StorageRule> {
     match word {
         "keep" => Some(StorageRule::Keep),
         "delete-on-acknowledge" => Some(StorageRule::DeleteOnAcknowledge),
-        _ => None,
-    }
-}
-
-fn read_acks(word: &str) -> Option<Acks> {
-    match word {
-        "0" => Some(Acks::None),
-        "1" => Some(Acks::Leader),
-        "all" | "-1" => Some(Acks::All),
         _ => None,
     }
 }

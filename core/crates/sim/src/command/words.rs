@@ -1,7 +1,10 @@
-//! The words of the language: what each command is called and what may stand behind it.
-//! The parser's errors, the terminal's completion and the printed help read the same table.
+//! The table of commands, shared by the parser, the terminal's completion and the manual.
+//!
+//! To add a command, give it an entry here, its options in `reference/options.rs`, and an arm in `parse.rs` and
+//! `print.rs`. Then regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
 
 use super::Command;
+use super::reference::{CommandDoc, Section, options};
 
 /// One command, for people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,153 +14,280 @@ pub struct CommandHelp {
     pub says: &'static str,
 }
 
-const fn help(word: &'static str, usage: &'static str, says: &'static str) -> CommandHelp {
-    CommandHelp { word, usage, says }
-}
+/// Expands to separate items, so that a program only links the text that it uses.
+macro_rules! commands {
+    ($(
+        $variant:ident => $word:literal in $section:ident $(with $($set:ident),+)? {
+            example: $usage:literal,
+            summary: $says:literal,
+            $(details: $details:literal,)?
+        }
+    )+) => {
+        pub(super) const WORDS: &[&str] = &[$($word),+];
 
-/// Every command, in the order in which a script meets them.
-pub const COMMANDS: [CommandHelp; 53] = [
-    help("cluster", "cluster brokers=3 controllers=1", "starts brokers 1 to n; broker 1 leads"),
-    help("network", "network latency.ms=10 jitter.ms=0", "sets the latency of every link"),
-    help("link", "link 2-1 latency.ms=200", "sets the latency in one direction"),
-    help("producer", "producer p1 acks=all linger.ms=5 batch.size=16384", "adds a producer"),
-    help("consumer", "consumer c1 poll=loop auto.offset.reset=latest", "adds a consumer"),
-    help("schedule", "schedule auto", "auto: messages arrive when due; hand: you deliver them"),
-    help("send", "send p1 key=ada value=+50 partition=0 topic=t1", "gives a producer one record"),
-    help("transaction", "transaction p1 begin", "begins, commits or aborts a producer's transaction"),
-    help("add-offsets", "add-offsets p1 consumer=c1", "commits a consumer's position in a producer's transaction"),
-    help("flush", "flush p1", "sends the open batch now"),
-    help("fetch", "fetch 2", "makes a follower fetch now"),
-    help("poll", "poll c1", "makes a consumer poll once"),
-    help("commit", "commit c1", "commits a consumer's position"),
-    help("seek", "seek c1 offset=0", "moves a consumer's position"),
-    help("close", "close c1", "closes a consumer, which leaves its group"),
-    help("restart", "restart c1", "restarts a consumer; for a broker, use stop and start"),
-    help("deploy", "deploy c1 program=balances-v2", "runs a different program, which builds its table from the log"),
-    help("storage", "storage keep", "sets what happens to records that have been read"),
-    help("topic", "topic orders partitions=6", "creates a topic, or adds partitions to it, through the controller"),
-    help("config", "config min.insync.replicas=2", "changes the topic's settings, through the controller"),
-    help("commit-rule", "commit-rule isr", "sets when a record counts as committed"),
-    help("truncation-rule", "truncation-rule kip-320", "sets where a new follower truncates its log"),
-    help(
-        "crash",
-        "crash 2",
-        "kills any process, even a producer; keep=8 cuts the power with only the records before offset 8 flushed",
-    ),
-    help("stop", "stop 2", "makes a broker hand over leadership and stop cleanly"),
-    help("start", "start 2", "starts a process that is down"),
-    help("freeze", "freeze 2", "freezes a process"),
-    help("thaw", "thaw 2", "resumes a frozen process"),
-    help("wipe", "wipe 2", "empties the disk of a broker that is down"),
-    help("sync", "sync 2", "flushes a broker's writes to disk"),
-    help("slow-disk", "slow-disk 2 ms=400", "sets how long a broker's disk writes take"),
-    help("clock", "clock 2 ahead.ms=60000", "sets how far a broker's clock is ahead"),
-    help("fencing", "fencing sequence=false", "sets which counters brokers check before they accept a request"),
-    help("disconnect", "disconnect p1-1", "breaks a client's connection, so its pending requests fail"),
-    help("cut", "cut 2-1", "drops everything on a link; both=true cuts both directions"),
-    help("heal", "heal 2-1", "restores a link that was cut"),
-    help("drop-next", "drop-next fetch 2-1", "drops the next message of this kind on a link"),
-    help("elect", "elect preferred", "triggers a preferred or unclean leader election"),
-    help("reassign", "reassign 2,3,1", "moves the partition to these brokers; the first is preferred"),
-    help("fence", "fence 2", "makes the controller declare a broker dead"),
-    help("learn", "learn 2", "makes a broker fetch the metadata now"),
-    help("heartbeat", "heartbeat 2", "makes a broker send its heartbeat now"),
-    help("register", "register 2", "makes a newly started broker register now"),
-    help("check-isr", "check-isr 1", "makes a leader check for lagging replicas now"),
-    help("checkpoint", "checkpoint 2", "makes a broker save its high watermark to disk now"),
-    help("check-retention", "check-retention 1", "makes a broker look for old segments to delete now"),
-    help("delete-records", "delete-records before=5", "deletes records before this offset (default: high watermark)"),
-    help("hold", "hold 2-1", "holds back messages in one direction"),
-    help("release", "release 2-1", "releases held messages"),
-    help("deliver", "deliver fetch.2-1.4", "delivers one message now"),
-    help("drop", "drop fetch.2-1.4", "drops one message"),
-    help("wait", "wait 500", "lets this many milliseconds pass"),
-    help("step", "step 1", "runs the next scheduled events"),
-    help("mark", "mark name", "names this point in the script"),
-];
+        /// Every command, in the order in which a script meets them.
+        pub const COMMANDS: [CommandHelp; WORDS.len()] = [$(CommandHelp { word: $word, usage: $usage, says: $says }),+];
 
-/// Gives every command its word, with no catch-all, and the tests the list of them.
-macro_rules! words {
-    ($($command:ident => $word:literal,)+) => {
+        /// Every command with its details and options.
+        pub const REFERENCE: &[CommandDoc] = &[$(CommandDoc {
+            help: CommandHelp { word: $word, usage: $usage, says: $says },
+            section: Section::$section,
+            details: concat!($($details)?),
+            option_sets: &[$($(options::$set),+)?],
+        }),+];
+
         impl Command {
             /// The first word of its line in a script.
             #[must_use]
             pub fn word(&self) -> &'static str {
                 match self {
                     Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
-                    $(Command::$command { .. } => $word,)+
+                    $(Command::$variant { .. } => $word,)+
                 }
             }
         }
-
-        #[cfg(test)]
-        const WORDS: &[&str] = &[$($word),+];
     };
 }
 
-words! {
-    Cluster => "cluster",
-    Network => "network",
-    Link => "link",
-    Producer => "producer",
-    Consumer => "consumer",
-    Schedule => "schedule",
-    Send => "send",
-    Transaction => "transaction",
-    SendOffsets => "add-offsets",
-    Flush => "flush",
-    Fetch => "fetch",
-    Poll => "poll",
-    Commit => "commit",
-    Seek => "seek",
-    Close => "close",
-    Restart => "restart",
-    Deploy => "deploy",
-    Storage => "storage",
-    Topic => "topic",
-    Config => "config",
-    CommitRule => "commit-rule",
-    TruncationRule => "truncation-rule",
-    Crash => "crash",
-    Stop => "stop",
-    Start => "start",
-    Freeze => "freeze",
-    Thaw => "thaw",
-    Wipe => "wipe",
-    Sync => "sync",
-    SlowDisk => "slow-disk",
-    Clock => "clock",
-    Fencing => "fencing",
-    Disconnect => "disconnect",
-    Cut => "cut",
-    Heal => "heal",
-    DropNext => "drop-next",
-    Elect => "elect",
-    Reassign => "reassign",
-    Fence => "fence",
-    Learn => "learn",
-    Heartbeat => "heartbeat",
-    Register => "register",
-    CheckIsr => "check-isr",
-    Checkpoint => "checkpoint",
-    CheckRetention => "check-retention",
-    DeleteRecords => "delete-records",
-    Hold => "hold",
-    Release => "release",
-    Deliver => "deliver",
-    Drop => "drop",
-    Wait => "wait",
-    Step => "step",
-    Mark => "mark",
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_table_has_every_command_and_nothing_else() {
-        let words = COMMANDS.map(|help| help.word);
-        assert_eq!(words, WORDS);
+commands! {
+    Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS {
+        example: "cluster brokers=3 controllers=1",
+        summary: "starts brokers 1 to n; broker 1 leads",
+        details: "Creates the topic `t1`. Must come first, and only once.",
+    }
+    Network => "network" in Network with NETWORK {
+        example: "network latency.ms=10 jitter.ms=0",
+        summary: "sets the latency of every link",
+    }
+    Link => "link" in Network with LINK {
+        example: "link 2-1 latency.ms=200",
+        summary: "sets the latency in one direction",
+        details: "Overrides `network`.",
+    }
+    Producer => "producer" in Producers with PRODUCER {
+        example: "producer p1 acks=all linger.ms=5 batch.size=16384",
+        summary: "adds a producer",
+        details: "Can also replace one that has crashed.",
+    }
+    Consumer => "consumer" in Consumers with CONSUMER, MEMBER, TOPIC {
+        example: "consumer c1 poll=loop auto.offset.reset=latest",
+        summary: "adds a consumer",
+        details: "Without `group=`, it reads on its own and has its own committed offsets.",
+    }
+    Schedule => "schedule" in Time {
+        example: "schedule auto",
+        summary: "auto: messages arrive when due; hand: you deliver them",
+    }
+    Send => "send" in Producers with SEND, TOPIC {
+        example: "send p1 key=ada value=+50 partition=0 topic=t1",
+        summary: "gives a producer one record",
+    }
+    Transaction => "transaction" in Producers {
+        example: "transaction p1 begin",
+        summary: "begins, commits or aborts a producer's transaction",
+        details: "`commit` flushes unsent records and `abort` discards them. Wait for either to finish before the \
+                  next `begin`.",
+    }
+    SendOffsets => "add-offsets" in Producers with ADD_OFFSETS {
+        example: "add-offsets p1 consumer=c1",
+        summary: "commits a consumer's position in a producer's transaction",
+        details: "This is `sendOffsetsToTransaction()`.",
+    }
+    Flush => "flush" in Producers {
+        example: "flush p1",
+        summary: "sends the open batch now",
+        details: "Doesn't wait for the response.",
+    }
+    Fetch => "fetch" in Manual with PARTITION {
+        example: "fetch 2",
+        summary: "makes a follower fetch now",
+        details: "Refused while its last fetch is unanswered.",
+    }
+    Poll => "poll" in Consumers with PARTITION {
+        example: "poll c1",
+        summary: "makes a consumer poll once",
+        details: "Returns records that it has already fetched, or sends a fetch.",
+    }
+    Commit => "commit" in Consumers with PARTITION {
+        example: "commit c1",
+        summary: "commits a consumer's position",
+    }
+    Seek => "seek" in Consumers with SEEK {
+        example: "seek c1 offset=0",
+        summary: "moves a consumer's position",
+    }
+    Close => "close" in Consumers {
+        example: "close c1",
+        summary: "closes a consumer, which leaves its group",
+        details: "Group members only. A static member keeps its partitions until its session expires. `start` brings \
+                  it back.",
+    }
+    Restart => "restart" in Consumers {
+        example: "restart c1",
+        summary: "restarts a consumer; for a broker, use stop and start",
+        details: "It resumes at its committed offsets, without a rebalance. To make a member rejoin, use `crash` and \
+                  `start`.",
+    }
+    Deploy => "deploy" in Consumers with DEPLOY {
+        example: "deploy c1 program=balances-v2",
+        summary: "runs a different program, which builds its table from the log",
+    }
+    Storage => "storage" in Rules {
+        example: "storage keep",
+        summary: "sets what happens to records that have been read",
+        details: "Kafka's rule is `keep`. With `delete-on-acknowledge`, a commit deletes them, as in a queue.",
+    }
+    Topic => "topic" in Cluster with NEW_TOPIC, TOPIC_SETTINGS {
+        example: "topic orders partitions=6",
+        summary: "creates a topic, or adds partitions to it, through the controller",
+        details: "Options other than `partitions` only apply to a new topic.",
+    }
+    Config => "config" in Cluster with TOPIC_SETTINGS, TOPIC, PARTITION {
+        example: "config min.insync.replicas=2",
+        summary: "changes the topic's settings, through the controller",
+        details: "Needs at least one setting, and leaves the others unchanged.",
+    }
+    CommitRule => "commit-rule" in Rules {
+        example: "commit-rule isr",
+        summary: "sets when a record counts as committed",
+        details: "The argument says which replicas must have it. Kafka's rule is `isr`.",
+    }
+    TruncationRule => "truncation-rule" in Rules {
+        example: "truncation-rule kip-320",
+        summary: "sets where a new follower truncates its log",
+        details: "Kafka's rule is `kip-320`; the others are its predecessors.",
+    }
+    Crash => "crash" in Faults with CRASH, PARTITION {
+        example: "crash 2",
+        summary: "kills any process, even a producer; keep=8 cuts the power with only the records before offset 8 \
+                  flushed",
+        details: "A consumer must be a group member. A producer loses its unsent records; bring it back with \
+                  `producer`.",
+    }
+    Stop => "stop" in Faults {
+        example: "stop 2",
+        summary: "makes a broker hand over leadership and stop cleanly",
+    }
+    Start => "start" in Faults {
+        example: "start 2",
+        summary: "starts a process that is down",
+    }
+    Freeze => "freeze" in Faults {
+        example: "freeze 2",
+        summary: "freezes a process",
+        details: "Its connections stay open, as in a long garbage collection pause.",
+    }
+    Thaw => "thaw" in Faults {
+        example: "thaw 2",
+        summary: "resumes a frozen process",
+    }
+    Wipe => "wipe" in Faults {
+        example: "wipe 2",
+        summary: "empties the disk of a broker that is down",
+    }
+    Sync => "sync" in Faults with PARTITION {
+        example: "sync 2",
+        summary: "flushes a broker's writes to disk",
+    }
+    SlowDisk => "slow-disk" in Faults with SLOW_DISK {
+        example: "slow-disk 2 ms=400",
+        summary: "sets how long a broker's disk writes take",
+    }
+    Clock => "clock" in Faults with CLOCK {
+        example: "clock 2 ahead.ms=60000",
+        summary: "sets how far a broker's clock is ahead",
+    }
+    Fencing => "fencing" in Rules with FENCING {
+        example: "fencing sequence=false",
+        summary: "sets which counters brokers check before they accept a request",
+        details: "Kafka checks all three.",
+    }
+    Disconnect => "disconnect" in Network {
+        example: "disconnect p1-1",
+        summary: "breaks a client's connection, so its pending requests fail",
+        details: "Requests in flight may still arrive.",
+    }
+    Cut => "cut" in Network with BOTH {
+        example: "cut 2-1",
+        summary: "drops everything on a link; both=true cuts both directions",
+    }
+    Heal => "heal" in Network with BOTH {
+        example: "heal 2-1",
+        summary: "restores a link that was cut",
+    }
+    DropNext => "drop-next" in Network {
+        example: "drop-next fetch 2-1",
+        summary: "drops the next message of this kind on a link",
+    }
+    Elect => "elect" in Cluster with PARTITION {
+        example: "elect preferred",
+        summary: "triggers a preferred or unclean leader election",
+        details: "Refused if it would change nothing.",
+    }
+    Reassign => "reassign" in Cluster with PARTITION {
+        example: "reassign 2,3,1",
+        summary: "moves the partition to these brokers; the first is preferred",
+    }
+    Fence => "fence" in Manual {
+        example: "fence 2",
+        summary: "makes the controller declare a broker dead",
+    }
+    Learn => "learn" in Manual {
+        example: "learn 2",
+        summary: "makes a broker fetch the metadata now",
+    }
+    Heartbeat => "heartbeat" in Manual {
+        example: "heartbeat 2",
+        summary: "makes a broker send its heartbeat now",
+    }
+    Register => "register" in Manual {
+        example: "register 2",
+        summary: "makes a newly started broker register now",
+    }
+    CheckIsr => "check-isr" in Manual with PARTITION {
+        example: "check-isr 1",
+        summary: "makes a leader check for lagging replicas now",
+    }
+    Checkpoint => "checkpoint" in Manual with PARTITION {
+        example: "checkpoint 2",
+        summary: "makes a broker save its high watermark to disk now",
+    }
+    CheckRetention => "check-retention" in Manual with PARTITION {
+        example: "check-retention 1",
+        summary: "makes a broker look for old segments to delete now",
+    }
+    DeleteRecords => "delete-records" in Cluster with DELETE_RECORDS, PARTITION {
+        example: "delete-records before=5",
+        summary: "deletes records before this offset (default: high watermark)",
+        details: "Refused under `cleanup.policy=compact`.",
+    }
+    Hold => "hold" in Network {
+        example: "hold 2-1",
+        summary: "holds back messages in one direction",
+    }
+    Release => "release" in Network {
+        example: "release 2-1",
+        summary: "releases held messages",
+    }
+    Deliver => "deliver" in Network {
+        example: "deliver fetch.2-1.4",
+        summary: "delivers one message now",
+    }
+    Drop => "drop" in Network {
+        example: "drop fetch.2-1.4",
+        summary: "drops one message",
+    }
+    Wait => "wait" in Time {
+        example: "wait 500",
+        summary: "lets this many milliseconds pass",
+    }
+    Step => "step" in Time {
+        example: "step 1",
+        summary: "runs the next scheduled events",
+        details: "Each step is one delivery, timer or background task, and moves the clock to it.",
+    }
+    Mark => "mark" in Time {
+        example: "mark name",
+        summary: "names this point in the script",
     }
 }

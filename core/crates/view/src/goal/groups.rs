@@ -1,6 +1,6 @@
 //! Numbers of consumer groups.
 
-use super::{Fate, Sight, work};
+use super::{Fate, Quantity, Sight, reference, work};
 use crate::event::{EventKind, Subject};
 use crate::groups::{GroupPhase, GroupRequest};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
@@ -8,7 +8,7 @@ use crate::words::{Noun, Sentence, partition_name};
 use crate::world::{Body, World};
 use std::fmt;
 
-/// Written as a word and whose it is, like every [`Quantity`](super::Quantity): `reader t1-4`, `owned c1`, `unread`.
+/// Written as a word and whose it is, like every [`Quantity`]: `reader t1-4`, `owned c1`, `unread`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OfGroup {
     /// Who reads a partition, by number; 0 if nobody does.
@@ -39,33 +39,7 @@ pub enum OfGroup {
     Missed,
 }
 
-const ALONE: [(&str, OfGroup); 9] = [
-    ("unread", OfGroup::Unread),
-    ("stopped", OfGroup::Stopped),
-    ("stopped-seconds", OfGroup::StoppedSeconds),
-    ("generation", OfGroup::Generation),
-    ("rebalances", OfGroup::Rebalances),
-    ("assigner", OfGroup::Assigner),
-    ("refused", OfGroup::Refused),
-    ("done-twice", OfGroup::DoneTwice),
-    ("missed", OfGroup::Missed),
-];
-
 impl OfGroup {
-    pub(super) fn parse(text: &str) -> Option<Self> {
-        let Some((word, whose)) = text.split_once(' ') else {
-            return ALONE.iter().find(|(word, _)| *word == text).map(|(_, quantity)| *quantity);
-        };
-        let member = || whose.strip_prefix('c')?.parse().ok().map(ConsumerIndex);
-        match word {
-            "reader" => crate::command::read_partition(whose).map(OfGroup::Reader),
-            "owned" => member().map(OfGroup::Owned),
-            "commit" => member().map(OfGroup::Commit),
-            "starts" => member().map(OfGroup::Starts),
-            _ => None,
-        }
-    }
-
     pub(super) fn read(self, sight: &Sight) -> Option<i64> {
         let world = &sight.world;
         let groups = world.groups();
@@ -218,10 +192,7 @@ impl fmt::Display for OfGroup {
             OfGroup::Owned(member) => write!(f, "owned {member}"),
             OfGroup::Commit(member) => write!(f, "commit {member}"),
             OfGroup::Starts(member) => write!(f, "starts {member}"),
-            alone => {
-                let word = ALONE.iter().find(|(_, quantity)| quantity == alone).map(|(word, _)| *word);
-                f.write_str(word.unwrap_or_default())
-            }
+            alone => f.write_str(reference::name_of(&Quantity::OfGroup(*alone))),
         }
     }
 }
@@ -231,15 +202,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_again() {
-        let whose = ["reader t1-4", "owned c1", "commit c2", "starts c3"];
-        for text in whose.into_iter().chain(ALONE.iter().map(|(word, _)| *word)) {
-            let read = OfGroup::parse(text);
-            assert_eq!(read.map(|quantity| quantity.to_string()).as_deref(), Some(text));
-            assert!(!read.expect(text).words().is_empty(), "{text}");
-        }
+    fn a_wrong_argument_is_rejected() {
         for text in ["reader", "reader c1", "owned 1", "commit", "unread c1"] {
-            assert_eq!(OfGroup::parse(text), None, "{text}");
+            assert_eq!(Quantity::parse(text), None, "{text}");
         }
     }
 }

@@ -8,6 +8,8 @@ mod condition;
 mod groups;
 mod partitions;
 mod quantity;
+#[doc(hidden)]
+pub mod reference;
 mod tables;
 pub(crate) mod transactions;
 mod work;

@@ -1,6 +1,6 @@
 //! Something in a run that has a number.
 
-use super::{OfGroup, Sight, cluster, partitions, tables, transactions, work};
+use super::{OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset, PartitionId, ProducerIndex};
 use crate::words::Noun;
@@ -134,71 +134,7 @@ impl Quantity {
     /// Reads it as content and goals write it.
     #[must_use]
     pub fn parse(text: &str) -> Option<Quantity> {
-        Quantity::parse_own(text).or_else(|| OfGroup::parse(text).map(Quantity::OfGroup))
-    }
-
-    fn parse_own(text: &str) -> Option<Quantity> {
-        let Some((word, whose)) = text.split_once(' ') else { return Quantity::parse_alone(text) };
-        let consumer_of = |name: &str| name.strip_prefix('c')?.parse().ok().map(ConsumerIndex);
-        let broker = || whose.parse().ok().map(BrokerId);
-        let consumer = || consumer_of(whose);
-        let producer = || whose.strip_prefix('p')?.parse().ok().map(ProducerIndex);
-        let two = || {
-            let (left, right) = whose.split_once('.')?;
-            Some((consumer_of(left)?, consumer_of(right)?))
-        };
-        let epoch_of = || {
-            let (id, epoch) = whose.split_once('.')?;
-            Some((BrokerId(id.parse().ok()?), LeaderEpoch(epoch.parse().ok()?)))
-        };
-        let two_brokers = || {
-            let (left, right) = whose.split_once('.')?;
-            Some((BrokerId(left.parse().ok()?), BrokerId(right.parse().ok()?)))
-        };
-        let row = |(name, key): (&str, &str)| Some(Quantity::Row(consumer_of(name)?, key.to_owned()));
-        let visible_of =
-            |(id, key): (&str, &str)| Some(Quantity::VisibleOf(crate::command::read_partition(id)?, key.to_owned()));
-        match word {
-            "log-start" => broker().map(Quantity::LogStart),
-            "high-watermark" => broker().map(Quantity::HighWatermark),
-            "log-end" => broker().map(Quantity::LogEnd),
-            "records" => broker().map(Quantity::Records),
-            "position" => consumer().map(Quantity::Position),
-            "committed" => consumer().map(Quantity::Committed),
-            "read" => consumer().map(Quantity::Read),
-            "got" => consumer().map(Quantity::Got),
-            "repeated" => consumer().map(Quantity::Repeated),
-            "in-hand" => consumer().map(Quantity::InHand),
-            "skipped" => consumer().map(Quantity::Skipped),
-            "row" => whose.split_once('.').and_then(row),
-            "rows" => consumer().map(Quantity::Rows),
-            "wrong-rows" => consumer().map(Quantity::WrongRows),
-            "miscounted" => consumer().map(Quantity::Miscounted),
-            "differing-rows" => two().map(|(left, right)| Quantity::DifferingRows(left, right)),
-            "parted" => two().map(|(left, right)| Quantity::Parted(left, right)),
-            "waiting" => producer().map(Quantity::Waiting),
-            "fate" => producer().map(Quantity::Fate),
-            "in-sync" => broker().map(Quantity::IsInSync),
-            "epoch-end" => epoch_of().map(|(id, epoch)| Quantity::EpochEnd(id, epoch)),
-            "last-epoch" => broker().map(Quantity::LastEpoch),
-            "partition" => producer().map(Quantity::Partition),
-            "by-librdkafka" => producer().map(Quantity::ByLibrdkafka),
-            "requests" => producer().map(Quantity::Requests),
-            "end" => crate::command::read_partition(whose).map(Quantity::End),
-            "newest" => crate::command::read_partition(whose).map(Quantity::Newest),
-            "visible" => crate::command::read_partition(whose).map(Quantity::Visible),
-            "visible-of" => whose.rsplit_once('.').and_then(visible_of),
-            "read-aborted" => consumer().map(Quantity::ReadAborted),
-            "lag" => consumer().map(Quantity::Lag),
-            "homes" => Some(Quantity::Homes(whose.to_owned())),
-            "agree-to" => two_brokers().map(|(left, right)| Quantity::AgreeTo(left, right)),
-            _ => None,
-        }
-    }
-
-    /// Of what there is one in a run.
-    fn parse_alone(text: &str) -> Option<Quantity> {
-        ALONE.iter().find(|(word, _)| *word == text).map(|(_, quantity)| quantity.clone())
+        reference::parse(text)
     }
 
     /// Its value at this moment; none if the moment has no such thing.
@@ -331,38 +267,6 @@ impl Quantity {
     }
 }
 
-/// What there is one of in a run, by its word.
-const ALONE: [(&str, Quantity); 28] = [
-    ("duplicates", Quantity::Duplicates),
-    ("undecided", Quantity::Undecided),
-    ("controller", Quantity::Controller),
-    ("partitions", Quantity::Partitions),
-    ("directed", Quantity::Directed),
-    ("stored", Quantity::Stored),
-    ("batches", Quantity::Batches),
-    ("vanished", Quantity::Vanished),
-    ("acknowledged", Quantity::Acknowledged),
-    ("lost", Quantity::Lost),
-    ("lost-under-all", Quantity::LostUnderAll),
-    ("failed", Quantity::Failed),
-    ("fewest-copies", Quantity::FewestCopies),
-    ("held-unread", Quantity::HeldUnread),
-    ("in-sync", Quantity::InSync),
-    ("isr", Quantity::Isr),
-    ("leader", Quantity::Leader),
-    ("leader-epoch", Quantity::LeaderEpoch),
-    ("partition-epoch", Quantity::PartitionEpoch),
-    ("readable", Quantity::Readable),
-    ("mark-stood", Quantity::MarkStood),
-    ("crashes", Quantity::Crashes),
-    ("killed", Quantity::Killed),
-    ("quorum", Quantity::Quorum),
-    ("down", Quantity::Down),
-    ("takes-writes", Quantity::TakesWrites),
-    ("knobs-turned", Quantity::KnobsTurned),
-    ("wrong-rules", Quantity::WrongRules),
-];
-
 /// What has come of a record, for its producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fate {
@@ -431,10 +335,7 @@ impl fmt::Display for Quantity {
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),
-            alone => {
-                let word = ALONE.iter().find(|(_, quantity)| quantity == alone).map(|(word, _)| *word);
-                f.write_str(word.unwrap_or_default())
-            }
+            alone => f.write_str(reference::name_of(alone)),
         }
     }
 }
@@ -450,8 +351,7 @@ mod tests {
             fate p1,\
             in-sync 2,epoch-end 1.0,last-epoch 3,agree-to 1.3,partition p1,by-librdkafka p1,requests p1,\
             end t1-2,newest t1-0,lag c1,homes ada";
-        let alone = ALONE.iter().map(|(word, _)| *word);
-        for text in good.split(',').map(str::trim).chain(alone) {
+        for text in good.split(',').map(str::trim) {
             assert_eq!(Quantity::parse(text).map(|quantity| quantity.to_string()).as_deref(), Some(text));
         }
         for text in

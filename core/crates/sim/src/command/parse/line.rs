@@ -1,13 +1,14 @@
 //! One line as tokens, and the tokens as arguments that are taken one by one.
 
 use super::{Expected, Problem};
+use crate::command::reference::{CommandDoc, Parameter};
 
 /// What was read. Problems are rare, and large: one lies aside, so that handing on what was read costs little.
 pub(super) type Read<T> = Result<T, Box<Problem>>;
 
 /// A word, or `name=value`.
 #[derive(Debug)]
-pub(super) struct Token {
+struct Token {
     /// In characters, 1 for the first.
     column: u32,
     /// What stands before an unquoted `=`.
@@ -24,7 +25,7 @@ struct Reader<'a> {
 }
 
 /// Cuts a line into tokens; a comment runs from a `#` at the start of a token to the end.
-pub(super) fn tokens(line: &str, number: u32) -> Read<Vec<Token>> {
+fn tokens(line: &str, number: u32) -> Read<Vec<Token>> {
     let mut reader = Reader { rest: line.chars().peekable(), column: 1, line: number };
     let mut tokens = Vec::new();
     loop {
@@ -111,13 +112,16 @@ pub(super) struct Arguments {
     lacking: Option<&'static str>,
     line: u32,
     end_column: u32,
+    /// If set, collects every argument that the parser looks for.
+    pub(super) trace: Option<Vec<Parameter>>,
 }
 
 impl Arguments {
-    pub(super) fn new(mut tokens: Vec<Token>, line: u32, text: &str) -> Self {
+    pub(super) fn new(text: &str, line: u32) -> Read<Self> {
+        let mut tokens = tokens(text, line)?;
         let verb = if tokens.is_empty() { None } else { Some(tokens.remove(0)) };
         let end_column = u32::try_from(text.chars().count() + 1).unwrap_or(u32::MAX);
-        Arguments { verb, rest: tokens, lacking: None, line, end_column }
+        Ok(Arguments { verb, rest: tokens, lacking: None, line, end_column, trace: None })
     }
 
     pub(super) fn verb(&self) -> Option<String> {
@@ -146,6 +150,7 @@ impl Arguments {
 
     /// The next word that is no option, if `read` understands it.
     pub(super) fn fits<T>(&mut self, expected: Expected, read: impl Fn(&str) -> Option<T>) -> Read<T> {
+        self.record(None, expected);
         let token = self.next_word().ok_or_else(|| self.problem_at_end(expected))?;
         read(&token.text).ok_or_else(|| self.wrong(&token, expected))
     }
@@ -155,7 +160,20 @@ impl Arguments {
         Some(self.rest.remove(at))
     }
 
-    fn named(&mut self, name: &'static str) -> Option<Token> {
+    fn record(&mut self, name: Option<&'static str>, expected: Expected) {
+        if let Some(trace) = &mut self.trace {
+            trace.push(Parameter { name, expected });
+        }
+    }
+
+    fn is_documented(&self, name: &str) -> bool {
+        let command = self.verb.as_ref().and_then(|verb| CommandDoc::find(&verb.text));
+        command.is_some_and(|command| command.options().any(|option| option.name == name))
+    }
+
+    fn named(&mut self, name: &'static str, expected: Expected) -> Option<Token> {
+        debug_assert!(self.is_documented(name), "add `{name}` to this command's options in reference/options.rs");
+        self.record(Some(name), expected);
         let at = self.rest.iter().position(|token| token.name.as_deref() == Some(name));
         // Topic and partition are looked for first, and seldom what was meant.
         if at.is_none() && self.lacking.is_none_or(|lacking| ["topic", "partition"].contains(&lacking)) {
@@ -192,7 +210,7 @@ impl Arguments {
 
     /// The option `name=…` as text; absent and the bare word `null` are both Kafka's null.
     pub(super) fn text(&mut self, name: &'static str) -> Read<Option<String>> {
-        let Some(token) = self.named(name) else { return Ok(None) };
+        let Some(token) = self.named(name, Expected::Text) else { return Ok(None) };
         Ok((token.quoted || token.text != "null").then_some(token.text))
     }
 
@@ -202,12 +220,12 @@ impl Arguments {
         expected: Expected,
         read: impl Fn(&str) -> Option<T>,
     ) -> Read<Option<T>> {
-        let Some(token) = self.named(name) else { return Ok(None) };
+        let Some(token) = self.named(name, expected) else { return Ok(None) };
         read(&token.text).map(Some).ok_or_else(|| self.wrong(&token, expected))
     }
 
     /// Nothing may be left.
-    pub(super) fn finish(self) -> Read<()> {
+    pub(super) fn finish(&self) -> Read<()> {
         match self.rest.first() {
             None => Ok(()),
             // A word that stands alone where words with names belong.

@@ -1,6 +1,7 @@
 //! What is wrong with a line of a script, and where.
 
-use crate::command::{COMMANDS, VERSION, VERSION_WITH_IDEMPOTENCE};
+use crate::command::words::WORDS;
+use crate::command::{VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::MessageKind;
 use std::fmt;
 
@@ -19,7 +20,7 @@ pub struct Problem {
 /// What should have stood there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// One of [`COMMANDS`].
+    /// One of [`COMMANDS`](crate::command::COMMANDS).
     CommandWord,
     /// The version that this engine speaks.
     KnownVersion,
@@ -85,10 +86,7 @@ impl fmt::Display for Problem {
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Expected::CommandWord => {
-                let words: Vec<&str> = COMMANDS.iter().map(|help| help.word).collect();
-                write!(f, "a command: {}", words.join(", "))
-            }
+            Expected::CommandWord => write!(f, "a command: {}", WORDS.join(", ")),
             Expected::KnownVersion => write!(f, "{VERSION} or {VERSION_WITH_IDEMPOTENCE}"),
             Expected::Number { least, most: i64::MAX } => write!(f, "a whole number, {least} or more"),
             Expected::Number { least, most } => write!(f, "a whole number from {least} to {most}"),

@@ -1,0 +1,248 @@
+//! The table of quantities, shared by the parser and the manual.
+//!
+//! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
+
+use super::{OfGroup, Quantity};
+use crate::command::read_partition;
+use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, PartitionId, ProducerIndex};
+
+#[derive(Clone, Copy, Debug)]
+pub struct QuantityDoc {
+    pub section: &'static str,
+    pub word: &'static str,
+    /// A placeholder such as `BROKER`. Empty if the quantity takes no argument.
+    pub argument: &'static str,
+    pub meaning: &'static str,
+}
+
+/// What follows a quantity's name, and how to build the quantity from it.
+enum Argument {
+    None(fn() -> Quantity),
+    Broker(fn(BrokerId) -> Quantity),
+    Producer(fn(ProducerIndex) -> Quantity),
+    Consumer(fn(ConsumerIndex) -> Quantity),
+    Partition(fn(PartitionId) -> Quantity),
+    Key(fn(String) -> Quantity),
+    TwoBrokers(fn(BrokerId, BrokerId) -> Quantity),
+    BrokerEpoch(fn(BrokerId, LeaderEpoch) -> Quantity),
+    TwoConsumers(fn(ConsumerIndex, ConsumerIndex) -> Quantity),
+    ConsumerKey(fn(ConsumerIndex, String) -> Quantity),
+    PartitionKey(fn(PartitionId, String) -> Quantity),
+}
+
+impl Argument {
+    const fn placeholder(&self) -> &'static str {
+        match self {
+            Argument::None(_) => "",
+            Argument::Broker(_) => "BROKER",
+            Argument::Producer(_) => "PRODUCER",
+            Argument::Consumer(_) => "CONSUMER",
+            Argument::Partition(_) => "PARTITION",
+            Argument::Key(_) => "KEY",
+            Argument::TwoBrokers(_) => "BROKER.BROKER",
+            Argument::BrokerEpoch(_) => "BROKER.EPOCH",
+            Argument::TwoConsumers(_) => "CONSUMER.CONSUMER",
+            Argument::ConsumerKey(_) => "CONSUMER.KEY",
+            Argument::PartitionKey(_) => "PARTITION.KEY",
+        }
+    }
+
+    fn parse(&self, text: Option<&str>) -> Option<Quantity> {
+        let Some(text) = text else {
+            return if let Argument::None(build) = self { Some(build()) } else { None };
+        };
+        let broker = |text: &str| text.parse().ok().map(BrokerId);
+        let consumer = |text: &str| text.strip_prefix('c')?.parse().ok().map(ConsumerIndex);
+        let (left, right) = text.split_once('.').unzip();
+        Some(match self {
+            Argument::None(_) => return None,
+            Argument::Broker(build) => build(broker(text)?),
+            Argument::Producer(build) => build(ProducerIndex(text.strip_prefix('p')?.parse().ok()?)),
+            Argument::Consumer(build) => build(consumer(text)?),
+            Argument::Partition(build) => build(read_partition(text)?),
+            Argument::Key(build) => build(text.to_owned()),
+            Argument::TwoBrokers(build) => build(broker(left?)?, broker(right?)?),
+            Argument::BrokerEpoch(build) => build(broker(left?)?, LeaderEpoch(right?.parse().ok()?)),
+            Argument::TwoConsumers(build) => build(consumer(left?)?, consumer(right?)?),
+            Argument::ConsumerKey(build) => build(consumer(left?)?, right?.to_owned()),
+            Argument::PartitionKey(build) => {
+                // A topic's name can contain dots.
+                let (partition, key) = text.rsplit_once('.')?;
+                build(read_partition(partition)?, key.to_owned())
+            }
+        })
+    }
+}
+
+pub(super) fn parse(text: &str) -> Option<Quantity> {
+    let (word, rest) = text.split_once(' ').map_or((text, None), |(word, rest)| (word, Some(rest)));
+    SYNTAX.iter().filter(|(name, _)| *name == word).find_map(|(_, argument)| argument.parse(rest))
+}
+
+/// The name of a quantity that takes no argument.
+pub(super) fn name_of(quantity: &Quantity) -> &'static str {
+    let entry = SYNTAX.iter().find(|(_, argument)| argument.parse(None).as_ref() == Some(quantity));
+    entry.map_or("", |(name, _)| name)
+}
+
+/// Expands to two tables, so that the parser doesn't link the descriptions.
+macro_rules! quantities {
+    ($($section:literal { $($word:literal, $argument:ident($build:expr), $meaning:literal;)+ })+) => {
+        const SYNTAX: &[(&str, Argument)] = &[$($(($word, Argument::$argument($build)),)+)+];
+
+        /// Every quantity, grouped by section.
+        pub const QUANTITIES: &[QuantityDoc] = &[$($(QuantityDoc {
+            section: $section,
+            word: $word,
+            argument: Argument::$argument($build).placeholder(),
+            meaning: $meaning,
+        },)+)+];
+    };
+}
+
+quantities! {
+    "Replicas of `t1-0`" {
+        "log-start", Broker(Quantity::LogStart), "The replica's log start offset.";
+        "log-end", Broker(Quantity::LogEnd), "The replica's log end offset.";
+        "high-watermark", Broker(Quantity::HighWatermark), "The replica's high watermark.";
+        "records", Broker(Quantity::Records), "Records in the replica's log.";
+        "readable", None(|| Quantity::Readable), "The leader's high watermark.";
+        "leader", None(|| Quantity::Leader), "The leader's broker number.";
+        "leader-epoch", None(|| Quantity::LeaderEpoch), "The leader epoch.";
+        "partition-epoch", None(|| Quantity::PartitionEpoch), "The partition epoch, as the leader knows it.";
+        "isr", None(|| Quantity::Isr), "The size of the ISR.";
+        "in-sync", None(|| Quantity::InSync), "The ISR as a bit set, with bit n for broker n: brokers 1 and 2 make 6.";
+        "in-sync", Broker(Quantity::IsInSync), "1 if the broker is in the ISR, otherwise 0.";
+        "takes-writes", None(|| Quantity::TakesWrites), "1 if an `acks=all` write would be accepted now, otherwise 0.";
+        "held-unread", None(|| Quantity::HeldUnread),
+            "Records that every broker has but the high watermark hasn't passed.";
+        "last-epoch", Broker(Quantity::LastEpoch), "The latest leader epoch that the replica's log knows.";
+        "epoch-end", BrokerEpoch(Quantity::EpochEnd), "The offset where the epoch ends, according to the broker.";
+        "agree-to", TwoBrokers(Quantity::AgreeTo), "The offset where two logs diverge, or where the shorter one ends.";
+    }
+    "The cluster" {
+        "controller", None(|| Quantity::Controller), "The active controller's number, or 0.";
+        "quorum", None(|| Quantity::Quorum), "1 if a majority of the controllers is running, otherwise 0.";
+        "down", None(|| Quantity::Down), "Brokers that are down or frozen.";
+        "crashes", None(|| Quantity::Crashes), "Broker crashes and clean stops so far.";
+        "killed", None(|| Quantity::Killed), "Broker crashes so far.";
+        "knobs-turned", None(|| Quantity::KnobsTurned),
+            "How many of `min.insync.replicas`, `unclean.leader.election.enable` and the replica count of `t1-0` \
+             differ from the `cluster` line.";
+        "wrong-rules", None(|| Quantity::WrongRules),
+            "How many of `commit-rule`, `truncation-rule` and `storage` have ever differed from Kafka's, plus 1 while \
+             `fencing` does.";
+        "mark-stood", None(|| Quantity::MarkStood),
+            "The longest time, in ms, that the high watermark was stuck behind the log end. For runs with one \
+             partition.";
+    }
+    "Partitions" {
+        "partitions", None(|| Quantity::Partitions), "Partitions in all topics except the internal ones.";
+        "stored", None(|| Quantity::Stored),
+            "Records that the leaders of those partitions have, including transaction markers.";
+        "batches", None(|| Quantity::Batches), "Batches that the leaders of those partitions have.";
+        "end", Partition(Quantity::End), "The leader's log end offset.";
+        "newest", Partition(Quantity::Newest), "The last offset in the leader's log.";
+        "homes", Key(Quantity::Homes), "Partitions that contain the key.";
+    }
+    "Writes" {
+        "acknowledged", None(|| Quantity::Acknowledged), "Acknowledged records in `t1-0`.";
+        "lost", None(|| Quantity::Lost), "Acknowledged records that the leader of `t1-0` doesn't have at their offset.";
+        "lost-under-all", None(|| Quantity::LostUnderAll), "The same, counting only `acks=all`.";
+        "fewest-copies", None(|| Quantity::FewestCopies),
+            "The fewest replicas that had an `acks=all` record when it was acknowledged. For runs with one partition.";
+        "failed", None(|| Quantity::Failed), "Records whose send failed.";
+        "vanished", None(|| Quantity::Vanished),
+            "Records that no longer exist anywhere, although their send didn't fail.";
+        "fate", Producer(Quantity::Fate), "The state of its last record: 0 pending, 1 acknowledged, 2 failed.";
+        "waiting", Producer(Quantity::Waiting), "Its unanswered produce requests for `t1-0`.";
+        "requests", Producer(Quantity::Requests), "Produce requests that it has sent.";
+        "partition", Producer(Quantity::Partition), "The partition number of its last record.";
+        "by-librdkafka", Producer(Quantity::ByLibrdkafka),
+            "The partition that librdkafka would choose for that record's key. For runs with one topic.";
+        "directed", None(|| Quantity::Directed), "`send` commands that named a partition.";
+    }
+    "Reads" {
+        "position", Consumer(Quantity::Position), "Its position in the first partition that it reads.";
+        "committed", Consumer(Quantity::Committed), "Its committed offset in `t1-0`, or its group's.";
+        "lag", Consumer(Quantity::Lag),
+            "The distance from its position to the high watermark, summed over its partitions.";
+        "read", Consumer(Quantity::Read), "Records that its polls have returned, including repeats.";
+        "got", Consumer(Quantity::Got), "The first offset of the last poll that returned records.";
+        "in-hand", Consumer(Quantity::InHand), "Records that it has polled but not finished processing.";
+        "repeated", Consumer(Quantity::Repeated), "Records that it has processed more than once.";
+        "skipped", Consumer(Quantity::Skipped), "Records that it has moved past without processing them.";
+    }
+    "Tables built by `program=`" {
+        "row", ConsumerKey(Quantity::Row), "The key's value in the consumer's table.";
+        "rows", Consumer(Quantity::Rows), "Rows in its table.";
+        "wrong-rows", Consumer(Quantity::WrongRows),
+            "Rows that differ from what a bug-free program makes of all acknowledged records in `t1-0`.";
+        "miscounted", Consumer(Quantity::Miscounted),
+            "Rows that differ from what its program makes of reading `t1-0` once, up to its position.";
+        "differing-rows", TwoConsumers(Quantity::DifferingRows), "Rows that differ between two tables.";
+        "parted", TwoConsumers(Quantity::Parted),
+            "The first position in `t1-0` at which the two programs' tables differ.";
+    }
+    "Groups" {
+        "reader", Partition(|id| Quantity::OfGroup(OfGroup::Reader(id))),
+            "The number of the member that reads the partition, or 0.";
+        "owned", Consumer(|id| Quantity::OfGroup(OfGroup::Owned(id))), "Partitions assigned to the member.";
+        "commit", Consumer(|id| Quantity::OfGroup(OfGroup::Commit(id))),
+            "The result of its last completed commit: 1 accepted, 2 refused.";
+        "starts", Consumer(|id| Quantity::OfGroup(OfGroup::Starts(id))), "How often the member has started.";
+        "unread", None(|| Quantity::OfGroup(OfGroup::Unread)), "Partitions without a reader, counted for each group.";
+        "stopped", None(|| Quantity::OfGroup(OfGroup::Stopped)),
+            "Partitions that have been without a reader at some point since a member last joined or left.";
+        "stopped-seconds", None(|| Quantity::OfGroup(OfGroup::StoppedSeconds)),
+            "Seconds without a reader, summed over partitions. Counting starts at the first membership change after \
+             the initial assignment.";
+        "generation", None(|| Quantity::OfGroup(OfGroup::Generation)),
+            "The first group's generation, or its group epoch.";
+        "rebalances", None(|| Quantity::OfGroup(OfGroup::Rebalances)),
+            "The same, plus 1 while that group is preparing a rebalance.";
+        "assigner", None(|| Quantity::OfGroup(OfGroup::Assigner)),
+            "The number of the member that last computed an assignment (classic protocol).";
+        "refused", None(|| Quantity::OfGroup(OfGroup::Refused)), "Offset commits that were refused.";
+        "done-twice", None(|| Quantity::OfGroup(OfGroup::DoneTwice)),
+            "Records processed more than once, counting all consumers together.";
+        "missed", None(|| Quantity::OfGroup(OfGroup::Missed)),
+            "Offsets before a group's committed offset that no consumer has processed.";
+    }
+    "Transactions" {
+        "visible", Partition(Quantity::Visible), "Records that a `read_committed` consumer can read.";
+        "visible-of", PartitionKey(Quantity::VisibleOf), "The same, counting only this key.";
+        "duplicates", None(|| Quantity::Duplicates),
+            "Visible records with the same key and value as an earlier one in their partition.";
+        "undecided", None(|| Quantity::Undecided),
+            "The distance from the last stable offset to the high watermark in `t1-0`.";
+        "read-aborted", Consumer(Quantity::ReadAborted),
+            "Records that it has read whose transaction was aborted, before or since.";
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_quantity_parses_and_prints_as_documented() {
+        let samples = [
+            ("BROKER", "2"),
+            ("PRODUCER", "p1"),
+            ("CONSUMER", "c3"),
+            ("PARTITION", "a.b-4"),
+            ("KEY", "ada"),
+            ("EPOCH", "0"),
+        ];
+        for QuantityDoc { word, argument, .. } in QUANTITIES {
+            let syntax = format!("{word} {argument}").trim_end().to_owned();
+            let text = samples.iter().fold(syntax, |text, (placeholder, sample)| text.replace(placeholder, sample));
+            let quantity = Quantity::parse(&text).expect(&text);
+            assert_eq!(quantity.to_string(), text);
+            if let Quantity::OfGroup(quantity) = quantity {
+                assert!(!quantity.words().is_empty(), "{text}");
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Tests for `docs/scripts.md`: its reference is up to date, and its examples do what it says.
+
+mod render;
+
+use crate::command::{COMMANDS, Script};
+use crate::event::EventKind;
+use crate::goal::{Goal, Sight};
+use crate::timeline::Run;
+use crate::words::story;
+use expect_test::{ExpectFile, expect_file};
+use std::sync::Arc;
+
+const MARKER: &str = "<!-- The rest is generated: UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual -->\n";
+
+fn page() -> ExpectFile {
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/scripts.md")]
+}
+
+/// Plays a script that must parse, run to its end and have no command refused.
+fn play(script: &str) -> Arc<Run> {
+    let parsed = Script::parse(script);
+    assert_eq!(parsed.problems, [], "{script}");
+    let run = Run::play(&parsed.script);
+    assert!(!run.is_cut(), "{script}");
+    for performed in run.performed() {
+        for event in &run.events()[performed.from..performed.to] {
+            let refused = matches!(event.kind, EventKind::Refused(_));
+            assert!(!refused, "{script}\nline {}: {}", performed.line.number, story(event));
+        }
+    }
+    Arc::new(run)
+}
+
+/// Checks each `# goal: …` comment at the point of the script where it appears.
+fn check_goals(script: &str, run: &Arc<Run>) {
+    for (number, line) in (1..).zip(script.lines()) {
+        let Some((_, conditions)) = line.split_once("# goal: ") else { continue };
+        let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect(line);
+        let last = run.performed().iter().rfind(|performed| performed.line.number <= number).expect(line);
+        let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
+        assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));
+    }
+}
+
+/// Checks that the lines of an excerpt appear in the run's story, in order.
+fn check_output(excerpt: &str, run: &Run) {
+    let events = run.events().iter().filter(|event| !event.kind.is_bookkeeping());
+    let output: Vec<_> = events.map(|event| format!("{}  {}", event.tick, story(event))).collect();
+    let mut remaining = output.iter();
+    for line in excerpt.lines() {
+        assert!(remaining.any(|printed| printed == line.trim()), "`{line}` is not in:\n{}", output.join("\n"));
+    }
+}
+
+/// One test does both, because an update rewrites the file that the examples are read from.
+#[test]
+fn the_reference_is_current_and_the_examples_hold() {
+    let text = page().data();
+    let (guide, _) = text.split_once(MARKER).expect("docs/scripts.md has the marker");
+    page().assert_eq(&format!("{guide}{MARKER}\n{}", render::reference()));
+
+    let mut last_run = None;
+    for block in guide.split("```").skip(1).step_by(2) {
+        match block.split_once('\n') {
+            Some(("lab", script)) => {
+                assert!(script.contains("# goal: "), "this example checks nothing:\n{script}");
+                check_goals(script, last_run.insert(play(script)));
+            }
+            Some(("text", excerpt)) => check_output(excerpt, last_run.as_ref().expect("a script before its output")),
+            Some(("sh", _)) => {}
+            _ => panic!("a code block must be `lab`, `text` or `sh`:\n{block}"),
+        }
+    }
+    assert!(last_run.is_some(), "the guide has no examples");
+}
+
+/// The lines that a command's example needs after `cluster`.
+fn setup(word: &str) -> &'static str {
+    match word {
+        "producer" | "consumer" => "",
+        "transaction" => "producer p1 transactional.id=x1\nwait 500",
+        "add-offsets" => "producer p1 transactional.id=x1\nconsumer c1\nwait 500\ntransaction p1 begin",
+        "close" => "consumer c1 group=g1",
+        "start" | "wipe" => "crash 2",
+        "register" => "crash 2\nstart 2",
+        "thaw" => "freeze 2",
+        "elect" => "reassign 2,3,1",
+        "delete-records" => "producer p1\nsend p1\nsend p1\nsend p1\nsend p1\nsend p1\nwait 500",
+        "deliver" | "drop" => "wait 1200\nhold 2-1\nwait 600",
+        _ => "producer p1\nconsumer c1",
+    }
+}
+
+#[test]
+fn every_commands_example_is_accepted() {
+    let cluster = "cluster brokers=3 controllers=1 offsets.topic.num.partitions=1 \
+                   transaction.state.log.num.partitions=1";
+    for help in COMMANDS {
+        match help.word {
+            "cluster" => play(help.usage),
+            word => play(&format!("{cluster}\n{}\n{}", setup(word), help.usage)),
+        };
+    }
+}

@@ -1,0 +1,143 @@
+//! Renders the tables of commands, options and quantities as Markdown.
+
+use crate::command::Expected;
+use crate::command::reference::{CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, parameters};
+use crate::goal::reference::{QUANTITIES, QuantityDoc};
+use crate::ids::MessageKind;
+use crate::timeline::EVENTS_MOST;
+use std::collections::BTreeSet;
+
+pub(super) fn reference() -> String {
+    let mut blocks = vec![
+        "## Limits".to_owned(),
+        format!(
+            "A script can have {LINES_MAX} lines, and a run is cut off after {EVENTS_MOST} events. Idle fetches and \
+             heartbeats are events\ntoo, so to skip days, use one broker with no controller and no polling consumer. \
+             [Limits](limits.md) lists what the\nsimulation leaves out."
+        ),
+        "## Commands".to_owned(),
+        "Words in capitals are [names](#names) or values. `[…]` stands for optional `name=value` pairs.".to_owned(),
+    ];
+    blocks.extend(commands());
+    blocks.push("### Message kinds".to_owned());
+    blocks.push(code_list(MessageKind::ALL.iter().map(|kind| kind.word())));
+    blocks.push("## Quantities".to_owned());
+    for section in QUANTITIES.chunk_by(|left, right| left.section == right.section) {
+        let row = |doc: &QuantityDoc| [code(format!("{} {}", doc.word, doc.argument).trim_end()), doc.meaning.into()];
+        blocks.push(format!("### {}", section[0].section));
+        blocks.push(table(["Quantity", "Value"], section.iter().map(row)));
+    }
+    blocks.join("\n\n") + "\n"
+}
+
+fn commands() -> Vec<String> {
+    let mut commands = REFERENCE.to_vec();
+    commands.sort_by_key(|command| command.section);
+    let (mut blocks, mut rendered_titles) = (Vec::new(), BTreeSet::new());
+    for section in commands.chunk_by(|left, right| left.section == right.section) {
+        blocks.push(format!("### {}", section[0].section.title()));
+        blocks.push(table(["Command", "What it does", "Example"], section.iter().map(command_row)));
+        let (mut rows, mut titled) = (Vec::new(), Vec::new());
+        for command in section {
+            for set in command.option_sets {
+                match set.title {
+                    Some(title) if rendered_titles.insert(title) => titled.push(titled_set(title, command, set)),
+                    Some(_) => {}
+                    None => rows.extend(set.options.iter().map(|option| {
+                        let [name, values, default, meaning] = option_row(command, set, option);
+                        [code(command.help.word), name, values, default, meaning]
+                    })),
+                }
+            }
+        }
+        if !rows.is_empty() {
+            blocks.push(table(["Command", "Option", "Values", "Default", "Meaning"], rows));
+        }
+        blocks.extend(titled);
+    }
+    blocks
+}
+
+fn command_row(command: &CommandDoc) -> [String; 3] {
+    let mut syntax = vec![command.help.word.to_owned()];
+    let (initial, rest) = command.help.says.split_at(1);
+    let mut description = vec![format!("{}{rest}.", initial.to_uppercase()), command.details.to_owned()];
+    for parameter in parameters(command.help.usage).iter().filter(|parameter| parameter.name.is_none()) {
+        syntax.push(placeholder(parameter.expected));
+        if let Expected::Number { .. } = parameter.expected {
+            description.push(format!("N is {}.", values(parameter.expected)));
+        }
+    }
+    let is_required = |option: &OptionDoc| matches!(option.default, DefaultValue::Required);
+    syntax.extend(command.options().filter(|option| is_required(option)).map(|option| format!("{}=…", option.name)));
+    if !command.options().all(is_required) {
+        syntax.push("[…]".to_owned());
+    }
+    let link = |title: &str| format!("[{}](#{})", title.to_lowercase(), title.to_lowercase().replace(' ', "-"));
+    let links: Vec<_> = command.option_sets.iter().filter_map(|set| set.title).map(link).collect();
+    if !links.is_empty() {
+        description.push(format!("See {}.", links.join(" and ")));
+    }
+    description.retain(|sentence| !sentence.is_empty());
+    [code(&syntax.join(" ")), description.join(" "), code(command.help.usage)]
+}
+
+fn titled_set(title: &str, command: &CommandDoc, set: &OptionSet) -> String {
+    let users = REFERENCE.iter().filter(|user| user.option_sets.iter().any(|other| other.title == set.title));
+    let intro = format!("For {}. {}", code_list(users.map(|user| user.help.word)), set.note);
+    let rows = set.options.iter().map(|option| option_row(command, set, option));
+    format!("#### {title}\n\n{}\n\n{}", intro.trim_end(), table(["Option", "Values", "Default", "Meaning"], rows))
+}
+
+fn option_row(command: &CommandDoc, set: &OptionSet, option: &OptionDoc) -> [String; 4] {
+    let expected = command.expected(set, option).expect(option.name);
+    let default = match option.default {
+        DefaultValue::Required => "required".to_owned(),
+        DefaultValue::Value(value) => code(&value()),
+        DefaultValue::Described(text) => text.to_owned(),
+    };
+    [code(option.name), option.values.map_or_else(|| values(expected), str::to_owned), default, option.meaning.into()]
+}
+
+fn values(expected: Expected) -> String {
+    match expected {
+        Expected::Number { least, most: i64::MAX } => format!("{least} or more"),
+        Expected::Number { least, most } => format!("{least} to {most}"),
+        Expected::OneOf(words) => code_list(words.iter().copied()),
+        Expected::TopicName => "a topic name".to_owned(),
+        other => other.to_string(),
+    }
+}
+
+fn placeholder(expected: Expected) -> String {
+    let name = match expected {
+        Expected::OneOf(words) => return words.join("|"),
+        Expected::Number { .. } => "N",
+        Expected::ProducerName => "PRODUCER",
+        Expected::ConsumerName => "CONSUMER",
+        Expected::BrokerNumber => "BROKER",
+        Expected::BrokerList => "BROKER,…",
+        Expected::MachineName | Expected::ProcessName => "PROCESS",
+        Expected::MessageKind => "KIND",
+        Expected::TopicName => "TOPIC",
+        Expected::LinkName => "LINK",
+        Expected::MessageName => "MESSAGE",
+        Expected::Text => "TEXT",
+        other => panic!("{other:?} needs a placeholder here and under \"Names\" in the guide"),
+    };
+    name.to_owned()
+}
+
+fn code(text: &str) -> String {
+    format!("`{text}`")
+}
+
+fn code_list<'a>(words: impl Iterator<Item = &'a str>) -> String {
+    words.map(code).collect::<Vec<_>>().join(", ")
+}
+
+fn table<const N: usize>(header: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
+    let mut lines = vec![format!("| {} |", header.join(" | ")), "|---".repeat(N) + "|"];
+    lines.extend(rows.into_iter().map(|row| format!("| {} |", row.map(|cell| cell.replace('|', "\\|")).join(" | "))));
+    lines.join("\n")
+}
