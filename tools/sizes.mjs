@@ -2,25 +2,34 @@
 // usage: node tools/sizes.mjs [--table | --json] FOLDER      --table: only print; --json: only print, as JSON
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress, constants, gzip } from "node:zlib";
 
-// With consumer groups, by both protocols, and transactions: worlds have them, and every page has worlds. They are
-// almost a third of it.
-const FIRST_LOAD_BUDGET_BYTES = 570 * 1024;
+/** @typedef {{ raw: number, gzip: number, brotli: number }} Sizes */
+/** @typedef {Sizes & { part: string, first: boolean, files: number }} Part */
+
+// Only catches accidents. The real budget is a time: 2.5 s on a slow phone (tests/browser/bench/loading.test.mjs).
+const FIRST_LOAD_BACKSTOP_BYTES = 700 * 1024;
 const COMPRESSIBLE = /\.(html|js|css|wasm|json|svg|txt|bin)$/;
 
-const compress = (raw) => ({
+/**
+ * Writes a file's compressed copies. The work runs in Node's thread pool, so concurrent calls use several cores.
+ * @param {string} path
+ */
+async function compress(path) {
+  const raw = readFileSync(path);
   // Small blocks follow a wasm's sections more closely, and short distances get their own codes: 0.1 to 0.2 % less.
-  br: brotliCompressSync(raw, {
-    params: {
-      [constants.BROTLI_PARAM_SIZE_HINT]: raw.length,
-      [constants.BROTLI_PARAM_LGBLOCK]: 16,
-      [constants.BROTLI_PARAM_NDIRECT]: 15,
-    },
-  }),
-  gz: gzipSync(raw, { level: 9 }),
-});
+  const params = {
+    [constants.BROTLI_PARAM_SIZE_HINT]: raw.length,
+    [constants.BROTLI_PARAM_LGBLOCK]: 16,
+    [constants.BROTLI_PARAM_NDIRECT]: 15,
+  };
+  const [br, gz] = await Promise.all([promisify(brotliCompress)(raw, { params }), promisify(gzip)(raw, { level: 9 })]);
+  if (br.length < raw.length) writeFileSync(`${path}.br`, br);
+  if (gz.length < raw.length) writeFileSync(`${path}.gz`, gz);
+}
 
+/** @param {string} folder */
 const filesIn = (folder) =>
   readdirSync(folder, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name))
@@ -31,6 +40,7 @@ const filesIn = (folder) =>
 // Of the fonts, the first file of each cut: all four are on most pages. Not the "-more"
 // files: a browser fetches one only for a letter that the page has and the first file lacks (web/style/fonts.css).
 // Of the hooks, the first scene's.
+/** @type {(name: string, frontPage: string, firstHook: string | undefined) => boolean} */
 function isFirstLoad(name, frontPage, firstHook) {
   if (name === "index.html") return true;
   if (name.endsWith(".woff2")) return !name.includes("-more-");
@@ -39,6 +49,7 @@ function isFirstLoad(name, frontPage, firstHook) {
   return frontPage.includes(`./${name}"`) && !late.includes(name);
 }
 
+/** @type {(name: string, first: boolean) => string} */
 function partOf(name, first) {
   if (name === "index.html") return "front page";
   if (name.endsWith(".html")) return "other pages";
@@ -51,8 +62,10 @@ function partOf(name, first) {
   return "icon";
 }
 
+/** @param {string} folder */
 function weigh(folder) {
   const frontPage = readFileSync(join(folder, "index.html"), "utf8");
+  /** @type {Map<string, Part>} */
   const parts = new Map();
   const files = filesIn(folder);
   const firstHook = files.map((path) => relative(folder, path)).find((name) => /-hook-[0-9a-f]{16}\.bin$/.test(name));
@@ -60,6 +73,7 @@ function weigh(folder) {
     const name = relative(folder, path);
     const first = isFirstLoad(name, frontPage, firstHook);
     const raw = statSync(path).size;
+    /** @param {string} ending */
     const packed = (ending) => (existsSync(path + ending) ? statSync(path + ending).size : raw);
     const part = partOf(name, first);
     const sum = parts.get(part) ?? { part, first, files: 0, raw: 0, gzip: 0, brotli: 0 };
@@ -72,19 +86,23 @@ function weigh(folder) {
   return [...parts.values()].sort((a, b) => Number(b.first) - Number(a.first) || b.brotli - a.brotli);
 }
 
+/** @param {Part[]} parts */
 function total(parts) {
-  const sum = { raw: 0, gzip: 0, brotli: 0 };
-  for (const part of parts) for (const key of Object.keys(sum)) sum[key] += part[key];
-  return sum;
+  /** @param {keyof Sizes} key */
+  const sum = (key) => parts.reduce((bytes, part) => bytes + part[key], 0);
+  return { raw: sum("raw"), gzip: sum("gzip"), brotli: sum("brotli") };
 }
 
+/** @param {Part[]} parts */
 function printTable(parts) {
+  /** @param {number} bytes */
   const kilobytes = (bytes) => (bytes / 1024).toFixed(1).padStart(9);
+  /** @type {(name: string, sizes: Sizes) => string} */
   const row = (name, { raw, gzip, brotli }) => name.padEnd(24) + [raw, gzip, brotli].map(kilobytes).join("");
   const first = parts.filter((part) => part.first);
   console.log(`${"size in KiB".padEnd(24)}${"raw".padStart(9)}${"gzip".padStart(9)}${"brotli".padStart(9)}`);
   for (const part of first) console.log(row(part.part, part));
-  console.log(`${row("first load", total(first))}   budget ${FIRST_LOAD_BUDGET_BYTES / 1024}`);
+  console.log(`${row("first load", total(first))}   backstop ${FIRST_LOAD_BACKSTOP_BYTES / 1024}`);
   for (const part of parts.filter((part) => !part.first)) console.log(row(`${part.part} (${part.files})`, part));
 }
 
@@ -94,17 +112,14 @@ if (!folder) {
   process.exit(2);
 }
 if (mode === "") {
-  for (const path of filesIn(folder).filter((path) => COMPRESSIBLE.test(path))) {
-    const raw = readFileSync(path);
-    const { br, gz } = compress(raw);
-    if (br.length < raw.length) writeFileSync(`${path}.br`, br);
-    if (gz.length < raw.length) writeFileSync(`${path}.gz`, gz);
-  }
+  const paths = filesIn(folder).filter((path) => COMPRESSIBLE.test(path));
+  // Largest first, so that the last file doesn't keep one core busy while the others are idle.
+  await Promise.all(paths.sort((a, b) => statSync(b).size - statSync(a).size).map(compress));
 }
 const parts = weigh(folder);
 if (mode === "--json") {
   const first = parts.filter((part) => part.first);
-  console.log(JSON.stringify({ budget: FIRST_LOAD_BUDGET_BYTES, firstLoad: total(first), parts }, null, 1));
+  console.log(JSON.stringify({ backstop: FIRST_LOAD_BACKSTOP_BYTES, firstLoad: total(first), parts }, null, 1));
 } else {
   printTable(parts);
 }

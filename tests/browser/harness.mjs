@@ -1,9 +1,10 @@
-// What every browser test starts with: the built site on a server of its own, Debian's Chromium, pages that keep a
-// diary of everything that must not happen.
+// What every browser test starts with: the site on its own server, Chromium, and pages that record their errors.
+// LAB_SITE names the site's folder (default: dist/). It may hold the hosted site or the development build.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { delimiter, join, relative, sep } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { homedir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import { after, afterEach } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
@@ -11,7 +12,15 @@ import { chromium } from "playwright-core";
 import { serve } from "../../tools/server.mjs";
 
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-export const DIST = join(ROOT, "dist");
+export const SITE = resolve(process.env.LAB_SITE || join(ROOT, "dist"));
+
+/** Only ends a wait that would never finish. It is generous so that a busy machine can't fail a test. */
+export const TIMEOUT_MS = Number(process.env.LAB_TIMEOUT_MS || 180_000);
+
+/** The course's scenes in order. Scene 09 is the canvas, which has no content folder. */
+export const SCENES = [...readdirSync(join(ROOT, "web/content")).filter((name) => /^\d/.test(name)), "09"].sort();
+/** Every page: its route without "#/", which is also its folder on the hosted site. */
+export const PAGES = ["", ...SCENES, "checker", "conformance", "sandbox", "segments", "tracer"];
 
 /** The three sizes that every screen is looked at in, by width. */
 export const SIZES = {
@@ -23,46 +32,29 @@ export const THEMES = ["light", "dark"];
 /** Where every width in every theme would take too long: a phone in one theme, a desktop in the other. */
 export const LOOKS = [{ width: 390, theme: "light" }, { width: 1440, theme: "dark" }];
 
-/** Serves dist/ on a free port, under `base`. Close it when done. */
+/** Serves the site on a free port, under `base`. Close it when done. */
 export function startSite({ base = "/" } = {}) {
-  if (!existsSync(join(DIST, "index.html"))) throw new Error("dist/ is missing; make it with ./lab build");
-  return serve(DIST, { base });
+  if (!existsSync(join(SITE, "index.html"))) throw new Error(`no site in ${SITE}; run ./lab build or set LAB_SITE`);
+  return serve(SITE, { base });
 }
 
-/** Folders of the app's pages that the site was built with: "" for the front page, "02", … */
-export function builtPages() {
-  return readdirSync(DIST, { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.name === "index.html")
-    .map((entry) => entry.parentPath ?? entry.path)
-    // The example course page is not the app's.
-    .filter((folder) => readFileSync(join(folder, "index.html"), "utf8").includes("kafka-lab-page"))
-    .map((folder) => relative(DIST, folder).split(sep).join("/"))
-    .sort();
+/** The first of these programs that is installed, or undefined. Each is a name on PATH or an absolute path. */
+export function findProgram(...names) {
+  const folders = (process.env.PATH ?? "").split(delimiter).filter(Boolean);
+  return names.flatMap((name) => folders.map((folder) => resolve(folder, name))).find((path) => existsSync(path));
 }
 
-/** The same with one scene for all, since scenes differ only in their content and each page takes seconds to open. */
-export function pagesOfEachKind() {
-  const [, ...otherScenes] = builtPages().filter((folder) => /^\d/.test(folder));
-  return builtPages().filter((folder) => !otherScenes.includes(folder));
-}
-
-/** The hash routes of the same pages: "#/", "#/02", … */
-export const hashRoutes = () => builtPages().map((folder) => `#/${folder}`);
-
-/** A program's place on PATH, so that Debian's browsers are used and none is downloaded. */
-export function programOnPath(...names) {
-  for (const name of names) {
-    for (const folder of (process.env.PATH ?? "").split(delimiter)) {
-      if (folder && existsSync(join(folder, name))) return join(folder, name);
-    }
-  }
-  throw new Error(`none of ${names.join(", ")} is on PATH; ./lab test installs or names it`);
-}
+/** Where macOS keeps an application's executable. */
+export const macPaths = (app, program = app) =>
+  ["/", homedir()].map((root) => join(root, "Applications", `${app}.app`, "Contents/MacOS", program));
 
 /** A headless Chromium that asks nothing of the network by itself. */
 export function launch(options = {}) {
+  const executablePath = findProgram("chromium", "chromium-browser", "google-chrome",
+    ...macPaths("Google Chrome"), ...macPaths("Chromium"));
+  if (!executablePath) throw new Error("the browser tests need Chromium or Google Chrome");
   return chromium.launch({
-    executablePath: programOnPath("chromium", "chromium-browser", "google-chrome"),
+    executablePath,
     args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
       "--disable-component-update", "--disable-sync"],
     ...options,
@@ -70,10 +62,33 @@ export function launch(options = {}) {
 }
 
 /**
+ * Starts a browser and a server for one test file. `open` is `openPage` with an address relative to the site and the
+ * fast clock by default. Pages are closed after each test, so a failed test leaves nothing running.
+ */
+export async function useLab() {
+  const site = await startSite();
+  const browser = await launch().catch(async (error) => {
+    await site.close();
+    throw error;
+  });
+  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+  after(() => Promise.all([browser.close(), site.close()]));
+  const open = (route, options) => openPage(browser, new URL(route, site.address).href, { clock: "fast", ...options });
+  return { address: site.address, open };
+}
+
+/** Runs in the page. The stage advances by the time since its last frame, but never by more than 100 ms. */
+function speedUpPlayback() {
+  const now = performance.now.bind(performance);
+  performance.now = () => now() * 10;
+}
+
+/**
  * Opens an address in a fresh context.
  * - width: 390, 820 or 1440; theme: what the system prefers, "light" or "dark"
  * - script: false switches JavaScript off; reducedMotion: true asks for it
  * - waitForApp: wait until the app runs (default: as `script`)
+ * - clock: "real" (default); "fast" plays 100 ms of a run per frame; "manual" installs Playwright's clock
  *
  * `page.diary` holds { errors, requests, blocked }: what the console and the page complained about, the address of
  * everything that was asked for, and what the content security policy forbade.
@@ -89,6 +104,9 @@ export async function openPage(browser, address, options = {}) {
     isMobile: width === 390,
     serviceWorkers: "block",
   });
+  context.setDefaultTimeout(TIMEOUT_MS);
+  if (script && options.clock === "fast") await context.addInitScript(speedUpPlayback);
+  if (options.clock === "manual") await context.clock.install();
   const page = await context.newPage();
   const diary = { errors: [], requests: [], blocked: [] };
   page.diary = diary;
@@ -123,70 +141,23 @@ export async function closeClean(page) {
   await page.context().close();
 }
 
-/** Waits until nothing plays. Before a scene's first step there is nothing that could. */
-export const isStill = (page) =>
-  page.waitForFunction(() => document.querySelector(".transport-play")?.textContent.trim() !== "Pause");
-
-/** Reads the open step to its end and has its question answered, so that "Continue" leads to the next step. */
-export async function readOn(page, press = (element) => element.click()) {
-  const toCome = page.locator(".beat.open .piece.to-come");
-  // After the last step there is no other page to lead to.
-  const on = page.locator(".beat-controls :is(a, button)", { hasText: "Continue" });
-  const question = page.locator(".beat.open .answer-place");
-  for (;;) {
-    const left = await toCome.count();
-    if (left > 0) {
-      await press(on);
-      await page.waitForFunction((left) =>
-        document.querySelectorAll(".beat.open .piece.to-come").length < left, left);
-    } else if (await question.count() > 0) {
-      await press(page.locator(".ask-controls").getByRole("button", { name: "Show me" }));
-      await question.waitFor({ state: "detached" });
-      // What the answer is told by begins to play by itself, a frame later: until then it counts as to come.
-      await page.evaluate(() => new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then))));
-    } else {
-      return;
-    }
-  }
-}
-
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-/** axe-core's rules (WCAG 2.2 A and AA, and its best practices) on what the page shows now; `what` names it. */
-export async function axeFindsNothing(page, what) {
-  await page.evaluate(axe);
-  // Only violations are listed in full. Listing every element that passes takes as long again.
-  const { violations, passes } = await page.evaluate(() =>
-    window.axe.run(document, { resultTypes: ["violations"] }));
-  assert.ok(passes.length > 10, `axe looked at the page: ${passes.length} rules passed`);
-  const found = violations.flatMap(({ id, help, nodes }) => nodes.map(({ target, failureSummary }) =>
-    `${what}: ${id}: ${help}: ${target.join(" ")}\n    ${failureSummary}`));
-  assert.deepEqual(found, []);
-}
-
-/** Waits until the app has started and the fonts are there. */
+/** Waits until the app has started and the page is complete. */
 export async function appRuns(page) {
-  await page.waitForFunction(() => document.documentElement.dataset.app !== undefined, null, { timeout: 30_000 });
+  await page.waitForFunction(() => document.documentElement.dataset.app !== undefined);
   const state = await page.evaluate(() => document.documentElement.dataset.app);
   if (state !== "running") throw new Error(`the app did not start: ${page.diary.errors.join("; ")}`);
-  await page.evaluate(() => document.fonts.ready.then(() => undefined));
+  await partsLoaded(page);
 }
 
-/** Where ./lab keeps what it builds. */
-export const TARGET = process.env.LAB_TARGET ?? process.env.CARGO_TARGET_DIR ?? join(ROOT, "target");
-
-/**
- * The bare core, as wasm with its glue (a folder) and as a native program; built by `./lab test browser`. As the worker
- * has it, compiled for speed, it is built by `./lab bench browser`.
- */
-export const measures = {
-  wasm: join(TARGET, "lab-measures"),
-  workerWasm: join(TARGET, "lab-worker-measures"),
-  native: join(TARGET, "debug/sample-hashes"),
-};
-
-/** Serves the bare core beside an empty page, under the site's own content security policy. */
-export function startMeasures(folder = measures.wasm) {
-  writeFileSync(join(folder, "index.html"), "<!doctype html><title>The bare core</title>");
-  return serve(folder);
+/** Waits for whatever the page loads on demand: content, code, styles and fonts. */
+export async function partsLoaded(page) {
+  await page.waitForFunction(() => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    const placeholders = all(`[class$="-late"], .practice, .answer-place, .verdict-place, .open-batch-place,
+      .compare, .embed-page, .help-keys, .metrics, .settings-panel, .spacetime`);
+    return placeholders.every((placeholder) => placeholder.childElementCount > 0)
+      && !all(".note[role=status]").some((note) => note.textContent.startsWith("Loading"))
+      && all("link[rel=stylesheet]").every((link) => link.sheet);
+  });
+  await page.evaluate(() => document.fonts.ready.then(() => undefined));
 }

@@ -3,12 +3,13 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
-import { ROOT, SIZES, THEMES, hashRoutes, launch, openPage, startSite } from "./harness.mjs";
+import { PAGES, ROOT, SIZES, THEMES, launch, openPage, startSite } from "./harness.mjs";
+import { layoutSettled } from "./support/waiting.mjs";
 
 const words = process.argv.slice(2);
 const fullPage = words.includes("--full");
 const asked = words.filter((word) => word !== "--full");
-const routes = asked.length > 0 ? asked.map((word) => (word.startsWith("#") ? word : `#/${word}`)) : hashRoutes();
+const routes = (asked.length > 0 ? asked : PAGES).map((word) => (word.startsWith("#") ? word : `#/${word}`));
 
 const folder = join(ROOT, "tests/screenshots");
 mkdirSync(folder, { recursive: true });
@@ -21,9 +22,10 @@ for (const route of routes) {
   for (const width of Object.keys(SIZES)) {
     for (const theme of THEMES) {
       const page = await openPage(browser, site.address + route, { width: Number(width), theme });
-      await page.waitForTimeout(400);
+      if (route.startsWith("#/segments")) await page.locator(".segments-tape svg").waitFor();
+      await layoutSettled(page);
       const path = join(folder, `${name}-${width}-${theme}.png`);
-      await page.screenshot({ path, fullPage });
+      await page.screenshot({ path, fullPage, animations: "disabled" });
       console.log(`tests/screenshots/${name}-${width}-${theme}.png`);
       for (const line of [...page.diary.errors, ...page.diary.blocked]) {
         complaints += 1;

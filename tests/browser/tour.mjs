@@ -4,20 +4,18 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT, SIZES, THEMES, launch, openPage, startSite } from "./harness.mjs";
+import { isStill } from "./support/stage.mjs";
+import { layoutSettled } from "./support/waiting.mjs";
 
 const words = process.argv.slice(2);
 const scenes = words.filter((word) => !(word in SIZES));
 const chosen = words.filter((word) => word in SIZES);
 const widths = (chosen.length > 0 ? chosen : Object.keys(SIZES)).map(Number);
 
-/** Long enough for what comes late, and for the page to scroll to it. */
-const SETTLE_MS = 600;
-
 async function settle(page) {
-  await page.waitForTimeout(SETTLE_MS);
-  const isStill = () => document.querySelector(".transport-play")?.textContent.trim() !== "Pause";
-  await page.waitForFunction(isStill, null, { timeout: 120_000 });
-  await page.waitForTimeout(SETTLE_MS);
+  await layoutSettled(page);
+  await isStill(page);
+  await layoutSettled(page);
 }
 
 /** Presses without scrolling, so that the picture shows where the page itself has scrolled to. */
@@ -44,8 +42,7 @@ async function tour(page, shoot) {
   await shoot();
   const opening = page.locator(".hook-controls .primary");
   await press(opening);
-  await page.waitForFunction(() => [...document.querySelectorAll(".hook-outcome")].every((told) => told.textContent),
-    null, { timeout: 120_000 });
+  await page.waitForFunction(() => [...document.querySelectorAll(".hook-outcome")].every((told) => told.textContent));
   await shoot();
   await press(page.locator(".prose .beat-controls a").first());
   const on = page.locator(".beat.open .beat-controls :is(a, button)", { hasText: "Continue" });
@@ -68,7 +65,7 @@ for (const scene of scenes) {
     const folder = join(ROOT, "tests/screenshots", `tour-${scene}-${width}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const page = await openPage(browser, `${site.address}#/${scene}`, { width, reducedMotion: true });
+    const page = await openPage(browser, `${site.address}#/${scene}`, { width, reducedMotion: true, clock: "fast" });
     let taken = 0;
     await tour(page, async () => {
       await settle(page);

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { launch, openPage } from "./harness.mjs";
 import { serve } from "../../tools/server.mjs";
+import { launch, openPage } from "./harness.mjs";
 
 // Trunk starts the app by an inline script, and its own server sets no policy.
 const headers = { "content-security-policy": "script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval'" };
@@ -39,7 +39,7 @@ test("the first example of the segments is read in the worker", async () => {
 test("a search finds the shortest run that loses a record", async () => {
   const page = await open("#/checker?power.loss=true&min.insync.replicas=1");
   await page.getByRole("button", { name: "Search", exact: true }).click();
-  await page.locator(".checker-answer h2").waitFor({ timeout: 120_000 });
+  await page.locator(".checker-answer h2").waitFor();
   await close(page);
 });
 

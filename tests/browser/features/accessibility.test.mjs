@@ -1,0 +1,41 @@
+// axe-core on every page, and on every step of the scenes that phone.test.mjs doesn't cover.
+import { test } from "node:test";
+
+import { LOOKS, PAGES, SCENES, closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { LAYOUT_SCENES } from "../support/layout.mjs";
+import { goToStep, stepRoutes } from "../support/steps.mjs";
+
+const lab = await useLab();
+
+const LESSONS = [...SCENES.filter((scene) => scene !== "09"), "tracer"];
+const OTHER_PAGES = [...PAGES.filter((name) => !LESSONS.includes(name)), "no-such-place"];
+
+for (const [index, name] of OTHER_PAGES.entries()) {
+  const { width, theme } = LOOKS[index % LOOKS.length];
+  test(`#/${name} passes axe: ${theme}, ${width}`, async () => {
+    const page = await lab.open(`#/${name}`, { width, theme, reducedMotion: true });
+    await axeFindsNothing(page, page.url());
+    // The canvas lists its briefs.
+    const briefs = await page.locator('main a[href*="#/09/"]').evaluateAll((all) => all.map((link) => link.hash));
+    for (const route of new Set(briefs)) {
+      await page.evaluate((hash) => { location.hash = hash; }, route);
+      await page.locator(`[aria-current][href$="${route}"]`).waitFor();
+      await axeFindsNothing(page, route);
+    }
+    await closeClean(page);
+  });
+}
+
+for (const scene of LESSONS.filter((scene) => !LAYOUT_SCENES.includes(scene))) {
+  test(`every step of ${scene} passes axe: dark, 1440`, async () => {
+    const page = await lab.open(`#/${scene}`, { theme: "dark", reducedMotion: true });
+    const routes = await stepRoutes(page);
+    await axeFindsNothing(page, page.url());
+    for (const route of routes) {
+      await goToStep(page, route);
+      await axeFindsNothing(page, route);
+    }
+    await closeClean(page);
+  });
+}

@@ -1,0 +1,29 @@
+// Whole scenes on a phone, by touch alone: every step passes axe, and its controls are at most one tap away.
+import { test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { tap } from "../support/input.mjs";
+import { LAYOUT_SCENES, controlsAreInReach, isOneTapAway } from "../support/layout.mjs";
+import { readOn, showAnswer, walkSteps } from "../support/steps.mjs";
+
+const lab = await useLab();
+
+async function answer(page) {
+  await isOneTapAway(page, ".ask-controls", "Question");
+  await axeFindsNothing(page, page.url());
+  await showAnswer(page, tap);
+}
+
+for (const scene of LAYOUT_SCENES) {
+  test(`scene ${scene} on a phone, from its opening to its card`, async () => {
+    const page = await lab.open(`#/${scene}`, { width: 390, reducedMotion: true });
+    await axeFindsNothing(page, page.url());
+    await walkSteps(page, tap, async (step) => {
+      await controlsAreInReach(page, step);
+      const wasAsked = await readOn(page, tap, answer);
+      if (!wasAsked) await axeFindsNothing(page, page.url());
+    });
+    await closeClean(page);
+  });
+}

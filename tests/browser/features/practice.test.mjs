@@ -1,0 +1,204 @@
+// Challenges, "Build it" and the pipeline search.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { search } from "../support/checker.mjs";
+import { isOneTapAway } from "../support/layout.mjs";
+import { runCommand, startsPlaying } from "../support/stage.mjs";
+import { clickAsSoonAs } from "../support/waiting.mjs";
+
+const lab = await useLab();
+
+const conditions = (page) => page.locator(".conditions li");
+const holding = (page) => page.locator(".conditions .holds").count();
+const reached = (page) => page.locator(".verdict.right", { hasText: "Solved in" });
+const acts = async (page) => {
+  // A challenge opens with what can be done.
+  await page.locator(".acts-at-hand").waitFor();
+  return (name) => page.locator(".acts-list").getByRole("button", { name, exact: true });
+};
+const outcome = (page) => page.locator(".stage-outcome");
+
+/** Waits until a screen reader is given this text, all in one element. */
+const announces = (page, text) => page.locator("[role=status]:not(:has(*))", { hasText: text }).waitFor();
+
+describe("a challenge", () => {
+  test("is solved by buttons, counted against its par, and stays solved", async () => {
+    const page = await lab.open("#/02/challenge-repair");
+    await conditions(page).first().waitFor();
+    assert.ok(await holding(page) < await conditions(page).count(), "it is not solved before it begins");
+    const act = await acts(page);
+    await act("Let c1 poll").click();
+    assert.equal(await reached(page).count(), 0, "to poll repairs nothing");
+    await page.getByRole("button", { name: "Undo" }).first().click();
+    await act("Let c1 run balances-v2").click();
+    await act("Let c1 poll").click();
+    await reached(page).waitFor();
+    assert.match(await reached(page).innerText(), /Solved in 2 moves /);
+    await announces(page, /^Solved in 2 moves .+ The log still had every record/);
+    await page.goto(`${lab.address}#/02/myths`);
+    await page.goto(`${lab.address}#/02/challenge-repair`);
+    await page.getByText("You have solved this before.").waitFor();
+    await closeClean(page);
+  });
+
+  test("gives its hints one at a time, and a way that is shown solves nothing", async () => {
+    const page = await lab.open("#/02/challenge-no-repair");
+    const hint = page.getByRole("button", { name: /^Hint 1 of 3/ });
+    await hint.click();
+    assert.equal(await page.locator(".hints li:visible").count(), 1);
+    await page.getByRole("button", { name: /^Hint 2 of 3/ }).click();
+    await page.getByRole("button", { name: /^Hint 3 of 3/ }).click();
+    assert.equal(await page.locator(".hints li:visible").count(), 3);
+    await page.getByRole("button", { name: "Show a solution" }).click();
+    await page.locator(".verdict").getByText("That is one solution.").waitFor();
+    await page.getByRole("button", { name: "Start over" }).click();
+    await page.locator(".verdict").getByText("That is one solution.").waitFor({ state: "detached" });
+    assert.equal(await page.getByText("You have solved this before.").count(), 0);
+    await closeClean(page);
+  });
+
+  test("is solved by commands, on another way than the stored one", async () => {
+    const page = await lab.open("#/02/challenge-part");
+    await page.locator(".acts-at-hand").waitFor();
+    for (const line of ["deploy c2 program=balances-v2", "deploy c1 program=balances-v1"]) await runCommand(page, line);
+    for (const consumer of ["c2", "c1"]) {
+      for (let time = 0; time < 3; time += 1) {
+        await runCommand(page, `poll ${consumer}`);
+        await runCommand(page, "wait 40");
+      }
+    }
+    await reached(page).waitFor();
+    assert.match(await reached(page).innerText(), /Solved in 8 moves /);
+    await closeClean(page);
+  });
+});
+
+test("a goal is reached in three ways, by the knobs on the stage, and each is kept", async () => {
+  const page = await lab.open("#/05/challenge-save", { reducedMotion: true });
+  const ways = page.locator(".ways");
+  const found = async (count) => {
+    await page.locator(".track").press("End");
+    await ways.getByText(`Solutions found: ${count} of 3.`).waitFor();
+    assert.equal(await ways.locator("li:visible").count(), count);
+  };
+  const turn = async (key, act) => {
+    await page.locator(`.stage [data-key="${key}"]`).focus();
+    await page.keyboard.press("Enter");
+    await page.locator(".acts-list").getByRole("button", { name: act, exact: true }).click();
+  };
+  await conditions(page).first().waitFor();
+  await found(0);
+  const knobs = [
+    ["isr", "ISR: min.insync.replicas=2"],
+    ["actor/k1", "controller k1: unclean.leader.election.enable=false"],
+    ["name/b4", "broker 4: add a replica"],
+  ];
+  for (const [at, [key, act]] of knobs.entries()) {
+    await page.getByRole("button", { name: "Start over" }).click();
+    await turn(key, act);
+    assert.equal(await reached(page).count(), 0, "nothing has happened yet");
+    await found(at + 1);
+    await reached(page).waitFor();
+    assert.match(await reached(page).innerText(), /Solved in 1 move /);
+  }
+  await page.goto(`${lab.address}#/05/myths`);
+  await page.locator(".myth").first().waitFor();
+  await page.goto(`${lab.address}#/05/challenge-save`);
+  await page.getByText("You have solved this before.").waitFor();
+  await closeClean(page);
+});
+
+test("the wrong version of the rule breaks its promise, Kafka's keeps it", async () => {
+  const page = await lab.open("#/02/build");
+  await page.getByRole("button", { name: "delete on commit", exact: true }).click();
+  await outcome(page).getByText("The promise is broken.").waitFor();
+  await announces(page, /^The promise is broken\. Achieved: ?c1 got .+\. Failed: ?c2 got .+\. c1 committed before/);
+  await page.getByRole("button", { name: "keep everything", exact: true }).click();
+  await outcome(page).getByText("The promise is kept. This is what Kafka does.").waitFor();
+  await closeClean(page);
+});
+
+test("choosing whom to act on leaves the story in view", async () => {
+  const page = await lab.open("#/04/challenge-one-answers", { reducedMotion: true });
+  const story = page.getByRole("tab", { name: "Story" });
+  await story.waitFor();
+  await page.locator(".acts-choice").getByRole("button", { name: "broker 2", exact: true }).click();
+  await page.getByRole("button", { name: "broker 2: crash" }).waitFor();
+  assert.equal(await story.getAttribute("aria-selected"), "true");
+  await closeClean(page);
+});
+
+test("of several things that can happen each is put to each version of the rule", async () => {
+  const page = await lab.open("#/06/build");
+  const choose = (name) => page.getByRole("button", { name, exact: true }).click();
+  const verdict = page.locator(".stage-outcome .outcome-first");
+  const versions = ["truncate at its high watermark", "ask where its epoch ended (KIP-101)",
+    "also check which epoch the answer is for (KIP-279)", "send its epochs with every fetch (KIP-320, KIP-595)"];
+  const kept = new Map(versions.map((version) => [version, 0]));
+  const told = new Set();
+  for (const trouble of ["Two leaders die", "There and back", "Late news"]) {
+    await choose(trouble);
+    told.add(await page.locator(".build-trouble p:visible").innerText());
+    for (const version of versions) {
+      await startsPlaying(page, () => choose(version));
+      await page.keyboard.press("End");
+      await verdict.waitFor();
+      if (/The promise is kept/.test(await verdict.innerText())) kept.set(version, kept.get(version) + 1);
+    }
+  }
+  assert.equal(told.size, 3, "each failure is described while it is chosen");
+  const always = versions.filter((version) => kept.get(version) === 3);
+  assert.deepEqual(always, versions.slice(3), JSON.stringify([...kept]));
+  await closeClean(page);
+});
+
+test("on a phone the strip covers neither the focus nor what was just chosen, and leads to the result", async () => {
+  const page = await lab.open("#/05/challenge-save", { width: 390, reducedMotion: true });
+  const isClear = (selector) => page.waitForFunction((wanted) => {
+    const [part, strip] = [wanted, ".shortcuts"].map((one) => document.querySelector(one).getBoundingClientRect());
+    return part.bottom <= strip.top;
+  }, selector);
+  await page.locator(".acts-choice").getByRole("button", { name: "broker 4" }).tap();
+  await isClear(".acts-more");
+  await page.getByRole("button", { name: "broker 4: add a replica" }).tap();
+  await page.locator(".terminal-line").focus();
+  await isClear(".terminal-line");
+  await page.locator(".track").press("End");
+  await isOneTapAway(page, ".beat.open .verdict", "Result");
+  await closeClean(page);
+});
+
+test("the search of a pipeline counts its states, and a run that it found plays to its verdict", async () => {
+  const page = await lab.open("#/08/pipeline", { reducedMotion: true });
+  // A run can be watched while the rows that name it are still being drawn anew.
+  await clickAsSoonAs(page, { selector: '[aria-busy="true"] .pipeline-broken' }, () => search(page));
+  const rows = page.locator('[aria-busy="false"] > .pipeline-attacks > li');
+  await rows.first().waitFor();
+  assert.match(await rows.first().innerText(), /[1-9][\d,]+ states/);
+  assert.deepEqual(await rows.first().locator("dd").allInnerTexts(), ["kept", "kept", "kept", "kept"]);
+  await axeFindsNothing(page, page.url());
+  await rows.nth(1).getByRole("button", { name: /No duplicates/ }).click();
+  await page.locator(".track").press("End");
+  await outcome(page).getByText("an order has two results").waitFor();
+  await outcome(page).getByText("a batch was sent again").waitFor();
+  const delayed = [[/Nothing lost/, "to end a transaction was sent again"],
+    [/Offset matches/, "an offset was sent again"]];
+  for (const [promise, cause] of delayed) {
+    await rows.last().getByRole("button", { name: promise }).click();
+    await page.locator(".track").press("End");
+    await outcome(page).getByText(cause).waitFor();
+  }
+  await closeClean(page);
+});
+
+test("an order is lost with its program, though no broker fails", async () => {
+  const page = await lab.open("#/01a/challenge-lost");
+  const act = (name) => page.locator(".acts-at-hand").getByRole("button", { name }).first();
+  await act(/^Send dee/).click();
+  await act("p1: end the program").click();
+  await page.getByText(/^Solved/).first().waitFor();
+  await closeClean(page);
+});

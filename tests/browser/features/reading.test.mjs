@@ -1,0 +1,125 @@
+// Moving through a lesson: by Continue, by scrolling and by address.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { areInView } from "../support/layout.mjs";
+import { isStill, moment } from "../support/stage.mjs";
+import { goToStep, readOn } from "../support/steps.mjs";
+import { layoutSettled, pauseClock } from "../support/waiting.mjs";
+
+const lab = await useLab();
+
+test("the steps are walked through with Continue, and every step is reached by its address", async () => {
+  const page = await lab.open("#/tracer", { reducedMotion: true });
+  const ends = [];
+  for (;;) {
+    await readOn(page);
+    await isStill(page);
+    ends.push([new URL(page.url()).hash, await moment(page)]);
+    const on = page.getByRole("link", { name: "Continue" });
+    if (await on.count() === 0) break;
+    await on.click();
+    await page.waitForFunction((hash) => location.hash !== hash, ends.at(-1)[0]);
+    // The step's heading has the focus, so that who reads with the ears hears where they are.
+    await page.waitForFunction(() => document.activeElement.matches(".beat.open h2"));
+  }
+  assert.equal(ends.length, 7);
+  assert.deepEqual(ends.map(([, at]) => at), ends.map(([, at]) => at).toSorted((a, b) => a - b));
+  for (const [at, [hash]] of ends.entries()) {
+    if (at === 0) continue;
+    const fresh = await lab.open(hash);
+    const stands = await moment(fresh);
+    await closeClean(fresh);
+    assert.ok(stands >= ends[at - 1][1] && stands < ends[at][1], `${hash} stands at ${stands}`);
+  }
+  await closeClean(page);
+});
+
+test("a link may name an event, and stands there", async () => {
+  const page = await lab.open("#/tracer/pull?at=120");
+  assert.equal(await moment(page), 120);
+  assert.match(await page.locator(".beat.open h2").innerText(), /The follower asks/);
+  await closeClean(page);
+  const beyond = await lab.open("#/tracer?at=99999");
+  assert.equal(await moment(beyond),
+    await beyond.evaluate(() => Number(document.querySelector(".track").ariaValueMax)));
+  await closeClean(beyond);
+});
+
+describe("a step is read", () => {
+  const isToCome = (page) => page.locator(".beat.open .piece.to-come").count();
+  /** At the second of its sentences, with room to scroll. */
+  const begin = async (options) => {
+    const page = await lab.open("#/04/pull", options);
+    await page.locator(".beat.open .piece.to-come").first().waitFor();
+    return page;
+  };
+
+  test("on by scrolling to its next sentence", async () => {
+    const page = await begin({ width: 820 });
+    const left = await isToCome(page);
+    await isStill(page);
+    // Scrolling is ignored for the first 600 ms, as measured by the events' own timestamps.
+    await page.waitForFunction(() => new Event("wheel").timeStamp > 600);
+    await page.mouse.move(400, 900);
+    for (let turn = 0; turn < 12 && await isToCome(page) === left; turn += 1) {
+      await page.mouse.wheel(0, 60);
+      await layoutSettled(page);
+    }
+    assert.equal(await isToCome(page), left - 1);
+    await closeClean(page);
+  });
+
+  test("and stays where the reader has scrolled to, while its parts still come", async () => {
+    const page = await begin({ width: 390, clock: "manual" });
+    await page.locator(".beat-controls").getByRole("link", { name: "Continue" }).waitFor();
+    await pauseClock(page);
+    await goToStep(page, "#/04/majority");
+    await page.clock.runFor(50);
+    await page.waitForFunction(() => document.activeElement.id === "beat-majority");
+    await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
+    // The page may grow above it; what is read stays where it is.
+    const read = () => page.locator(".beat-controls").evaluate((controls) => controls.getBoundingClientRect().top);
+    const at = await read();
+    await page.clock.runFor(1_100);
+    assert.ok(Math.abs(await read() - at) < 120, `${at} has become ${await read()}`);
+    await closeClean(page);
+  });
+
+  test("only as far as its question: Play leads to the answer", async () => {
+    const page = await lab.open("#/04/majority");
+    await page.locator(".ask-controls").waitFor();
+    const at = await moment(page);
+    await page.getByRole("button", { name: "Play", exact: true }).click();
+    await page.waitForFunction(() => document.activeElement.matches(".ask-controls *"));
+    assert.equal(await moment(page), at);
+    await closeClean(page);
+  });
+});
+
+test("the front page leads back to where the reader was", async () => {
+  const page = await lab.open("#/04/commit");
+  await page.evaluate(() => { location.hash = "#/"; });
+  await page.getByRole("link", { name: /^Continue:/ }).click();
+  await page.waitForFunction(() => location.hash === "#/04/commit");
+  await page.locator(".ask-controls").waitFor();
+  await closeClean(page);
+});
+
+test("a link to an event of an older engine opens at its step", async () => {
+  const page = await lab.open("#/04/shrink?at=5");
+  assert.match(await page.locator(".beat.open h2").innerText(), /^The ISR shrinks/);
+  const words = await page.locator(".stage-words").textContent();
+  assert.match(words, /offsets 0 to 4/, "what the step is about is on the stage");
+  await closeClean(page);
+});
+
+test("the story's latest line is in view, also when the latest event can't be told yet", async () => {
+  const page = await lab.open("#/04/pull", { reducedMotion: true });
+  await page.locator(".story-line[aria-current]").waitFor();
+  await page.locator(".beat-controls").getByRole("link", { name: "Continue" }).click();
+  await page.locator(".story-line[aria-current]", { hasText: "Broker 1 writes 1 record" }).waitFor();
+  await areInView(page, ".story-line[aria-current]");
+  await closeClean(page);
+});

@@ -1,0 +1,92 @@
+// A second engine: Firefox ESR, driven over WebDriver BiDi, which it speaks by itself.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+
+import puppeteer from "puppeteer-core";
+
+import { ROOT, TIMEOUT_MS, findProgram, macPaths, startSite } from "../harness.mjs";
+import { pagesOfEachKind } from "../support/hosted.mjs";
+import { continueToQuestion } from "../support/steps.mjs";
+
+const executablePath = findProgram("firefox-esr", "firefox", ...macPaths("Firefox", "firefox"));
+const skip = !executablePath && "not installed: Firefox";
+
+let browser, site;
+before(async () => {
+  if (skip) return;
+  site = await startSite({ base: "/in/firefox/" });
+  browser = await puppeteer.launch({
+    browser: "firefox",
+    executablePath,
+    headless: true,
+    timeout: TIMEOUT_MS,
+  });
+});
+after(async () => { await browser?.close(); await site?.close(); });
+
+async function newPage() {
+  const page = await browser.newPage();
+  page.setDefaultTimeout(TIMEOUT_MS);
+  return page;
+}
+
+for (const folder of pagesOfEachKind()) {
+  test(`/${folder} starts in Firefox without a complaint`, { skip }, async () => {
+    const page = await newPage();
+    const errors = [];
+    page.on("console", (message) => { if (["error", "warn"].includes(message.type())) errors.push(message.text()); });
+    page.on("pageerror", (problem) => errors.push(String(problem)));
+    await page.goto(site.address + (folder && `${folder}/`), { waitUntil: "load" });
+    await page.waitForFunction(() => document.documentElement.dataset.app === "running");
+    assert.ok((await page.$eval("h1", (heading) => heading.textContent)).length > 3);
+    assert.deepEqual(errors, []);
+    await page.close();
+  });
+}
+
+test("scene 02 plays in Firefox, from its hook into its first step", { skip }, async () => {
+  const page = await newPage();
+  const errors = [];
+  page.on("pageerror", (problem) => errors.push(String(problem)));
+  // Only what is in view runs: both worlds are.
+  await page.setViewport({ width: 1440, height: 900 });
+  await page.goto(`${site.address}02/`, { waitUntil: "load" });
+  await page.waitForFunction(() => document.documentElement.dataset.app === "running");
+  await page.locator(".hook-controls .button.primary").click();
+  const both = () => {
+    const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
+    return outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");
+  };
+  await page.waitForFunction(both);
+  // Into the first step, and on through its sentences to its question.
+  await page.locator(".beat-controls a").click();
+  await page.waitForSelector(".beat.open");
+  await page.waitForFunction(continueToQuestion);
+  await page.waitForSelector(".ask-controls");
+  await page.waitForSelector(".stage-late .drawer");
+  await page.locator(".ask-number .button:last-child").click();
+  await page.waitForSelector(".ask-controls .button.primary:enabled");
+  await page.locator(".ask-controls .button.primary").click();
+  await page.waitForSelector(".verdict");
+  assert.deepEqual(errors, []);
+  await page.close();
+});
+
+test("the page about segments reads a file in Firefox, and goes to a place of it", { skip }, async () => {
+  const page = await newPage();
+  const errors = [];
+  page.on("pageerror", (problem) => errors.push(String(problem)));
+  await page.goto(`${site.address}segments/`, { waitUntil: "load" });
+  // The built page has a picture before the app runs, and takes no file yet.
+  await page.waitForFunction(() => document.documentElement.dataset.app === "running");
+  await page.waitForSelector(".segments-tape svg .cell-gap");
+  const field = await page.waitForSelector("input[type=file]:not([webkitdirectory])");
+  const broken = join(ROOT, "tests/fixtures/kafka-4.3.1/09-corrupted/crc-bit-flipped");
+  await field.uploadFile(join(broken, "00000000000000000000.log"));
+  await page.waitForFunction(() => /stored CRC is 245a4dcf/.test(document.querySelector("main").innerText));
+  await page.locator(".segments-findings button").click();
+  await page.waitForFunction(() => /At byte 366/.test(document.querySelector("main").innerText));
+  assert.deepEqual(errors, []);
+  await page.close();
+});

@@ -1,0 +1,73 @@
+// How the hosted site fetches its wasm: chunks on demand, and one copy for several frames.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { frameOf, useCourse } from "../support/course.mjs";
+
+const lab = await useLab();
+
+const course = await useCourse(lab);
+
+const CHUNK = /\/(split|chunk)_\w+-[0-9a-f]{16}\.wasm$/;
+const stageIsDrawn = (page) =>
+  page.waitForFunction(() => document.querySelectorAll(".stage svg *").length >= 10);
+
+test("a chunk is requested only once the page runs, and then the panels under the stage are there", async () => {
+  const page = await lab.open("about:blank", { waitForApp: false });
+  // The chunk waits at the door until the page was looked at.
+  let letIn;
+  const looked = new Promise((resolve) => { letIn = resolve; });
+  const stateWhenAsked = [];
+  await page.route(CHUNK, async (route) => {
+    stateWhenAsked.push(await page.evaluate(() => document.documentElement.dataset.app));
+    await looked;
+    await route.continue();
+  });
+  await page.goto(`${lab.address}#/tracer`);
+  await page.locator("html[data-app=running]").waitFor();
+  await stageIsDrawn(page);
+  assert.equal(await page.locator(".stage-late .drawer").count(), 0, "the stage is there before the panels");
+  letIn();
+  await page.locator(".stage-late .drawer").waitFor();
+  assert.deepEqual([...new Set(stateWhenAsked)], ["running"]);
+  await closeClean(page);
+});
+
+test("a chunk may fail: the page says so and still plays, and a second attempt may do", async () => {
+  const page = await lab.open("about:blank", { waitForApp: false });
+  await page.route(CHUNK, (route) => route.abort());
+  await page.goto(`${lab.address}#/tracer`);
+  await page.locator("html[data-app=running]").waitFor();
+  await stageIsDrawn(page);
+  const notice = page.locator(".stage-late").getByRole("alert");
+  await notice.waitFor();
+  const place = () => page.locator(".transport-place").textContent();
+  const first = await place();
+  await page.locator(".transport-play").click();
+  await page.waitForFunction((was) => document.querySelector(".transport-place").textContent !== was, first);
+  // The browser and the loader say what could not be fetched; nothing else went wrong.
+  const other = page.diary.errors.filter((text) => !/ERR_FAILED|Failed to fetch/.test(text));
+  assert.deepEqual(other, []);
+  await page.unroute(CHUNK);
+  await notice.getByRole("button").click();
+  await page.locator(".stage-late .drawer").waitFor();
+  assert.equal(await notice.count(), 0);
+});
+
+test("the wasm is fetched once for both stages", async () => {
+  const page = await lab.open(course.address, { waitForApp: false });
+  const fetched = [];
+  for (const id of ["first", "second"]) {
+    const frame = await frameOf(page, id);
+    fetched.push(await frame.evaluate(() => {
+      const wasm = performance.getEntriesByType("resource").filter(({ name }) => name.endsWith("_bg.wasm"));
+      return Math.max(...wasm.map(({ transferSize }) => transferSize));
+    }));
+  }
+  // Whichever was quicker: the other takes it from the cache.
+  const [none, all] = fetched.sort((a, b) => a - b);
+  assert.equal(none, 0);
+  assert.ok(all > 100_000, `${all} bytes`);
+  await closeClean(page);
+});

@@ -1,0 +1,66 @@
+// One visit to each page of the hosted site: it starts, loads only its own hashed files, and stays under its limit.
+import assert from "node:assert/strict";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { after, test } from "node:test";
+
+import { SCENES, SITE, appRuns, closeClean, startSite, useLab } from "../harness.mjs";
+import { builtPages, pagesOfEachKind } from "../support/hosted.mjs";
+import { goToStep, stepRoutes } from "../support/steps.mjs";
+import { layoutSettled } from "../support/waiting.mjs";
+
+const lab = await useLab();
+const nested = await startSite({ base: "/some/sub/path/" });
+after(() => nested.close());
+
+/** What a page may download before the reader does anything, in KiB with Brotli. About 15% above what it needs. */
+const LIMITS_KIB = { "": 2000 };
+
+const downloadedBytes = (page, site) => [...new Set(page.diary.requests)]
+  .map((address) => join(SITE, address.split("#")[0].slice(site.address.length)))
+  .map((path) => (statSync(path).isDirectory() ? join(path, "index.html") : path))
+  .reduce((sum, path) => sum + statSync(existsSync(`${path}.br`) ? `${path}.br` : path).size, 0);
+
+/** What shows that a page has loaded everything, where `partsLoaded` can't tell. */
+const LAST_TO_LOAD = { checker: ".checker-form", conformance: "main table", segments: ".segments-tape svg" };
+
+async function visit(t, site, folder) {
+  const page = await lab.open(site.address + (folder && `${folder}/`));
+  const isLesson = SCENES.includes(folder) && folder !== "09";
+  await page.locator(isLesson ? ".beats" : LAST_TO_LOAD[folder] ?? "h1").first().waitFor();
+  await layoutSettled(page);
+  const { requests } = page.diary;
+  assert.ok(requests.some((address) => address.endsWith(".wasm")), requests.join("\n"));
+  const extraFonts = requests.filter((address) => address.includes("-more-"));
+  assert.deepEqual(extraFonts, [], "the page uses a letter that the main font files lack (tools/fonts.py)");
+  const size = Math.ceil(downloadedBytes(page, site) / 1024);
+  t.diagnostic(`/${folder}: ${size} of ${LIMITS_KIB[folder]} KiB`);
+  assert.ok(size <= (LIMITS_KIB[folder] ?? 2000), `${size} KiB:\n${requests.join("\n")}`);
+  const heading = await page.locator("h1").first().innerText();
+
+  if (isLesson) {
+    const routes = await stepRoutes(page);
+    await goToStep(page, routes[0]);
+    await page.locator(".drawer").waitFor();
+    await goToStep(page, routes.at(-1));
+    await page.locator(".beat.open .card").waitFor();
+  }
+  if (pagesOfEachKind().includes(folder) || site === nested) {
+    await page.goto("about:blank");
+    await page.goto(`${site.address}#/${folder}`);
+    await appRuns(page);
+    assert.equal(await page.locator("h1").first().innerText(), heading, "the hash route leads to the same page");
+  }
+  for (const address of requests) {
+    assert.ok(address.startsWith(site.address), address);
+    assert.match(address, /(\/|-[0-9a-f]{16}(_bg)?\.\w+)$/);
+  }
+  await closeClean(page);
+}
+
+for (const folder of builtPages()) {
+  test(`/${folder} starts from its own hashed files, within its download limit`, (t) => visit(t, lab, folder));
+}
+
+// All pages build their addresses in the same way, so a few are enough here.
+for (const folder of ["", "02", "segments"]) test(`/${folder} works under a sub-path`, (t) => visit(t, nested, folder));

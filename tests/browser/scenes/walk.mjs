@@ -1,0 +1,102 @@
+// Walks a scene once, from its opening to its card, answering every question and trying every exercise.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+import { ROOT, SCENES, closeClean } from "../harness.mjs";
+import { headline, search } from "../support/checker.mjs";
+import { click, tabAndEnter } from "../support/input.mjs";
+import { LAYOUT_SCENES, areInView, controlsAreInReach } from "../support/layout.mjs";
+import { seekToEnd } from "../support/stage.mjs";
+import { readOn, walkSteps } from "../support/steps.mjs";
+
+/** Half of the scenes that have steps, dealt alternately so that both test files take about as long. */
+export const halfOfLessons = (half) => SCENES.filter((scene, index) => scene !== "09" && index % 2 === half);
+
+async function playOpening(page) {
+  const before = await page.locator(".hook-outcome").allTextContents();
+  assert.ok(before.length > 0, "the scene has an opening");
+  await page.locator(".hook-controls .primary").click();
+  await page.waitForFunction((before) => [...document.querySelectorAll(".hook-outcome")]
+    .every(({ textContent }, index) => textContent !== before[index]), before);
+}
+
+/** Gives the first answer on offer, whether or not it is correct. */
+async function guess(page, press) {
+  await press(page.locator(".ask-number button:enabled").first());
+  await press(page.locator(".ask-controls .primary"));
+  assert.match(await page.locator(".beat.open .verdict").innerText(), /^(Right|No), /);
+}
+
+/** Presses each button in turn, and returns the outcome of the run that it starts. */
+async function outcomesOf(page, buttons) {
+  const outcomes = [];
+  for (const button of await buttons.all()) {
+    await button.click();
+    await seekToEnd(page);
+    outcomes.push(await page.locator(".stage-outcome p:not(.note)").first().innerText());
+    assert.equal(await buttons.and(page.locator("[aria-pressed=true]")).count(), 1, "one is shown at a time");
+  }
+  return outcomes;
+}
+
+/** What to do in each kind of practice step. */
+const EXERCISES = {
+  async build(page) {
+    const outcomes = await outcomesOf(page, page.locator(".choices:has(+ .build-why) button"));
+    const verdicts = outcomes.map((outcome) => outcome.match(/^The promise is (\w+)/)?.[1]);
+    assert.deepEqual(new Set(verdicts), new Set(["kept", "broken"]));
+  },
+  async challenge(page) {
+    await page.locator(".beat.open .conditions li:not(.holds)").first().waitFor();
+    await page.locator(".beat.open button", { hasText: "Show a solution" }).click();
+    await seekToEnd(page);
+    await page.locator(".verdict", { hasText: "That is one solution." }).waitFor();
+  },
+  async myths(page) {
+    const outcomes = await outcomesOf(page, page.locator(".myths > li > button"));
+    assert.ok(outcomes.length >= 3 && outcomes.length <= 5, `${outcomes.length} myths`);
+    for (const outcome of outcomes) assert.doesNotMatch(outcome, /\?|^$/);
+  },
+  async search(page) {
+    await search(page);
+    assert.match(await headline(page), /^Record m\d was acknowledged and then lost/);
+    await page.getByRole("button", { name: "Watch it happen" }).click();
+    await seekToEnd(page);
+    await page.locator(".stage-column .lost-word").first().waitFor();
+  },
+  async pipeline(page) {
+    await search(page);
+    await page.locator(".pipeline-attacks > li", { hasText: /[1-9][\d,]+ states/ }).first().waitFor();
+  },
+};
+
+/** The ids of the steps that ask a question, according to the scene's source. */
+function questionsOf(scene) {
+  const source = readFileSync(join(ROOT, "web/content", scene, "scene.toml"), "utf8");
+  return [...source.matchAll(/^\[ask\.([\w-]+)\]/gm)].map(([, step]) => step);
+}
+
+/** Scenes in LAYOUT_SCENES are read by keyboard and with motion, the others by mouse and with reduced motion. */
+export async function walkScene(lab, scene) {
+  const checksLayout = LAYOUT_SCENES.includes(scene);
+  const press = checksLayout ? tabAndEnter : click;
+  const page = await lab.open(`#/${scene}`, { reducedMotion: !checksLayout });
+  const answer = async () => {
+    if (checksLayout) await areInView(page, ".ask");
+    await guess(page, press);
+  };
+  const asked = [];
+  await playOpening(page);
+  await walkSteps(page, press, async (step) => {
+    if (await page.locator(".beat.open .practice").count() > 0) {
+      if (checksLayout) await controlsAreInReach(page, step);
+      await EXERCISES[step.split("-")[0]]?.(page);
+    } else if (await readOn(page, press, answer)) {
+      asked.push(step);
+    }
+  });
+  assert.deepEqual(asked.sort(), questionsOf(scene).sort());
+  assert.notEqual(await page.locator(".beat.open .card").innerText(), "");
+  await closeClean(page);
+}

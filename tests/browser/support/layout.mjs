@@ -1,0 +1,52 @@
+// Checks that a reader can see what a step asks them to use.
+import { layoutSettled } from "./waiting.mjs";
+
+/** The scenes whose layout is checked at every step, on a desktop and on a phone. */
+export const LAYOUT_SCENES = ["02", "04", "05", "06", "08"];
+
+/** Waits until the page has brought all of these into the window, together with the whole stage. */
+export async function areInView(page, ...selectors) {
+  await page.waitForFunction((all) => all.every((selector) => {
+    const box = document.querySelector(selector)?.getBoundingClientRect();
+    return box && box.top >= document.querySelector(".header").offsetHeight - 1 && box.bottom <= innerHeight;
+  }), [".stage", ...selectors]).catch((cause) => {
+    throw new Error(`${page.url()}: not in view together with the stage: ${selectors}`, { cause });
+  });
+}
+
+/** On a phone, all of this is between the stage and the transport, or one tap on the strip brings it there. */
+export async function isOneTapAway(page, selector, label) {
+  const isSeen = (wanted) => {
+    const [stage, part, strip] = [".stage-top", wanted, ".shortcuts"]
+      .map((one) => document.querySelector(one).getBoundingClientRect());
+    return part.top >= stage.bottom - 1 && part.bottom <= strip.top + 1;
+  };
+  const shortcut = page.locator(".shortcut", { hasText: new RegExp(`^${label}`) });
+  await page.locator(selector).waitFor();
+  // The page first scrolls by itself, as far as it can without hiding what has to be read.
+  await layoutSettled(page);
+  if (!await page.evaluate(isSeen, selector)) await shortcut.tap();
+  await page.waitForFunction(isSeen, selector);
+  await shortcut.waitFor({ state: "hidden" });
+}
+
+/** A challenge's goals and controls are in view together, or on a phone, one tap apart in both directions. */
+async function challengeIsAtHand(page) {
+  const parts = { Controls: ".acts-everyday", "More controls": ".acts-more", Goals: ".beat.open .conditions" };
+  await page.locator(`${parts.Goals} li`).first().waitFor();
+  if (page.viewportSize().width === 1440) return areInView(page, ...Object.values(parts));
+  for (const [label, selector] of Object.entries(parts)) await isOneTapAway(page, selector, label);
+}
+
+/** Checks that the controls of the open step are in view, or one tap away on a phone. */
+export async function controlsAreInReach(page, step) {
+  const isPhone = page.viewportSize().width === 390;
+  if (step.startsWith("challenge-")) {
+    await challengeIsAtHand(page);
+  } else if (step === "build") {
+    const choices = ".choices:has(+ .build-why)";
+    await (isPhone ? isOneTapAway(page, choices, "Choices") : areInView(page, choices));
+  } else if (isPhone && ["search", "pipeline"].includes(step)) {
+    await isOneTapAway(page, ".beat.open :is(.checker-controls, .pipeline) > .primary", "Search");
+  }
+}

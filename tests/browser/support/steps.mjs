@@ -1,0 +1,91 @@
+// Moves through the steps of a scene.
+import assert from "node:assert/strict";
+
+import { partsLoaded } from "../harness.mjs";
+import { click } from "./input.mjs";
+import { animationFrames } from "./waiting.mjs";
+
+/** The routes of the scene's steps, in the order in which the page lists them. */
+export async function stepRoutes(page, lists = ".beats") {
+  const links = page.locator(`${lists} > .beat > h2 a`);
+  await links.first().waitFor();
+  return links.evaluateAll((all) => all.map((link) => link.hash));
+}
+
+async function stepIsOpen(page, route) {
+  await page.waitForFunction((route) => document.querySelector(".beat.open > h2 a")?.hash === route, route);
+  await partsLoaded(page);
+}
+
+export async function goToStep(page, route) {
+  await page.evaluate((hash) => { location.hash = hash; }, route);
+  await stepIsOpen(page, route);
+}
+
+const continueControl = (page) => page.locator(".beat-controls :is(a, button)", { hasText: /^(Begin|Continue)$/ });
+
+export const showAnswer = (page, press) => press(page.locator(".ask-controls button", { hasText: "Show me" }));
+
+/**
+ * Reads the open step to its end, so that "Continue" leads to the next step. `answer` deals with its question.
+ * Returns whether there was one.
+ */
+export async function readOn(page, press = click, answer = showAnswer) {
+  let wasAsked = false;
+  for (;;) {
+    const { unread, isAsking } = await page.evaluate(() => ({
+      unread: document.querySelectorAll(".beat.open .piece.to-come").length,
+      isAsking: document.querySelector(".beat.open .answer-place") !== null,
+    }));
+    if (isAsking) {
+      wasAsked = true;
+      await partsLoaded(page);
+      await answer(page, press);
+      // The next paragraph starts by itself, but counts as unread until its first event is shown.
+      await page.waitForFunction(() => document.querySelector(".beat.open .verdict")
+        && !document.querySelector(".beat.open .ask + .piece.to-come"));
+    } else if (unread > 0) {
+      await press(continueControl(page));
+      await page.waitForFunction((unread) =>
+        document.querySelectorAll(".beat.open .piece.to-come").length < unread, unread);
+    } else {
+      return wasAsked;
+    }
+  }
+}
+
+/**
+ * Goes from a scene's opening through every step to its card, including the optional steps. `visit` is called with each
+ * step's id, and has to read the step to its end.
+ */
+export async function walkSteps(page, press, visit) {
+  const routes = await stepRoutes(page);
+  const required = await stepRoutes(page, ".beats:not(.deeper)");
+  const firstOptional = routes.find((route) => !required.includes(route));
+  assert.match(routes.at(-1), /\/card$/);
+  for (const [index, route] of routes.entries()) {
+    try {
+      if (route === firstOptional) {
+        assert.equal(await continueControl(page).getAttribute("href"), required[index], "Continue skips them");
+        await press(page.getByRole("link", { name: "go deeper first" }));
+      } else {
+        await press(continueControl(page));
+      }
+      await stepIsOpen(page, route);
+      // The app moves the focus to the step in the next frame.
+      await animationFrames(page, 1);
+      await visit(route.split("/").at(-1));
+    } catch (cause) {
+      throw new Error([`${route} failed`, ...page.diary.errors].join("\n"), { cause });
+    }
+  }
+}
+
+/** Runs in the page, for drivers other than Playwright: poll it to press "Continue" until the question appears. */
+export function continueToQuestion() {
+  if (document.querySelector(".answer-place")) return true;
+  const unread = document.querySelectorAll(".beat.open .piece.to-come").length;
+  if (unread !== window.unreadAtLastPress) document.querySelector(".beat.open .beat-controls a").click();
+  window.unreadAtLastPress = unread;
+  return false;
+}
