@@ -10,46 +10,6 @@ pub(super) const CHOOSE_FOLDER: &str = "Choose a folder";
 pub(super) const CHOOSE: &str = "Choose files";
 pub(super) const DROP: &str = "or drop them anywhere on this page. These examples come from a real Kafka 4.3 cluster:";
 
-/// The cases that ship with the site: name in the address, label, what it is, and where it is gathered from at build
-/// time: one folder, or two; or a single file.
-#[allow(dead_code, reason = "read by web/build/examples.rs, not by the app")]
-pub(super) const EXAMPLES: [(&str, &str, &str, &[&str]); 5] = [
-    (
-        "compacted",
-        "A compacted log",
-        "An example: a partition after three compaction passes. The missing records were replaced by later ones \
-            with the same keys.",
-        &["05-compaction/keys/03-after-pass-3/ckeys-0"],
-    ),
-    (
-        "cleaning",
-        "Before and after compaction",
-        "An example: the same partition before compaction and after three passes.",
-        &["05-compaction/keys/00-before/ckeys-0", "05-compaction/keys/03-after-pass-3/ckeys-0"],
-    ),
-    (
-        "diverged",
-        "Two replicas that diverged",
-        "An example: when broker 1 was killed, it had records that no other broker had. The others continued \
-            without it and wrote different records at the same offsets.",
-        &[
-            "06-leader-epochs/epochs/05-diverged/broker-1/epochs-0",
-            "06-leader-epochs/epochs/05-diverged/broker-2/epochs-0",
-        ],
-    ),
-    (
-        "transactions",
-        "Transactions",
-        "An example: committed and aborted transactions from three producers, plus a transaction that never ended.",
-        &["04-transactions/txn-0"],
-    ),
-    (
-        "torn",
-        "A torn segment",
-        "An example: the last batch was cut off in the middle of its records.",
-        &["09-corrupted/truncated-mid-batch/00000000000000000000.log"],
-    ),
-];
 pub(super) const NO_RECORDS: (&str, &str) =
     ("This is ", ". The records are in the .log files. Choose one of those or the whole folder.");
 /// Files beside a segment, by their endings.

@@ -10,9 +10,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use wasm_bindgen_cli_support::{Bindgen, Output};
-use wasm_encoder::{ExportKind, ExportSection, RawSection};
-use wasmparser::{Export, ExternalKind, Parser, Payload};
+use wasm_bindgen_cli_support::Bindgen;
 use xxhash_rust::xxh3::Xxh3;
 
 use crate::Problem;
@@ -100,46 +98,9 @@ pub(crate) fn bundle(site: &mut Site, raw: &Path) -> Result<Bundle, Problem> {
     Ok(bundle)
 }
 
-/// Without the exports of `wasm_streams`: Leptos brings it for server functions, which the lab has none of, and what is
-/// exported no later step may leave out. That is 4 KiB of the first load.
-fn without_streams(wasm: &[u8]) -> wasmparser::Result<Vec<u8>> {
-    let mut module = wasm_encoder::Module::new();
-    for payload in Parser::new(0).parse_all(wasm) {
-        let payload = payload?;
-        if let Payload::ExportSection(exports) = payload {
-            let mut kept = ExportSection::new();
-            for export in exports {
-                let Export { name, kind, index } = export?;
-                if !name.contains("intounderlying") {
-                    kept.export(name, kind_of(kind), index);
-                }
-            }
-            module.section(&kept);
-        } else if let Some((id, range)) = payload.as_section() {
-            module.section(&RawSection { id, data: &wasm[range] });
-        }
-    }
-    Ok(module.finish())
-}
-
-fn kind_of(kind: ExternalKind) -> ExportKind {
-    match kind {
-        ExternalKind::Func | ExternalKind::FuncExact => ExportKind::Func,
-        ExternalKind::Table => ExportKind::Table,
-        ExternalKind::Memory => ExportKind::Memory,
-        ExternalKind::Global => ExportKind::Global,
-        ExternalKind::Tag => ExportKind::Tag,
-    }
-}
-
 /// Writes the main wasm, the chunks and the loader into the folder; gives the paths of the first two.
 fn split(raw: &Path, folder: &Path) -> Result<(PathBuf, Vec<PathBuf>), Problem> {
-    let bytes = without_streams(&files::bytes(raw)?).map_err(|problem| Problem::Wasm {
-        doing: "reading",
-        file: raw.to_owned(),
-        said: problem.to_string(),
-        advice: "./lab build compiles it anew after `cargo clean`",
-    })?;
+    let bytes = files::bytes(raw)?;
     let main = folder.join("unbound.wasm");
     let (link_name, main_module) = (format!("./{LOADER}.js"), format!("./{NAME}.js"));
     let mut options = wasm_split_cli_support::Options::new(&bytes);
@@ -151,7 +112,7 @@ fn split(raw: &Path, folder: &Path) -> Result<(PathBuf, Vec<PathBuf>), Problem> 
         doing: "splitting",
         file: raw.to_owned(),
         said: format!("{problem:#}"),
-        advice: "it must be linked with --emit-relocs (.cargo/config.toml), which RUSTFLAGS would switch off",
+        advice: "it must be linked with --emit-relocs, as ./lab build does",
     })?;
     let mut chunks = done.split_modules;
     chunks.sort();
@@ -164,35 +125,12 @@ pub(crate) fn bind(wasm: &Path, name: &str, is_split: bool, folder: &Path) -> Re
     let mut bindgen = Bindgen::new();
     bindgen.input_path(wasm).out_name(name).typescript(false);
     bindgen.keep_lld_exports(is_split).omit_default_module_path(is_split);
-    let output = bindgen.web(true).and_then(Bindgen::generate_output).and_then(|mut output| {
-        let names = number_imports(&mut output, name);
-        output.emit(folder).map(|()| names)
-    });
-    let names = output.map_err(|problem| Problem::Wasm {
+    bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(|problem| Problem::Wasm {
         doing: "making the glue of",
         file: wasm.to_owned(),
         said: format!("{problem:#}"),
         advice: "wasm-bindgen-cli-support (web/site/Cargo.toml) must have the version of wasm-bindgen (web/Cargo.toml)",
-    })?;
-    let glue = folder.join(format!("{name}.js"));
-    let numbered = numbered(&files::text(&glue)?, &names)?;
-    std::fs::write(&glue, numbered).map_err(|problem| Problem::Io(glue, problem))
-}
-
-/// What the wasm asks of its glue gets a number for its name, which is long and ends in a hash: that makes the two of
-/// them 5 KiB less, packed. Gives the names that they had, in order.
-fn number_imports(output: &mut Output, name: &str) -> Vec<String> {
-    let glue = format!("./{name}_bg.js");
-    let of_glue = output.wasm_mut().imports.iter_mut().filter(|import| import.module == glue);
-    of_glue.enumerate().map(|(number, import)| std::mem::replace(&mut import.name, number.to_string())).collect()
-}
-
-/// The glue with these numbers, which it gives out as properties of one object.
-fn numbered(glue: &str, names: &[String]) -> Result<String, Problem> {
-    let number = |glue: String, (number, name): (usize, &String)| {
-        renamed(&glue, &format!(" {name}: function("), &format!(" {number}: function("))
-    };
-    names.iter().enumerate().try_fold(glue.to_owned(), number)
+    })
 }
 
 /// Writes `worker.wasm` and `worker.js` into the folder of late files. The script is the glue, and what starts it
@@ -303,16 +241,6 @@ mod tests {
         let pieces = Pieces { loader: r#"from "./kafka-lab-web.js""#.into(), ..pieces() };
         let problem = pieces.loader_naming(&names(), "0").expect_err("one.wasm is not named");
         assert!(problem.to_string().contains("one.wasm"), "{problem}");
-    }
-
-    #[test]
-    fn the_glue_gives_by_number_what_the_wasm_asks_for_by_number() {
-        let names = ["__wbg_get_00ff".to_owned(), "__wbg_body_11ee".to_owned()];
-        let glue = "{ __wbg_body_11ee: function(a) {}, __wbg_get_00ff: function(b) {} }";
-        let numbered = numbered(glue, &names).expect("it gives both");
-        assert_eq!(numbered, "{ 1: function(a) {}, 0: function(b) {} }");
-        let problem = super::numbered(glue, &["__wbg_get".to_owned()]).expect_err("no such thing is given");
-        assert!(problem.to_string().contains("__wbg_get"), "{problem}");
     }
 
     #[test]

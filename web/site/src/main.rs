@@ -3,7 +3,7 @@
 //! `kafka-lab-site make WASM LATE OUT`, run from the root of the repository:
 //! - `WASM` is the app as cargo left it, linked with `--emit-relocs`; `bundle` makes it ready for browsers.
 //! - `LATE` is a folder of files that pages load when they first need them, such as a worker's wasm.
-//!   It may be missing. `kafka_lab_web::pages::late_files()` adds those that the app itself makes.
+//!   It may be missing. The content files are added to them.
 //! - `OUT` is written anew.
 //!
 //! `kafka-lab-site worker WASM LATE` makes a worker's wasm ready, and the one script that starts it: `worker.wasm` and
@@ -46,6 +46,8 @@ const LATE_STYLE: &str = "late.css";
 /// What stops the site from being made; each says which file or folder.
 #[derive(Debug)]
 pub(crate) enum Problem {
+    /// The content compiler found a mistake.
+    Content(String),
     /// The file system said no.
     Io(PathBuf, std::io::Error),
     /// A tool could not do its part on the way from cargo's wasm to the browser's.
@@ -65,6 +67,7 @@ pub(crate) enum Problem {
 impl std::fmt::Display for Problem {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
+            Self::Content(error) => out.write_str(error),
             Self::Io(path, problem) => write!(out, "{}: {problem}", path.display()),
             Self::Wasm { doing, file, said, advice } => {
                 write!(out, "{doing} {}: {said}\n  {advice}", file.display())
@@ -109,6 +112,7 @@ fn main() -> ExitCode {
 
 /// Writes the whole site; says how many pages it has.
 fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
+    let content = kafka_lab_web::pages::content_files().map_err(Problem::Content)?;
     let mut site = Site::begin(out)?;
 
     let app = bundle::bundle(&mut site, wasm)?;
@@ -123,10 +127,7 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
 
     let late_style = styles::gather_late(Path::new("web"))?;
     let mut late_files = vec![(site.add(LATE_STYLE, late_style.as_bytes())?, LATE_STYLE.to_owned())];
-    for file in kafka_lab_web::pages::late_files() {
-        late_files.push((site.add(&file.name, &file.bytes)?, file.name));
-    }
-    for (name, bytes) in files::all_of(late)? {
+    for (name, bytes) in content.into_iter().chain(files::all_of(late)?) {
         late_files.push((site.add(&name, &bytes)?, name));
     }
     if let Some((_, name)) = late_files.iter().find(|(_, name)| name.contains([' ', '='])) {

@@ -26,7 +26,7 @@ impl Begins {
 
     /// As a scene's content has it.
     pub(super) fn of(text: &SearchText) -> Begins {
-        // build.rs has read it.
+        // The content compiler has read it.
         let (asked, _) = Asked::read(&text.question, &Asked::default());
         let is_named = |knob: &Knob| text.knobs.iter().any(|name| name == knob.name());
         let knobs = Knob::ALL.into_iter().filter(is_named).collect();

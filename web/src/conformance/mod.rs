@@ -1,7 +1,6 @@
 //! The page on which the lab is held against a running Kafka. It shows results and decides nothing.
 
 mod page;
-mod results;
 #[path = "../../content/conformance.rs"]
 pub(crate) mod words;
 

@@ -1,8 +1,9 @@
 //! The results as headings and tables.
 
+use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, Results, Stories, Story};
 use leptos::prelude::*;
 
-use super::results::{Compared, Counts, Difference, FILE, Led, Results, Stories, Story};
+
 use super::words;
 use crate::content::{Content, Fetched};
 use crate::links::href;

@@ -52,7 +52,7 @@ impl Content {
 
     /// The rules' source text; asks for it if nobody has.
     pub fn rules(self) -> Fetched<Vec<RuleText>> {
-        self.get("rules.bin")
+        self.get(RuleText::FILE)
     }
 
     /// Asks once more for what could not be fetched of a scene.
@@ -83,7 +83,7 @@ impl Content {
     pub(crate) fn get<T: DeserializeOwned + Send + Sync + 'static>(self, name: &str) -> Fetched<T> {
         // A page that is rendered at build time does not wait.
         #[cfg(feature = "ssr")]
-        if let Some(bytes) = super::fetch::built_in(name) {
+        if let Some(bytes) = super::packed::file(name) {
             return Some(super::fetch::read(name, bytes).map(Arc::new));
         }
         let file = self.file(name, unpacked::<T>).get()?;
@@ -133,15 +133,15 @@ pub fn file_for(route: &Route) -> Option<String> {
 }
 
 fn hook_file(scene: SceneId) -> String {
-    format!("{scene}-hook.bin")
+    HookText::file(scene.entry().slug)
 }
 
 fn scene_file(scene: SceneId) -> String {
-    format!("{scene}.bin")
+    SceneText::file(scene.entry().slug)
 }
 
 fn practice_file(scene: SceneId) -> String {
-    format!("{scene}-practice.bin")
+    PracticeText::file(scene.entry().slug)
 }
 
 impl Default for Content {

@@ -12,15 +12,16 @@ use kafka_lab::words::{self, describe};
 
 use serde::de::DeserializeOwned;
 
-use super::fetch::{built_in, read};
+use super::fetch::read;
+use super::packed;
 use super::{Ask, Block, ChallengeText, GoalText, Inline, PieceText, PracticeText, RuleText, SceneText, WayText};
 use crate::course::SceneId;
 use crate::player::{Moment, Schedule};
 use crate::scene::{reel_of, stage_question};
 
-/// A late file as build.rs wrote it.
+/// A late file as the content compiler wrote it.
 fn file<T: DeserializeOwned>(name: &str) -> T {
-    read(name, built_in(name).expect(name)).expect(name)
+    read(name, packed::file(name).expect(name)).expect(name)
 }
 
 fn scenes() -> Vec<SceneText> {
@@ -52,7 +53,7 @@ fn end_of(run: &Arc<Run>) -> Sight {
 }
 
 fn goal_of(lines: &[String]) -> Goal {
-    Goal::parse(lines).expect("build.rs read it")
+    Goal::parse(lines).expect("the content compiler read it")
 }
 
 fn goals_of(texts: &[GoalText]) -> Goal {
@@ -92,7 +93,7 @@ fn every_beat_that_is_jumped_to_is_the_beat_that_was_played_to() {
         let run = played(&scene);
         for beat in &scene.beats {
             let mark = format!("mark {}\n", beat.id);
-            let (before, _) = scene.script.split_once(&mark).expect("build.rs compared the marks");
+            let (before, _) = scene.script.split_once(&mark).expect("the content compiler compared the marks");
             let played_to = run_of(&scene.slug, &format!("{before}{mark}"));
             let jumped_to = run.world_at(run.moment_of_mark(&beat.id).expect("marked"));
             assert_eq!(jumped_to.hash(), played_to.end().hash(), "{}: {}", scene.slug, beat.id);
@@ -102,7 +103,7 @@ fn every_beat_that_is_jumped_to_is_the_beat_that_was_played_to() {
 
 /// Where the pieces of a beat end: those before its question, then those after it.
 fn stops(run: &Run, scene: &SceneText, place: usize) -> Vec<(PieceText, Sight)> {
-    let at = |mark: &str| run.moment_of_mark(mark).expect("build.rs compared the marks");
+    let at = |mark: &str| run.moment_of_mark(mark).expect("the content compiler compared the marks");
     let beat = &scene.beats[place];
     let end = scene.beats.get(place + 1).map_or(run.len(), |next| at(&next.id));
     let asks_at = beat.ask.as_ref().map_or(end, |ask| at(&ask.at));
@@ -123,7 +124,7 @@ fn in_words(spans: &[Inline], sight: &Sight) -> String {
             words::value(&quantity, value)
         }
         Inline::Number { subject, text, .. } => {
-            let quantity = Quantity::parse(subject).expect("build.rs read it");
+            let quantity = Quantity::parse(subject).expect("the content compiler read it");
             let value = quantity.read(sight).map(|value| words::value(&quantity, value));
             assert_eq!(value.as_ref(), Some(text), "{subject}");
             text.clone()
@@ -170,7 +171,7 @@ fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> S
     let right = quantity.read(answered).unwrap_or_else(|| panic!("{}: it has no answer", ask.at));
     let said = |answer: i64| words::value(&quantity, answer);
     let mut told = format!("? {}\n", in_words(&ask.question, asked));
-    let event = run.event(ask.because).expect("build.rs found it");
+    let event = run.event(ask.because).expect("the content compiler found it");
     told.push_str(&format!("= {}, because: {}\n", said(right), words::story_in(run, event)));
     for wrong in &ask.wrong {
         let answers = wrong.answers(&quantity, asked);
@@ -343,7 +344,7 @@ fn every_decision_of_every_run_has_its_line_on_the_page() {
 #[test]
 fn every_rule_on_the_page_is_said_to_decide_something() {
     let rules: Vec<RuleText> = file("rules.bin");
-    let decided = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/explain/decided.rs");
+    let decided = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/crates/view/src/explain/decided.rs");
     let source = std::fs::read_to_string(decided).expect("the file is there");
     let (source, _) = source.split_once("#[cfg(test)]").expect("it has tests");
     for rule in rules {

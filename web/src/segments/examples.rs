@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab::inspect::{FileGiven, FolderGiven};
+use kafka_lab_content::examples::{Example, FILE};
 use leptos::prelude::*;
 
-use super::bundle::{Example, FILE};
 use super::reading::Reading;
 use super::sources::Sources;
 use super::words;
@@ -26,7 +26,7 @@ impl Examples {
     pub(super) fn get(self) -> Option<Fetched> {
         // A page that is rendered at build time does not wait.
         #[cfg(feature = "ssr")]
-        if let Some(bytes) = fetch::built_in(FILE) {
+        if let Some(bytes) = crate::content::packed::file(FILE) {
             return Some(fetch::read(FILE, bytes).map(Arc::new));
         }
         self.0.get()

@@ -12,7 +12,8 @@ use super::layout::tests::seen_texts;
 use super::layout::{Answer, Layout, View};
 use super::shape::Bounds;
 use crate::content::SceneText;
-use crate::content::fetch::{built_in, read};
+use crate::content::fetch::read;
+use crate::content::packed;
 use crate::course::SceneId;
 use crate::player::{Beat, Moment};
 use crate::scene::{reel_of, stage_question};
@@ -23,9 +24,9 @@ const WIDTHS_PX: [f64; 3] = [390.0, 820.0, 928.0];
 fn each(check: impl Fn(&str, &Frame, &Layout)) {
     for scene in SceneId::lessons() {
         let name = format!("{scene}.bin");
-        let scene: SceneText = read(&name, built_in(&name).expect("it is built")).expect("it can be read");
+        let scene: SceneText = read(&name, packed::file(&name).expect("it is built")).expect("it can be read");
         let run = Arc::new(Run::play(&Script::parse(&scene.script).script));
-        let at = |mark: &str| run.moment_of_mark(mark).expect("build.rs compared the marks");
+        let at = |mark: &str| run.moment_of_mark(mark).expect("the content compiler compared the marks");
         let reel = reel_of(&run);
         let asks_at =
             |moment: usize| scene.beats.iter().any(|beat| beat.ask.as_ref().is_some_and(|ask| at(&ask.at) == moment));

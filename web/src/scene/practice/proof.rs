@@ -100,7 +100,7 @@ impl Stage {
     }
 }
 
-/// The conditions alone. build.rs read each.
+/// The conditions alone. The content compiler read each.
 pub(super) fn goal_of(texts: &[GoalText]) -> Goal {
     let conditions: Vec<String> = texts.iter().map(|text| text.condition.clone()).collect();
     Goal::parse(&conditions).unwrap_or_default()

@@ -1,25 +1,23 @@
 //! The briefs of the design canvas, and the cards that it quotes. Briefs stay TOML, because readers can edit them.
 
-use std::fs;
 use std::path::Path;
 
-use crate::model::CanvasText;
-use crate::scenes::Scene;
-use crate::text_of;
+use kafka_lab_content::Scene;
+use kafka_lab_content::model::CanvasText;
+
+use crate::disk;
 
 /// In `content`. Its files are called `01-payments.toml`: a place in the course, and a name in links.
 pub(crate) const FOLDER: &str = "briefs";
 
 pub(crate) fn read(content: &Path, scenes: &[Scene]) -> Result<CanvasText, String> {
-    let entries = fs::read_dir(content.join(FOLDER)).map_err(|problem| format!("{FOLDER}: {problem}"))?;
-    let mut files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
+    let mut files = disk::list(&content.join(FOLDER), 1)?;
     files.retain(|file| file.extension().is_some_and(|ending| ending == "toml"));
-    files.sort();
     let mut briefs = Vec::new();
     for file in files {
         let name = file.file_stem().and_then(|stem| stem.to_str()?.split_once('-'));
         let (_, slug) = name.ok_or_else(|| format!("{}: expected a name such as 01-payments.toml", file.display()))?;
-        briefs.push((slug.to_owned(), text_of(&file)?));
+        briefs.push((slug.to_owned(), disk::read_text(&file)?));
     }
     let cards =
         scenes.iter().filter_map(|scene| Some((scene.text.slug.clone(), scene.practice.as_ref()?.card.clone())));

@@ -3,9 +3,6 @@
 //! `practice.md` has a section for each of `build`, `challenge-<id>`, `search`, `production`, `myth-<id>`. What stands
 //! behind the rule (`---`) of a challenge is the list of its hints.
 
-use std::path::Path;
-
-use kafka_lab::command::Script;
 use kafka_lab::goal::Goal;
 use kafka_lab::worst_case::{Asked, Knob};
 use serde::Deserialize;
@@ -14,9 +11,9 @@ use crate::model::{
     Block, BuildText, ChallengeText, ChoiceText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText,
     SearchText, TroubleText, WayText,
 };
-use crate::prose::{self, Section, still};
-use crate::scenes::{sections_of, settings_of, varied};
-use crate::text_of;
+use super::prose::{self, Section, still};
+use super::{script_of, sections_of, understood, varied};
+use crate::Sources;
 
 /// `practice.toml`.
 #[derive(Deserialize)]
@@ -132,12 +129,12 @@ struct MythSettings {
 }
 
 /// The practice of a scene and its parts in order; none if the folder has no `practice.toml`.
-pub(crate) fn read(folder: &Path) -> Result<Option<(Vec<PartHead>, PracticeText)>, String> {
-    if !folder.join("practice.toml").exists() {
+pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeText)>, String> {
+    if !sources.contains("practice.toml") {
         return Ok(None);
     }
-    let settings: Settings = settings_of(&folder.join("practice.toml"))?;
-    let mut sections = sections_of(&folder.join("practice.md"))?;
+    let settings: Settings = sources.toml("practice.toml")?;
+    let mut sections = sections_of(sources, "practice.md")?;
     let mut parts = Vec::new();
     let mut take = |id: &str| {
         let at = sections.iter().position(|section| section.id == id);
@@ -150,13 +147,13 @@ pub(crate) fn read(folder: &Path) -> Result<Option<(Vec<PartHead>, PracticeText)
     if let Some(settings) = settings.build {
         let section = take("build")?;
         head(PartKind::Build, &section);
-        build = Some(build_text(folder, settings, section)?);
+        build = Some(build_text(sources, settings, section)?);
     }
     let mut challenges = Vec::new();
     for settings in settings.challenge {
         let section = take(&format!("challenge-{}", settings.id))?;
         head(PartKind::Challenge, &section);
-        challenges.push(challenge(folder, settings, section)?);
+        challenges.push(challenge(sources, settings, section)?);
     }
     let mut search = None;
     if let Some(settings) = settings.search {
@@ -181,7 +178,7 @@ pub(crate) fn read(folder: &Path) -> Result<Option<(Vec<PartHead>, PracticeText)
     let mut myths = Vec::new();
     for settings in settings.myth {
         let section = take(&format!("myth-{}", settings.id))?;
-        myths.push(myth(folder, settings, section)?);
+        myths.push(myth(sources, settings, section)?);
     }
     let whole = |kind, id: &str, title: &str| -> Result<PartHead, String> {
         Ok(PartHead { id: id.to_owned(), kind, title: prose::line(title)? })
@@ -200,7 +197,7 @@ pub(crate) fn read(folder: &Path) -> Result<Option<(Vec<PartHead>, PracticeText)
     Ok(Some((parts, practice)))
 }
 
-fn build_text(folder: &Path, settings: BuildSettings, section: Section) -> Result<BuildText, String> {
+fn build_text(sources: &Sources, settings: BuildSettings, section: Section) -> Result<BuildText, String> {
     let troubles = &settings.trouble;
     let files: Vec<String> = match troubles.as_slice() {
         [] => vec!["build.lab".to_owned()],
@@ -208,7 +205,7 @@ fn build_text(folder: &Path, settings: BuildSettings, section: Section) -> Resul
     };
     let choice = |choice: ChoiceSettings| {
         let script = |name: &String| {
-            let script = varied(&text_of(&folder.join(name))?, &choice.command).and_then(understood);
+            let script = varied(&sources.text(name)?, &choice.command).and_then(understood);
             script.map_err(|problem| format!("{name}: {problem}"))
         };
         let scripts = files.iter().map(script).collect::<Result<_, String>>()?;
@@ -233,7 +230,7 @@ fn build_text(folder: &Path, settings: BuildSettings, section: Section) -> Resul
     })
 }
 
-fn challenge(folder: &Path, settings: ChallengeSettings, section: Section) -> Result<ChallengeText, String> {
+fn challenge(sources: &Sources, settings: ChallengeSettings, section: Section) -> Result<ChallengeText, String> {
     let ChallengeSettings { id, par, goal: lines, told, solution, way: ways, wrong } = settings;
     let hints: Vec<Vec<Inline>> = still(section.after)?.into_iter().fold(Vec::new(), |mut hints, block| {
         match block {
@@ -245,7 +242,7 @@ fn challenge(folder: &Path, settings: ChallengeSettings, section: Section) -> Re
     if hints.is_empty() || wrong.len() < 2 {
         return Err(format!("challenge `{id}`: it needs hints behind a rule, and two wrong tries or more"));
     }
-    let script = script_of(folder, &format!("challenge-{id}.lab"))?;
+    let script = script_of(sources, &format!("challenge-{id}.lab"))?;
     let first = ways.first().map(|way| way.solution.clone());
     let solution = solution.or(first).ok_or_else(|| format!("challenge `{id}`: it has no solution"))?;
     for try_ in wrong.iter().chain([&solution]).chain(ways.iter().map(|way| &way.solution)) {
@@ -273,23 +270,11 @@ fn search_text(settings: SearchSettings, section: Section) -> Result<SearchText,
     Ok(SearchText { text: still(section.text)?, question, knobs, has_matrix })
 }
 
-fn myth(folder: &Path, settings: MythSettings, section: Section) -> Result<MythText, String> {
-    let script = script_of(folder, &format!("myth-{}.lab", settings.id))?;
+fn myth(sources: &Sources, settings: MythSettings, section: Section) -> Result<MythText, String> {
+    let script = script_of(sources, &format!("myth-{}.lab", settings.id))?;
     let Section { title: claim, text, .. } = section;
     let told = prose::line(&settings.told)?;
     Ok(MythText { id: settings.id, claim, text: still(text)?, script, shows: goal(settings.shows)?, told })
-}
-
-fn script_of(folder: &Path, name: &str) -> Result<String, String> {
-    understood(text_of(&folder.join(name))?).map_err(|problem| format!("{name}: {problem}"))
-}
-
-/// The text, if every line of it is understood.
-fn understood(text: String) -> Result<String, String> {
-    match Script::parse(&text).problems.first() {
-        Some(problem) => Err(problem.to_string()),
-        None => Ok(text),
-    }
 }
 
 /// Each condition with its sentence.

@@ -1,8 +1,11 @@
 //! A scene's folder: `scene.toml`, `script.lab`, `prose.md`, and what `practice.rs` reads.
 
+mod minutes;
+mod practice;
+mod programs;
+mod prose;
+
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
 use std::sync::Arc;
 
 use kafka_lab::command::Script;
@@ -10,10 +13,10 @@ use kafka_lab::frame::{Term, Terms};
 use kafka_lab::goal::Sight;
 use kafka_lab::timeline::Run;
 use kafka_lab::words;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::model::{Ask, BeatText, Block, HookText, Inline, PieceText, PracticeText, SceneText, WorldText};
-use crate::{minutes, practice, programs, prose, text_of};
+use crate::Sources;
 
 /// `scene.toml`: what is neither prose nor script.
 #[derive(Deserialize)]
@@ -70,39 +73,22 @@ struct WorldSettings {
 }
 
 /// A scene as it is read: what is needed at once, and what is needed when the learner comes to it.
-pub(crate) struct Scene {
-    pub(crate) text: SceneText,
-    pub(crate) practice: Option<PracticeText>,
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Scene {
+    pub text: SceneText,
+    pub practice: Option<PracticeText>,
     /// What the course has explained once everybody has read it.
-    explained: Terms,
+    pub explained: Terms,
 }
 
-/// Every scene under `folder`, by name, which is the order of the course. A scene that is no part of the course, as the
-/// tracer, explains everything itself.
-pub(crate) fn read(folder: &Path) -> Result<Vec<Scene>, String> {
-    let entries = fs::read_dir(folder).map_err(|problem| format!("{}: {problem}", folder.display()))?;
-    let mut folders: Vec<_> = entries.filter_map(|entry| entry.ok().map(|entry| entry.path())).collect();
-    folders.retain(|path| path.is_dir() && !path.ends_with(crate::canvas::FOLDER));
-    folders.sort();
-    let mut terms = Terms::NONE;
-    let mut scenes = Vec::new();
-    for path in folders {
-        let read = scene(&path, terms).map_err(|problem| format!("{}: {problem}", path.display()))?;
-        if read.text.slug.starts_with(|first: char| first.is_ascii_digit()) {
-            terms = read.explained.after_scene();
-        }
-        scenes.push(read);
-    }
-    Ok(scenes)
-}
-
-/// `terms`: what the course has explained before it.
-fn scene(folder: &Path, terms: Terms) -> Result<Scene, String> {
-    let mut settings: Settings = settings_of(&folder.join("scene.toml"))?;
-    let script = text_of(&folder.join("script.lab"))?;
-    let slug = folder.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
-    let terms = if slug.starts_with(|first: char| first.is_ascii_digit()) { terms } else { Terms::NONE };
-    let mut beats = beats(folder, &script, &mut settings.ask)?;
+/// Compiles a scene. `terms` are those that the course has explained before it.
+///
+/// # Errors
+/// The first mistake in the sources.
+pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, String> {
+    let mut settings: Settings = sources.toml("scene.toml")?;
+    let script = script_of(sources, "script.lab")?;
+    let mut beats = beats(sources, &script, &mut settings.ask)?;
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
@@ -110,28 +96,23 @@ fn scene(folder: &Path, terms: Terms) -> Result<Scene, String> {
     let left_out: Vec<Term> = leaves_out.iter().map(|name| term_named(name)).collect::<Result<_, _>>()?;
     let shown = |terms| left_out.iter().copied().fold(terms, Terms::without);
     beats.iter_mut().for_each(|beat| beat.terms = shown(beat.terms));
-    let hook = hook.map(|hook| hook_text(folder, hook, shown(terms))).transpose()?;
-    let programs = programs::read(folder, &mut beats, &marks(&script))?;
+    let hook = hook.map(|hook| hook_text(sources, hook, shown(terms))).transpose()?;
+    let programs = programs::read(sources, &mut beats, &marks(&script))?;
     let minutes = minutes::counted(&lead, hook.as_ref(), &beats, &programs, &script);
-    let (parts, practice) = match practice::read(folder)? {
+    let (parts, practice) = match practice::read(sources)? {
         Some((parts, practice)) => (parts, Some(practice)),
         None => (Vec::new(), None),
     };
     if let Some(part) = parts.iter().find(|part| beats.iter().any(|beat| beat.id == part.id)) {
         return Err(format!("`{}` is the name of a beat and of a part", part.id));
     }
-    let text = SceneText { slug, title, lead, minutes, hook, script, beats, programs, parts };
+    let text = SceneText { slug: slug.to_owned(), title, lead, minutes, hook, script, beats, programs, parts };
     Ok(Scene { text, practice, explained })
 }
 
 fn term_named(name: &str) -> Result<Term, String> {
     let term = Term::ALL.into_iter().find(|term| term.name() == name);
     term.ok_or_else(|| format!("`{name}` is no term: they are {:?}", Term::ALL.map(Term::name)))
-}
-
-/// A file of settings; the problem says which.
-pub(crate) fn settings_of<T: for<'a> Deserialize<'a>>(path: &Path) -> Result<T, String> {
-    toml::from_str(&text_of(path)?).map_err(|problem| format!("{}: {problem}", path.display()))
 }
 
 /// In `[introduces]`: the lead explains it, so the hook may show it.
@@ -171,10 +152,10 @@ fn marks(script: &str) -> Vec<&str> {
     script.lines().filter_map(|line| line.trim().strip_prefix("mark ")).map(str::trim).collect()
 }
 
-fn beats(folder: &Path, script: &str, asks: &mut BTreeMap<String, AskSettings>) -> Result<Vec<BeatText>, String> {
+fn beats(sources: &Sources, script: &str, asks: &mut BTreeMap<String, AskSettings>) -> Result<Vec<BeatText>, String> {
     let marks = marks(script);
     let (mut beats, mut because) = (Vec::new(), Vec::new());
-    for section in sections_of(&folder.join("prose.md"))? {
+    for section in sections_of(sources, "prose.md")? {
         let ask = asks.remove(&section.id);
         because.push(ask.as_ref().map(|ask| ask.because.clone()));
         beats.push(beat(section, ask)?);
@@ -269,8 +250,8 @@ fn in_order(beat: &BeatText, next: Option<&str>, marks: &[&str]) -> Result<(), S
 }
 
 /// The sections of a file of prose; the problem says which file.
-pub(crate) fn sections_of(path: &Path) -> Result<Vec<prose::Section>, String> {
-    prose::sections(&text_of(path)?).map_err(|problem| format!("{}: {problem}", path.display()))
+fn sections_of(sources: &Sources, path: &str) -> Result<Vec<prose::Section>, String> {
+    prose::sections(&sources.text(path)?).map_err(|problem| format!("{path}: {problem}"))
 }
 
 fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, String> {
@@ -287,12 +268,12 @@ fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, S
     Ok(BeatText { id, title, is_deeper, program: None, opens_batch, terms: Terms::NONE, text, ask, after })
 }
 
-fn hook_text(folder: &Path, settings: HookSettings, terms: Terms) -> Result<HookText, String> {
+fn hook_text(sources: &Sources, settings: HookSettings, terms: Terms) -> Result<HookText, String> {
     let HookSettings { button, key, wires, press, world: worlds } = settings;
     if wires {
         return Ok(HookText { button, key, wires, press, worlds: Vec::new(), terms });
     }
-    let script = text_of(&folder.join("hook.lab"))?;
+    let script = script_of(sources, "hook.lab")?;
     let is_there = |script: &str| marks(script).contains(&press.as_str());
     if !is_there(&script) && !worlds.iter().any(|world| is_there(&world.command)) {
         return Err(format!("the hook names `{press}`, which is no mark of hook.lab"));
@@ -309,10 +290,23 @@ fn hook_text(folder: &Path, settings: HookSettings, terms: Terms) -> Result<Hook
 }
 
 /// A script with this command where it says `mark vary`.
-pub(crate) fn varied(script: &str, command: &str) -> Result<String, String> {
+fn varied(script: &str, command: &str) -> Result<String, String> {
     const VARY: &str = "mark vary\n";
     match script.matches(VARY).count() {
         1 => Ok(script.replace(VARY, &format!("{VARY}{command}\n"))),
         count => Err(format!("`mark vary` stands there {count} times, expected once")),
     }
 }
+
+fn script_of(sources: &Sources, name: &str) -> Result<String, String> {
+    understood(sources.text(name)?).map_err(|problem| format!("{name}: {problem}"))
+}
+
+/// The text, if every line of it is understood.
+fn understood(text: String) -> Result<String, String> {
+    match Script::parse(&text).problems.first() {
+        Some(problem) => Err(problem.to_string()),
+        None => Ok(text),
+    }
+}
+

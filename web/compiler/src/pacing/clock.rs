@@ -297,7 +297,5 @@ pub fn ease(t: f64) -> f64 {
     t * t * (3.0 - 2.0 * t)
 }
 
-// build.rs reads this file too, from elsewhere.
 #[cfg(test)]
-#[path = "clock/tests.rs"]
 mod tests;

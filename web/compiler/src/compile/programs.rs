@@ -2,21 +2,16 @@
 //! or parse. A page shows what stands between the first `// step: …` and `// end`. The lines after `// step: flush` run
 //! when the scene's run passes `mark flush`; there may be several marks.
 
-use std::fs;
-use std::path::Path;
-
 use crate::model::{BeatText, LanguageText, LineText, ProgramText};
-use crate::text_of;
+use crate::Sources;
 
 /// By the ending of its files, in the order of the tabs.
 const LANGUAGES: [(&str, &str); 4] = [("sh", "Command line"), ("java", "Java"), ("py", "Python"), ("rs", "Rust")];
 
 /// The programs of a scene, if it has any. Each stands beside the beats from that on in which its first mark is.
-pub(crate) fn read(folder: &Path, beats: &mut [BeatText], marks: &[&str]) -> Result<Vec<ProgramText>, String> {
-    let folder = folder.join("code");
-    let Ok(entries) = fs::read_dir(&folder) else { return Ok(Vec::new()) };
-    let files = entries.filter_map(|entry| entry.ok().map(|entry| entry.path()));
-    let mut names: Vec<String> = files.filter_map(|path| Some(path.file_stem()?.to_str()?.to_owned())).collect();
+pub(crate) fn read(sources: &Sources, beats: &mut [BeatText], marks: &[&str]) -> Result<Vec<ProgramText>, String> {
+    let files = sources.paths().filter_map(|path| path.strip_prefix("code/")?.rsplit_once('.'));
+    let mut names: Vec<&str> = files.map(|(name, _)| name).collect();
     names.sort();
     names.dedup();
     let place = |mark: &str| {
@@ -27,10 +22,10 @@ pub(crate) fn read(folder: &Path, beats: &mut [BeatText], marks: &[&str]) -> Res
     for name in names {
         let (mut languages, mut begins) = (Vec::new(), usize::MAX);
         for (ending, language) in LANGUAGES {
-            let path = folder.join(format!("{name}.{ending}"));
-            let lines = shown(&text_of(&path)?).map_err(|problem| format!("{}: {problem}", path.display()))?;
+            let path = format!("code/{name}.{ending}");
+            let lines = shown(&sources.text(&path)?).map_err(|problem| format!("{path}: {problem}"))?;
             for mark in lines.iter().flat_map(|line| &line.steps) {
-                begins = begins.min(place(mark).map_err(|problem| format!("{}: {problem}", path.display()))?);
+                begins = begins.min(place(mark).map_err(|problem| format!("{path}: {problem}"))?);
             }
             languages.push(LanguageText { name: language.to_owned(), lines });
         }

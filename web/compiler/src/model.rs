@@ -1,6 +1,8 @@
-//! The words of a scene as data. Written by `build.rs` from `web/content`, read by the page.
+//! The words of a scene as data. Written by the compiler, read by the page.
 
 use kafka_lab::frame::Terms;
+use kafka_lab::goal::{Quantity, Sight};
+use kafka_lab::words;
 use serde::{Deserialize, Serialize};
 
 /// One scene: a script, and beats that are ranges of it.
@@ -293,7 +295,7 @@ pub enum Inline {
     },
     /// A number of the run that is shown, as it is then: `[](=high-watermark.1)`.
     Value(String),
-    /// The same in a lesson, whose run is always the same: build.rs has played it.
+    /// The same in a lesson, whose run is always the same: the compiler has played it.
     Number {
         subject: String,
         role: String,
@@ -328,3 +330,63 @@ pub struct CanvasText {
 impl CanvasText {
     pub const FILE: &'static str = "canvas.bin";
 }
+
+impl RuleText {
+    pub const FILE: &'static str = "rules.bin";
+}
+
+impl SceneText {
+    /// The name of its file.
+    #[must_use]
+    pub fn file(slug: &str) -> String {
+        format!("{slug}.bin")
+    }
+}
+
+impl HookText {
+    /// The name of its file.
+    #[must_use]
+    pub fn file(slug: &str) -> String {
+        format!("{slug}-hook.bin")
+    }
+}
+
+impl PracticeText {
+    /// The mark from which on a run is watched, if it is not its start.
+    pub const SHOW: &'static str = "show";
+
+    /// The name of its file.
+    #[must_use]
+    pub fn file(slug: &str) -> String {
+        format!("{slug}-practice.bin")
+    }
+}
+
+impl ChallengeText {
+    /// The mark where the learner takes over, if it is not the script's end.
+    pub const HERE: &'static str = "here";
+
+    /// The script with these commands done where the learner takes over.
+    #[must_use]
+    pub fn with(&self, commands: &str) -> String {
+        let here = format!("mark {}\n", Self::HERE);
+        match self.script.split_once(&here) {
+            Some((before, to_come)) => format!("{before}{here}{commands}\n{to_come}"),
+            None => format!("{}\n{here}{commands}", self.script),
+        }
+    }
+}
+
+impl WrongText {
+    /// The answers that it is said to, in words; none, if it is said to any.
+    pub fn answers(&self, quantity: &Quantity, asked: &Sight) -> Vec<String> {
+        // "failed" is what comes of a record, and also how many failed.
+        let is_number = !matches!(quantity, Quantity::Fate(_) | Quantity::InSync | Quantity::Leader);
+        let answer = |kind: &str| {
+            let meant = Quantity::parse(kind).filter(|_| is_number).and_then(|kind| kind.read(asked));
+            meant.map_or_else(|| kind.to_owned(), |number| words::value(quantity, number))
+        };
+        self.answer.iter().flat_map(|kinds| kinds.split(" or ")).map(answer).collect()
+    }
+}
+

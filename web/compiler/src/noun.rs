@@ -1,4 +1,4 @@
-//! The colour of a noun, as the style sheets name it. build.rs reads this file too.
+//! The colour of a noun, as the style sheets name it.
 
 use kafka_lab::words::Noun;
 

@@ -6,34 +6,40 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use kafka_lab_content::model::RuleText;
 use serde::Deserialize;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
 use crate::highlight::Highlighter;
-use crate::model::RuleText;
-use crate::text_of;
+use crate::{Cache, disk};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Listed {
-    /// `file::function`, below `core/src/rules`, or below `core/src` with its folder.
+    /// `file::function`, with the file relative to [`MODEL_SOURCES`].
     rules: Vec<String>,
 }
 
+const MODEL_SOURCES: &str = "core/crates/model/src";
+
 /// The listed rules, in their order.
-pub(crate) fn read(list: &Path, folder: &Path) -> Result<Vec<RuleText>, String> {
-    let listed: Listed = toml::from_str(&text_of(list)?).map_err(|problem| format!("{}: {problem}", list.display()))?;
-    let highlighter = Highlighter::new()?;
-    listed.rules.iter().map(|path| rule(path, folder, &highlighter)).collect()
+pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Vec<RuleText>, String> {
+    let listed: Listed = disk::read_toml(&root.join("web/content/rules.toml"))?;
+    let mut sources = Vec::new();
+    for path in &listed.rules {
+        let (file, name) = path.split_once("::").ok_or_else(|| format!("rules.toml: `{path}` is not file::function"))?;
+        let place = format!("{MODEL_SOURCES}/{file}.rs");
+        sources.push((name, disk::read_text(&root.join(&place))?, place));
+    }
+    cache.get_or_compute("rules", &sources, || {
+        let highlighter = Highlighter::new()?;
+        sources.iter().map(|(name, source, place)| rule(name, source, place, &highlighter)).collect()
+    })
 }
 
-fn rule(path: &str, folder: &Path, highlighter: &Highlighter) -> Result<RuleText, String> {
-    let (file, name) = path.split_once("::").ok_or_else(|| format!("rules.toml: `{path}` is not file::function"))?;
-    // Most are rules. What has a folder of its own is named with it.
-    let place = if file.contains('/') { format!("core/src/{file}.rs") } else { format!("core/src/rules/{file}.rs") };
-    let source = text_of(&folder.join(&place))?;
-    let parsed = syn::parse_file(&source).map_err(|problem| format!("{file}.rs: {problem}"))?;
+fn rule(name: &str, source: &str, place: &str, highlighter: &Highlighter) -> Result<RuleText, String> {
+    let parsed = syn::parse_file(source).map_err(|problem| format!("{place}: {problem}"))?;
     let function = parsed.items.iter().find_map(|item| match item {
         syn::Item::Fn(function) if function.sig.ident == name => Some(function),
         _ => None,
@@ -44,7 +50,7 @@ fn rule(path: &str, folder: &Path, highlighter: &Highlighter) -> Result<RuleText
     let shown = source.lines().skip(first - 1).take(last + 1 - first);
     Ok(RuleText {
         name: name.to_owned(),
-        file: place,
+        file: place.to_owned(),
         first_line: first,
         lines: highlighter.lines(shown)?,
         marks: marks.into_iter().map(|(variant, line)| (variant, line - first)).collect(),

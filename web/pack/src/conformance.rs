@@ -1,30 +1,28 @@
 //! What was compared with a real Kafka, from the results that the tests and `./lab interop cluster` keep.
 
-#[path = "../src/conformance/results.rs"]
-mod results;
-
 use std::path::Path;
 
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
+use kafka_lab_content::conformance::{Results, Stories};
 use serde::de::DeserializeOwned;
 
-use crate::text_of;
-pub(super) use results::FILE;
-use results::{Results, Stories};
+use crate::{Cache, disk};
 
-/// `results` has the counts and the stories, `scripts` what was played.
-pub(super) fn read(results: &Path, scripts: &Path) -> Result<Results, String> {
+pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
+    let (results, scripts) = (root.join("tests/results"), root.join("tests/interop/scripts"));
     let mut stories: Stories = json(&results.join("stories.json"))?;
     for story in &mut stories.played {
         let path = scripts.join(format!("{}.lab", story.story));
-        let parsed = Script::parse(&text_of(&path)?);
+        let text = disk::read_text(&path)?;
+        let parsed = Script::parse(&text);
         if let Some(problem) = parsed.problems.first() {
-            return Err(format!("{}: {problem:?}", path.display()));
+            return Err(format!("{}: {problem}", path.display()));
         }
-        story.run = link_to(&Run::play(&parsed.script));
+        let play = || Ok(link_to(&Run::play(&parsed.script)));
+        story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
     Ok(Results { stories, counts: json(&results.join("counts.json"))? })
 }
@@ -37,5 +35,5 @@ fn link_to(run: &Run) -> String {
 }
 
 fn json<T: DeserializeOwned>(path: &Path) -> Result<T, String> {
-    serde_json::from_str(&text_of(path)?).map_err(|problem| format!("{}: {problem}", path.display()))
+    serde_json::from_str(&disk::read_text(path)?).map_err(|problem| format!("{}: {problem}", path.display()))
 }

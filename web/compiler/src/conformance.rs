@@ -1,0 +1,74 @@
+//! What was compared with a real Kafka, as the site has it: one file, packed by `web/pack`.
+
+use serde::{Deserialize, Serialize};
+
+/// The site's file of results.
+pub const FILE: &str = "conformance.bin";
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Results {
+    pub stories: Stories,
+    pub counts: Vec<Counts>,
+}
+
+/// Scripts that a real cluster has played, too.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stories {
+    /// The version that answered.
+    pub kafka: String,
+    pub date: String,
+    /// What plays them again.
+    pub command: String,
+    pub played: Vec<Story>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Story {
+    pub says: String,
+    /// The run, as links have it. `web/pack` makes it.
+    #[serde(default)]
+    pub run: String,
+    pub story: String,
+    pub marks: Vec<Compared>,
+}
+
+/// What both were asked at one moment.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Compared {
+    pub mark: String,
+    pub agreed: u32,
+    pub differences: Vec<Difference>,
+    pub led: Option<Led>,
+}
+
+/// Something that is otherwise in the lab, and why.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Difference {
+    pub fact: String,
+    pub kafka: String,
+    pub lab: String,
+    pub reason: String,
+}
+
+/// How long after an act the leader was elected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Led {
+    pub after: String,
+    pub kafka_ms: u32,
+    pub lab_ms: u32,
+}
+
+/// Answers of one kind, file by file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Counts {
+    pub kind: String,
+    pub command: String,
+    pub rows: Vec<Count>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Count {
+    pub name: String,
+    pub agreed: u32,
+    pub of: u32,
+}

@@ -1,0 +1,19 @@
+//! The content compiler, and the types of the content files that the app fetches.
+//!
+//! [`compile`] turns a scene's [`Sources`] into a [`Scene`]. It plays the scene's scripts, so every number in the prose
+//! comes from a run. The crate has no file access and no user interface, so it also runs in a browser. `web/pack` feeds
+//! it the repository's scenes.
+
+mod compile;
+pub mod conformance;
+pub mod examples;
+pub mod model;
+mod noun;
+pub mod pacing;
+mod sources;
+#[cfg(test)]
+mod tests;
+
+pub use compile::{Scene, compile};
+pub use noun::noun_class;
+pub use sources::Sources;

@@ -1,0 +1,59 @@
+//! A small scene, compiled from memory.
+
+use kafka_lab::frame::Terms;
+
+use crate::model::{Block, Inline};
+use crate::{Scene, compile};
+
+const FILES: [(&str, &str); 4] = [
+    (
+        "scene.toml",
+        "title = 'Café'\nlead = 'Two orders.'\n[hook]\nbutton = 'Send'\npress = 'vary'\n\
+         [[hook.world]]\nname = 'One'\ncommand = 'producer p1'\ntold = 'Done.'\n",
+    ),
+    ("hook.lab", "cluster brokers=1\nmark vary\n"),
+    ("script.lab", "cluster brokers=1\nproducer p1\nmark send\nsend p1 value=a\nsend p1 value=b\nwait 100\n"),
+    ("prose.md", "## Send {#send}\n\nThe log ends at\n[](=log-end.1)\n"),
+];
+
+/// Compiles the scene after passing each file's text through `save`.
+fn compile_with(save: impl Fn(&str) -> Vec<u8>) -> Result<Scene, String> {
+    let sources = FILES.iter().map(|(path, text)| ((*path).to_owned(), save(text))).collect();
+    compile("demo", &sources, Terms::NONE)
+}
+
+#[test]
+fn numbers_in_the_prose_come_from_the_run() {
+    for (second_send, log_end) in [("send p1 value=b", "2"), ("", "1")] {
+        let scene = compile_with(|text| text.replace("send p1 value=b", second_send).into()).unwrap();
+        let Block::Paragraph(spans) = &scene.text.beats[0].text[0].blocks[0] else { panic!("expected a paragraph") };
+        assert!(matches!(spans.last(), Some(Inline::Number { text, .. }) if text == log_end), "{spans:?}");
+    }
+}
+
+#[test]
+fn encoding_and_line_endings_make_no_difference() {
+    let clean = Ok(compile_with(|text| text.into()).unwrap());
+    let windows = |text: &str| format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    assert_eq!(compile_with(|text| windows(text).into()), clean);
+    assert_eq!(compile_with(|text| windows(text).encode_utf16().flat_map(u16::to_le_bytes).collect()), clean);
+    assert_eq!(compile_with(|text| text.trim_end().into()), clean);
+}
+
+#[test]
+fn an_error_names_its_file() {
+    for (old, new, expected) in [
+        ("wait 100", "wiat 100", "script.lab: line 6"),
+        ("mark vary", "mark vary\nwiat 100", "hook.lab: line 3"),
+        ("lead =", "laed =", "scene.toml: TOML parse error at line 2"),
+        ("The log", "<b>The log", "prose.md: "),
+    ] {
+        let error = compile_with(|text| text.replace(old, new).into()).unwrap_err();
+        assert!(error.starts_with(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_missing_file_is_named() {
+    assert_eq!(compile("demo", &crate::Sources::default(), Terms::NONE), Err("scene.toml is missing".to_owned()));
+}

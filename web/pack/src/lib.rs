@@ -1,0 +1,55 @@
+//! Reads the repository's content and packs it into the files that the app fetches.
+//!
+//! Scenes go through the content compiler (`web/compiler`). The rest only makes sense inside the repository: the rules'
+//! source text, the example log files, and the results of comparing the lab with a real Kafka.
+
+mod cache;
+mod canvas;
+mod conformance;
+mod disk;
+mod examples;
+mod highlight;
+mod rules;
+mod scenes;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+pub use cache::Cache;
+use kafka_lab_content::model::{CanvasText, HookText, PracticeText, RuleText, SceneText};
+use serde::Serialize;
+
+/// Packed files by name, such as `02.bin`.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+/// Packs all content of the repository at `root`.
+///
+/// # Errors
+/// The first mistake in the content, with the file that it is in.
+pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
+    let content = root.join("web/content");
+    let scenes = scenes::read(&content, cache)?;
+    let mut files = Files::from([
+        (RuleText::FILE.to_owned(), encode(&rules::read(root, cache)?)?),
+        (kafka_lab_content::examples::FILE.to_owned(), encode(&examples::read(root)?)?),
+        (kafka_lab_content::conformance::FILE.to_owned(), encode(&conformance::read(root, cache)?)?),
+        (CanvasText::FILE.to_owned(), encode(&canvas::read(&content, &scenes)?)?),
+    ]);
+    for scene in &scenes {
+        let slug = &scene.text.slug;
+        files.insert(SceneText::file(slug), encode(&scene.text)?);
+        // The front page shows a hook, and needs nothing else from its scene.
+        if let Some(hook) = &scene.text.hook {
+            files.insert(HookText::file(slug), encode(hook)?);
+        }
+        if let Some(practice) = &scene.practice {
+            files.insert(PracticeText::file(slug), encode(practice)?);
+        }
+    }
+    Ok(files)
+}
+
+/// Postcard has no field names, so its decoder adds little code to the app.
+fn encode(value: &impl Serialize) -> Result<Vec<u8>, String> {
+    postcard::to_allocvec(value).map_err(|error| error.to_string())
+}
