@@ -1,0 +1,90 @@
+//! Two runs beside each other, in step by virtual time: a fork and what it was forked from, or a hook's two worlds.
+//!
+//! One clock plays both. A step of it is an event of one run or the same event of both (`kafka_lab::timeline::Pair`);
+//! each stage shows its own run's frame, which knows what the other shows otherwise (`kafka_lab::frame::beside`).
+
+mod list;
+mod pair;
+mod view;
+
+use std::sync::Arc;
+
+use kafka_lab::timeline::{Run, Side};
+use leptos::prelude::*;
+
+pub(crate) use list::Differences;
+
+use crate::scene::run::lab::Lab;
+use crate::scene::run::outcome::OutcomeView;
+use crate::events::use_window_event;
+use crate::late::{Late, chunk};
+use crate::player::{Forking, KeyAction, Moment, Transport, asked_by};
+use crate::stage::Stage;
+
+/// The stage of a lab with its transport; both stages, while two runs are compared.
+#[component]
+pub(crate) fn Picture(lab: Lab, forking: Option<Forking>, controls: bool) -> impl IntoView {
+    let comparing = Memo::new(move |_| lab.is_comparing());
+    let picture = move || {
+        if comparing.get() {
+            return view! { <Late class="compare" part=move || of_lab(lab, forking, controls)/> }.into_any();
+        }
+        view! {
+            <div class="stage-top">
+                <OutcomeView lab/>
+                <Stage playback=lab.playback/>
+                {controls.then(|| view! { <Transport playback=lab.playback forking/> })}
+            </div>
+        }
+        .into_any()
+    };
+    view! { {move || picture()} }
+}
+
+chunk! { compare:
+fn of_lab(lab: Lab, forking: Option<Forking>, controls: bool) -> AnyView {
+    view! { <view::OfLab lab forking controls/> }.into_any()
+}
+}
+
+/// Two labs' own runs beside each other, where they stand, with what they are called.
+#[component]
+pub(in crate::scene) fn Compared(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
+    view! { <Late class="compare" part=move || of_labs(labs.clone(), comparing)/> }
+}
+
+chunk! { compare:
+fn of_labs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> AnyView {
+    view! { <view::OfLabs labs comparing/> }.into_any()
+}
+}
+
+/// The key that goes into comparing and out of it.
+pub(in crate::scene) fn listen(lab: Lab) {
+    use_window_event(leptos::ev::keydown, move |event| {
+        if asked_by(&event) == Some(KeyAction::Compare) && untrack(|| lab.compared_with()).is_some() {
+            event.prevent_default();
+            lab.compare(!untrack(|| lab.is_comparing()));
+        }
+    });
+}
+
+/// Stops what is played: the lab's run, or both runs.
+pub(crate) fn pause(lab: Lab) {
+    lab.playback.pause();
+    if let Some(both) = view::shown().filter(|_| untrack(|| lab.is_comparing())) {
+        both.pause();
+    }
+}
+
+/// Where the run that is compared with stands, or would stand, at the moment that is shown.
+pub(in crate::scene) fn moment_beside(lab: Lab, beside: &Arc<Run>, run: &Arc<Run>) -> Moment {
+    let pair = pair::pair_of(beside, run);
+    let both = view::shown().filter(|_| lab.is_comparing()).map(|both| both.moment().get_untracked().0);
+    let steps = match (both, lab.beside_begins.get_value()) {
+        (Some(steps), _) => steps,
+        (None, Some(moment)) => return moment,
+        (None, None) => pair.steps_to(Side::Right, lab.playback.moment().get_untracked().0),
+    };
+    Moment(pair.moment(Side::Left, steps))
+}
