@@ -1,8 +1,19 @@
-// Serves a built site on this machine only, with the headers that a host should set (README: Hosting).
+// Serves a built site on this machine only, with the headers that a host should set (docs/hosting.md).
 import { createReadStream, existsSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 
+/**
+ * @import { IncomingMessage, ServerResponse } from "node:http"
+ *
+ * @typedef {object} Site
+ * @property {string} folder
+ * @property {string} base
+ * @property {Record<string, string>} headers
+ * @property {Record<string, (response: ServerResponse) => void>} routes Handlers by path, tried before the files.
+ */
+
+/** @type {Record<string, string>} */
 const TYPES = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -19,9 +30,14 @@ const POLICY_FILE = new URL("../web/site/policy.txt", import.meta.url);
 export const policy = () => readFileSync(POLICY_FILE, "utf8").trim().split("\n").join("; ");
 
 // A name with a hash in it never means another content.
+/** @param {string} path */
 const isHashed = (path) => /-[0-9a-f]{16}(_bg)?\.\w+$/.test(path);
 
-/** The file that a request means, or undefined; never one outside the folder. */
+/**
+ * The file that a request means, or undefined; never one outside the folder.
+ * @param {string} folder
+ * @param {string} path
+ */
 function fileFor(folder, path) {
   const file = normalize(join(folder, path));
   if (file !== folder && !file.startsWith(folder + sep)) return undefined;
@@ -31,7 +47,12 @@ function fileFor(folder, path) {
   return existsSync(index) ? index : undefined;
 }
 
-/** The packed copy that the browser takes, as [file, encoding]. */
+/**
+ * The packed copy that the browser takes, as [file, encoding].
+ * @param {string} file
+ * @param {string} accepted
+ * @returns {[string, string | undefined]}
+ */
 function packed(file, accepted) {
   for (const [encoding, ending] of [["br", ".br"], ["gzip", ".gz"]]) {
     if (accepted.split(/[\s,]+/).some((word) => word.split(";")[0] === encoding) && existsSync(file + ending)) {
@@ -41,18 +62,26 @@ function packed(file, accepted) {
   return [file, undefined];
 }
 
-function answer(request, response, { folder, base, headers }) {
+/**
+ * @param {IncomingMessage} request
+ * @param {ServerResponse} response
+ * @param {Site} site
+ */
+function answer(request, response, { folder, base, headers, routes }) {
+  /** @type {(status: number, text: string, headers?: Record<string, string>) => void} */
   const say = (status, text, headers = {}) => {
     response.writeHead(status, { "content-type": "text/plain; charset=utf-8", ...headers });
     response.end(`${text}\n`);
   };
-  if (!["GET", "HEAD"].includes(request.method)) return say(405, "GET or HEAD only", { allow: "GET, HEAD" });
+  if (!["GET", "HEAD"].includes(request.method ?? "")) return say(405, "GET or HEAD only", { allow: "GET, HEAD" });
   let path;
   try {
-    path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
+    path = decodeURIComponent(new URL(request.url ?? "", "http://localhost").pathname);
   } catch {
     return say(400, "That address can't be read.");
   }
+  response.setHeader("content-security-policy", policy());
+  if (Object.hasOwn(routes, path)) return routes[path](response.setHeader("cache-control", "no-store"));
   if (path + "/" === base) return say(301, base, { location: base });
   const file = path.startsWith(base) && !path.includes("\0") ? fileFor(folder, path.slice(base.length)) : undefined;
   if (file === undefined) return say(404, `Not found: ${path}`);
@@ -64,7 +93,6 @@ function answer(request, response, { folder, base, headers }) {
     "content-type": TYPES[extname(file)] ?? "application/octet-stream",
     "content-length": statSync(body).size,
     "cache-control": isHashed(file) ? "public, max-age=31536000, immutable" : "no-cache",
-    "content-security-policy": policy(),
     ...headers,
     "referrer-policy": "no-referrer",
     "x-content-type-options": "nosniff",
@@ -78,15 +106,19 @@ function answer(request, response, { folder, base, headers }) {
 /**
  * Serves `folder` under the path `base` (with slashes at both ends); `headers` go before those of every site.
  * Port 0 takes any free one. Gives { address, close }; fails if the port is taken.
+ * @param {string} folder
+ * @param {Partial<Site> & { port?: number }} options
+ * @returns {Promise<{ address: string, close: () => Promise<unknown> }>}
  */
-export function serve(folder, { port = 0, base = "/", headers = {} } = {}) {
+export function serve(folder, { port = 0, base = "/", headers = {}, routes = {} } = {}) {
   folder = normalize(folder).replace(/[/\\]+$/, "");
-  const server = createServer((request, response) => answer(request, response, { folder, base, headers }));
+  const server = createServer((request, response) => answer(request, response, { folder, base, headers, routes }));
   return new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen(port, "127.0.0.1", () => {
       const close = () => new Promise((done) => { server.closeAllConnections(); server.close(done); });
-      resolve({ address: `http://127.0.0.1:${server.address().port}${base}`, close });
+      const bound = /** @type {import("node:net").AddressInfo} */ (server.address());
+      resolve({ address: `http://127.0.0.1:${bound.port}${base}`, close });
     });
   });
 }

@@ -28,5 +28,5 @@ if [[ -z $name || $name == browser ]]; then
   site_is_fresh || build_site
   build_measures
   build_worker_measures
-  LAB_TARGET=$target node --test --test-concurrency=1 --test-reporter=spec tests/browser/*.measure.test.mjs
+  LAB_TARGET=$target node --test --test-concurrency=1 --test-reporter=spec tests/browser/bench/*.test.mjs
 fi

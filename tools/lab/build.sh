@@ -2,7 +2,7 @@
 # usage: ./lab build
 #
 # dist/ runs under any path of any static host. Next to each file are its .br and .gz copies, for hosts that can
-# send them; a host that can't may leave them out. The headers to set are in web/site/policy.txt (README: Hosting).
+# send them; a host that can't may leave them out. The headers to set are in web/site/policy.txt (docs/hosting.md).
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

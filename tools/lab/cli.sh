@@ -7,7 +7,7 @@ source tools/lib/tools.sh
 
 need_rust
 program=$target/native/kafka-lab
-if [[ ! -x $program ]]; then say "compiling the command-line program (a minute, once)" >&2; fi
+if [[ ! -x $program ]]; then say "compiling the command-line program (a few minutes, once)" >&2; fi
 cargo build --quiet --locked --profile native --package kafka-lab --features cli --bin kafka-lab
 cd "$came_from"
 exec "$program" "$@"

@@ -1,4 +1,4 @@
-# takes pictures of the built site at 390, 820 and 1440, light and dark
+# takes pictures of the lab at 390, 820 and 1440, light and dark
 # usage: ./lab shots [--full] [ROUTE…]
 #        ./lab shots --tour SCENE… [WIDTH…]
 #
@@ -12,6 +12,8 @@ source tools/lib/build.sh
 asked_for_help "$@" && { usage; exit; }
 need_browser_packages
 need_chromium
-site_is_fresh || build_site
+need_dev_tools
+step "updating the development build" build_dev_site
+export LAB_SITE=$dev_site
 [[ ${1:-} != --tour ]] || exec node tests/browser/tour.mjs "${@:2}"
 exec node tests/browser/shots.mjs "$@"

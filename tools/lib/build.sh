@@ -1,13 +1,21 @@
-# Making dist/: cargo compiles, web/site bundles the wasm and writes the pages, tools/sizes.mjs compresses and weighs.
+# The builds. For dist/, cargo compiles, web/site bundles the wasm and writes the pages, and tools/sizes.mjs compresses.
+# tools/dev makes the development build.
 # shellcheck shell=bash disable=SC2154
+
+dev_site=$target/lab-dev
+
+build_dev_site() {
+  cargo_native kafka-lab-pack --bin kafka-lab-pack &&
+    CARGO_TERM_QUIET=true node tools/dev/build.mjs "$target" "$dev_site" "content compiler"
+}
 
 # One line that changes when anything does that the site is made of. It names the clone too, because clones may share
 # a folder for what they compile.
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock index.html tools/sizes.mjs tools/lib/{build,tools}.sh
-    find core/src core/Cargo.toml web -type f
-  } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 sha256sum | sha256sum | sed "s|-$|$PWD|"
+    find core/src core/crates core/Cargo.toml web tests/results tests/interop/scripts -type f
+  } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; pwd; } | digest
 }
 
 site_is_fresh() { [[ -f dist/index.html && $(cat "$target/lab-site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }
@@ -22,15 +30,15 @@ build_site() {
   need_node
   need_crates
   log=$(mktemp)
-  say "compiling the app (10 minutes the first time on two cores, then five)"
+  say "compiling the app (several minutes)"
   compile_app >"$log" 2>&1 &
   compiling=$!
   # shellcheck disable=SC2064 # its number now, not what the name may mean later
   trap "kill $compiling 2>/dev/null || true" EXIT
   need_wasm_opt
   need_esbuild
-  step "compiling what makes the site of it, beside it (4 minutes the first time)" compile_site_program
-  step "compiling the worker, too (4 minutes the first time)" cargo_wasm worker --package kafka-lab-worker
+  step "compiling what makes the site of it, beside it" compile_site_program
+  step "compiling the worker, too" cargo_wasm worker --package kafka-lab-worker
   trap - EXIT
   if ! wait $compiling; then
     cat "$log" >&2
@@ -66,7 +74,7 @@ cargo_native() {
   local package=$1 chosen
   shift
   chosen=(--package "$package")
-  [[ -z ${as_tested:-} ]] || chosen=(--workspace --features kafka-lab/cli --example interop --bin kafka-lab-site)
+  [[ -z ${as_tested:-} ]] || chosen=(--workspace --example interop --bin kafka-lab-site)
   cargo build --quiet --locked "${chosen[@]}" "$@"
 }
 
@@ -76,7 +84,7 @@ cargo_native() {
 cargo_wasm() {
   local profile=$1
   shift
-  env -u RUSTFLAGS -u CARGO_ENCODED_RUSTFLAGS cargo --config "$(remapped_paths)" build --quiet --locked \
+  env -u RUSTFLAGS -u CARGO_ENCODED_RUSTFLAGS cargo --config "$(release_flags)" build --quiet --locked \
     --profile "$profile" --target wasm32-unknown-unknown "$@"
 }
 
@@ -84,7 +92,7 @@ cargo_wasm() {
 wasm_of() { printf '%s' "$target/wasm32-unknown-unknown/${2:-release}/$1.wasm"; }
 
 # The flags as cargo's config reads them. Of two folders that a path is in, rustc takes the one named last.
-remapped_paths() {
+release_flags() {
   local home=${CARGO_HOME:-$HOME/.cargo} flags="" folder pair pairs
   pairs=("$PWD=lab" "$target=target" "$home=cargo")
   # One for each registry that crates came from, which may be a mirror.
@@ -95,10 +103,21 @@ remapped_paths() {
     pair=${pair//\\/\\\\}
     flags+="\"--remap-path-prefix=${pair//\"/\\\"}\", "
   done
-  printf 'target.wasm32-unknown-unknown.rustflags = [%s]' "$flags"
+  # Relocations tell web/site which code belongs to which chunk.
+  printf 'build.rustflags = [%s"-Clink-args=--emit-relocs"]' "$flags"
 }
 
-# What the browser tests compare with: the bare core as wasm, and the same native program.
+# What the browser tests compare: the bare core as wasm and as a native program. Naming the development build's packages
+# selects its features, so its copy of the core is used again.
+build_test_measures() {
+  cargo_native kafka-lab-measures --bin sample-hashes
+  compile_site_program
+  cargo build --quiet --locked --target wasm32-unknown-unknown --features kafka-lab-web/csr \
+    -p kafka-lab-web -p kafka-lab-worker -p kafka-lab-measures --lib
+  "$target/debug/kafka-lab-site" bind "$(wasm_of kafka_lab_measures debug)" "$target/lab-measures"
+}
+
+# The same for benchmarks, compiled as the hosted app is.
 build_measures() {
   cargo_native kafka-lab-measures --bin sample-hashes
   compile_site_program

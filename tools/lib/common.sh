@@ -1,5 +1,5 @@
 # What every verb starts with: where things are, how to say things, how to fail.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the verbs use these variables
 set -euo pipefail
 
 # The verbs run in the clone's root; file names that the person gives mean the folder they stand in.
@@ -10,6 +10,9 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/kafka-lab
 export PATH="$PATH:$HOME/.cargo/bin"
 
 say() { printf '%s\n' "· $*"; }
+
+# A hash of the standard input. Linux and macOS have no SHA program in common, but git is required anyway.
+digest() { git hash-object --stdin | cut -c1-16; }
 
 # fail WHAT… — the environment or a step is to blame.
 fail() {

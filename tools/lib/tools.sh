@@ -17,7 +17,7 @@ need_rust() {
   local wanted have
   wanted=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
   have=$(rustc --version | cut -d' ' -f2)
-  if [[ $(printf '%s\n%s\n' "$wanted" "$have" | sort -V | head -1) != "$wanted" ]]; then
+  if [[ $(printf '%s\n%s\n' "$wanted" "$have" | sort -t. -k1,1n -k2,2n | head -1) != "$wanted" ]]; then
     fail "rustc $wanted or newer is needed, found $have. Install it with: rustup update stable"
   fi
 }
@@ -110,21 +110,31 @@ need_lighthouse() {
     "examines pages (half a minute, once)"
 }
 
-# The browser tests' packages, as tests/browser/package-lock.json names them, shared by clones through the cache.
-need_browser_packages() {
+# need_npm_packages FOLDER — what its package-lock.json names. Clones share the packages through the cache.
+need_npm_packages() {
   need_node
-  local home link=tests/browser/node_modules
-  home=$cache/browser-$(sha256sum tests/browser/package-lock.json | cut -c1-16)
+  local folder=$1 home
+  home=$cache/npm-$(digest <"$folder/package-lock.json")
   if [[ ! -e $home/done ]]; then
     mkdir -p "$home"
-    cp tests/browser/package.json tests/browser/package-lock.json "$home"
-    step "installing the browser tests' packages (half a minute, once)" npm ci --no-audit --no-fund --prefix "$home"
+    cp "$folder/package.json" "$folder/package-lock.json" "$home"
+    step "installing the npm packages for $folder (seconds, once)" npm ci --no-audit --no-fund --prefix "$home"
     touch "$home/done"
   fi
-  ln -sfn "$home/node_modules" "$link"
+  ln -sfn "$home/node_modules" "$folder/node_modules"
 }
 
-need_chromium() { command -v chromium >/dev/null || apt_install Chromium chromium; }
+need_browser_packages() { need_npm_packages tests/browser; }
+
+need_shellcheck() { command -v shellcheck >/dev/null || apt_install ShellCheck shellcheck; }
+
+need_chromium() {
+  local name
+  for name in chromium chromium-browser google-chrome "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"; do
+    if command -v "$name" >/dev/null; then return; fi
+  done
+  apt_install Chromium chromium
+}
 
 need_firefox() { command -v firefox-esr >/dev/null || apt_install "Firefox ESR" firefox-esr; }
 
@@ -146,6 +156,13 @@ need_trunk() {
 
 # locked_version CRATE — as Cargo.lock has it.
 locked_version() { grep -A1 "^name = \"$1\"$" Cargo.lock | sed -n 's/^version = "\(.*\)"/\1/p'; }
+
+# Everything that the development build needs.
+need_dev_tools() {
+  need_rust
+  need_wasm_target
+  need_npm_packages tools
+}
 
 # Everything that `./lab build` needs.
 need_build_tools() {
@@ -210,7 +227,7 @@ need_jdk() {
 need_kafka_jars() {
   local pom=tests/interop/java/pom.xml home
   command -v mvn >/dev/null || lacks "Maven is missing. On Debian or Ubuntu install it with: sudo apt-get install maven"
-  home=$cache/kafka-$(sha256sum $pom | cut -c1-16)
+  home=$cache/kafka-$(digest <$pom)
   kafka_jars=$home/jars
   [[ ! -e $home/done ]] || return 0
   rm -rf "$home"

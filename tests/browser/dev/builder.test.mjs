@@ -1,0 +1,49 @@
+// Which steps of the development build a change runs.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Builder } from "../../../tools/dev/builder.mjs";
+import { createSteps } from "../../../tools/dev/steps.mjs";
+
+/** A builder with the real steps' inputs, which calls `run` with a step's name instead of building. */
+function dryBuilder(run) {
+  return new Builder(createSteps({}).map((step) => ({ ...step, run: async () => void run(step.name) })), () => {});
+}
+
+for (const [path, expected] of [
+  ["web/content/02/prose.md", ["content"]],
+  ["web/content/01a/code/send.rs", ["content"]],
+  ["web/content/sandbox.lab", ["app", "content"]],
+  ["web/style/late/drawer.css", ["styles"]],
+  ["web/embed/embed.js", ["page"]],
+  ["web/src/app.rs", ["app"]],
+  ["core/crates/model/src/rules/mod.rs", ["app", "content compiler", "content"]],
+  ["core/tests/it/main.rs", []],
+]) {
+  test(`${path} rebuilds: ${expected.join(", ") || "nothing"}`, async () => {
+    const ran = [];
+    await dryBuilder((name) => ran.push(name)).invalidate(path);
+    assert.deepEqual(ran, expected);
+  });
+}
+
+test("saves during a build cause one more build", async () => {
+  let builds = 0;
+  const builder = dryBuilder(() => {
+    if (++builds === 1) for (const path of ["web/src/app.rs", "web/src/lib.rs"]) builder.invalidate(path);
+  });
+  await builder.invalidate("web/src/app.rs");
+  assert.equal(builds, 2);
+});
+
+test("an error stays until its own step succeeds", async () => {
+  let broken = "app";
+  const builder = dryBuilder((name) => {
+    if (name === broken) throw new Error("mismatched types");
+  });
+  await builder.buildAll();
+  assert.equal(builder.status.error, "mismatched types");
+  broken = undefined;
+  await builder.invalidate("web/src/app.rs");
+  assert.equal(builder.status.error, undefined);
+});
