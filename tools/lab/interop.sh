@@ -10,7 +10,7 @@
 #   partitions   a real producer and the lab's send the same records: each key must be in the same partition, before and
 #                after the topic grows, and without keys as many records must be in a row in one partition
 #   programs     the client code of scene 01a runs against a broker, and must print and store what the lab says; the
-#                Python one only where confluent_kafka is installed
+#                Python one needs Python 3 and pip
 #   designs      brokers, Kafka's tools and Java clients run with the configuration that the design canvas puts out
 #                for its briefs, and what --describe prints must be read back as the same design
 #   cluster      three brokers and three controllers play the lab's scripts, with crashes, frozen processes, cut
@@ -49,6 +49,7 @@ began=$SECONDS
 need_rust
 need_jdk
 need_kafka_jars
+[[ $verb != Programs ]] || want_python_client
 
 step "compiling the lab's part (a minute, once)" \
   cargo_native kafka-lab-tests --package kafka-lab --features kafka-lab/cli --example interop --bin kafka-lab
@@ -65,4 +66,5 @@ timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log
   -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" \
   "$verb" "$work" "$target/debug/examples/interop" "$target/debug/kafka-lab" "${results:-$work/results.json}" \
   "${more[@]}"
+[[ $verb != Programs ]] || has_python_client || lacks "The Python programs were skipped: they need Python 3 and pip."
 say "a real Kafka and the lab agree, $((SECONDS - began)) s"

@@ -239,3 +239,17 @@ need_kafka_jars() {
 copy_jars() {
   mvn --quiet --batch-mode "$@" --file "$pom" dependency:copy-dependencies -DoutputDirectory="$kafka_jars"
 }
+
+confluent_kafka_version=2.16.2
+
+has_python_client() { python3 -c 'import confluent_kafka' 2>/dev/null; }
+
+# The client that scene 01a's Python code uses. Without pip, that code isn't run.
+want_python_client() {
+  local home=$cache/confluent-kafka-$confluent_kafka_version
+  export PYTHONPATH=$home${PYTHONPATH:+:$PYTHONPATH}
+  if has_python_client; then return; fi
+  (step "installing Kafka's Python client (seconds, once)" \
+    python3 -m pip install -U --only-binary :all: --target "$home" "confluent-kafka==$confluent_kafka_version") ||
+    say "the Python programs are skipped"
+}
