@@ -389,4 +389,3 @@ impl WrongText {
         self.answer.iter().flat_map(|kinds| kinds.split(" or ")).map(answer).collect()
     }
 }
-

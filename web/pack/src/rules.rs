@@ -28,7 +28,8 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Vec<RuleText>, String> 
     let listed: Listed = disk::read_toml(&root.join("web/content/rules.toml"))?;
     let mut sources = Vec::new();
     for path in &listed.rules {
-        let (file, name) = path.split_once("::").ok_or_else(|| format!("rules.toml: `{path}` is not file::function"))?;
+        let (file, name) =
+            path.split_once("::").ok_or_else(|| format!("rules.toml: `{path}` is not file::function"))?;
         let place = format!("{MODEL_SOURCES}/{file}.rs");
         sources.push((name, disk::read_text(&root.join(&place))?, place));
     }

@@ -3,7 +3,6 @@
 use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, Results, Stories, Story};
 use leptos::prelude::*;
 
-
 use super::words;
 use crate::content::{Content, Fetched};
 use crate::links::href;

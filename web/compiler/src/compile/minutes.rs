@@ -6,9 +6,9 @@ use std::sync::Arc;
 use kafka_lab::command::Script;
 use kafka_lab::timeline::Run;
 
+use crate::model::{BeatText, Block, HookText, Inline, LanguageText, PieceText, ProgramText};
 use crate::pacing::beat::{Beat, Moment};
 use crate::pacing::clock::{HOOK_SPEED, Schedule};
-use crate::model::{BeatText, Block, HookText, Inline, LanguageText, PieceText, ProgramText};
 
 const WORDS_A_MINUTE: f64 = 220.0;
 const MS_A_MINUTE: f64 = 60_000.0;

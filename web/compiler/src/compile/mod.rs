@@ -15,8 +15,8 @@ use kafka_lab::timeline::Run;
 use kafka_lab::words;
 use serde::{Deserialize, Serialize};
 
-use crate::model::{Ask, BeatText, Block, HookText, Inline, PieceText, PracticeText, SceneText, WorldText};
 use crate::Sources;
+use crate::model::{Ask, BeatText, Block, HookText, Inline, PieceText, PracticeText, SceneText, WorldText};
 
 /// `scene.toml`: what is neither prose nor script.
 #[derive(Deserialize)]
@@ -309,4 +309,3 @@ fn understood(text: String) -> Result<String, String> {
         None => Ok(text),
     }
 }
-

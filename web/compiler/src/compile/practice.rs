@@ -7,13 +7,13 @@ use kafka_lab::goal::Goal;
 use kafka_lab::worst_case::{Asked, Knob};
 use serde::Deserialize;
 
+use super::prose::{self, Section, still};
+use super::{script_of, sections_of, understood, varied};
+use crate::Sources;
 use crate::model::{
     Block, BuildText, ChallengeText, ChoiceText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText,
     SearchText, TroubleText, WayText,
 };
-use super::prose::{self, Section, still};
-use super::{script_of, sections_of, understood, varied};
-use crate::Sources;
 
 /// `practice.toml`.
 #[derive(Deserialize)]

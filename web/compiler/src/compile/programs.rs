@@ -2,8 +2,8 @@
 //! or parse. A page shows what stands between the first `// step: …` and `// end`. The lines after `// step: flush` run
 //! when the scene's run passes `mark flush`; there may be several marks.
 
-use crate::model::{BeatText, LanguageText, LineText, ProgramText};
 use crate::Sources;
+use crate::model::{BeatText, LanguageText, LineText, ProgramText};
 
 /// By the ending of its files, in the order of the tabs.
 const LANGUAGES: [(&str, &str); 4] = [("sh", "Command line"), ("java", "Java"), ("py", "Python"), ("rs", "Rust")];

@@ -6,15 +6,15 @@ use kafka_lab::rules::partition_for_key::{murmur2, partition_for_key, to_positiv
 use kafka_lab::words::counted;
 use leptos::prelude::*;
 
-use crate::scene::tools::compare::Compared;
-use crate::scene::run::lab::Lab;
-use crate::scene::page::look_at;
 use super::prose::spans;
 use super::wires::Wires;
 use crate::content::{HookText, WorldText};
 use crate::events::use_window_event;
 use crate::player::clock::HOOK_SPEED;
 use crate::player::{KeyAction, Moment, Playback, asked_by};
+use crate::scene::page::look_at;
+use crate::scene::run::lab::Lab;
+use crate::scene::tools::compare::Compared;
 use crate::stage::Stage;
 use crate::words::{compare as compare_words, hook as words};
 

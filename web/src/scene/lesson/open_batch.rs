@@ -5,8 +5,8 @@ use kafka_lab::bytes::{Bytes, FieldName, RecordBatch, fields};
 use kafka_lab::inspect::FieldRow;
 use leptos::prelude::*;
 
-use crate::scene::Lab;
 use crate::late::chunk;
+use crate::scene::Lab;
 use crate::words::open_batch as words;
 
 chunk! { panels:

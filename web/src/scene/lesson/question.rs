@@ -9,11 +9,11 @@ use kafka_lab::words;
 use leptos::prelude::*;
 use std::sync::Arc;
 
-use crate::scene::run::lab::Lab;
 use super::prose::spans;
-use crate::scene::sentence::sentence;
 use crate::content::{Ask, Inline, WrongText};
 use crate::player::Playback;
+use crate::scene::run::lab::Lab;
+use crate::scene::sentence::sentence;
 use crate::stage::{Asks, Place, Question};
 use crate::words::scene as say;
 

@@ -6,8 +6,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 
-use crate::scene::page::{covered_from_px, covered_px};
 use crate::events::use_window_event;
+use crate::scene::page::{covered_from_px, covered_px};
 
 /// A button's label, and the selector of the part that it leads to.
 type Part = (&'static str, &'static str);

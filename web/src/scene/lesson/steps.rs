@@ -17,14 +17,14 @@ use litemap::LiteMap;
 
 pub(crate) use self::column::StepList;
 use self::reading::Stretch;
-use crate::scene::run::lab::Lab;
-use crate::scene::page::focus_beat;
 use super::question::Verdict;
 use crate::content::{BeatText, PartHead, SceneText};
 use crate::course::SceneId;
 use crate::links::href;
 use crate::player::Moment;
 use crate::route::Route;
+use crate::scene::page::focus_beat;
+use crate::scene::run::lab::Lab;
 
 /// A place in the column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

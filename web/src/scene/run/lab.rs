@@ -12,11 +12,11 @@ use kafka_lab::timeline::{BranchId, Run, Timeline};
 use kafka_lab::words::{self, Noun, Sentence};
 use kafka_lab::world::{Recording, World};
 
-use crate::scene::tools::compare;
 use super::moves::moves;
 use super::reel::reel_of;
 use crate::content::{ChallengeText, PracticeText};
 use crate::player::{Moment, Playback};
+use crate::scene::tools::compare;
 use leptos::prelude::*;
 
 /// Whether who knows these terms understands the story's sentence about an event.

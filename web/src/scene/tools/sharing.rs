@@ -6,8 +6,8 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::scene::run::lab::{Lab, LinkNote};
 use crate::route::{Query, Route};
+use crate::scene::run::lab::{Lab, LinkNote};
 use crate::words::sharing as words;
 
 /// The button that makes a link, the link to copy, and what is to be said of the link that the page was opened with.

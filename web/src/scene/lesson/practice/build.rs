@@ -11,9 +11,9 @@ use super::Stage;
 use super::proof::{Standing, goal_of, goals_at};
 use crate::content::{BuildText, ChoiceText, GoalText};
 use crate::scene::Lab;
-use crate::scene::page::look_at;
 use crate::scene::lesson::prose::{blocks, inlines, unbroken};
 use crate::scene::lesson::shortcut::Shortcuts;
+use crate::scene::page::look_at;
 use crate::words::practice as words;
 
 /// What the learner has picked: a version of the rule, and what happens to it.

@@ -11,10 +11,10 @@ use crate::content::{ChallengeText, GoalText};
 use crate::course::SceneId;
 use crate::progress::Progress;
 use crate::scene::Lab;
-use crate::scene::tools::acting::ActsAtHand;
-use crate::scene::page::look_at;
 use crate::scene::lesson::prose::{blocks, inlines, spans};
 use crate::scene::lesson::shortcut::Shortcuts;
+use crate::scene::page::look_at;
+use crate::scene::tools::acting::ActsAtHand;
 use crate::words::practice as words;
 
 const GOALS: &str = ".beat.open .conditions";

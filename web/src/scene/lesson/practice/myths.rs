@@ -6,8 +6,8 @@ use leptos::prelude::*;
 use super::Stage;
 use crate::content::MythText;
 use crate::scene::Lab;
-use crate::scene::page::look_at;
 use crate::scene::lesson::prose::{blocks, inlines};
+use crate::scene::page::look_at;
 use crate::words::practice as words;
 
 const SHOWN: &str = ".myths li:has([aria-pressed=true])";

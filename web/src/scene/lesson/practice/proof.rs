@@ -8,8 +8,8 @@ use leptos::prelude::*;
 
 use crate::content::{ChallengeText, GoalText};
 use crate::scene::Lab;
-use crate::scene::page::look_at_stage;
 use crate::scene::lesson::prose::inlines;
+use crate::scene::page::look_at_stage;
 use crate::words::practice as words;
 
 /// A script that was put on the stage: it and what is forked from it is looked at, nothing else.

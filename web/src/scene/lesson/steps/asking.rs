@@ -5,8 +5,8 @@ use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};
 use crate::player::Moment;
-use crate::scene::page::{look_at, make_room};
 use crate::scene::lesson::question::{Verdict, stage_question};
+use crate::scene::page::{look_at, make_room};
 use crate::stage::Question;
 
 impl Steps {

@@ -13,11 +13,11 @@ use crate::links::href;
 use crate::progress::Progress;
 use crate::route::Route;
 use crate::scene::lesson::open_batch::open_batch;
-use crate::scene::page::{look_at, look_at_stage};
 use crate::scene::lesson::practice::practice;
 use crate::scene::lesson::prose::{spans, still};
 use crate::scene::lesson::question::{AnswerControls, Verdict, VerdictView};
 use crate::scene::lesson::shortcut::Shortcuts;
+use crate::scene::page::{look_at, look_at_stage};
 use crate::words::scene as words;
 
 /// The steps as lists: the beats, then what there is to do.

@@ -24,11 +24,11 @@ use wasm_bindgen::JsCast;
 
 use who::Who;
 
-use crate::scene::run::lab::Lab;
-use crate::scene::page::back_to_lesson;
-use crate::scene::sentence::{seconds, sentence};
-use crate::scene::lesson::shortcut::reveal;
 use super::terminal::TerminalView;
+use crate::scene::lesson::shortcut::reveal;
+use crate::scene::page::back_to_lesson;
+use crate::scene::run::lab::Lab;
+use crate::scene::sentence::{seconds, sentence};
 use crate::words::acting as words;
 
 /// Something that can be done now.

@@ -14,11 +14,11 @@ use leptos::prelude::*;
 
 pub(crate) use list::Differences;
 
-use crate::scene::run::lab::Lab;
-use crate::scene::run::outcome::OutcomeView;
 use crate::events::use_window_event;
 use crate::late::{Late, chunk};
 use crate::player::{Forking, KeyAction, Moment, Transport, asked_by};
+use crate::scene::run::lab::Lab;
+use crate::scene::run::outcome::OutcomeView;
 use crate::stage::Stage;
 
 /// The stage of a lab with its transport; both stages, while two runs are compared.

@@ -13,8 +13,8 @@ use send_wrapper::SendWrapper;
 
 use self::picture::picture;
 use self::plan::{AWAY, Amount, CONSUMERS, Outcome, PARTITIONS, PAUSE, Plan, RATE, WORK};
-use crate::scene::run::lab::Lab;
 use crate::scene::page::look_at;
+use crate::scene::run::lab::Lab;
 
 /// The form, and under it what came of the deployment that was tried last.
 #[component]
