@@ -5,6 +5,7 @@
 mod client_code;
 mod core_is_pure;
 mod dead_files;
+mod docs;
 mod floors;
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,4 @@
-// <kafka-lab scene="02">: a stage of the lab in your page. What it takes and says: EMBED.md. No dependency.
+// <kafka-lab scene="02">: a stage of the lab in your page. What it takes and says: docs/embedding.md. No dependency.
 (() => {
   "use strict";
   const NAMESPACE = "kafka-lab";

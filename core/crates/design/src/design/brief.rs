@@ -1,4 +1,4 @@
-//! A problem for the canvas, read from TOML. BRIEFS.md describes the format.
+//! A problem for the canvas, read from TOML. docs/briefs.md describes the format.
 
 use serde::Deserialize;
 
