@@ -74,7 +74,7 @@ fn every_promise_holds_in_every_world_of_random_runs() {
                 *mark = leader.high_watermark;
             }
         }
-        assert_eq!(world.hash(), run.end().hash(), "seed {seed}: the events are the run");
+        assert_eq!(&world, run.end(), "seed {seed}: the events are the run");
     }
 }
 
@@ -97,13 +97,46 @@ fn random_runs_reach_what_they_are_for() {
     assert_eq!(kinds.len(), 99, "kinds of event seen: {kinds:?}");
 }
 
+/// Sample scripts with their seeds, followed by soak scripts that form a consumer group, which the samples never do.
+fn random_scripts(samples: u64, commands: usize) -> impl Iterator<Item = (u64, Script)> {
+    let soaks = (samples..samples + 500).map(|seed| (seed, kafka_lab::soak::soak(seed, 100).script));
+    let has_group = |script: &Script| Run::play(script).end().brokers.values().any(|broker| !broker.groups.is_empty());
+    let with_groups: Vec<_> = soaks.filter(|(_, script)| has_group(script)).take(5).collect();
+    assert_eq!(with_groups.len(), 5);
+    (0..samples).map(move |seed| (seed, sample::script(seed, commands))).chain(with_groups)
+}
+
+#[test]
+fn a_members_session_timeout_is_part_of_the_state_and_its_hash() {
+    let [short, short_again, long] = [10_000, 10_000, 45_000].map(|timeout_ms| {
+        play(&format!(
+            "version 2
+             cluster brokers=1 controllers=1 partitions=2 offsets.topic.num.partitions=1
+             consumer c1 group=g1 session.timeout.ms={timeout_ms}
+             wait 100"
+        ))
+    });
+    assert_eq!(short.end(), short_again.end());
+    assert_eq!(short.end().hash(), short_again.end().hash());
+    assert!(!short.end().has_same_state(long.end()));
+    assert_ne!(short.end().hash(), long.end().hash());
+}
+
+#[test]
+fn history_counts_for_equality_but_not_for_the_state_or_its_hash() {
+    let [whole, split] = ["wait 20", "wait 10\nwait 10"].map(|waits| play(&format!("cluster brokers=1\n{waits}")));
+    assert_ne!(whole.end(), split.end());
+    assert!(whole.end().has_same_state(split.end()));
+    assert_eq!(whole.end().hash(), split.end().hash());
+}
+
 #[test]
 fn a_seek_shows_what_playing_shows() {
-    for seed in 0..40 {
-        let run = Run::play(&sample::script(seed, 80));
+    for (seed, script) in random_scripts(40, 80) {
+        let run = Run::play(&script);
         let mut world = World::new(seed);
         for (index, event) in run.events().iter().enumerate() {
-            assert_eq!(run.world_at(index).hash(), world.hash(), "seed {seed}, moment {index}");
+            assert_eq!(run.world_at(index), world, "seed {seed}, moment {index}");
             world.apply_event(event);
         }
     }
@@ -111,28 +144,28 @@ fn a_seek_shows_what_playing_shows() {
 
 #[test]
 fn a_walk_to_and_fro_shows_what_a_seek_shows() {
-    for seed in 0..20 {
-        let run = Arc::new(Run::play(&sample::script(seed, 80)));
+    for (seed, script) in random_scripts(20, 80) {
+        let run = Arc::new(Run::play(&script));
         let mut walk = Walk::along(Arc::clone(&run));
         let end = run.len();
         for moment in [0, 1, 2, 5, 5, 63, 64, 65, 200, 130, 128, 127, 3, end, end + 1, end / 2, end / 2 + 1] {
-            assert_eq!(walk.to(moment).hash(), run.world_at(moment).hash(), "seed {seed}, moment {moment}");
+            assert_eq!(*walk.to(moment), run.world_at(moment), "seed {seed}, moment {moment}");
         }
     }
 }
 
 #[test]
 fn a_fork_that_changes_nothing_ends_the_same() {
-    for seed in 0..60 {
-        let script = sample::script(seed, 40);
+    for (seed, script) in random_scripts(60, 40) {
         let mut timeline = Timeline::new(&script);
         let trunk = timeline.run(Timeline::TRUNK).clone();
         for part in 0..=8 {
             let moment = trunk.len() * part / 8;
             let (branch, parted) = timeline.fork(Timeline::TRUNK, moment, &[]);
             let run = timeline.run(branch);
-            assert_eq!(run.world_at(parted).hash(), trunk.world_at(parted).hash(), "seed {seed}, moment {moment}");
-            assert_eq!(run.end().hash(), trunk.end().hash(), "seed {seed}, moment {moment}");
+            // A fork can split a `wait` in two, so the histories may differ.
+            assert!(run.world_at(parted).has_same_state(&trunk.world_at(parted)), "seed {seed}, moment {moment}");
+            assert!(run.end().has_same_state(trunk.end()), "seed {seed}, moment {moment}");
         }
     }
 }

@@ -68,7 +68,7 @@ fn each_run_that_was_found_plays() {
                 state = state.after(*action).0;
             }
             assert!(state.broken().contains(&found.promise), "{name}");
-            assert_eq!(state.world.hash(), run.end().hash(), "{name}: {:?}", found.promise);
+            assert!(state.world.has_same_state(run.end()), "{name}: {:?}", found.promise);
             assert!(found.script.commands().any(|command| matches!(command, Command::Transaction { .. })));
         }
     }

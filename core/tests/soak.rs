@@ -208,7 +208,7 @@ fn a_script_of_the_soak_is_the_run() {
         let soaked = soak(seed, 200);
         let printed = script(&soaked.script.to_string());
         assert_eq!(found(&judge(&printed)), found(&soaked), "seed {seed}");
-        assert_eq!(Run::play(&printed).end().hash(), Run::play(&soaked.script).end().hash(), "seed {seed}");
+        assert_eq!(Run::play(&printed).end(), Run::play(&soaked.script).end(), "seed {seed}");
     }
 }
 
@@ -219,9 +219,10 @@ fn a_world_without_causes_ends_the_same() {
         let [with, without] = [World::new(seed), World::without_causes(seed)].map(|mut world| {
             let mut recording = Recording::at_most(usize::MAX);
             script.commands().for_each(|command| world.perform(command, &mut recording));
-            (world.hash(), recording.events.len())
+            (world, recording.events.len())
         });
-        assert_eq!(with, without, "seed {seed}");
+        assert!(with.0.has_same_state(&without.0), "seed {seed}");
+        assert_eq!(with.1, without.1, "seed {seed}");
     }
 }
 

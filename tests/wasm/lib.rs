@@ -11,6 +11,7 @@ use kafka_lab::deployment::{Restarts, Rollout};
 use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{BrokerId, GroupIndex};
 use kafka_lab::sample;
+use kafka_lab::soak::soak;
 use kafka_lab::timeline::{Run, first_difference};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -21,6 +22,10 @@ const COMMANDS: usize = 60;
 #[wasm_bindgen]
 #[must_use]
 pub fn sample_hash(seed: u32) -> u64 {
+    // Only the soak's scripts have consumer groups.
+    if seed % 5 == 4 {
+        return Run::play(&soak(u64::from(seed), 200).script).end().hash();
+    }
     sample::end_hash(u64::from(seed), COMMANDS)
 }
 

@@ -86,7 +86,7 @@ impl fmt::Display for ProducerEpoch {
 }
 
 /// One incarnation of a producer that has a producer id.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ProducerIdAndEpoch {
     pub id: ProducerId,
     pub epoch: ProducerEpoch,

@@ -50,7 +50,7 @@ pub struct Member {
 }
 
 /// `partition.assignment.strategy` of the clients, `group.consumer.assignors` of the broker.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Assignor {
     Range,
     RoundRobin,

@@ -27,7 +27,7 @@ use crate::ids::{LeaderEpoch, Offset, ProducerEpoch, ProducerId};
 /// let bytes = batch.encode();
 /// assert_eq!(RecordBatch::decode(&bytes), Ok(batch));
 /// ```
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RecordBatch {
     /// The first offset the batch was appended at; it stays when compaction takes the first record out.
     pub base_offset: Offset,

@@ -18,7 +18,7 @@ pub type TopicSizes = BTreeMap<String, u32>;
 pub type Owned = BTreeMap<(String, u32), i32>;
 
 /// A group's record, or its tombstone.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ConsumerGroupRecord {
     Epoch { epoch: i32, metadata: Metadata },
     Member { id: String, is: Subscriber },
@@ -29,7 +29,7 @@ pub enum ConsumerGroupRecord {
 }
 
 /// What a record is about. The names are those of Kafka's schemas.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum About {
     /// `ConsumerGroupMetadata`.
     Epoch,
@@ -46,7 +46,7 @@ pub enum About {
 }
 
 /// What the members of a group read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Metadata {
     Topics(TopicSizes),
     /// All that is written of it (KIP-1101).
@@ -54,7 +54,7 @@ pub enum Metadata {
 }
 
 /// What a member says of itself.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Subscriber {
     pub instance: Option<String>,
     pub client: String,
@@ -69,7 +69,7 @@ pub struct Subscriber {
 }
 
 /// A member of the classic protocol in a group of the new one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClassicMember {
     pub session_ms: i32,
     /// The ways of assigning that it knows, and its own bytes under each.
@@ -77,7 +77,7 @@ pub struct ClassicMember {
 }
 
 /// How far a member has got to its target.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CurrentAssignment {
     pub epoch: i32,
     pub previous: i32,

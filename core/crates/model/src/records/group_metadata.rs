@@ -3,7 +3,7 @@
 use super::wire::{Unread, Wire};
 
 /// `GroupMetadataValue`. A coordinator that takes the group over begins with this.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct GroupMetadata {
     pub protocol_type: String,
     pub generation: i32,
@@ -14,7 +14,7 @@ pub struct GroupMetadata {
     pub members: Vec<GroupMember>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct GroupMember {
     pub id: String,
     pub instance: Option<String>,

@@ -3,7 +3,7 @@
 use std::fmt;
 
 /// `cleanup.policy`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum CleanupPolicy {
     #[default]
     Delete,
@@ -48,7 +48,7 @@ impl CleanupPolicy {
 }
 
 /// Of a topic's logs. Defaults are Kafka's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LogSettings {
     /// `segment.bytes`. Kafka takes 1 MB at least, and only its own tests less (`internal.segment.bytes`).
     pub segment_bytes: u64,

@@ -9,7 +9,7 @@ pub const METADATA_MAX_AGE_MS: u32 = 300_000;
 
 /// The producer's settings that the world models. The defaults are Kafka's, except for `retries` and idempotence, which
 /// only have them in a script of `version 2`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ProducerSettings {
     pub acks: Acks,
     pub linger_ms: u32,
@@ -64,7 +64,7 @@ impl Default for ProducerSettings {
 }
 
 /// The consumer's settings that the world models, with Kafka's defaults.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ConsumerSettings {
     pub polls: Polls,
     /// Where to begin without a committed offset, or outside the log.
@@ -104,14 +104,14 @@ impl Default for ConsumerSettings {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Polls {
     InALoop,
     ByHand,
 }
 
 /// `auto.offset.reset`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OffsetReset {
     Earliest,
     Latest,

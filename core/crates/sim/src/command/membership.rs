@@ -4,7 +4,7 @@ use crate::assignors::Assignor;
 use crate::ids::GroupIndex;
 
 /// The settings of a consumer with a `group.id`, with Kafka's defaults. The consumer protocol's times are the broker's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Membership {
     /// `group.id`.
     pub group: GroupIndex,
@@ -26,7 +26,7 @@ pub struct Membership {
 }
 
 /// `group.protocol`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum GroupProtocol {
     #[default]
     Classic,
@@ -34,7 +34,7 @@ pub enum GroupProtocol {
 }
 
 /// An assignor of the broker's.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum RemoteAssignor {
     #[default]
     Uniform,
@@ -42,7 +42,7 @@ pub enum RemoteAssignor {
 }
 
 /// The assignors that a member knows, the one that it wants most first: one or two.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Strategies {
     pub first: Assignor,
     pub second: Option<Assignor>,

@@ -426,7 +426,7 @@ impl From<TopicSettings> for TopicChange {
 }
 
 /// One direction between two ends, written `2-1`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
     pub from: Endpoint,
     pub to: Endpoint,
@@ -468,7 +468,7 @@ impl TransactionStep {
 }
 
 /// Who moves the messages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Schedule {
     /// Messages arrive when they are due; followers fetch in a loop.
     Automatic,
@@ -482,7 +482,7 @@ const VERIFIES_PARTITIONS: &str = "transaction.partition.verification.enable";
 const TIMED_OUT_CHECK: &str = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
 
 /// The settings of the topic that replication goes by. Defaults are Kafka's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TopicSettings {
     /// `min.insync.replicas`.
     pub min_in_sync: u8,

@@ -6,7 +6,6 @@ use super::consumer::{
 };
 use super::{GroupAnswer, GroupRecord, GroupRequest, Who};
 use crate::assignors::{Assignment, Assignor, Group, assign};
-use crate::fingerprint::{Fingerprint, Fingerprinted};
 use crate::ids::{MessageId, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::{TopicIds, TopicSizes};
@@ -22,7 +21,7 @@ const ASSIGNORS: &[&str] = &["uniform", "range"];
 const CLASSIC: GroupSettings = GroupSettings { initial_delay_ms: 3_000, session_least_ms: 6_000 };
 const CONSUMER: ConsumerGroupSettings = ConsumerGroupSettings { session_ms: 45_000, assignment_interval_ms: 1_000 };
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Coordinated {
     group: EitherGroup,
     /// By the numbers under which the group knows them.
@@ -36,7 +35,7 @@ pub struct Coordinated {
     held: BTreeMap<MessageId, GroupAnswer>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum EitherGroup {
     Classic(ClassicGroup),
     Consumer(ConsumerGroup),
@@ -433,14 +432,4 @@ impl Broker for Assigning<'_> {
 
 fn named(topics: &GroupTopics) -> TopicSizes {
     topics.iter().map(|(topic, count)| (topic.to_string(), u32::from(*count))).in_order()
-}
-
-impl Fingerprinted for Coordinated {
-    /// What decides how it goes on, as far as it differs between worlds that were the same until now.
-    fn feed(&self, into: &mut Fingerprint) {
-        into.number(self.epoch());
-        into.word(self.asked);
-        into.count(self.waiting.len());
-        into.number(self.due().map_or(-1, |due| due.0));
-    }
 }

@@ -24,7 +24,7 @@ pub(super) struct MovedMember {
 }
 
 /// What only the classic protocol knows of a member.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClassicSide {
     pub session_ms: i64,
     pub protocols: Vec<MemberProtocol>,

@@ -2,7 +2,7 @@
 
 use crate::records::{About, ConsumerGroupRecord, GroupMetadata, TopicIds};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum GroupRecord {
     /// None when the group is deleted.
     Classic(Option<GroupMetadata>),

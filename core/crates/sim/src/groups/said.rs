@@ -8,7 +8,7 @@ use crate::records::{Unread, Wire};
 use std::collections::BTreeMap;
 use std::fmt;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum GroupRequest {
     /// `JoinGroup`.
     Join(JoinRequest),
@@ -47,7 +47,7 @@ impl GroupAnswer {
 }
 
 /// Who asks, by the classic protocol.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Who {
     pub member: String,
     pub instance: Option<String>,
@@ -62,7 +62,7 @@ impl Who {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum GroupAnswer {
     /// To a join or a sync.
     Classic(Answer),

@@ -1,9 +1,10 @@
 //! What of a moment matters for how it goes on, and for the promises. How it came about does not: a log is a history,
 //! and two histories may come to the same.
 
+use super::key_part::KeyPart;
 use super::program::results;
 use super::state::PipelineState;
-use crate::fingerprint::{Fingerprint, Fingerprinted};
+use crate::fingerprint::Fingerprint;
 use crate::ids::{Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, TopicName};
 use crate::records::OffsetCommit;
 use crate::state::{Asking, Body, StoredBatch, TransactionAsk};
@@ -47,7 +48,7 @@ pub(super) fn key(state: &PipelineState) -> u64 {
         into.number(world.committed(program.consumer).unwrap_or(Offset(-1)).0);
         feed_producer(world, program.producer, &mut into);
     }
-    feed_sorted(state.aborted.iter().map(Fingerprinted::fingerprint).collect(), &mut into);
+    feed_sorted(state.aborted.iter().map(KeyPart::key).collect(), &mut into);
     into.finish()
 }
 

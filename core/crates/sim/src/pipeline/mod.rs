@@ -5,6 +5,7 @@
 //! few commands. So a run that breaks a promise is a script that plays, and nothing has to be modelled a second time.
 
 mod key;
+mod key_part;
 mod program;
 mod promise;
 mod search;

@@ -3,7 +3,7 @@
 use crate::ids::{MessageId, Tick};
 
 /// Where somebody is with a request that is sent again and again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Asking {
     Idle,
     Asked(Asked),
@@ -16,7 +16,7 @@ pub enum Asking {
 }
 
 /// A request whose answer is waited for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Asked {
     pub request: MessageId,
     pub give_up: Tick,

@@ -6,7 +6,7 @@ use crate::ids::{LeaderEpoch, Offset, RecordId, Tick};
 /// Immutable once it is in a log; shared by every replica, every snapshot and every message that carries it.
 ///
 /// Invariant: `names.len() == batch.records.len()`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StoredBatch {
     pub batch: RecordBatch,
     /// Which record of which producer each is; not part of the bytes.
@@ -43,7 +43,7 @@ impl StoredBatch {
 }
 
 /// A record on its way into a batch.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingSend {
     pub name: RecordId,
     pub key: Option<String>,

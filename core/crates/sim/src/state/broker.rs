@@ -21,7 +21,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 /// A process: whether it works, stands still, or is gone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Process {
     Up,
     /// It does nothing, and its connections stay open: what comes in waits.
@@ -33,7 +33,7 @@ pub enum Process {
 }
 
 /// A broker, and its replica of the partition that the world shows: `broker.log` is that replica's.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broker {
     pub id: BrokerId,
     pub process: Process,
@@ -54,7 +54,7 @@ pub struct Broker {
 }
 
 /// What is to be said of one part of a produce request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AnsweredPart {
     pub request: MessageId,
     pub partition: PartitionId,
@@ -72,7 +72,7 @@ impl Deref for Broker {
 /// What a broker has of a partition: an empty log, where it has no replica.
 ///
 /// Invariant: `log.log_start <= high_watermark <= log.log_end()`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
     pub log: ReplicaLog,
     pub high_watermark: Offset,
@@ -137,7 +137,7 @@ impl Replica {
 }
 
 /// What is on a broker's disk, and how fast it is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Disk {
     /// Records below this survive a loss of power; those above lie in the page cache.
     pub flushed: Offset,
@@ -148,7 +148,7 @@ pub struct Disk {
 }
 
 /// What a broker owes the controller, and its regular work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Duties {
     /// Which of its starts this is, 1 for the first.
     pub start: u32,
@@ -175,7 +175,7 @@ pub struct Duties {
     pub cleaned_at: Option<Tick>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Leader(Leading),
     Follower(Following),
@@ -184,7 +184,7 @@ pub enum Role {
 }
 
 /// What only a leader keeps.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
     pub epoch: LeaderEpoch,
     pub partition_epoch: i32,
@@ -202,7 +202,7 @@ pub struct Leading {
 }
 
 /// A request in purgatory.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
     pub request: MessageId,
     pub wants: Wants,
@@ -211,7 +211,7 @@ pub struct Waiting {
 }
 
 /// What a waiting request waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Wants {
     /// A fetch at the end: for something at `offset`, in the leader epoch that it names.
     Records { offset: Offset, most_records: u32, leader_epoch: Option<LeaderEpoch>, last_fetched: Option<LeaderEpoch> },
@@ -222,7 +222,7 @@ pub enum Wants {
 }
 
 /// What only a follower keeps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Following {
     pub leader: BrokerId,
     pub epoch: LeaderEpoch,

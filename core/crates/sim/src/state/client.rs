@@ -17,7 +17,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 /// A producer, and its records for the partition that the world shows: `producer.open` are those.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Producer {
     pub id: ProducerIndex,
     /// Records given to `send()` so far.
@@ -46,7 +46,7 @@ impl Deref for Producer {
 }
 
 /// The partition that a producer sticks to for records without a key (KIP-794).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sticky {
     pub index: u16,
     /// How much has gone there since it was drawn.
@@ -56,7 +56,7 @@ pub struct Sticky {
 }
 
 /// What a producer has for one partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Queue {
     /// The producer's; the same for each partition.
     pub settings: ProducerSettings,
@@ -92,7 +92,7 @@ impl Queue {
 }
 
 /// A batch in flight.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sent {
     pub give_up: Tick,
     pub batch: Arc<StoredBatch>,
@@ -101,7 +101,7 @@ pub struct Sent {
 }
 
 /// A batch that failed, on its way into the log once more, if the first one is there already.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Again {
     pub batch: Arc<StoredBatch>,
     /// How often it has failed.
@@ -113,7 +113,7 @@ pub struct Again {
 
 /// What a client knows of who leads the partition, and how it finds out. All but `leader`, `epoch` and `stale` is the
 /// same for each partition: one request asks about all.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaderKnown {
     pub leader: Option<BrokerId>,
     pub epoch: LeaderEpoch,
@@ -130,7 +130,7 @@ pub struct LeaderKnown {
 }
 
 /// A consumer, and its place in the partition that the world shows: `consumer.position` is there.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Consumer {
     pub id: ConsumerIndex,
     pub settings: ConsumerSettings,
@@ -152,7 +152,7 @@ pub struct Consumer {
 }
 
 /// A consumer as a member of a group: a process that can end and stand still.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct GroupMembership {
     pub process: Process,
     pub member: Member,
@@ -175,7 +175,7 @@ impl Consumer {
 }
 
 /// Why a consumer has no offset to read from. Names are Kafka's exceptions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum NoOffset {
     /// `NoOffsetForPartitionException`: nothing was committed.
     NeverCommitted,
@@ -192,7 +192,7 @@ impl Deref for Consumer {
 }
 
 /// Where a consumer is in one partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Place {
     /// It reads this partition.
     pub assigned: bool,
@@ -261,7 +261,7 @@ impl LeaderKnown {
 }
 
 /// A record that a program has looked at, and what it did to the table.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Folded {
     pub offset: Offset,
     pub key: String,

@@ -6,7 +6,7 @@ use crate::rules::record_retention::RecordRetention;
 use std::sync::Arc;
 
 /// Kept with each replica.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Compaction {
     /// The log is clean below this, by `cleaner-offset-checkpoint`. None: it was never cleaned.
     pub clean_to: Option<Offset>,
@@ -15,7 +15,7 @@ pub struct Compaction {
 }
 
 /// A cleaning that has noted where each key stands last, and is writing the log anew.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RunningCleaning {
     pub first_dirty: Offset,
     /// Nothing from here on is touched.
@@ -28,7 +28,7 @@ pub struct RunningCleaning {
 }
 
 /// A log after a cleaning, from its beginning to where the next one will begin.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CleanedLog {
     pub next_dirty: Offset,
     /// How many segments were there.
@@ -37,14 +37,14 @@ pub struct CleanedLog {
     pub gone: Vec<GoneRecord>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CleanedSegment {
     pub base: Offset,
     pub batches: Vec<Arc<StoredBatch>>,
 }
 
 /// A record that a cleaning has left out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct GoneRecord {
     pub offset: Offset,
     pub record: RecordId,

@@ -12,7 +12,7 @@ use rpds::RedBlackTreeMapSync as Shared;
 use std::sync::Arc;
 
 /// A controller: its metadata log, and what it makes of it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Controller {
     pub id: ControllerId,
     pub process: Process,
@@ -49,7 +49,7 @@ impl Controller {
 }
 
 /// A broker in the eyes of the active controller. Source: `BrokerHeartbeatManager`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
     pub heard: Tick,
     /// The broker has replayed the metadata below this.
@@ -59,13 +59,13 @@ pub struct Session {
 }
 
 /// A request that waits at the active controller.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MetadataWaiting {
     pub request: MessageId,
     pub wants: MetadataWants,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MetadataWants {
     /// A fetch: for a committed record at `offset`, or for the time to be up.
     Records { offset: Offset, until: Tick },

@@ -5,7 +5,7 @@ use crate::ids::{Offset, RecordId};
 use rpds::RedBlackTreeMapSync as Shared;
 
 /// Kept beside the world for properties and stories: what was promised to whom, and what was given up.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Ledger {
     /// Acknowledged records and their offsets.
     pub acknowledged: Shared<RecordId, Offset>,

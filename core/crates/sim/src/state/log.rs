@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A replica's log in memory: batches that are never changed, shared between replicas and snapshots.
 /// A copy of the log shares all of it, so that a snapshot costs the same however long the log is.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
 pub struct ReplicaLog {
     /// By last offset.
     pub(crate) batches: Shared<Offset, Arc<StoredBatch>>,

@@ -18,7 +18,7 @@ use crate::transactions::{MarkerError, TransactionAnswer, TransactionRequest, Tx
 use std::sync::Arc;
 
 /// A request or an answer, immutable from the moment it is sent.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     pub id: MessageId,
     /// Whose partition it is about; the first, if it is about none.
@@ -69,7 +69,7 @@ impl Message {
 }
 
 /// What a request, or its answer, says of one partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
     pub partition: PartitionId,
     /// As it would be alone.
@@ -77,7 +77,7 @@ pub struct Part {
 }
 
 /// What a message says.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
     /// About several partitions, ascending; all parts are of one kind.
     Parts(Vec<Part>),
@@ -224,7 +224,7 @@ pub enum Body {
 }
 
 /// The metadata log from an offset on, committed or not, for a controller that follows.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumFetched {
     /// The epoch of the leader that sends it.
     pub epoch: LeaderEpoch,
@@ -236,7 +236,7 @@ pub struct QuorumFetched {
 }
 
 /// A controller's refusal of another one's fetch, with what it knows of epoch and leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumRefusal {
     pub check: QuorumFetchCheck,
     pub epoch: LeaderEpoch,
@@ -244,14 +244,14 @@ pub struct QuorumRefusal {
 }
 
 /// What a broker hears back on a heartbeat.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeartbeatAnswer {
     pub fenced: bool,
     pub may_stop: bool,
 }
 
 /// Committed metadata records.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MetadataFetched {
     /// The offset of the first.
     pub from: Offset,
@@ -261,7 +261,7 @@ pub struct MetadataFetched {
 }
 
 /// A controller's refusal.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ControllerError {
     /// `NOT_CONTROLLER`: this one does not lead the quorum; perhaps that one does.
     NotController(Option<ControllerId>),
@@ -272,7 +272,7 @@ pub enum ControllerError {
 }
 
 /// The good answer to a fetch.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fetched {
     /// Whole batches; the first may begin below the offset that was asked for.
     pub batches: Vec<Arc<StoredBatch>>,
@@ -286,7 +286,7 @@ pub struct Fetched {
 }
 
 /// Kafka's error codes, those that this world can answer (`Errors.java`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ErrorCode {
     OffsetOutOfRange,
     NotLeaderOrFollower,

@@ -11,7 +11,7 @@ use litemap::LiteMap;
 use std::sync::Arc;
 
 /// One record of `__cluster_metadata`. Names are Kafka's.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MetadataRecord {
     /// A controller leads the quorum from here on. It has to be committed before anything else of this epoch is.
     LeaderChange {
@@ -47,7 +47,7 @@ pub enum MetadataRecord {
 }
 
 /// A record in the metadata log.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Written {
     /// Of the controller that wrote it.
     pub epoch: i32,
@@ -70,7 +70,7 @@ impl Written {
 }
 
 /// A broker as it is registered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RegisteredBroker {
     /// The broker epoch of this start.
     pub epoch: i64,
@@ -93,7 +93,7 @@ impl RegisteredBroker {
 
 /// The metadata as somebody knows it who has replayed the log up to `end`: the brokers, and the partition that the
 /// world shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Image {
     /// Records below this are replayed.
     pub end: Offset,

@@ -7,7 +7,7 @@ use litemap::LiteMap;
 use std::sync::Arc;
 
 /// Its maps are sorted vectors: a world has few of each thing, and a tree of each type would be a tenth of the wasm.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Network {
     pub latency_ms: u32,
     pub jitter_ms: u32,
@@ -24,7 +24,7 @@ pub struct Network {
     pub counts: LiteMap<(MessageKind, Endpoint, Endpoint), u32>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OnTheWay {
     pub message: Arc<Message>,
     pub sent: Tick,

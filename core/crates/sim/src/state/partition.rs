@@ -9,7 +9,7 @@ use crate::rules::election::Registration;
 use litemap::LiteMap;
 
 /// What everybody has of one partition. A world shows one at a time, and keeps the others like this.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PartitionState {
     pub replicas: LiteMap<BrokerId, Replica>,
     /// As each broker and each controller has it in its image.
@@ -23,7 +23,7 @@ pub struct PartitionState {
 }
 
 /// A partition in somebody's image of the metadata.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Known {
     pub partition: Registration,
     pub topic: TopicSettings,

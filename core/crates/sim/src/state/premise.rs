@@ -39,7 +39,7 @@ pub enum Premise {
 }
 
 /// A set of premises.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Premises(u16);
 
 impl Premise {

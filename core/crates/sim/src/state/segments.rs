@@ -9,7 +9,7 @@ use crate::rules::roll::ActiveSegment;
 use std::sync::Arc;
 
 /// One file. It is named by its base offset.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Segment {
     pub base: Offset,
     pub size_bytes: u64,
@@ -41,7 +41,7 @@ impl Segment {
 }
 
 /// All files of a log, oldest first; the last is the active one.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Segments {
     closed: Arc<Vec<Segment>>,
     pub active: Segment,

@@ -10,7 +10,7 @@ use crate::transactions::TransactionVersion;
 use litemap::LiteMap;
 
 /// The topic beside its replicas.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
 pub struct Topic {
     pub storage: StorageRule,
     /// Below this a queue's rule has deleted; nothing else in this world deletes.

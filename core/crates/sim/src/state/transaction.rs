@@ -13,7 +13,7 @@ use litemap::LiteMap;
 use std::sync::Arc;
 
 /// A producer with a `transactional.id`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transacting {
     pub client: TransactionalProducer,
     /// What it has to ask, in order. No batch goes before all is answered.
@@ -37,7 +37,7 @@ impl Transacting {
 }
 
 /// What a transactional producer asks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionAsk {
     /// Its own coordinator.
     Transaction(Arc<TransactionRequest>),
@@ -46,7 +46,7 @@ pub enum TransactionAsk {
 }
 
 /// `TxnOffsetCommit`: offsets that count once the transaction commits.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TxnOffsets {
     pub producer: ProducerIdAndEpoch,
     pub consumer: ConsumerIndex,
@@ -56,7 +56,7 @@ pub struct TxnOffsets {
 }
 
 /// A transactional id at its coordinator, and what the coordinator still has to do for it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CoordinatedTransaction {
     pub transaction: Transaction,
     /// Where its last record ends, until that is committed.
@@ -76,7 +76,7 @@ impl CoordinatedTransaction {
 }
 
 /// What a request says about the transaction that its batch belongs to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct InTransaction {
     pub id: TransactionalId,
     /// Follows from the request's version.
@@ -84,7 +84,7 @@ pub struct InTransaction {
 }
 
 /// A batch that a leader is asked to append.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Produced {
     pub request: MessageId,
     pub batch: Arc<StoredBatch>,
@@ -96,7 +96,7 @@ pub struct Produced {
 }
 
 /// A batch that a leader doesn't append until the transaction's coordinator has answered.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct HeldBatch {
     pub produced: Produced,
     /// The question to the coordinator; none before it has left.

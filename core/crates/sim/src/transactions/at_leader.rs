@@ -10,7 +10,7 @@ use crate::rules::verification::continues_transaction;
 
 /// What the sender of a request knows of transactions, by the request's version (Kafka:
 /// `TransactionSupportedOperation`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TransactionSupport {
     DefaultError,
     /// It has heard of `TRANSACTION_ABORTABLE`.

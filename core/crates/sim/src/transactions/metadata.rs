@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 pub(super) const LAST_EPOCH: ProducerEpoch = ProducerEpoch(i16::MAX - 1);
 
 /// As `kafka-transactions.sh describe` names them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionState {
     /// There is a producer, which has not begun a transaction yet.
     Empty,
@@ -46,7 +46,7 @@ impl TransactionState {
 }
 
 /// All of this is a record of `__transaction_state`, but for `last_epoch`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TransactionMetadata {
     pub state: TransactionState,
     pub producer: ProducerIdAndEpoch,

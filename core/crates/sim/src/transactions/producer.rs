@@ -9,7 +9,7 @@ use crate::ids::{PartitionId, ProducerIdAndEpoch};
 use std::collections::BTreeSet;
 
 /// Where it is. The names are those of Kafka's states.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ProducerStep {
     Uninitialized,
     Initializing,
@@ -33,7 +33,7 @@ pub enum AfterAnswer {
     Failed,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TransactionalProducer {
     version: TransactionVersion,
     /// `transaction.timeout.ms`.

@@ -4,7 +4,7 @@ use crate::ids::{MessageKind, PartitionId, ProducerIdAndEpoch};
 use std::collections::BTreeSet;
 
 /// `transaction.version`: of a cluster, or of what a request's sender can do.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TransactionVersion {
     V0,
     /// The records of `__transaction_state` have room for more fields.
@@ -47,7 +47,7 @@ impl TransactionVersion {
 }
 
 /// A request about one `transactional.id`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionRequest {
     InitProducerId(InitProducerId),
     /// `AddPartitionsToTxn`, by a producer (version 0) or by a partition's leader (2). `AddOffsetsToTxn` is the same
@@ -95,7 +95,7 @@ impl TransactionRequest {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct InitProducerId {
     /// `transaction.timeout.ms`.
     pub timeout_ms: i32,
@@ -103,7 +103,7 @@ pub struct InitProducerId {
     pub expected: ProducerIdAndEpoch,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct EndTxn {
     pub producer: ProducerIdAndEpoch,
     pub aborts: bool,
@@ -115,7 +115,7 @@ pub struct EndTxn {
 pub type TransactionAnswer = Result<Option<ProducerIdAndEpoch>, TransactionError>;
 
 /// Why a request is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionError {
     ConcurrentTransactions,
     CoordinatorNotAvailable,

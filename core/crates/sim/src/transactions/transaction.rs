@@ -26,7 +26,7 @@ pub enum Act {
 }
 
 /// The end of a transaction in one of its partitions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TxnMarker {
     pub producer: ProducerIdAndEpoch,
     pub aborts: bool,
@@ -34,7 +34,7 @@ pub struct TxnMarker {
 }
 
 /// Why a partition has not taken a marker.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MarkerError {
     /// Nobody leads it, too few replicas are in sync, or the answer was lost.
     Retriable,
@@ -64,7 +64,7 @@ pub struct TransactionCoordinator {
     pub ids: ProducerIds,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
     pub(super) metadata: TransactionMetadata,
     pub(super) pending: Option<Pending>,
@@ -74,7 +74,7 @@ pub struct Transaction {
 }
 
 /// What the transactional id is about to be.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Pending {
     to: TransactionMetadata,
     /// Who is told once it is.

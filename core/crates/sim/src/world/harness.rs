@@ -3,7 +3,7 @@
 //!
 //! Nothing is decided here. Each function calls one handler, and reads the outcome from its events.
 
-use super::broker::leader::FetchAsked;
+use super::broker::fetch_request::FetchAsked;
 use super::{Acting, Body, Broker, ErrorCode, Fetched, Recording, Replica, StoredBatch, World};
 use crate::command::{Acks, Command, Script};
 use crate::event::EventKind;

@@ -14,10 +14,10 @@ mod broker;
 mod consumer;
 mod controller;
 mod due;
+mod equality;
 mod faults;
 #[doc(hidden)]
 pub mod harness;
-mod hash;
 mod invariants;
 mod network;
 mod producer;
@@ -66,8 +66,8 @@ pub const LATENCY_MS: u32 = 10;
 /// How many events lie between two snapshots of a recording.
 pub const SNAPSHOT_EVERY: usize = 64;
 
-/// One moment of a cluster.
-#[derive(Clone, Debug)]
+/// One moment of a cluster. `==` compares all of it, history included; see also [`World::has_same_state`].
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
     pub seed: u64,
     pub tick: Tick,
@@ -90,7 +90,7 @@ pub struct World {
 }
 
 /// What is remembered of how the world came to be. Not part of its hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct History {
     next_event: u32,
     /// See [`World::without_causes`].

@@ -4,7 +4,7 @@
 //! moment, and by a program that did not exist when the records were written.
 
 /// The programs that fold. Each keeps one number a key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Program {
     /// The sum of the amounts of a key, as first written: it forgets refunds.
     BalancesV1,

@@ -9,7 +9,7 @@ use crate::ids::{BrokerId, BrokerSet};
 use crate::rules::alter_partition::Proposal;
 
 /// The controller's answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AlterCheck {
     /// The proposed ISR is written down.
     Accept,

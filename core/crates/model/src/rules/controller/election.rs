@@ -15,7 +15,7 @@ pub trait BrokerList: Clone + Default + PartialEq + Deref<Target = [BrokerId]> +
 impl BrokerList for Vec<BrokerId> {}
 
 /// What is registered of a partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Registration<List = Vec<BrokerId>> {
     /// Their order is the order of preference.
     pub replicas: List,
@@ -114,7 +114,7 @@ pub struct Change<List = Vec<BrokerId>> {
 }
 
 /// How the leader was found.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Elected {
     /// The first of the replica list is fit to lead, and was asked for.
     Preferred(BrokerId),

@@ -16,7 +16,7 @@ pub struct RecordFacts {
 }
 
 /// Whether a record stays.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RecordRetention {
     /// The offset map ends before it: the next cleaning will judge it.
     NotMapped,

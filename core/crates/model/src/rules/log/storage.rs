@@ -6,7 +6,7 @@
 use crate::ids::Offset;
 
 /// Who may make a record go.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum StorageRule {
     /// Kafka's: reading and committing change nothing in the log.
     #[default]

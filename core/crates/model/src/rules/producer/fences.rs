@@ -2,7 +2,7 @@
 //! left out here, to see what it is for.
 
 /// What brokers look at.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Fences {
     /// A producer's sequence numbers: a batch that is sent again is not appended again (KIP-98).
     pub sequence: bool,

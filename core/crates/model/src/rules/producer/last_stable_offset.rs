@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use crate::ids::{Offset, ProducerId};
 
 /// The transactions of a partition that readers wait for, each by its first offset.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OpenTransactions {
     ongoing: BTreeMap<Offset, ProducerId>,
     /// Decided, with the marker's offset at or above the high watermark.
@@ -18,7 +18,7 @@ pub struct OpenTransactions {
 }
 
 /// What the first unstable offset waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Unstable {
     /// This producer's transaction has no marker yet.
     Open(ProducerId),
@@ -27,7 +27,7 @@ pub enum Unstable {
 }
 
 /// A row of the transaction index (Kafka: `AbortedTxn`): readers skip what the producer wrote between the offsets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AbortedTxn {
     pub producer: ProducerId,
     pub first_offset: Offset,

@@ -12,7 +12,7 @@ use crate::ids::{Offset, ProducerEpoch};
 pub const BATCHES_TO_RETAIN: usize = 5;
 
 /// A batch that was appended. Sequences go on with 0 after 2³¹ − 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CachedBatch {
     pub first_sequence: i32,
     pub last_sequence: i32,
@@ -21,7 +21,7 @@ pub struct CachedBatch {
 }
 
 /// What a partition knows of a producer id.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ProducerEntry {
     pub epoch: ProducerEpoch,
     /// The epoch of the transaction coordinator that wrote the last marker; −1 before the first.

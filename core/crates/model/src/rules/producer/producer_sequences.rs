@@ -9,7 +9,7 @@ use crate::bytes::sequence_after;
 use crate::ids::ProducerIdAndEpoch;
 
 /// What a producer keeps for one partition. One that isn't idempotent has no producer id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sequences {
     pub producer: ProducerIdAndEpoch,
     /// Whose numbers these are. An older epoch goes on until nothing of it is under way.

@@ -30,7 +30,7 @@ pub enum Content {
 type Producers = BTreeMap<ProducerId, ProducerEntry>;
 
 /// The producers of one partition.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ProducerState {
     pub producers: Producers,
     pub open: OpenTransactions,

@@ -4,7 +4,7 @@
 pub const TIMED_OUT_CHECK_MS: u32 = 10_000;
 
 /// What brokers check about transactions, and how often. The defaults are Kafka's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TransactionChecks {
     /// `transaction.partition.verification.enable`. If it is off, a late batch of an old client can open a transaction
     /// that nobody ends (KIP-890).

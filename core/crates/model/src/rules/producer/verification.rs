@@ -8,7 +8,7 @@ use crate::ids::ProducerEpoch;
 
 /// Made when the transaction coordinator is asked whether the partition is in the producer's transaction, until a
 /// batch of it is appended (KIP-890).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Verification {
     pub since_ms: i64,
     pub epoch: ProducerEpoch,

@@ -16,7 +16,7 @@ use crate::rules::epoch_cache::EpochEntry;
 use crate::rules::fetch_divergence::{Divergence, check_divergence};
 
 /// A fetch of the metadata log by a voter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumFetch {
     /// The epoch that the sender is in.
     pub epoch: LeaderEpoch,
@@ -29,7 +29,7 @@ pub struct QuorumFetch {
 }
 
 /// What becomes of a fetch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum QuorumFetchCheck {
     /// `FENCED_LEADER_EPOCH`: the sender is in an older epoch.
     FencedLeaderEpoch,

@@ -7,7 +7,7 @@
 use crate::ids::{ControllerId, LeaderEpoch};
 
 /// A voter's place in its epoch (Kafka: the classes of `EpochState`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum QuorumRole {
     /// Follows nobody: it waits to hear of a leader, or for its own time to stand.
     Unattached {

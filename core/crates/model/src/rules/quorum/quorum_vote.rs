@@ -9,14 +9,14 @@ use super::quorum_role::QuorumRole;
 use crate::ids::{ControllerId, LeaderEpoch, Offset};
 
 /// Where a log ends: the epoch of its last record first, since a longer log of an older epoch is no better.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LogEnd {
     pub last_epoch: LeaderEpoch,
     pub end: Offset,
 }
 
 /// A request for a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoteRequest {
     pub candidate: ControllerId,
     /// Of the election; of a pre-vote, the epoch that the sender is in.

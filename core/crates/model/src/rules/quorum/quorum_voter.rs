@@ -18,7 +18,7 @@ pub struct QuorumClock {
 }
 
 /// One voter of the quorum. Of this, epoch, leader and vote outlive the process ([`QuorumVoter::stored`]).
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumVoter {
     pub me: ControllerId,
     /// All voters, this one among them, ascending.
@@ -40,7 +40,7 @@ pub struct QuorumVoter {
 }
 
 /// Whom a leader that has resigned still has to tell, and when it tells them again.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumResigning {
     pub unheard: Vec<ControllerId>,
     /// Who is to stand, the best first.
@@ -49,7 +49,7 @@ pub struct QuorumResigning {
 }
 
 /// What only the leader of the quorum keeps.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumLeading {
     /// Where the log ended when the epoch began.
     pub epoch_start: Offset,

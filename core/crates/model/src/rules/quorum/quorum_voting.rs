@@ -70,7 +70,7 @@ pub enum QuorumTurn {
 }
 
 /// What voters say to each other beside the metadata log. Names are those of Kafka's protocol.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum QuorumMessage {
     Vote {
         request: VoteRequest,

@@ -7,7 +7,7 @@
 use crate::ids::Offset;
 
 /// Whose word a producer waits for (`acks`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Acks {
     None,
     Leader,

@@ -9,7 +9,7 @@ use crate::ids::{BrokerSet, LeaderEpoch};
 use crate::rules::alter_partition_check::AlterCheck;
 
 /// A request to the controller for another ISR (AlterPartition).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal {
     pub isr: BrokerSet,
     pub leader_epoch: LeaderEpoch,

@@ -9,14 +9,14 @@ use std::fmt::Write;
 use crate::ids::{LeaderEpoch, Offset};
 
 /// From `start` on, batches are of this epoch, up to where the next entry starts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct EpochEntry {
     pub epoch: LeaderEpoch,
     pub start: Offset,
 }
 
 /// The epochs of one log, oldest first. Invariant: epochs ascend strictly, and so do their starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct EpochCache {
     entries: Vec<EpochEntry>,
 }

@@ -7,7 +7,7 @@
 use crate::ids::{BrokerId, BrokerSet, Offset};
 
 /// The ISR of a partition, as its leader has it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Isr {
     /// As the controller last said.
     pub committed: BrokerSet,

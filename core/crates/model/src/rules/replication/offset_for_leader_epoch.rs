@@ -9,7 +9,7 @@ use super::truncation_rule::TruncationRule;
 use crate::ids::{LeaderEpoch, Offset};
 
 /// What the leader answers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LeaderAnswer {
     /// In its log this epoch, the asked one or the latest before it, ends here.
     Ends { epoch: LeaderEpoch, end: Offset },

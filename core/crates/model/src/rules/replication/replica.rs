@@ -6,7 +6,7 @@
 use crate::ids::Offset;
 
 /// The follower's last fetch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LastFetch {
     pub at_ms: i64,
     /// The leader's log end at that time.
@@ -14,7 +14,7 @@ pub struct LastFetch {
 }
 
 /// A follower in the eyes of its leader.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Follower {
     /// Everything below this is on the follower. None until it has fetched from this leader.
     pub log_end: Option<Offset>,

@@ -5,14 +5,14 @@ use super::{Answer, ClassicGroup, FIRST_JOIN_MS, GroupError, GroupState, JoinReq
 use crate::ids::Tick;
 
 /// Members join until all that are known have come, or until the time is up.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Round {
     pub(super) until: Tick,
     /// The first round of an empty group, which lasts as long as new members come: how long it may still go on.
     first: Option<First>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct First {
     delay_ms: i64,
     left_ms: i64,

@@ -4,14 +4,14 @@ use super::Request;
 use crate::ids::Tick;
 
 /// A way of assigning partitions that a member knows, and what it says under it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MemberProtocol {
     pub name: String,
     pub metadata: String,
 }
 
 /// `JoinGroup`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct JoinRequest {
     /// Empty: it has no id yet.
     pub member: String,
@@ -27,7 +27,7 @@ pub struct JoinRequest {
     pub comes_again: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Member {
     pub(super) instance: Option<String>,
     pub(super) client: String,

@@ -30,7 +30,7 @@ const SESSION_MOST_MS: i64 = 1_800_000;
 /// A member that waits in its first join is given up after this, whatever its session time-out.
 const FIRST_JOIN_MS: i64 = 300_000;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum GroupState {
     #[default]
     Empty,
@@ -42,7 +42,7 @@ pub enum GroupState {
 }
 
 /// Names are those of Kafka's `Errors`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GroupError {
     MemberIdRequired,
     UnknownMemberId,
@@ -70,7 +70,7 @@ impl GroupError {
 }
 
 /// What a member is told.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
     Joined(Joined),
     /// Its part of the assignment, and the protocol that it is for.
@@ -102,7 +102,7 @@ impl Answer {
 }
 
 /// The round is over, and this is the new generation.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Joined {
     pub member: String,
     pub generation: i32,
@@ -115,7 +115,7 @@ pub struct Joined {
 }
 
 /// Settings of the brokers that a group goes by.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct GroupSettings {
     /// `group.initial.rebalance.delay.ms`.
     pub initial_delay_ms: i64,
@@ -131,7 +131,7 @@ impl GroupSettings {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClassicGroup {
     settings: GroupSettings,
     now: Tick,

@@ -9,7 +9,7 @@ use crate::groups::ClassicSide;
 use crate::records::{Subscriber, TopicSizes};
 
 /// `ConsumerGroupHeartbeat`. What has not changed may be left out.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Heartbeat {
     pub member: String,
     /// `client.id`, which every request has.
@@ -27,7 +27,7 @@ pub struct Heartbeat {
     pub classic: Option<Box<ClassicSide>>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
     pub epoch: i32,
     /// None if nothing is new.

@@ -11,7 +11,7 @@ use crate::ids::Tick;
 pub(super) const AWAY: i32 = -2;
 
 /// How far a member is on its way to its target.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Progress {
     #[default]
     Stable,
@@ -21,7 +21,7 @@ pub(super) enum Progress {
     Unreleased,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ConsumerMember {
     /// `group.instance.id`.
     pub instance: Option<String>,

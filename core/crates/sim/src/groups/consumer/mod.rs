@@ -26,7 +26,7 @@ pub type TopicPartition = (String, u32);
 const TIMER_RETRY_MS: i64 = 500;
 
 /// Names are those of Kafka's `Errors`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConsumerGroupError {
     InvalidRequest,
     UnsupportedAssignor,
@@ -66,7 +66,7 @@ pub enum ConsumerGroupState {
 }
 
 /// Settings of the brokers that a group goes by.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ConsumerGroupSettings {
     /// `group.consumer.session.timeout.ms`.
     pub session_ms: i64,
@@ -86,7 +86,7 @@ pub trait Broker {
     fn assign(&mut self, assignor: &str, group: &Group) -> Assignment;
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ConsumerGroup {
     settings: ConsumerGroupSettings,
     now: Tick,

@@ -7,7 +7,6 @@ mod consumer;
 
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership};
-use crate::fingerprint::{Fingerprint, Fingerprinted};
 use crate::ids::{PartitionId, Tick, TopicName};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use std::collections::BTreeSet;
@@ -27,7 +26,7 @@ pub enum Act {
     Assign(BTreeSet<PartitionId>),
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Step {
     /// It joins at its next poll.
     #[default]
@@ -82,7 +81,7 @@ impl MemberTurn {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     pub settings: Membership,
     /// What it subscribes to, unless that is every topic.
@@ -334,17 +333,5 @@ impl Member {
         let owned = std::mem::take(&mut self.owned);
         (self.step, self.epoch, self.rejoins, self.wanted) = (Step::Ended, 0, false, None);
         if owned.is_empty() { Vec::new() } else { vec![Act::Lose(owned)] }
-    }
-}
-
-impl Fingerprinted for Member {
-    fn feed(&self, into: &mut Fingerprint) {
-        into.bytes(self.id.as_bytes());
-        into.number(self.epoch);
-        into.number(self.next.0);
-        into.flag(self.rejoins);
-        into.flag(self.beats);
-        into.count(self.owned.len());
-        self.owned.iter().for_each(|partition| into.number(partition.index));
     }
 }

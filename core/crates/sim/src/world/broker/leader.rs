@@ -3,6 +3,7 @@
 //! What it decides is in the rules, [`Partition`] first of all: a handler asks it what comes of the request, and tells
 //! the difference as events.
 
+use super::fetch_request::FetchAsked;
 use super::transaction_leader::First;
 use crate::command::Acks;
 use crate::event::EventKind;
@@ -25,23 +26,6 @@ use crate::world::{
 };
 use crate::world::{StoredBatch, Waiting, Wants};
 use std::sync::Arc;
-
-/// A fetch, without who sent it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::world) struct FetchAsked {
-    pub offset: Offset,
-    pub leader_epoch: Option<LeaderEpoch>,
-    pub last_fetched: Option<LeaderEpoch>,
-    pub broker_epoch: i64,
-    pub most_records: u32,
-}
-
-impl FetchAsked {
-    pub(in crate::world) fn of(body: &Body) -> Option<FetchAsked> {
-        let Body::Fetch { offset, leader_epoch, last_fetched, broker_epoch, most_records } = *body else { return None };
-        Some(FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records })
-    }
-}
 
 /// What a fetch comes to, before it is told to anybody.
 enum Judged {

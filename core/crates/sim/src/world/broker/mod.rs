@@ -2,8 +2,9 @@
 
 pub(super) mod cleaning;
 mod epoch_end;
+pub(super) mod fetch_request;
 pub(super) mod follower;
-pub(super) mod leader;
+mod leader;
 mod retention;
 mod roles;
 mod session;

@@ -9,7 +9,7 @@ use crate::world::{Process, World};
 use rpds::RedBlackTreeMapSync as Shared;
 
 /// Shared between snapshots: it grows with the run.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::world) struct Readers {
     lanes: Shared<(GroupIndex, PartitionId), Lane>,
     turns: Shared<(GroupIndex, Tick, ConsumerIndex), Turn>,

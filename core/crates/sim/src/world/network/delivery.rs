@@ -2,7 +2,7 @@
 
 use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, ProducerIndex};
-use crate::world::broker::leader::FetchAsked;
+use crate::world::broker::fetch_request::FetchAsked;
 use crate::world::network::who_leads::LeaderTold;
 use crate::world::{Acting, Body, ErrorCode, Message, Part, Process};
 use std::sync::Arc;

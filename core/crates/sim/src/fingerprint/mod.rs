@@ -1,5 +1,6 @@
-//! The hash of a state: our own, over fixed-width little-endian words, because a derived `Hash`
-//! may differ between a native program and wasm, and from one compiler to the next.
+//! A 64-bit hash over fixed-width little-endian words, which is the same natively and in wasm.
+
+mod derived;
 
 /// Takes words in, gives 64 bits out. Not for secrets.
 #[derive(Clone, Debug)]

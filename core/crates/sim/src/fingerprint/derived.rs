@@ -1,0 +1,118 @@
+//! Fingerprints from `#[derive(Hash)]`, so that no field can be forgotten.
+//!
+//! The hasher widens `usize` and `isize` (lengths and discriminants) to 64 bits. It can't do that inside a slice, which
+//! the standard library passes on as raw memory, so hashed types must not contain slices of either (`tests/hygiene`
+//! checks this). The values may change with the compiler or the byte order: don't store them. Links, which are stored,
+//! feed a [`Fingerprint`] directly.
+
+use super::{Fingerprint, Fingerprinted};
+use crate::command::{ConsumerSettings, Link, LogSettings, TopicSettings};
+use crate::groups::Coordinated;
+use crate::groups::member::Member;
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerIdAndEpoch, RecordId};
+use crate::rules::alter_partition::Proposal;
+use crate::rules::election::Registration;
+use crate::rules::offset_for_leader_epoch::LeaderAnswer;
+use crate::rules::quorum_fetch::QuorumFetch;
+use crate::rules::quorum_role::QuorumRole;
+use crate::rules::quorum_voter::{QuorumLeading, QuorumVoter};
+use crate::rules::quorum_voting::QuorumMessage;
+use crate::rules::verification::Verification;
+use crate::state::{
+    Asked, Asking, Body, Broker, Consumer, Controller, ControllerError, CoordinatedTransaction, Duties, Fetched,
+    Following, HeldBatch, Image, LeaderKnown, Leading, Ledger, Message, MetadataRecord, Network, PartitionState, Place,
+    Process, Producer, Queue, QuorumFetched, QuorumRefusal, Replica, ReplicaLog, StoredBatch, Topic, Transacting,
+    TxnOffsets, Waiting, Written,
+};
+use crate::transactions::{TransactionError, TransactionRequest};
+use std::hash::{Hash, Hasher};
+
+impl Fingerprint {
+    /// Feeds every field of `value`.
+    pub(crate) fn value(&mut self, value: &impl Hash) {
+        value.hash(&mut PortableHasher(self));
+    }
+}
+
+struct PortableHasher<'a>(&'a mut Fingerprint);
+
+impl Hasher for PortableHasher<'_> {
+    fn finish(&self) -> u64 {
+        self.0.finish()
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        self.0.bytes(bytes);
+    }
+
+    fn write_u8(&mut self, number: u8) {
+        self.0.number(number);
+    }
+
+    fn write_u16(&mut self, number: u16) {
+        self.0.number(number);
+    }
+
+    fn write_u32(&mut self, number: u32) {
+        self.0.number(number);
+    }
+
+    fn write_u64(&mut self, number: u64) {
+        self.0.word(number);
+    }
+
+    fn write_usize(&mut self, number: usize) {
+        self.0.count(number);
+    }
+
+    fn write_isize(&mut self, number: isize) {
+        self.0.number(number as i64);
+    }
+}
+
+impl<T: Fingerprinted> Fingerprinted for Option<T> {
+    fn feed(&self, into: &mut Fingerprint) {
+        into.flag(self.is_some());
+        if let Some(value) = self {
+            value.feed(into);
+        }
+    }
+}
+
+// A blanket implementation for `T: Hash` would conflict with implementations in dependent crates.
+macro_rules! fingerprinted_by_hash {
+    ($($name:ty),+ $(,)?) => {$(
+        impl Fingerprinted for $name {
+            fn feed(&self, into: &mut Fingerprint) {
+                into.value(self);
+            }
+        }
+    )+};
+}
+
+fingerprinted_by_hash! {
+    Asked, Asking, Body, Broker, BrokerId, Consumer, ConsumerSettings, Controller, ControllerError, Coordinated,
+    CoordinatedTransaction, Duties, Endpoint, Fetched, Following, HeldBatch, Image, LeaderAnswer, LeaderKnown, Leading,
+    Ledger, Link, LogSettings, Member, Message, MessageId, MetadataRecord, Network, Offset, PartitionId, PartitionState,
+    Place, Process, Producer, ProducerIdAndEpoch, Proposal, Queue, QuorumFetch, QuorumFetched, QuorumLeading,
+    QuorumMessage, QuorumRefusal, QuorumRole, QuorumVoter, RecordId, Registration, Replica, ReplicaLog, StoredBatch,
+    Topic, TopicSettings, Transacting, TransactionError, TransactionRequest, TxnOffsets, Verification, Waiting, Written,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn hash(value: impl Hash) -> u64 {
+        let mut into = Fingerprint::default();
+        into.value(&value);
+        into.finish()
+    }
+
+    #[test]
+    fn pointer_sized_integers_are_hashed_as_64_bits() {
+        assert_eq!(hash(7_usize), hash(7_u64));
+        assert_eq!(hash(-7_isize), hash(-7_i64));
+        assert_eq!(hash(vec![Some(true)]), hash((1_u64, 1_i64, true)), "a length and a discriminant");
+    }
+}

@@ -1,0 +1,49 @@
+//! Compares and hashes the state of a cluster, regardless of the events that led to it.
+
+use super::World;
+use crate::fingerprint::{Fingerprint, Fingerprinted};
+use std::hash::Hash;
+
+impl World {
+    /// Whether the two clusters are in the same state. Unlike `==`, this ignores their histories: the number of events,
+    /// their causes, and who read which partition when.
+    #[must_use]
+    pub fn has_same_state(&self, other: &World) -> bool {
+        self.state() == other.state()
+    }
+
+    /// A hash of everything that [`World::has_same_state`] compares. It is the same natively and in the browser, but
+    /// may change between releases.
+    #[must_use]
+    pub fn hash(&self) -> u64 {
+        self.fingerprint()
+    }
+
+    /// Every field except the history. The pattern is exhaustive, so a new field can't be forgotten.
+    fn state(&self) -> impl Eq + Hash {
+        let World {
+            seed,
+            tick,
+            schedule,
+            topic,
+            brokers,
+            controllers,
+            producers,
+            consumers,
+            network,
+            ledger,
+            next_producer_id,
+            shown,
+            others,
+            history: _,
+        } = self;
+        let nodes = (brokers, controllers, producers, consumers);
+        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, others)
+    }
+}
+
+impl Fingerprinted for World {
+    fn feed(&self, into: &mut Fingerprint) {
+        into.value(&self.state());
+    }
+}
