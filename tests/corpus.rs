@@ -5,7 +5,6 @@ use std::path::Path;
 
 use kafka_lab_fuzz::TARGETS;
 
-/// One test, since what an input may allocate is counted for the whole process.
 #[test]
 fn every_kept_input_is_read() {
     let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("../fuzz/corpus");

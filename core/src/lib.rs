@@ -2,6 +2,46 @@
 //!
 //! Nothing in here knows that a browser, a wall clock, a thread or a colour exists:
 //! time, randomness and the order of the network are arguments.
+//!
+//! # Example
+//!
+//! Play a script, then look at the cluster at two moments of the run:
+//!
+//! ```
+//! use kafka_lab::command::Script;
+//! use kafka_lab::ids::Offset;
+//! use kafka_lab::timeline::Run;
+//! use kafka_lab::world::World;
+//!
+//! let parsed = Script::parse(
+//!     "cluster brokers=3
+//!      producer p1 acks=all
+//!      send p1 key=ada value=5
+//!      mark sent
+//!      wait 1000",
+//! );
+//! assert_eq!(parsed.problems, []);
+//! let run = Run::play(&parsed.script);
+//!
+//! let high_watermark = |world: &World| world.leader().map(|(broker, _)| broker.high_watermark);
+//! let sent = run.moment_of_mark("sent").expect("the script has this mark");
+//! assert_eq!(high_watermark(&run.world_at(sent)), Some(Offset(0)));
+//! assert_eq!(high_watermark(run.end()), Some(Offset(1)));
+//! ```
+//!
+//! # Features
+//!
+//! Features add to the API; none changes how a script runs. For a smaller build, set `default-features = false`.
+//!
+//! | Feature | Adds |
+//! |---|---|
+//! | `cli` (default) | the `kafka-lab` program, and all other features |
+//! | `codecs` | compressed batches, and inspecting and cleaning a broker's files |
+//! | `design` | designs, briefs, attacks and audits |
+//! | `json` | reports and records as JSON |
+//! | `link` | runs encoded in links |
+//! | `serde` | serialization of frames, findings and the checker's answers |
+//! | `groups`, `transactions` | nothing: every build has both |
 
 #[cfg(feature = "cli")]
 pub mod cli;

@@ -4,7 +4,7 @@
 mod targets;
 
 use std::alloc::{GlobalAlloc, Layout, System};
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::cell::Cell;
 
 use kafka_lab::bytes::{BatchHeader, Compression, HEADER_BYTES, LOG_OVERHEAD_BYTES, RecordBatch, UNPACKED_BYTES_MAX};
 use kafka_lab::ids::Offset;
@@ -19,16 +19,21 @@ static ALLOCATOR: CountingAllocator = CountingAllocator;
 #[derive(Debug)]
 struct CountingAllocator;
 
-static LIVE_BYTES: AtomicUsize = AtomicUsize::new(0);
-static LIMIT_BYTES: AtomicUsize = AtomicUsize::new(usize::MAX);
+thread_local! {
+    /// The bytes that this thread may still allocate, if it has a limit. Other tests run on other threads.
+    static BUDGET_BYTES: Cell<Option<usize>> = const { Cell::new(None) };
+}
 
 fn count(bytes: usize) {
-    let live = LIVE_BYTES.fetch_add(bytes, Relaxed) + bytes;
-    let limit = LIMIT_BYTES.load(Relaxed);
-    if live > limit {
-        // The message itself may allocate.
-        LIMIT_BYTES.store(usize::MAX, Relaxed);
-        panic!("{live} bytes are allocated, at most {limit} may be; the last {bytes} at once");
+    let Some(budget) = BUDGET_BYTES.get() else { return };
+    // Going over the limit lifts it, because the panic message allocates too.
+    BUDGET_BYTES.set(budget.checked_sub(bytes));
+    assert!(bytes <= budget, "an allocation of {bytes} bytes exceeds the limit, of which {budget} bytes are left");
+}
+
+fn release(bytes: usize) {
+    if let Some(budget) = BUDGET_BYTES.get() {
+        BUDGET_BYTES.set(Some(budget.saturating_add(bytes)));
     }
 }
 
@@ -40,7 +45,7 @@ unsafe impl GlobalAlloc for CountingAllocator {
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        LIVE_BYTES.fetch_sub(layout.size(), Relaxed);
+        release(layout.size());
         unsafe { System.dealloc(pointer, layout) }
     }
 
@@ -48,16 +53,16 @@ unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, new_size: usize) -> *mut u8 {
         count(new_size);
         let grown = unsafe { System.realloc(pointer, layout, new_size) };
-        LIVE_BYTES.fetch_sub(layout.size(), Relaxed);
+        release(layout.size());
         grown
     }
 }
 
 /// Runs `read` with `limit_bytes` of memory beside what was there before; more is a panic.
 pub fn within<T>(limit_bytes: usize, read: impl FnOnce() -> T) -> T {
-    LIMIT_BYTES.store(LIVE_BYTES.load(Relaxed).saturating_add(limit_bytes), Relaxed);
+    BUDGET_BYTES.set(Some(limit_bytes));
     let outcome = read();
-    LIMIT_BYTES.store(usize::MAX, Relaxed);
+    BUDGET_BYTES.set(None);
     outcome
 }
 

@@ -10,7 +10,7 @@ use kafka_lab::cli::{Exit, run};
 
 use stateright::Checker as _;
 
-use crate::fixtures::folder;
+use super::fixtures::folder;
 
 fn check(words: &[&str]) -> (Exit, String) {
     let (mut out, mut err) = (Vec::new(), Vec::new());

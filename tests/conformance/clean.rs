@@ -10,7 +10,7 @@ use kafka_lab::cli::{Exit, run};
 use kafka_lab::ids::Offset;
 use kafka_lab::log::{Scan, Segment, SegmentConfig};
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 type Files = BTreeMap<String, Vec<u8>>;
 

@@ -7,7 +7,7 @@ use kafka_lab::files::{OffsetCheckpoint, TransactionIndex};
 use kafka_lab::ids::Offset;
 use kafka_lab::log::{ConsumedRecord, FetchRange, IsolationLevel, SegmentFiles, consume};
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 /// A partition folder and what its consumers were told of it.
 #[derive(Debug)]

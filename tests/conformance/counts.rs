@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use kafka_lab::cli::Exit;
 use serde::Serialize;
 
-use crate::checker;
-use crate::dump;
-use crate::fixtures::{Case, cases, files, folder};
-use crate::verify::verify;
+use super::checker;
+use super::dump;
+use super::fixtures::{Case, cases, files, folder};
+use super::verify::verify;
 
 #[derive(Serialize)]
 struct Counts {

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use kafka_lab::cli::Exit;
 
-use crate::fixtures::folder;
-use crate::real_files::{Copy, inspect};
+use super::fixtures::folder;
+use super::real_files::{Copy, inspect};
 
 const META: &[u8] = b"version=1\ncluster.id=AAAAAAAAAAAAAAAAAAAAAg\nnode.id=1\n";
 
@@ -98,7 +98,7 @@ fn each_fault_beside_the_partitions_is_told() {
     says(&|copy| copy.write("replication-offset-checkpoint", marked), "found a byte-order mark");
     says(&|copy| copy.write("recovery-point-offset-checkpoint", b"0\n1\norders 3 7\n"), "lost folders: ");
     let no_log = |copy: &Copy| {
-        let all = crate::fixtures::files(&copy.0.join("plain-0"), "0000");
+        let all = super::fixtures::files(&copy.0.join("plain-0"), "0000");
         all.iter()
             .filter(|path| path.extension().is_some_and(|e| e == "log"))
             .for_each(|path| std::fs::remove_file(path).unwrap());

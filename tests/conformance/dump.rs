@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use kafka_lab::cli::{Exit, java_utf8, run};
 
-use crate::fixtures::{Case, cases, folder, index_cases};
+use super::fixtures::{Case, cases, folder, index_cases};
 
 /// What Kafka's tool wrote on standard error when it threw.
 const THROWN: &str = "Exception in thread";
@@ -124,7 +124,7 @@ fn room_that_was_set_aside_is_no_damage_and_other_files_are_ignored() {
     let ran = dump(&[], &[idle.join("00000000000000000000.index")]);
     let expected = "Dumping 00000000000000000000.index\n00000000000000000000.index is empty.\n";
     assert_eq!((ran.exit, ran.out.as_str(), ran.err.as_str()), (Exit::Fine, expected, ""));
-    let all = crate::fixtures::sorted(&folder("kafka-4.3.1/03-idempotent/idem-0"));
+    let all = super::fixtures::sorted(&folder("kafka-4.3.1/03-idempotent/idem-0"));
     let ran = dump(&["--findings"], &all);
     assert_eq!(ran.exit, Exit::Fine, "{}", ran.err);
     assert!(ran.err.contains("partition.metadata: file name: ignored"), "{}", ran.err);

@@ -8,7 +8,7 @@ use kafka_lab::files::{
 };
 use kafka_lab::ids::Offset;
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 /// A file read and written again, in the words of its format.
 fn rewritten(kind: &str, base_offset: Offset, bytes: &[u8]) -> Result<Vec<u8>, FileProblem> {

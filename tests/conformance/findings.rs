@@ -4,8 +4,8 @@
 use expect_test::expect_file;
 use kafka_lab::cli::Exit;
 
-use crate::dump::dump;
-use crate::fixtures::cases;
+use super::dump::dump;
+use super::fixtures::cases;
 
 #[test]
 fn each_broken_file_has_its_place_and_reason() {

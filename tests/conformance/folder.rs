@@ -9,7 +9,7 @@ use kafka_lab::files::PartitionMetadata;
 use kafka_lab::ids::Offset;
 use kafka_lab::log::{FolderSettings, Scan, SegmentConfig, partition_folder};
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 /// Cases whose batches are not packed, with the partition folder in each. Packed bytes are each library's own.
 const CASES: [(&str, &str); 5] = [

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use expect_test::expect_file;
 use kafka_lab::cli::{Exit, run};
 
-use crate::fixtures::folder;
+use super::fixtures::folder;
 
 fn inspect(flags: &[&str], cases: &[&str]) -> (Exit, String, String) {
     let words = ["kafka-lab", "inspect"].iter().chain(flags).map(OsString::from);

@@ -15,7 +15,7 @@ use kafka_lab::rules::epoch_cache::EpochEntry;
 use kafka_lab::timeline::Run;
 use kafka_lab::world::{Broker, MetadataRecord, World};
 
-use crate::fixtures::{files, folder, sorted};
+use super::fixtures::{files, folder, sorted};
 
 /// A topic of the fixture, and its story as a script.
 struct Told {

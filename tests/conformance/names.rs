@@ -8,7 +8,7 @@ use kafka_lab::assignors::Assignor;
 use kafka_lab::command::COMMANDS;
 use kafka_lab::metrics::METRICS;
 
-use crate::fixtures::folder;
+use super::fixtures::folder;
 
 /// The first column of a list, with its second.
 fn list(name: &str) -> BTreeMap<String, BTreeSet<String>> {

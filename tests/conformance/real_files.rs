@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use expect_test::expect_file;
 use kafka_lab::cli::{Exit, run};
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 pub(crate) struct Ran {
     pub(crate) exit: Exit,

@@ -8,7 +8,7 @@ use kafka_lab::bytes::{Bytes, RecordBatch};
 use kafka_lab::log::Scan;
 use kafka_lab::records::{Decoded, InternalTopic, decode};
 
-use crate::fixtures::cases;
+use super::fixtures::cases;
 
 /// Every record of an internal topic that is no control record: its topic, key and value.
 fn for_each(mut look: impl FnMut(InternalTopic, Option<&Bytes>, Option<&Bytes>)) {

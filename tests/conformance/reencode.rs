@@ -4,7 +4,7 @@
 use kafka_lab::bytes::{Compression, RecordBatch, Records, fields};
 use kafka_lab::log::Scan;
 
-use crate::fixtures::cases;
+use super::fixtures::cases;
 
 #[test]
 fn every_batch_of_the_fixtures() {

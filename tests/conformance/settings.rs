@@ -3,7 +3,7 @@
 use kafka_lab::settings::SETTINGS;
 use serde::Deserialize;
 
-use crate::fixtures::folder;
+use super::fixtures::folder;
 
 #[derive(Deserialize)]
 struct Row {

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use regex::Regex;
 
-use crate::fixtures::folder;
-use crate::settings::default_of;
+use super::fixtures::folder;
+use super::settings::default_of;
 
 /// A constant of the world or its rules, and what it is in Kafka.
 enum Origin {
@@ -151,16 +151,20 @@ const REFUSALS: &[(&str, &str, &str)] = &[
 ];
 
 fn core_file(path: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src").join(path);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/crates").join(path);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+fn files_below(folder: &Path) -> Vec<PathBuf> {
+    let paths = std::fs::read_dir(folder).expect("a folder of the core").map(|entry| entry.expect("an entry").path());
+    paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] }).collect()
 }
 
 /// The files of the world and of its rules, without those that are tests.
 fn sources() -> Vec<PathBuf> {
-    let folders =
-        ["world", "rules"].map(|folder| Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src").join(folder));
-    let entries = folders.iter().flat_map(|folder| std::fs::read_dir(folder).expect("a folder of the core"));
-    let paths = entries.map(|entry| entry.expect("an entry").path());
+    let folders = ["sim/src/world", "model/src/rules"]
+        .map(|folder| Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/crates").join(folder));
+    let paths = folders.iter().flat_map(|folder| files_below(folder));
     let is_test = |path: &PathBuf| ["testing.rs", "quorum_story.rs"].iter().any(|name| path.ends_with(name));
     paths.filter(|path| path.extension().is_some_and(|end| end == "rs") && !is_test(path)).collect()
 }
@@ -174,7 +178,7 @@ fn every_time_has_its_line_and_kafkas_default() {
         let text = std::fs::read_to_string(&path).expect("a source");
         let code = text.split("#[cfg(test)]").next().unwrap_or_default();
         let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
-        let place = if path.parent().is_some_and(|folder| folder.ends_with("world")) { "world" } else { stem };
+        let place = if path.ancestors().any(|folder| folder.ends_with("src/world")) { "world" } else { stem };
         for [name, value] in constant.captures_iter(code).map(|found| found.extract().1) {
             found.insert(format!("{place}/{name}"), value.replace('_', "").parse::<i64>().expect("a number"));
         }
@@ -205,16 +209,16 @@ fn variants(path: &str, name: &str) -> BTreeSet<String> {
 #[test]
 fn whatever_becomes_due_has_its_line() {
     let listed: BTreeSet<String> = DUE.iter().map(|(name, _)| (*name).to_owned()).collect();
-    assert_eq!(variants("world/due.rs", "Due"), listed);
+    assert_eq!(variants("sim/src/world/due.rs", "Due"), listed);
 }
 
 #[test]
 fn every_refusal_has_its_line_and_kafkas_name() {
     let enums = [
-        ("state/message.rs", "ErrorCode"),
-        ("state/message.rs", "ControllerError"),
-        ("rules/alter_partition_check.rs", "AlterCheck"),
-        ("rules/quorum_fetch.rs", "QuorumFetchCheck"),
+        ("sim/src/state/message.rs", "ErrorCode"),
+        ("sim/src/state/message.rs", "ControllerError"),
+        ("model/src/rules/controller/alter_partition_check.rs", "AlterCheck"),
+        ("model/src/rules/quorum/quorum_fetch.rs", "QuorumFetchCheck"),
     ];
     let named = |(path, name): (&str, &str)| {
         variants(path, name).into_iter().map(|variant| format!("{name}/{variant}")).collect::<Vec<_>>()

@@ -15,7 +15,7 @@ use kafka_lab::transactions::{
     TransactionError, TransactionMetadata, TransactionRequest, TransactionVersion, TransactionalProducer, TxnMarker,
 };
 
-use crate::fixtures::{folder, sorted};
+use super::fixtures::{folder, sorted};
 
 const REQUEST: MessageId = MessageId {
     kind: MessageKind::Produce,
@@ -240,7 +240,9 @@ impl Story {
             times: BTreeMap::new(),
             records: Vec::new(),
         };
-        for record in coordinators_records(case) {
+        // Only the fixture of version 1 includes the coordinator's log.
+        let recorded = if version == TransactionVersion::V1 { coordinators_records(case) } else { Vec::new() };
+        for record in recorded {
             let id = TransactionMetadata::read_key(&record.0).expect("a transactional id");
             let metadata = TransactionMetadata::read(&record.1).expect("a transaction");
             story.times.entry(id).or_default().push_back(metadata.updated);
@@ -253,12 +255,9 @@ impl Story {
     }
 }
 
-/// Keys and values of `__transaction_state`, where it was kept.
+/// Keys and values of `__transaction_state`.
 fn coordinators_records(case: &str) -> Vec<(Vec<u8>, Vec<u8>)> {
     let partition = format!("{case}/transaction-state/__transaction_state-0");
-    if !folder("kafka-4.3.1").join(&partition).exists() {
-        return Vec::new();
-    }
     let records = batches(&partition).iter().flat_map(|bytes| decoded(bytes).records).collect::<Vec<_>>();
     let bytes = |field: Option<kafka_lab::bytes::Bytes>| field.expect("never null").to_vec();
     records.into_iter().map(|record| (bytes(record.key), bytes(record.value))).collect()

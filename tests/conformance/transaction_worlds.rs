@@ -13,8 +13,8 @@ use kafka_lab::ids::{BrokerId, ConsumerIndex, MessageId, MessageKind, Offset, Pr
 use kafka_lab::transactions::ProducerStep;
 use kafka_lab::world::{Body, Broker, Recording, World};
 
-use crate::fixtures::{folder, sorted};
-use crate::transaction_stories::{batches, decoded};
+use super::fixtures::{folder, sorted};
+use super::transaction_stories::{batches, decoded};
 
 /// The producer that isn't idempotent.
 const PLAIN: ProducerIndex = ProducerIndex(1);

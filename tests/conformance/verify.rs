@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kafka_lab::cli::{Exit, run};
 
-use crate::fixtures::folder;
+use super::fixtures::folder;
 
 pub(crate) fn verify(flags: &[&str], path: &Path) -> (Exit, String, String) {
     let words = ["kafka-lab", "verify"].iter().chain(flags).map(OsString::from);
@@ -14,11 +14,12 @@ pub(crate) fn verify(flags: &[&str], path: &Path) -> (Exit, String, String) {
     (exit, String::from_utf8_lossy(&out).into_owned(), String::from_utf8_lossy(&err).into_owned())
 }
 
-/// A copy of a vector file with one thing changed on its lines 2 to 6.
+/// The first 8 lines of a vector file, with one thing changed on lines 2 to 6.
 fn wrong(name: &str, from: &str, to: &str) -> PathBuf {
     let text = std::fs::read_to_string(folder("oracle").join(name)).expect("vectors");
     let lines: Vec<String> = text
         .lines()
+        .take(8)
         .enumerate()
         .map(|(index, line)| if (1..6).contains(&index) { line.replacen(from, to, 1) } else { line.to_owned() })
         .collect();

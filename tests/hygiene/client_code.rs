@@ -1,7 +1,6 @@
 //! The client code that scenes show parses. `./lab interop programs` runs it, and compiles the Java files, which need
 //! Kafka's jars.
 
-use std::io::ErrorKind;
 use std::path::Path;
 use std::process::Command;
 
@@ -17,8 +16,6 @@ pub(super) fn complaint(root: &Path, path: &str) -> Option<String> {
     match Command::new(program).args(words).arg(root.join(path)).output() {
         Ok(ran) if ran.status.success() => None,
         Ok(ran) => Some(format!("{path}: {}{}", text(&ran.stdout), text(&ran.stderr))),
-        // Where nobody has Python, nobody changes the Python file.
-        Err(problem) if problem.kind() == ErrorKind::NotFound => None,
         Err(problem) => Some(format!("{path}: {program}: {problem}")),
     }
 }

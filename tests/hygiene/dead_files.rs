@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use regex::Regex;
+use super::text::regex;
 
 type Files = BTreeMap<String, String>;
 
@@ -19,7 +19,7 @@ pub(crate) fn check(files: &Files) -> Vec<String> {
 
 /// Files that Cargo starts from: by convention, or because a manifest names them.
 fn roots(files: &Files) -> Vec<String> {
-    let named = Regex::new(r#"(?m)^path\s*=\s*"([^"]+\.rs)""#).expect("a pattern of this file");
+    let named = regex(r#"(?m)^path\s*=\s*"([^"]+\.rs)""#);
     let mut roots = Vec::new();
     for (manifest, text) in files.iter().filter(|(path, _)| path.ends_with("Cargo.toml")) {
         let package = folder_of(manifest);
@@ -54,7 +54,9 @@ fn reach(files: &Files, path: String, folder: &str, alive: &mut BTreeSet<String>
         return;
     }
     let line = r#"(?m)(?:#\[path = "([^"]+)"\]\s*)?^\s*(?:pub(?:\([^)]*\))? )?mod (?:r#)?(\w+);"#;
-    for found in Regex::new(line).expect("a pattern of this file").captures_iter(text) {
+    // An unoptimised regex is slow, so it only sees the lines that can match.
+    let candidates: Vec<_> = text.lines().filter(|line| line.contains("mod ") || line.contains("#[path")).collect();
+    for found in regex(line).captures_iter(&candidates.join("\n")) {
         let name = &found[2];
         let flat = match found.get(1) {
             Some(given) => join(folder_of(&path), given.as_str()),

@@ -1,20 +1,23 @@
-//! The core is built in floors: each knows those below it, and nothing of those above.
+//! The core is built in floors: each knows those below it, and nothing of those above. Cargo enforces this
+//! between crates; this rule enforces it within them.
 
-use regex::Regex;
-
-use crate::text::without_comments;
+use super::text::{regex, without_comments};
 
 /// From the ground up. What is not named here stands beside them.
-const FLOORS: [&str; 7] = ["ids", "bytes", "rules", "command", "state", "event", "world"];
+pub(crate) const FLOORS: [&str; 7] = ["ids", "bytes", "rules", "command", "state", "event", "world"];
 
 fn floor_of(module: &str) -> Option<usize> {
     FLOORS.iter().position(|floor| *floor == module)
 }
 
+/// The top-level module that a file of the core's crates belongs to.
+pub(crate) fn module_of(path: &str) -> Option<&str> {
+    path.strip_prefix("core/crates/")?.split_once("/src/")?.1.split(['/', '.']).next()
+}
+
 pub(crate) fn check(path: &str, text: &str) -> Vec<String> {
-    let module = path.strip_prefix("core/src/").and_then(|inside| inside.split(['/', '.']).next());
-    let Some(here) = module.and_then(floor_of) else { return Vec::new() };
-    let named = Regex::new(r"\bcrate::(\w+)").expect("a pattern of this file");
+    let Some(here) = module_of(path).and_then(floor_of) else { return Vec::new() };
+    let named = regex(r"\bcrate::(\w+)");
     let code = without_comments(path, text);
     // A test may play a whole world to try a rule.
     let numbered = code.lines().enumerate().take_while(|(_, line)| !line.starts_with("#[cfg(test)]"));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{core_is_pure, dead_files, floors, text};
+use super::{core_is_pure, dead_files, floors, portable_hash, text};
 
 /// Joined here, so that no rule complains about this file.
 fn spelt(halves: &[&str]) -> String {
@@ -74,6 +74,8 @@ fn the_core_may_not_know_the_browser_or_the_clock() {
     assert_eq!(core_is_pure::check("core/Cargo.toml", manifest), ["core/Cargo.toml: depends on web-sys"]);
     assert_eq!(core_is_pure::check("core/src/a.rs", "use std::time::Instant;").len(), 1);
     assert_eq!(core_is_pure::check("core/src/a.rs", "// not std::time").len(), 0);
+    assert_eq!(core_is_pure::check("core/crates/sim/Cargo.toml", manifest).len(), 1);
+    assert_eq!(core_is_pure::check("core/crates/sim/src/a.rs", "use std::fs;").len(), 1);
     assert_eq!(core_is_pure::check("core/src/bin/a.rs", "use std::fs;").len(), 0);
 }
 
@@ -99,12 +101,12 @@ fn a_file_that_no_mod_names_is_dead() {
 #[test]
 fn a_rule_must_not_know_the_world_and_the_world_may_know_the_rules() {
     let import = |module: &str| format!("use crate::{module}::Thing;\n");
-    assert_eq!(floors::check("core/src/rules/isr.rs", &import("world")).len(), 1);
-    assert_eq!(floors::check("core/src/ids.rs", &import("bytes")).len(), 1);
-    assert_eq!(floors::check("core/src/world/mod.rs", &import("rules")).len(), 0);
-    assert_eq!(floors::check("core/src/words/mod.rs", &import("world")).len(), 0);
+    assert_eq!(floors::check("core/crates/model/src/rules/isr.rs", &import("world")).len(), 1);
+    assert_eq!(floors::check("core/crates/model/src/ids.rs", &import("bytes")).len(), 1);
+    assert_eq!(floors::check("core/crates/sim/src/world/mod.rs", &import("rules")).len(), 0);
+    assert_eq!(floors::check("core/crates/view/src/words/mod.rs", &import("world")).len(), 0);
     let in_its_test = format!("#[cfg(test)]\nmod tests {{\n{}}}\n", import("world"));
-    assert_eq!(floors::check("core/src/rules/isr.rs", &in_its_test).len(), 0);
+    assert_eq!(floors::check("core/crates/model/src/rules/isr.rs", &in_its_test).len(), 0);
 }
 
 #[test]
@@ -118,4 +120,12 @@ fn client_code_that_does_not_parse_is_found() {
     let complains = |name: &str| super::client_code::complaint(&root, &format!("web/content/x/code/{name}")).is_some();
     assert_eq!(["a.rs", "a.sh", "b.rs"].map(complains), [true, true, false]);
     std::fs::remove_dir_all(&root).expect("it goes");
+}
+
+#[test]
+fn a_hashed_slice_of_usize_is_found() {
+    let complaints = |code| portable_hash::check("core/crates/sim/src/a.rs", code).len();
+    assert_eq!(complaints("#[derive(Eq, Hash)]\nstruct A {\n    a: Vec<usize>,\n}\n"), 1);
+    assert_eq!(complaints("#[derive(Hash)]\nstruct A([isize; 2]);\n"), 1);
+    assert_eq!(complaints("#[derive(Hash)]\nstruct A(usize);\nstruct B(Vec<usize>);\n"), 0);
 }

@@ -1,9 +1,20 @@
 //! Rules that look at one file's text.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
 use regex::{Captures, Regex};
 
 const COLUMNS_MAX: usize = 120;
 const LINES_MAX: usize = 600;
+
+/// Compiles a pattern once per test instead of once per file.
+pub(crate) fn regex(pattern: &str) -> Rc<Regex> {
+    thread_local!(static COMPILED: RefCell<BTreeMap<String, Rc<Regex>>> = RefCell::default());
+    let compile = || Rc::new(Regex::new(pattern).expect("a valid pattern"));
+    COMPILED.with_borrow_mut(|compiled| Rc::clone(compiled.entry(pattern.to_owned()).or_insert_with(compile)))
+}
 
 fn has_ending(path: &str, endings: &[&str]) -> bool {
     path.rsplit_once('.').is_some_and(|(_, ending)| endings.contains(&ending))
@@ -16,16 +27,19 @@ fn is_code(path: &str) -> bool {
 
 /// Complains about each line in which the pattern is found, with its number.
 fn lines_with(pattern: &str, path: &str, text: &str) -> Vec<String> {
-    let pattern = Regex::new(pattern).expect("a pattern of this file");
+    let pattern = regex(pattern);
     let numbered = text.lines().enumerate().filter(|(_, line)| pattern.is_match(line));
     numbered.map(|(index, line)| format!("{path}:{}: {}", index + 1, line.trim())).collect()
 }
 
 /// The text that a snapshot test expects is generated, so it is as wide as the product's sentences.
 pub(crate) fn wide_lines(path: &str, text: &str) -> Vec<String> {
-    let snapshot = Regex::new(r##"(?s)expect!\[\[r#"\n.*?"#\]\]"##).expect("a pattern of this file");
+    if !is_code(path) || text.lines().all(|line| line.len() <= COLUMNS_MAX) {
+        return Vec::new();
+    }
+    let snapshot = regex(r##"(?s)expect!\[\[r#"\n.*?"#\]\]"##);
     let text = snapshot.replace_all(text, |found: &Captures| "\n".repeat(found[0].matches('\n').count()));
-    let numbered = text.lines().enumerate().filter(|(_, line)| is_code(path) && line.chars().count() > COLUMNS_MAX);
+    let numbered = text.lines().enumerate().filter(|(_, line)| line.chars().count() > COLUMNS_MAX);
     numbered.map(|(index, line)| format!("{path}:{}: {} columns", index + 1, line.chars().count())).collect()
 }
 

@@ -8,7 +8,7 @@
 #
 # A mutant lives on if every test still passes: first the quick ones of its file, then, for what those miss, all that
 # know the core's rules and bytes. tests/mutants/survivors.md lists those that may, each with its reason;
-# one that is not listed fails the run. A minute for 25 mutants, more or less; the whole takes half an hour.
+# one that is not listed fails the run.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 
@@ -110,16 +110,17 @@ mkdir -p "$home/tree"
 git ls-files -z --cached --others --exclude-standard |
   tar --create --null --files-from - --ignore-failed-read 2>/dev/null | tar --extract --touch --directory "$home/tree"
 
-core=(--test-package kafka-lab -C--features=kafka-lab/codecs)
-all=(--test-package kafka-lab -C--package=kafka-lab-tests -C--features=kafka-lab/cli -C--lib -C--test=vectors
-  -C--test=batches -C--test=compressed -C--test=conformance)
-# Of the conformance tests, what is quick unoptimised: what Kafka's classes answered, and the fixtures' bytes.
-all_but=(--skip bombs --skip dump:: --skip findings:: --skip program:: --skip recovery::)
-try quick core/src/rules/ "${core[@]}" -C--lib -- -- rules::
-try quick 'core/src/bytes/(batch|control|record)' "${core[@]}" -C--test=batches -C--test=vectors
-try quick core/src/bytes/ "${core[@]}" -C--lib -- -- bytes:: log::
-try quick core/src/bytes/record "${core[@]}" -C--test=compressed
-try thorough core/src/ "${all[@]}" -- -- "${all_but[@]}"
+model=core/crates/model/src
+unit=(--test-package kafka-lab-model -C--features=kafka-lab-model/codecs -C--lib)
+all=(--test-package kafka-lab-model -C--package=kafka-lab -C--package=kafka-lab-tests
+  -C--lib -C--test=it -C--test=repository)
+# The tests of rules and bytes that are quick unoptimised: what Kafka's classes answered, and the fixtures' bytes.
+filters=(rules:: bytes:: log:: files:: records:: cli:: vectors:: batches:: compressed:: conformance::
+  --skip bombs --skip dump:: --skip findings:: --skip program:: --skip recovery::)
+try quick "$model/rules/" "${unit[@]}" -- -- rules::
+try quick "$model/bytes/" "${unit[@]}" -- -- bytes:: log::
+try quick "$model/" "${all[@]}" -- -- vectors:: batches:: compressed:: --skip bombs
+try thorough "$model/" "${all[@]}" -- -- "${filters[@]}"
 
 # What came of them, held against the list.
 sed -n 's/^- `\([^`]*\)`:.*/\1/p' "$listed" >"$home/listed"

@@ -3,6 +3,24 @@ use crate::checker::Model;
 use crate::checker::durability::{Action, Harm, Inquiry, Question, in_causal_order};
 use crate::command::Script;
 use crate::ids::BrokerId;
+use std::sync::LazyLock;
+
+/// Several tests read the answers for the default settings, which take a while to find.
+static DEFAULT_ANSWERS: LazyLock<Vec<Answer>> = LazyLock::new(|| answered(&Asked::default()));
+
+/// Searches only as far as the verdict, without the follow-up questions.
+fn verdict_of(asked: &Asked) -> Verdict {
+    let mut desk = Desk::new();
+    desk.ask(Request { id: 7, ask: Ask::Search(asked.pairs()) });
+    while desk.is_working() {
+        for reply in desk.work(1_000) {
+            if let Answer::Verdict(verdict) = reply.answer {
+                return *verdict;
+            }
+        }
+    }
+    panic!("no verdict for {asked:?}")
+}
 
 /// Puts a question, and works until nothing is left to do.
 fn answered(asked: &Asked) -> Vec<Answer> {
@@ -80,7 +98,7 @@ fn what_a_link_says_wrongly_is_said_and_left_as_it_was() {
 
 #[test]
 fn a_run_is_told_with_its_faults_its_promise_and_a_script() {
-    let answers = answered(&Asked::default());
+    let answers = DEFAULT_ANSWERS.clone();
     let Verdict { outcome, run, .. } = verdict(&answers);
     let Outcome::Found { faults, steps } = outcome else { panic!("{outcome:?}") };
     let run = run.as_ref().expect("it was found");
@@ -93,8 +111,7 @@ fn a_run_is_told_with_its_faults_its_promise_and_a_script() {
 
 #[test]
 fn with_one_fault_fewer_nothing_is_found() {
-    let asked = Asked::default();
-    let Outcome::Found { faults, .. } = verdict(&answered(&asked)).outcome.clone() else { panic!("a run") };
+    let Outcome::Found { faults, .. } = verdict(&DEFAULT_ANSWERS).outcome.clone() else { panic!("a run") };
     let fewer = with(&[("faults", &(faults - 1).to_string())]);
     let answers = answered(&fewer);
     assert_eq!((verdict(&answers).outcome.clone(), verdict(&answers).run.clone()), (Outcome::NotFound, None));
@@ -105,7 +122,7 @@ fn with_one_fault_fewer_nothing_is_found() {
 /// Each knob that is said to save the record does, when its own question is put.
 #[test]
 fn what_would_have_helped_is_the_answer_to_the_turned_question() {
-    let answers = answered(&Asked::default());
+    let answers = DEFAULT_ANSWERS.clone();
     let Outcome::Found { faults, .. } = verdict(&answers).outcome else { panic!("a run") };
     let turns: Vec<&Turned> = answers.iter().filter_map(turned).collect();
     let saves = |turned: &&Turned| turned.is_turn && turned.outcome == Outcome::NotFound;
@@ -119,7 +136,7 @@ fn what_would_have_helped_is_the_answer_to_the_turned_question() {
         assert_eq!(no.is_some(), saves(&turned), "a step says no: {turned:?}");
         let (mut asked, problems) = Asked::read(&turned.asked, &Asked::default());
         assert_eq!((problems, asked.set(Knob::Faults, &faults.to_string())), (Vec::new(), Ok(())));
-        assert_eq!(verdict(&answered(&asked)).outcome, turned.outcome, "{}", turned.says);
+        assert_eq!(verdict_of(&asked).outcome, turned.outcome, "{}", turned.says);
     }
 }
 
@@ -275,7 +292,7 @@ fn a_row_of_the_matrix_is_the_answer_to_its_question() {
 #[test]
 fn the_step_that_loses_a_record_says_why() {
     let told = |pairs: &[(&str, &str)]| {
-        format!("{:?}", verdict(&answered(&with(pairs))).run.as_ref().expect("a record is lost").steps)
+        format!("{:?}", verdict_of(&with(pairs)).run.as_ref().expect("a record is lost").steps)
     };
     let blindly = "truncates its log at its high watermark";
     let old_rule = told(&[("truncation", "high-watermark"), ("power.loss", "false"), ("faults", "2")]);

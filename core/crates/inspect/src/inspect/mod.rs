@@ -15,9 +15,6 @@ mod report;
 mod survey;
 mod time;
 
-#[cfg(all(test, feature = "codecs"))]
-mod tests;
-
 /// What the first folder is called where there are two, and the second.
 #[must_use]
 pub fn side_name(side: u8) -> &'static str {

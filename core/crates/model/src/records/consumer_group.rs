@@ -343,7 +343,7 @@ mod tests {
     use super::*;
     use crate::records::{InternalTopic, decode};
 
-    /// The others are compared with those of a real coordinator (`core/tests/group_records.rs`).
+    /// The others are compared with those of a real coordinator (`core/tests/it/group_records.rs`).
     #[test]
     fn the_tables_read_a_member_of_the_classic_protocol() {
         let is = Subscriber {

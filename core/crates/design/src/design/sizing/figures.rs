@@ -31,7 +31,7 @@ pub struct Reading {
 pub enum Basis {
     /// It follows from Kafka's rules.
     Rule,
-    /// Runs of a world agree with it within this bound (`core/tests/design/sizing.rs`).
+    /// Runs of a world agree with it within this bound (`core/tests/it/design/sizing.rs`).
     Run { within: &'static str },
     /// Worlds have no bandwidth, disks or prices to check it with.
     RuleOfThumb,

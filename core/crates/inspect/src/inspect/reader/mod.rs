@@ -17,6 +17,8 @@ mod resync;
 mod salvage;
 mod snapshot_ends;
 mod survey;
+#[cfg(test)]
+mod tests;
 mod window;
 
 pub use desk::{Desk, Want};

@@ -1,4 +1,4 @@
-//! How the parts of a world change, each by itself: what [`crate::world::apply`] calls.
+//! How the parts of a world change, each by itself: what `apply` calls.
 
 use crate::command::Link;
 use crate::ids::{MessageId, Offset, RecordId, Tick};

@@ -1,4 +1,4 @@
-//! How machines begin, end and change: the part of [`crate::world::apply`] that is about brokers and controllers as processes.
+//! How machines begin, end and change: the part of `apply` that is about brokers and controllers as processes.
 
 use crate::command::ClusterSettings;
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId, Tick};

@@ -1,4 +1,4 @@
-//! How [`crate::world::apply`] reaches the part of a world that an event changes. If there is no such part, nothing changes.
+//! How `apply` reaches the part of a world that an event changes. If there is no such part, nothing changes.
 
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, ProducerIndex};
 use crate::state::{Broker, Consumer, Controller, Following, LeaderKnown, Leading, Producer, Replica, Role};

@@ -1,5 +1,5 @@
 //! Messages in a world that changes: who sent one remembers it, who is answered waits no more. What
-//! [`crate::world::apply`] calls.
+//! `apply` calls.
 
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex, Tick};
 use crate::state::{Asked, Asking, OnTheWay, Role, Transacting};

@@ -33,8 +33,8 @@ pub enum Violation {
     TwoControllers { left: ControllerId, right: ControllerId, epoch: LeaderEpoch },
     /// Two members of a group read a partition, and each could commit for it.
     TwoOwners { left: ConsumerIndex, right: ConsumerIndex, partition: PartitionId },
-    /// A coordinator has an older committed offset than its group was told, or none. Only [`crate::world::Watch`] sees this
-    /// and the next two.
+    /// A coordinator has an older committed offset than its group was told, or none. Only [`crate::world::Watch`] sees
+    /// this and the next two.
     CommitWentBack { group: GroupId, partition: PartitionId, from: Offset, to: Option<Offset> },
     /// A member reads what its group has committed, and its program did not ask for that.
     ReadAgain { consumer: ConsumerIndex, partition: PartitionId, offset: Offset, committed: Offset },

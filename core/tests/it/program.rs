@@ -1,5 +1,4 @@
 //! The program itself, once: its exit codes, and where it writes.
-#![cfg(feature = "cli")]
 
 use std::process::{Command, Output};
 

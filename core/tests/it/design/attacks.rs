@@ -2,7 +2,7 @@
 
 use kafka_lab::design::{Check, Outage, Outcome, Sizing};
 
-use crate::{attack, sized};
+use super::{attack, sized};
 
 const KEYED: &str = "keys = [{ name = 'user', values = 100 }]";
 

@@ -1,7 +1,5 @@
 //! "Break my pipeline": what the search finds, and that it plays.
 
-#![cfg(feature = "transactions")]
-
 use expect_test::expect;
 use kafka_lab::command::{Command, Script, TransactionVersion};
 use kafka_lab::pipeline::{Pipeline, PipelineSearch, PipelineState, Promise, soak};
@@ -78,9 +76,9 @@ fn each_run_that_was_found_plays() {
 #[test]
 fn a_stored_run_breaks_what_its_fence_guards() {
     let stored = [
-        (include_str!("pipeline/without-sequence.lab"), Promise::NoDuplicate),
-        (include_str!("pipeline/without-producer-epoch.lab"), Promise::NoTornTransaction),
-        (include_str!("pipeline/without-generation.lab"), Promise::NoDuplicate),
+        (include_str!("../pipeline/without-sequence.lab"), Promise::NoDuplicate),
+        (include_str!("../pipeline/without-producer-epoch.lab"), Promise::NoTornTransaction),
+        (include_str!("../pipeline/without-generation.lab"), Promise::NoDuplicate),
     ];
     for (text, promise) in stored {
         let script = Script::parse(text).script;

@@ -12,18 +12,18 @@ use kafka_lab::timeline::Run;
 use kafka_lab::words::violation_words;
 use kafka_lab::world::{Premise, Property, Recording, Violation, Watch, World};
 
-const COMMIT_LEADER: &str = include_str!("schedules/commit-leader.lab");
-const COMMIT_MAJORITY: &str = include_str!("schedules/commit-majority.lab");
-const COMMIT_ALL: &str = include_str!("schedules/commit-all.lab");
-const TO_HIGH_WATERMARK: &str = include_str!("schedules/truncation-high-watermark.lab");
-const KIP_101: &str = include_str!("schedules/truncation-kip-101.lab");
-const CUT_INSIDE_A_BATCH: &str = include_str!("schedules/cut-inside-a-batch.lab");
-const MINIMUM_NOT_HEARD: &str = include_str!("schedules/minimum-not-heard.lab");
-const ELIGIBLE_WITHOUT_A_REPLICA: &str = include_str!("schedules/eligible-without-a-replica.lab");
-const ANOTHER_START: &str = include_str!("schedules/another-start.lab");
-const OUT_AND_BACK: &str = include_str!("schedules/replica-out-and-back.lab");
-const TOO_LATE: &str = include_str!("schedules/proposal-too-late.lab");
-const KIP_279: &str = include_str!("schedules/truncation-kip-279.lab");
+const COMMIT_LEADER: &str = include_str!("../schedules/commit-leader.lab");
+const COMMIT_MAJORITY: &str = include_str!("../schedules/commit-majority.lab");
+const COMMIT_ALL: &str = include_str!("../schedules/commit-all.lab");
+const TO_HIGH_WATERMARK: &str = include_str!("../schedules/truncation-high-watermark.lab");
+const KIP_101: &str = include_str!("../schedules/truncation-kip-101.lab");
+const CUT_INSIDE_A_BATCH: &str = include_str!("../schedules/cut-inside-a-batch.lab");
+const MINIMUM_NOT_HEARD: &str = include_str!("../schedules/minimum-not-heard.lab");
+const ELIGIBLE_WITHOUT_A_REPLICA: &str = include_str!("../schedules/eligible-without-a-replica.lab");
+const ANOTHER_START: &str = include_str!("../schedules/another-start.lab");
+const OUT_AND_BACK: &str = include_str!("../schedules/replica-out-and-back.lab");
+const TOO_LATE: &str = include_str!("../schedules/proposal-too-late.lab");
+const KIP_279: &str = include_str!("../schedules/truncation-kip-279.lab");
 
 fn script(text: &str) -> Script {
     let parsed = Script::parse(text);

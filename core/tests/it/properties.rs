@@ -67,6 +67,8 @@ fn with_right_crc(mut bytes: Vec<u8>) -> Vec<u8> {
 }
 
 proptest! {
+    #![proptest_config(crate::seeded())]
+
     #[test]
     fn encoded_and_decoded_is_the_same(batch in batch()) {
         let bytes = batch.encode();

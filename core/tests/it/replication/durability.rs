@@ -1,6 +1,6 @@
 //! What an answer promises, and when it is worth nothing (truth sheet 05).
 
-use crate::told::{play_with, tell};
+use super::told::{play_with, tell};
 use kafka_lab::command::{Command, ProducerSettings, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, Offset};

@@ -3,8 +3,8 @@
 use expect_test::expect;
 use kafka_lab::design::{Brief, DecisionRecord, Design, Knob, Part, Sizing};
 
-use crate::briefs::briefs;
-use crate::sized;
+use super::briefs::briefs;
+use super::sized;
 
 #[test]
 fn whatever_is_turned_can_be_printed_and_read_again() {

@@ -1,7 +1,7 @@
 //! What leader epochs are for: the rules by which replicas cut their logs, and the schedules that undid each but the
 //! last (truth sheet 06).
 
-use crate::told::{go_by, play_by, play_with, tell, tell_by};
+use super::told::{go_by, play_by, play_with, tell, tell_by};
 use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::rules::truncation_rule::TruncationRule;
@@ -130,7 +130,7 @@ fn a_consumer_that_read_too_far_goes_back_to_where_the_logs_part() {
     );
 }
 
-fn read_after(told: &crate::told::Told, mark: &str) -> Vec<i64> {
+fn read_after(told: &super::told::Told, mark: &str) -> Vec<i64> {
     let read = told.after(mark).iter().filter_map(|event| match &event.kind {
         EventKind::RecordsRead { records, .. } => Some(records.iter().map(|(offset, _)| offset.0)),
         _ => None,

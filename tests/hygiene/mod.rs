@@ -1,4 +1,4 @@
-//! The house's own rules, each held over every file of the repository (style.md 20–27).
+//! The house's own rules, each held over every file of the repository (docs/contributing.md).
 //!
 //! A rule takes a file and gives its complaints; `tests.rs` shows each one a file that it must complain about.
 
@@ -7,7 +7,7 @@ mod core_is_pure;
 mod dead_files;
 mod docs;
 mod floors;
-#[cfg(test)]
+mod portable_hash;
 mod tests;
 mod text;
 mod tree;
@@ -18,7 +18,7 @@ use tree::Tree;
 
 /// Fails with every complaint at once, so that one run is enough to put all of them right.
 fn expect_none(rule: &str, complaints: Vec<String>) {
-    assert!(complaints.is_empty(), "{rule}:\n  {}", complaints.join("\n  "));
+    assert!(complaints.is_empty(), "{rule} (see docs/contributing.md):\n  {}", complaints.join("\n  "));
 }
 
 /// Runs a rule over every text file.
@@ -65,6 +65,26 @@ fn the_core_knows_no_browser_no_clock_no_thread_and_no_file() {
 #[test]
 fn no_floor_of_the_core_knows_one_above_it() {
     expect_clean("imports from a higher floor", floors::check);
+}
+
+#[test]
+fn the_rules_for_the_core_cover_every_crate_and_every_floor() {
+    let files = Tree::of_this_repository().texts;
+    let crates = text::regex(r#"(?m)^kafka-lab\S* = \{ path = "(core[^"]*)""#);
+    let roots: Vec<_> =
+        crates.captures_iter(&files["Cargo.toml"]).map(|found| format!("{}/src/lib.rs", &found[1])).collect();
+    assert!(roots.len() >= 7, "some of the core's crates are missing from {roots:?}");
+    for root in roots {
+        assert!(files.contains_key(&root) && core_is_pure::is_library(&root), "{root} isn't checked");
+    }
+    for floor in floors::FLOORS {
+        assert!(files.keys().any(|path| floors::module_of(path) == Some(floor)), "`{floor}` isn't checked");
+    }
+}
+
+#[test]
+fn derived_hashes_do_not_depend_on_the_pointer_width() {
+    expect_clean("hashed types with a slice of usize or isize", portable_hash::check);
 }
 
 #[test]

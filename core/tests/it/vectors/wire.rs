@@ -6,7 +6,7 @@ use kafka_lab::bytes::{
 };
 use kafka_lab::ids::{LeaderEpoch, Offset, ProducerEpoch, ProducerId};
 
-use crate::hex;
+use super::hex;
 
 const T: i64 = 1_700_000_000_000;
 

@@ -1,5 +1,4 @@
 //! Compressed batches: bombs, lies about sizes, and what every codec's reader in Kafka takes and refuses.
-#![cfg(feature = "codecs")]
 
 use std::io::Write;
 

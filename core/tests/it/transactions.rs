@@ -1,7 +1,5 @@
 //! Transactions in a world: the stories of scene 08, told by the engine. Facts are those of `kafka-truth.md`, 08.
 
-#![cfg(feature = "transactions")]
-
 use expect_test::{Expect, expect};
 use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
@@ -202,8 +200,8 @@ fn a_consumer_that_restarts_during_a_commit_reads_nothing_again() {
 /// The record at offset 2 is in a transaction that its program aborts. A real cluster plays the same two scripts.
 #[test]
 fn a_delayed_commit_ends_the_next_transaction_only_under_version_1() {
-    assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v1.lab")), [0, 2]);
-    assert_eq!(offsets_read(include_str!("../../tests/interop/scripts/delayed-commit-v2.lab")), [0]);
+    assert_eq!(offsets_read(include_str!("../../../tests/interop/scripts/delayed-commit-v1.lab")), [0, 2]);
+    assert_eq!(offsets_read(include_str!("../../../tests/interop/scripts/delayed-commit-v2.lab")), [0]);
 }
 
 /// Broker 1 coordinates, and broker 2 leads the partition. p1's batch is still on its way when p1 gives up on it.

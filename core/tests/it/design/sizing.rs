@@ -9,7 +9,7 @@ use kafka_lab::event::EventKind;
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
 
-use crate::sized;
+use super::sized;
 
 const SEGMENT: u64 = 1 << 30;
 

@@ -1,9 +1,9 @@
 //! A file made by hand, broken in each way, fed in pieces of every size.
 
-use super::*;
 use crate::bytes::{Bytes, HEADER_BYTES, Record, RecordBatch};
 use crate::frame::CellKind;
 use crate::ids::Offset;
+use crate::inspect::*;
 
 /// Three batches of two records: offsets 0 and 1, 2 and 3, 6 and 7.
 fn healthy() -> Vec<u8> {
@@ -245,7 +245,7 @@ fn a_torn_tail_has_bytes_to_look_at() {
 #[test]
 fn records_of_aborted_transactions_are_known_by_their_markers() {
     let file =
-        include_bytes!("../../../../../tests/fixtures/kafka-4.3.1/04-transactions/txn-0/00000000000000000005.log");
+        include_bytes!("../../../../../../tests/fixtures/kafka-4.3.1/04-transactions/txn-0/00000000000000000005.log");
     let mut desk = desk_of(file);
     let seen = window(&mut desk, file, Ask::Window(Place::default()));
     let of = |kind| {

@@ -14,7 +14,7 @@ use proptest::prelude::*;
 use std::sync::Arc;
 
 /// One record, by hand: kafka-truth scenario 04-S1 with one follower.
-const ONE_RECORD: &str = include_str!("stories/one-record.lab");
+const ONE_RECORD: &str = include_str!("../stories/one-record.lab");
 
 fn play(text: &str) -> Run {
     let parsed = Script::parse(text);
@@ -35,7 +35,7 @@ fn the_story_of_one_record() {
         .filter(|event| !event.kind.is_bookkeeping())
         .map(|event| story(event).to_string())
         .collect();
-    expect_file!["stories/one-record.txt"].assert_eq(&(lines.join("\n") + "\n"));
+    expect_file!["../stories/one-record.txt"].assert_eq(&(lines.join("\n") + "\n"));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn the_frame_of_each_mark_in_words() {
         let frame = of_world(&at_mark(&run, mark), Window::ALL);
         text.push_str(&format!("== {mark}\n{}", describe(&frame)));
     }
-    expect_file!["stories/one-record-frames.txt"].assert_eq(&text);
+    expect_file!["../stories/one-record-frames.txt"].assert_eq(&text);
 }
 
 /// The mark that a follower's own fetch moves is told to it in the answer to the next one (04-S1).
@@ -82,10 +82,12 @@ fn every_promise_holds_in_every_world_of_random_runs() {
 const BY_LUCK: [&str; 3] = ["TruncationDetected", "IsrRefused", "MetadataTruncated"];
 
 #[test]
-fn random_runs_reach_what_they_are_for() {
+fn random_runs_reach_every_kind_of_event_and_each_event_has_a_sentence() {
     let mut kinds = std::collections::BTreeMap::new();
     for seed in 0..600 {
         for event in Run::play(&sample::script(seed, 100)).events() {
+            let sentence = story(event).to_string();
+            assert!(sentence.ends_with('.') && sentence.len() > 12, "{event:?}: “{sentence}”");
             let name = format!("{:?}", event.kind);
             let name: String = name.chars().take_while(|c| c.is_alphanumeric()).collect();
             *kinds.entry(name).or_insert(0u32) += 1;
@@ -282,11 +284,12 @@ fn printing_and_parsing_are_inverse() {
 fn ten_thousand_damaged_scripts_are_read_or_refused_with_a_place() {
     let letters: Vec<char> = "abcpdk019=-.+ \"\\\n#\u{e9}\u{1f600}".chars().collect();
     let mut problems_found = 0;
-    for trial in 0..10_000u64 {
+    let scripts: Vec<Vec<char>> = (0..50).map(|seed| sample::script(seed, 20).to_string().chars().collect()).collect();
+    for (trial, script) in (0..10_000u64).zip(scripts.iter().cycle()) {
         let pick = |count, bound: usize| {
             usize::try_from(draw(trial, count, Purpose::Script, 0, bound as u64)).expect("below the bound")
         };
-        let mut text: Vec<char> = sample::script(trial % 50, 20).to_string().chars().collect();
+        let mut text = script.clone();
         for hit in 0..=pick(1, 4) as u64 {
             let (at, letter) = (pick(10 + hit, text.len()), letters[pick(20 + hit, letters.len())]);
             match pick(30 + hit, 3) {
@@ -319,6 +322,8 @@ fn a_script_that_asks_for_too_much_is_cut() {
 }
 
 proptest! {
+    #![proptest_config(crate::seeded())]
+
     #[test]
     fn any_text_is_read_or_refused_with_a_place(text in "(?s).{0,200}") {
         let parsed = Script::parse(&text);
@@ -371,16 +376,6 @@ fn every_command_has_help_and_reads_back() {
             let word = printed.split(' ').next().unwrap_or_default();
             assert_eq!(word, command.word());
             assert!(seen.contains(word), "`{word}` is not in the table");
-        }
-    }
-}
-
-#[test]
-fn every_event_has_a_sentence() {
-    for seed in 0..600 {
-        for event in Run::play(&sample::script(seed, 100)).events() {
-            let sentence = story(event).to_string();
-            assert!(sentence.ends_with('.') && sentence.len() > 12, "{event:?}: “{sentence}”");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Who is in sync, and what the high watermark waits for (truth sheet 04).
 
-use crate::told::{Told, play_with, tell};
+use super::told::{Told, play_with, tell};
 use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, BrokerSet, Offset};

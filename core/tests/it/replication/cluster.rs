@@ -1,6 +1,6 @@
 //! The controller, who leads, and who has not heard of it (truth sheet 04a).
 
-use crate::told::tell;
+use super::told::tell;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset};
 use kafka_lab::rules::election::Registration;

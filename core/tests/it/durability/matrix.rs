@@ -122,19 +122,19 @@ fn check(is_asked: impl Fn(&Knobs) -> bool, expected: &ExpectFile) {
 
 #[test]
 fn rows_of_one_and_two_replicas() {
-    check(|knobs| knobs.replicas < 3, &expect_file!["one-and-two.txt"]);
+    check(|knobs| knobs.replicas < 3, &expect_file!["../../durability/one-and-two.txt"]);
 }
 
 /// Without the rows of acks=0, where nothing is ever acknowledged.
 #[test]
 fn rows_of_three_replicas_where_one_is_enough() {
     let is_asked = |knobs: &Knobs| knobs.replicas == 3 && knobs.acks != Acks::None && knobs.min_isr == 1;
-    check(is_asked, &expect_file!["three-one.txt"]);
+    check(is_asked, &expect_file!["../../durability/three-one.txt"]);
 }
 
 #[test]
 fn rows_of_three_replicas_where_more_are_asked_for() {
-    check(|knobs| knobs.replicas == 3 && knobs.min_isr > 1, &expect_file!["three-more.txt"]);
+    check(|knobs| knobs.replicas == 3 && knobs.min_isr > 1, &expect_file!["../../durability/three-more.txt"]);
 }
 
 /// The four losses that are found last, with three faults, among two to six million states: runs that whole searches

@@ -440,7 +440,6 @@ fn without_leader_epochs_a_follower_cuts_what_is_committed() {
     assert_eq!(loss(Knobs { truncation: TruncationRule::Kip101, elr: false, ..Knobs::default() }), cost(3, 16));
 }
 
-#[cfg(feature = "cli")]
 fn check(words: &[&str]) -> (kafka_lab::cli::Exit, String) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let words = ["kafka-lab", "check"].iter().chain(words).map(Into::into);
@@ -448,7 +447,6 @@ fn check(words: &[&str]) -> (kafka_lab::cli::Exit, String) {
     (exit, [out, err].map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).concat())
 }
 
-#[cfg(feature = "cli")]
 #[test]
 fn the_program_says_what_is_lost_and_how() {
     let (exit, told) = check(&["--acks", "1", "--what-if"]);

@@ -1,5 +1,4 @@
 //! Folders of a real broker, and what is made of them when something in them is changed.
-#![cfg(feature = "codecs")]
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -7,7 +7,7 @@ use std::path::Path;
 use expect_test::expect_file;
 use kafka_lab::design::{Brief, Design, Outcome, Promise, Sizing, Verdict, trade_offs};
 
-use crate::attack;
+use super::attack;
 
 pub(crate) fn briefs() -> Vec<Brief> {
     let folder = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content/briefs")).expect("a folder");
@@ -52,7 +52,7 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
             judge(&tempting.name, brief.design_of(tempting), Some(neglected), true, false);
         }
     }
-    expect_file!["briefs.txt"].assert_eq(&told);
+    expect_file!["../../design/briefs.txt"].assert_eq(&told);
     assert!(briefs.len() >= 10 && wrong.is_empty(), "{wrong:#?}");
 }
 

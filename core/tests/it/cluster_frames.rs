@@ -121,7 +121,7 @@ fn a_process_that_has_started_is_starting_until_it_has_caught_up() {
 
 #[test]
 fn where_two_histories_part_is_said_and_a_log_that_only_ends_sooner_does_not_part() {
-    let story = include_str!("replication/stories/06-kip-101-divergence.lab");
+    let story = include_str!("../replication/stories/06-kip-101-divergence.lab");
     let by_the_mark = story.replace("elr=false\n", "elr=false\ntruncation-rule high-watermark\n");
     let parts = |script: &str| -> Vec<Option<Offset>> {
         of_world(play(script).end(), Window::ALL).tapes.iter().map(|tape| tape.parts_at).collect()
@@ -135,7 +135,7 @@ fn where_two_histories_part_is_said_and_a_log_that_only_ends_sooner_does_not_par
 
 #[test]
 fn what_was_acknowledged_and_is_not_in_the_leaders_log_is_lost() {
-    let story = include_str!("replication/stories/05-stale-leader.lab");
+    let story = include_str!("../replication/stories/05-stale-leader.lab");
     let lost = |script: &str| -> Vec<(TapeId, Offset)> {
         let frame = of_world(play(script).end(), Window::ALL);
         let of = |tape: &kafka_lab::frame::Tape| {

@@ -1,0 +1,37 @@
+//! The core's integration tests. They are one program, so the core is linked only once. Their scripts and expected
+//! output are in the folders next to this one.
+
+mod aging;
+mod audit;
+mod batches;
+mod cluster_frames;
+mod compaction;
+mod compressed;
+mod design;
+mod differences;
+mod durability;
+mod folders;
+mod group_records;
+mod groups;
+mod idempotence;
+mod kernel;
+mod metrics;
+mod partitions;
+mod pipeline;
+mod program;
+mod properties;
+mod quorum;
+mod replication;
+mod run_command;
+mod sessions;
+mod soak;
+mod transactions;
+mod vectors;
+mod why_not;
+
+use proptest::test_runner::{Config, RngSeed};
+
+/// Makes a property test try the same cases on every run, unless `PROPTEST_RNG_SEED` is set.
+fn seeded() -> Config {
+    Config { rng_seed: RngSeed::Fixed(0), failure_persistence: None, ..Config::default() }
+}

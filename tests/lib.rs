@@ -1,1 +1,0 @@
-//! Everything that crosses core and web: conformance, scenes played to the end, hygiene.

@@ -1,0 +1,5 @@
+//! Tests of the whole repository, linked as one program.
+
+mod conformance;
+mod corpus;
+mod hygiene;

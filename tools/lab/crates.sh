@@ -1,0 +1,48 @@
+# checks that the program can be installed from Git and from the packaged crates
+# usage: ./lab crates
+#
+# Installs kafka-lab into a temporary folder from this clone's last commit, with and without '--features cli', and from
+# the output of 'cargo package'. Each copy must play a script, read a real broker's log and print its version.
+# The builds are unoptimised and share target/crates. Nothing is published.
+source tools/lib/common.sh
+source tools/lib/tools.sh
+
+asked_for_help "$@" && { usage; exit; }
+(($# == 0)) || wrong "'crates' takes no arguments"
+need_rust
+
+export CARGO_TARGET_DIR=$target/crates CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_PROFILE_DEV_DEBUG=false
+# Outside the clone, so that a package can't reach files that it doesn't contain.
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+# install_and_try NAME ARGUMENT… — runs 'cargo install' with the arguments, then tries the installed program.
+install_and_try() {
+  local root=$scratch/$1 log=tests/fixtures/kafka-4.3.1/01-plain/create-time/plain-0/00000000000000000000.log
+  local program=$root/bin/kafka-lab
+  shift
+  cargo install --debug --root "$root" "$@" &&
+    "$program" --version &&
+    "$program" run core/tests/stories/one-record.lab | grep 'high watermark' &&
+    "$program" dump "$log" | grep 'isvalid: true'
+}
+
+from_git=(--locked --git "file://$PWD" --rev "$(git rev-parse HEAD)" kafka-lab)
+step "installing from Git" install_and_try git "${from_git[@]}"
+step "installing from Git with --features cli" install_and_try git-cli "${from_git[@]}" --features cli
+
+version=$(cargo pkgid kafka-lab)
+version=${version##*[@#]}
+packages=(kafka-lab) patches=()
+for folder in core/crates/*; do
+  name=kafka-lab-${folder##*/}
+  packages+=("$name")
+  patches+=(--config "patch.crates-io.$name.path='$scratch/$name-$version'")
+done
+# Installing the packages verifies them, and compiles each only once.
+step "packaging ${#packages[@]} crates" cargo package --locked --allow-dirty --no-verify "${packages[@]/#/--package=}"
+for name in "${packages[@]}"; do
+  tar -xzf "$CARGO_TARGET_DIR/package/$name-$version.crate" -C "$scratch"
+done
+step "installing from the packages" install_and_try packaged --path "$scratch/kafka-lab-$version" "${patches[@]}"
+say "all three installations work"
