@@ -48,6 +48,16 @@ export function findProgram(...names) {
 export const macPaths = (app, program = app) =>
   ["/", homedir()].map((root) => join(root, "Applications", `${app}.app`, "Contents/MacOS", program));
 
+const DISABLED_FEATURES = [
+  // These start two extra renderers for each context, which is a third of the cost of opening a page.
+  "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIReloadButton", "InitialWebUI", "PreloadTopChromeWebUI",
+  "SpareRendererForSitePerProcess",
+  // Our flag replaces Playwright's, so repeat the features that disturb automation or use the network.
+  "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose", "HttpsUpgrades", "PaintHolding",
+  "HttpsFirstBalancedModeAutoEnable", "ThirdPartyStoragePartitioning", "AimEnabled", "LensOverlay", "MediaRouter",
+  "NetworkTimeServiceQuerying", "OptimizationHints", "PreconnectToSearch",
+];
+
 /** A headless Chromium that asks nothing of the network by itself. */
 export function launch(options = {}) {
   const executablePath = findProgram("chromium", "chromium-browser", "google-chrome",
@@ -56,7 +66,7 @@ export function launch(options = {}) {
   return chromium.launch({
     executablePath,
     args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-      "--disable-component-update", "--disable-sync"],
+      "--disable-component-update", "--disable-sync", `--disable-features=${DISABLED_FEATURES}`],
     ...options,
   });
 }

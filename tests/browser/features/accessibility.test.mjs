@@ -20,7 +20,7 @@ for (const [index, name] of OTHER_PAGES.entries()) {
     const briefs = await page.locator('main a[href*="#/09/"]').evaluateAll((all) => all.map((link) => link.hash));
     for (const route of new Set(briefs)) {
       await page.evaluate((hash) => { location.hash = hash; }, route);
-      await page.locator(`[aria-current][href$="${route}"]`).waitFor();
+      await page.locator(`[aria-current][href$="${route}"]`).waitFor({ state: "attached" });
       await axeFindsNothing(page, route);
     }
     await closeClean(page);
@@ -28,14 +28,16 @@ for (const [index, name] of OTHER_PAGES.entries()) {
 }
 
 for (const scene of LESSONS.filter((scene) => !LAYOUT_SCENES.includes(scene))) {
-  test(`every step of ${scene} passes axe: dark, 1440`, async () => {
-    const page = await lab.open(`#/${scene}`, { theme: "dark", reducedMotion: true });
-    const routes = await stepRoutes(page);
-    await axeFindsNothing(page, page.url());
-    for (const route of routes) {
-      await goToStep(page, route);
-      await axeFindsNothing(page, route);
-    }
-    await closeClean(page);
-  });
+  for (const [turn, { width, theme }] of LOOKS.entries()) {
+    test(`every other step of ${scene} passes axe: ${theme}, ${width}`, async () => {
+      const page = await lab.open(`#/${scene}`, { width, theme, reducedMotion: true });
+      const routes = await stepRoutes(page);
+      await axeFindsNothing(page, page.url());
+      for (const route of routes.filter((_, index) => index % LOOKS.length === turn)) {
+        await goToStep(page, route);
+        await axeFindsNothing(page, route);
+      }
+      await closeClean(page);
+    });
+  }
 }

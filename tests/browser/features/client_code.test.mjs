@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
+import { isStill } from "../support/stage.mjs";
 
 const lab = await useLab();
 
@@ -16,6 +17,7 @@ test("the line that runs is marked in each language, and the language is remembe
   const waitFor = (line) => page.waitForFunction(
     (text) => document.querySelector(".program-line.runs")?.textContent.includes(text), line);
   await nextStep(page).click();
+  await isStill(page);
   await waitFor("var order =");
   await page.locator(".languages").getByText("Python").click();
   await waitFor("producer.produce(");

@@ -7,7 +7,7 @@ import { axeFindsNothing } from "../support/axe.mjs";
 import { ours, useCourse } from "../support/course.mjs";
 import { moment } from "../support/stage.mjs";
 import { readOn } from "../support/steps.mjs";
-import { animationFrames } from "../support/waiting.mjs";
+import { animationFrames, layoutSettled, pauseClock } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -120,11 +120,13 @@ describe("messages", () => {
   });
 
   test("to pause stop two runs that are compared", async () => {
-    const { page, frame } = await bareHost("tracer?panels=drawer");
+    const { page, frame } = await bareHost("tracer?panels=drawer", { clock: "manual" });
     await frame.locator(".acts summary").first().click();
     await frame.locator(".acts-list").getByRole("button", { name: /^Send / }).first().click();
     await frame.getByRole("button", { name: "Compare the two runs" }).click();
     await frame.waitForFunction(() => document.querySelectorAll(".compare-side").length === 2);
+    // With the clock paused, the run can't stop by reaching its end.
+    await pauseClock(page);
     await say(page, ours("pause"));
     await say(page, ours("seek", { moment: 0 }));
     await say(page, ours("play"));
@@ -137,8 +139,9 @@ describe("messages", () => {
   });
 
   test("of an H5P resizer and of Canvas are spoken too", async () => {
-    const { page } = await bareHost("tracer");
+    const { page, frame } = await bareHost("tracer");
     await bareUntil(page, { type: "ready" });
+    await layoutSettled(frame);
     await bareUntil(page, { context: "h5p", action: "hello" });
     await page.waitForFunction(() => window.heard.some(({ subject, height }) => subject === "lti.frameResize" &&
       height > 300));
@@ -146,9 +149,10 @@ describe("messages", () => {
     await bareUntil(page, { context: "h5p", action: "prepareResize" });
     await say(page, { context: "h5p", action: "resizePrepared" });
     await bareUntil(page, { context: "h5p", action: "resize" });
-    const heights = await page.evaluate(() => window.heard.flatMap(({ height, scrollHeight }) =>
-      [height ?? scrollHeight ?? []])
-      .flat());
+    // The height may have changed while the page was loading, so compare the latest message of each kind.
+    const heights = await page.evaluate(() => Object.values(Object.fromEntries(window.heard
+      .map((message) => [message.type ?? message.subject ?? `h5p.${message.action}`, message])))
+      .flatMap(({ height, scrollHeight }) => height ?? scrollHeight ?? []));
     assert.equal(new Set(heights).size, 1, `one height, whoever asks: ${heights}`);
     assert.deepEqual(await bareHeard(page, "error"), []);
     await closeClean(page);

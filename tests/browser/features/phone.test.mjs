@@ -1,11 +1,12 @@
 // Whole scenes on a phone, by touch alone: every step passes axe, and its controls are at most one tap away.
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { THEMES, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { tap } from "../support/input.mjs";
 import { LAYOUT_SCENES, controlsAreInReach, isOneTapAway } from "../support/layout.mjs";
 import { readOn, showAnswer, walkSteps } from "../support/steps.mjs";
+import { animationFrames } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -19,7 +20,11 @@ for (const scene of LAYOUT_SCENES) {
   test(`scene ${scene} on a phone, from its opening to its card`, async () => {
     const page = await lab.open(`#/${scene}`, { width: 390, reducedMotion: true });
     await axeFindsNothing(page, page.url());
+    let visited = 0;
     await walkSteps(page, tap, async (step) => {
+      visited += 1;
+      await page.emulateMedia({ colorScheme: THEMES[visited % THEMES.length] });
+      await animationFrames(page);
       await controlsAreInReach(page, step);
       const wasAsked = await readOn(page, tap, answer);
       if (!wasAsked) await axeFindsNothing(page, page.url());

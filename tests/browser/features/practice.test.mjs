@@ -7,7 +7,7 @@ import { axeFindsNothing } from "../support/axe.mjs";
 import { search } from "../support/checker.mjs";
 import { isOneTapAway } from "../support/layout.mjs";
 import { runCommand, startsPlaying } from "../support/stage.mjs";
-import { clickAsSoonAs } from "../support/waiting.mjs";
+import { clickAsSoonAs, pauseClock } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -77,7 +77,7 @@ describe("a challenge", () => {
 });
 
 test("a goal is reached in three ways, by the knobs on the stage, and each is kept", async () => {
-  const page = await lab.open("#/05/challenge-save", { reducedMotion: true });
+  const page = await lab.open("#/05/challenge-save", { reducedMotion: true, clock: "manual" });
   const ways = page.locator(".ways");
   const found = async (count) => {
     await page.locator(".track").press("End");
@@ -87,6 +87,7 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
   const turn = async (key, act) => {
     await page.locator(`.stage [data-key="${key}"]`).focus();
     await page.keyboard.press("Enter");
+    await pauseClock(page);
     await page.locator(".acts-list").getByRole("button", { name: act, exact: true }).click();
   };
   await conditions(page).first().waitFor();
@@ -100,6 +101,7 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
     await page.getByRole("button", { name: "Start over" }).click();
     await turn(key, act);
     assert.equal(await reached(page).count(), 0, "nothing has happened yet");
+    await page.clock.resume();
     await found(at + 1);
     await reached(page).waitFor();
     assert.match(await reached(page).innerText(), /Solved in 1 move /);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { appRuns, closeClean, useLab } from "../harness.mjs";
 import { areInView } from "../support/layout.mjs";
 import { isStill, moment } from "../support/stage.mjs";
 import { goToStep, readOn } from "../support/steps.mjs";
@@ -28,9 +28,10 @@ test("the steps are walked through with Continue, and every step is reached by i
   assert.deepEqual(ends.map(([, at]) => at), ends.map(([, at]) => at).toSorted((a, b) => a - b));
   for (const [at, [hash]] of ends.entries()) {
     if (at === 0) continue;
-    const fresh = await lab.open(hash);
-    const stands = await moment(fresh);
-    await closeClean(fresh);
+    await page.goto("about:blank");
+    await page.goto(lab.address + hash);
+    await appRuns(page);
+    const stands = await moment(page);
     assert.ok(stands >= ends[at - 1][1] && stands < ends[at][1], `${hash} stands at ${stands}`);
   }
   await closeClean(page);

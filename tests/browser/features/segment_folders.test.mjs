@@ -91,12 +91,12 @@ test("a compacted partition is cleaned on a copy, and lies beside it as it was",
   await closeClean(page);
 });
 
-/** A data folder: `count` partitions, and one with a flipped bit. */
-function dataFolder(name, count) {
+/** A data folder: `count` partitions, and one with a flipped bit. `only` limits each partition to one file. */
+function dataFolder(name, count, { only = "" } = {}) {
   const path = join(scratchFolder(), name);
   const plain = join(FIXTURES, "01-plain/create-time/plain-0");
   for (let partition = 0; partition < count; partition += 1) {
-    cpSync(plain, join(path, `plain-${partition}`), { recursive: true });
+    cpSync(join(plain, only), join(path, `plain-${partition}`, only), { recursive: true });
   }
   const log = readFileSync(join(plain, SEGMENT));
   log[80] ^= 1;
@@ -141,7 +141,7 @@ test("a data folder is a table of its partitions, what is wrong first, and each 
 
 test("of many hundred partitions one is found by a part of its name", async () => {
   const page = await openSegments(lab);
-  const part = await survey(page, dataFolder("many", 510));
+  const part = await survey(page, dataFolder("many", 510, { only: SEGMENT }));
   assert.equal(await part.locator("tbody tr").count(), 500);
   assert.match(await part.innerText(), /10 more partitions not listed/);
   await part.getByLabel("Filter by partition name").fill("plain-50");

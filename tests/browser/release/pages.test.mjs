@@ -13,29 +13,38 @@ const lab = await useLab();
 const nested = await startSite({ base: "/some/sub/path/" });
 after(() => nested.close());
 
-/** What a page may download before the reader does anything, in KiB with Brotli. About 15% above what it needs. */
-const LIMITS_KIB = { "": 2000 };
+/** What a page may download before the reader does anything, in KiB with Brotli. */
+const LIMITS_KIB = {
+  "": 700,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 700])),
+  "09": 1300,
+  checker: 1150,
+  conformance: 750,
+  sandbox: 1050,
+  // Includes the worker.
+  segments: 2000,
+  tracer: 1050,
+};
 
 const downloadedBytes = (page, site) => [...new Set(page.diary.requests)]
   .map((address) => join(SITE, address.split("#")[0].slice(site.address.length)))
   .map((path) => (statSync(path).isDirectory() ? join(path, "index.html") : path))
   .reduce((sum, path) => sum + statSync(existsSync(`${path}.br`) ? `${path}.br` : path).size, 0);
 
-/** What shows that a page has loaded everything, where `partsLoaded` can't tell. */
-const LAST_TO_LOAD = { checker: ".checker-form", conformance: "main table", segments: ".segments-tape svg" };
-
 async function visit(t, site, folder) {
   const page = await lab.open(site.address + (folder && `${folder}/`));
   const isLesson = SCENES.includes(folder) && folder !== "09";
-  await page.locator(isLesson ? ".beats" : LAST_TO_LOAD[folder] ?? "h1").first().waitFor();
+  if (isLesson) await page.locator(".beats").first().waitFor();
+  if (folder === "segments") await page.locator(".segments-tape svg").waitFor();
   await layoutSettled(page);
   const { requests } = page.diary;
   assert.ok(requests.some((address) => address.endsWith(".wasm")), requests.join("\n"));
   const extraFonts = requests.filter((address) => address.includes("-more-"));
-  assert.deepEqual(extraFonts, [], "the page uses a letter that the main font files lack (tools/fonts.py)");
+  // Only the canvas needs a character that the main font files lack (tools/fonts.py): the "$" of its prices.
+  assert.ok(extraFonts.length <= (folder === "09" ? 1 : 0), `extra fonts: ${extraFonts}`);
   const size = Math.ceil(downloadedBytes(page, site) / 1024);
   t.diagnostic(`/${folder}: ${size} of ${LIMITS_KIB[folder]} KiB`);
-  assert.ok(size <= (LIMITS_KIB[folder] ?? 2000), `${size} KiB:\n${requests.join("\n")}`);
+  assert.ok(size <= LIMITS_KIB[folder], `${size} KiB:\n${requests.join("\n")}`);
   const heading = await page.locator("h1").first().innerText();
 
   if (isLesson) {

@@ -33,7 +33,7 @@ export async function layoutSettled(page) {
 }
 
 /** Stops the manual clock. Playwright can only pause at a time that is still ahead when the call arrives. */
-export const pauseClock = (page) => page.clock.pauseAt(Date.now() + TIMEOUT_MS);
+export const pauseClock = async (page) => page.clock.pauseAt(await page.evaluate(() => Date.now()) + TIMEOUT_MS);
 
 /**
  * Runs `action`, and clicks the moment that `selector` matches an element (containing `text`, if given). It clicks the
