@@ -13,4 +13,4 @@ pub mod metrics;
 pub mod words;
 
 use kafka_lab_model::{bytes, format, ids, pairs, records, rules};
-use kafka_lab_sim::{command, event, fingerprint, groups, pipeline, state, timeline, transactions, world};
+use kafka_lab_sim::{command, event, groups, pipeline, state, timeline, transactions, world};

@@ -190,6 +190,7 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
 
 /// The partitions that a cluster comes with, those of its first topic and of Kafka's own, and the replicas of each.
 #[must_use]
+#[doc(hidden)]
 pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<BrokerId>)> {
     let usable = |id| UsableBroker { id, rack: settings.rack_of(id), fenced: false };
     let brokers: Vec<UsableBroker> = (1..=settings.brokers).map(BrokerId).map(usable).collect();

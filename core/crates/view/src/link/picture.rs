@@ -5,10 +5,10 @@
 //! another picture only where the cluster itself is in another state. Links keep it for years: a new field of a frame
 //! stays out of it.
 
-use crate::fingerprint::Fingerprint;
 use crate::frame::{ReaderMarkKind, ReplicaRole, Tape, TapeId, Window, of_world};
 use crate::ids::TopicName;
 use crate::world::World;
+use kafka_lab_sim::fingerprint::Fingerprint;
 
 /// The picture of this world.
 pub(super) fn picture(world: &World) -> u32 {

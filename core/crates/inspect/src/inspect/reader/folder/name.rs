@@ -57,6 +57,7 @@ pub fn kind_of(name: &str) -> Kind {
 }
 
 /// The offset in a name as `00000000000000000042.log`.
+#[doc(hidden)]
 pub fn offset_in(name: &str) -> Option<Offset> {
     let digits = name.split_once('.').map(|(stem, _)| stem).filter(|stem| stem.len() == 20)?;
     digits.parse().ok().map(Offset)
