@@ -17,7 +17,7 @@ after(() => nested.close());
 const LIMITS_KIB = {
   "": 700,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 700])),
-  "09": 1300,
+  "09": 1200,
   checker: 1150,
   conformance: 750,
   sandbox: 1050,
