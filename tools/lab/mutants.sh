@@ -21,8 +21,9 @@ while (($#)); do
     --list) list=yes ;;
     --resume) resume=yes ;;
     --shard)
-      [[ ${2:-} =~ ^(0|[1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ ]] && ((BASH_REMATCH[1] < BASH_REMATCH[2])) ||
+      if ! { [[ ${2:-} =~ ^(0|[1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ ]] && ((BASH_REMATCH[1] < BASH_REMATCH[2])); }; then
         wrong "--shard takes K/N with K below N, found '${2:-}'"
+      fi
       shard=$2
       shift
       ;;
@@ -123,6 +124,7 @@ try quick "$model/" "${all[@]}" -- -- vectors:: batches:: compressed:: --skip bo
 try thorough "$model/" "${all[@]}" -- -- "${filters[@]}"
 
 # What came of them, held against the list.
+# shellcheck disable=SC2016 # The backticks are Markdown.
 sed -n 's/^- `\([^`]*\)`:.*/\1/p' "$listed" >"$home/listed"
 awk -F '\t' 'FILENAME == ARGV[1] { outcome[$2] = $1; next } { print outcome[$1] "\t" $1 }' \
   "$home/judged" "$home/wanted" \
