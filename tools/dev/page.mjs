@@ -42,7 +42,9 @@ export function writePage(root, site) {
   const read = (path) => readFileSync(join(root, path), "utf8");
   const head = '<script type="module" src="./boot.js"></script>';
   const page = read("index.html").replace(TRUNK_ELEMENT, expand).replace("<!-- site:head -->", head);
-  const boot = read("web/site/boot.js").replace("{glue}", "kafka-lab-web.js").replace("{wasm}", "kafka-lab-web_bg.wasm");
+  const boot = read("web/site/boot.js")
+    .replace("{glue}", "kafka-lab-web.js")
+    .replace("{wasm}", "kafka-lab-web_bg.wasm");
   writeFileSync(join(site, "index.html"), page);
   writeFileSync(join(site, "boot.js"), boot);
   // The app starts the worker by the name that Trunk gives this file.

@@ -18,7 +18,9 @@ import { writePage } from "./page.mjs";
  */
 
 /** Every step's inputs are below these. */
-export const SOURCES = ["core", "web", "index.html", "Cargo.toml", "Cargo.lock", "tests/results", "tests/interop/scripts"];
+export const SOURCES = [
+  "core", "web", "index.html", "Cargo.toml", "Cargo.lock", "tests/results", "tests/interop/scripts",
+];
 
 const SHARED_CRATES = /^core\/(src|crates)\/|^web\/compiler\/|(^|\/)Cargo\.(toml|lock)$/;
 const APP = /^web\/(src|worker)\/|^web\/content\/[^/]+\.(rs|lab)$/;

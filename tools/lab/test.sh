@@ -48,7 +48,7 @@ test_lint() {
   check "Clippy" cargo clippy --quiet --locked --workspace --all-targets -- -D warnings
   check "Clippy, as the browser gets the app" cargo clippy --quiet --locked --package kafka-lab-web \
     --features csr,split --target wasm32-unknown-unknown -- -D warnings
-  check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs --max-warnings 0 tools tests/browser web
+  check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh
 }

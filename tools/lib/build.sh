@@ -5,8 +5,13 @@
 dev_site=$target/lab-dev
 
 build_dev_site() {
-  cargo_native kafka-lab-pack --bin kafka-lab-pack &&
-    CARGO_TERM_QUIET=true node tools/dev/build.mjs "$target" "$dev_site" "content compiler"
+  local build=(env CARGO_TERM_QUIET=true node tools/dev/build.mjs "$target" "$dev_site")
+  if [[ -n ${as_tested:-} ]]; then
+    # The content compiler only has to be linked, because the Rust tests have compiled its crates.
+    cargo_native kafka-lab-pack --bin kafka-lab-pack
+    build+=("content compiler")
+  fi
+  "${build[@]}"
 }
 
 # One line that changes when anything does that the site is made of. It names the clone too, because clones may share
@@ -36,9 +41,11 @@ build_site() {
   # shellcheck disable=SC2064 # its number now, not what the name may mean later
   trap "kill $compiling 2>/dev/null || true" EXIT
   need_wasm_opt
+  export WASM_OPT_CACHE=$target/lab-wasm-opt-$binaryen_version
   need_esbuild
   step "compiling what makes the site of it, beside it" compile_site_program
   step "compiling the worker, too" cargo_wasm worker --package kafka-lab-worker
+  step "optimising the worker" gather_late
   trap - EXIT
   if ! wait $compiling; then
     cat "$log" >&2
@@ -47,7 +54,6 @@ build_site() {
   fi
   rm -f "$log"
   say "bundling the wasm, rendering the pages"
-  gather_late
   "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web)" "$target/lab-late" "$target/lab-site"
   node tools/sizes.mjs "$target/lab-site"
   rm -rf dist
@@ -75,7 +81,7 @@ cargo_native() {
   shift
   chosen=(--package "$package")
   [[ -z ${as_tested:-} ]] || chosen=(--workspace --example interop --bin kafka-lab-site)
-  cargo build --quiet --locked "${chosen[@]}" "$@"
+  cargo build --quiet --locked --profile test "${chosen[@]}" "$@"
 }
 
 # cargo_wasm PROFILE WHAT… — compiles for the browser, to the same bytes wherever the clone and cargo's folders lie:

@@ -61,6 +61,6 @@ record() {
 summarize() {
   printf '\n%s\n%d min %d s\n' "$summary" $((SECONDS / 60)) $((SECONDS % 60))
   printf '%d passed, %d failed, %d skipped\n' "$passed" "$failed" "$skipped"
-  if [[ ${CI:-} == true ]] && ((skipped > 0)); then fail "CI must run every test. Install what the skipped ones need."; fi
+  if [[ ${CI:-} == true ]] && ((skipped > 0)); then fail "CI must run every test. Install the missing tools."; fi
   ((failed == 0))
 }

@@ -8,7 +8,6 @@
 //!    one hash, made of all pieces.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use wasm_bindgen_cli_support::Bindgen;
 use xxhash_rust::xxh3::Xxh3;
@@ -16,44 +15,12 @@ use xxhash_rust::xxh3::Xxh3;
 use crate::Problem;
 use crate::files::{self, Site};
 use crate::minify::{Language, minified};
+use crate::wasm_opt::{FAST, shrink, shrink_all};
 
 /// What glue and main wasm are called, before the hash.
 const NAME: &str = "kafka-lab-web";
 /// What the loader is called, before the hash; the main wasm imports from it under this name.
 const LOADER: &str = "later";
-
-/// As small as it gets once it is packed. What the pages download is packed, so functions that are alike stand beside
-/// each other (by name: what one generic function became) and stay as they are: merged into one with more arguments
-/// they are fewer bytes, but pack worse.
-const SMALL: &[&str] = &[
-    "-Oz",
-    "--one-caller-inline-max-function-size=100",
-    "--skip-pass=merge-similar-functions",
-    "--reorder-functions-by-name",
-];
-
-/// Repeats the passes until the wasm stops shrinking. That takes several times as long, so only the main wasm gets it.
-const SMALLEST: &[&str] = &["--converge"];
-
-/// Smaller chunks are left as they are: starting `wasm-opt` takes a second or two, and most chunks are tiny.
-const WORTH_SHRINKING: u64 = 4_096;
-
-/// The worker counts in millions, and comes late.
-const FAST: &[&str] = &["-O3"];
-
-/// In the features that Rust's wasm32 target uses by itself. Nothing lies in the first kilobyte of memory, where the
-/// linker puts the far end of the stack.
-const WASM_OPT: &[&str] = &[
-    "--low-memory-unused",
-    "--strip-producers",
-    "--strip-target-features",
-    "--enable-bulk-memory",
-    "--enable-nontrapping-float-to-int",
-    "--enable-sign-ext",
-    "--enable-mutable-globals",
-    "--enable-reference-types",
-    "--enable-multivalue",
-];
 
 /// Names of the pieces that the first load needs, in the site's root. Only the loader knows the chunks.
 #[derive(Debug)]
@@ -144,29 +111,6 @@ pub(crate) fn worker(wasm: &Path, late: &Path) -> Result<(), Problem> {
     let glue = files::text(&late.join("worker.js"))?;
     let start = include_str!("../../worker/start.js");
     std::fs::write(late.join("worker.js"), format!("{glue}\n{start}")).map_err(io)
-}
-
-/// The main wasm takes as long as all chunks, so each side has a thread.
-fn shrink_all(main: &Path, chunks: &[PathBuf]) -> Result<(), Problem> {
-    let is_worth_it = |chunk: &&PathBuf| chunk.metadata().is_ok_and(|file| file.len() >= WORTH_SHRINKING);
-    std::thread::scope(|scope| {
-        let others = scope.spawn(|| chunks.iter().filter(is_worth_it).try_for_each(|chunk| shrink(chunk, SMALL)));
-        let first = shrink(main, &[SMALL, SMALLEST].concat());
-        let others = others.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-        first.and(others)
-    })
-}
-
-fn shrink(wasm: &Path, goal: &[&str]) -> Result<(), Problem> {
-    let failed = |said: String, advice| Problem::Wasm { doing: "wasm-opt on", file: wasm.to_owned(), said, advice };
-    let run = Command::new("wasm-opt").args(goal).args(WASM_OPT).arg("-o").arg(wasm).arg(wasm).output();
-    let run =
-        run.map_err(|problem| failed(problem.to_string(), "./lab build installs wasm-opt, and puts it on PATH"))?;
-    if run.status.success() {
-        return Ok(());
-    }
-    let said = format!("{}: {}", run.status, String::from_utf8_lossy(&run.stderr).trim());
-    Err(failed(said, "tools/lib/tools.sh names the version that is known to work"))
 }
 
 /// What the steps made, still without hashes in its names.

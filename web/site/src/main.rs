@@ -30,6 +30,7 @@ mod files;
 mod minify;
 mod page;
 mod styles;
+mod wasm_opt;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
