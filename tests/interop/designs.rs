@@ -13,6 +13,8 @@ use crate::Outcome;
 
 /// The clients of a cluster all use this topic.
 const CLIENTS: &str = "clients";
+/// Scripts that change the whole cluster.
+const CLUSTER_SCRIPTS: [&str; 2] = ["set-min-isr.sh", "disable-elr.sh"];
 
 /// A design, and those of its files that no earlier one has.
 struct Case {
@@ -57,7 +59,8 @@ fn clusters(designs: Vec<Design>) -> Vec<Vec<Case>> {
     for (number, mut design) in designs.into_iter().enumerate() {
         design.topic.name += &format!("-{number}");
         design.groups.iter_mut().for_each(|group| group.name += &format!("-{number}"));
-        let is_shared = |file: &ConfigFile| file.name.starts_with("broker") || file.name == "disable-elr.sh";
+        let is_shared =
+            |file: &ConfigFile| file.name.starts_with("broker") || CLUSTER_SCRIPTS.contains(&file.name.as_str());
         let (shared, mut files): (Vec<_>, Vec<_>) = configuration(&design, &workload).into_iter().partition(is_shared);
         let cases = clusters.entry(shared.iter().map(essence).collect::<String>()).or_insert_with(|| {
             let design = Design {

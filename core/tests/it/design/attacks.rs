@@ -123,3 +123,27 @@ fn a_member_drops_out_when_its_poll_takes_longer_than_allowed() {
         assert_eq!(found, [true, false], "{group}");
     }
 }
+
+#[test]
+fn a_poll_must_fit_in_the_longest_transaction() {
+    let survives = |commit, records| {
+        let group = format!("[group g];commit={commit};max.poll.records={records};max.poll.interval.ms=1800000");
+        holds(&sized("", &group), &Check::SlowRecords { group: "g".into(), seconds: 20 })
+    };
+    assert_eq!([survives("transaction", 10), survives("transaction", 50), survives("after", 50)], [true, false, true]);
+}
+
+#[test]
+fn nothing_is_delivered_exactly_once_without_acknowledgements() {
+    for (sink, group, label) in [
+        ("topic", "commit=transaction", "at most once"),
+        ("database", "upsert=true", "at most once"),
+        ("service", "commit=before", "at most once"),
+        ("service", "commit=after", "no guarantee"),
+    ] {
+        let workload = format!("groups = [{{ name = 'g', rate = 1, sink = '{sink}' }}]");
+        let sizing = sized(&workload, &format!("[producer];acks=0;enable.idempotence=false;[group g];{group}"));
+        assert_eq!(sizing.delivery(&sizing.design.groups[0]), label, "{group}");
+        assert!(!holds(&sizing, &Check::ExactlyOnce { group: "g".into() }), "{group}");
+    }
+}

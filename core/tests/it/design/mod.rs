@@ -2,6 +2,7 @@
 
 mod attacks;
 mod briefs;
+mod configuration;
 mod sizing;
 mod text;
 

@@ -89,8 +89,43 @@ fn the_bill_has_brokers_consumers_and_copies_that_cross_zones() {
 #[test]
 fn fuller_batches_share_a_header_and_compress() {
     let of = |linger| sized("producers = 1", &format!("[producer];linger.ms={linger};compression.type=lz4"));
-    assert_eq!([0, 9, 500].map(|linger| of(linger).batch_hundredths()), [100, 1_000, 1_638]);
+    assert_eq!([0, 9, 500].map(|linger| of(linger).batch_hundredths()), [100, 1_000, 3_009]);
     assert_eq!([0, 9].map(|linger| of(linger).stored_bytes()), [1_061, (1_061 + 9 * 500_u64).div_ceil(10)]);
+}
+
+/// `MemoryRecordsBuilder.hasRoomFor`: 16,384 bytes, less the header and, with compression, a margin of 5%.
+#[test]
+fn batch_size_limits_the_compressed_bytes() {
+    let records = |bytes, codec| {
+        let design = format!("[producer];linger.ms=500;compression.type={codec}");
+        sized(&format!("record-bytes = {bytes}"), &design).batch_hundredths() / 100
+    };
+    assert_eq!([records(2_000, "none"), records(2_000, "zstd"), records(20_000, "zstd")], [8, 23, 1]);
+}
+
+/// `RecordAccumulator.batchReady`.
+#[test]
+fn a_full_batch_does_not_linger() {
+    let sizing = sized("producers = 1;rate = 200", "[producer];linger.ms=500");
+    let sends = format!("send p1 value={};wait 5;", "x".repeat(1_000)).repeat(20);
+    let run = play(&format!("cluster brokers=1;network latency.ms=1;producer p1 linger.ms=500;{sends}"));
+    assert_eq!([sizing.latency_ms(1), acknowledged_ms(&run)], [16 * 5 + 2; 2]);
+    assert_eq!(sized("record-bytes = 20_000", "[producer];linger.ms=500").latency_ms(1), 2);
+}
+
+/// `Processor.processCompletedReceives`. Replication takes 4 ms, so 12 connections handle 3,000 requests a second.
+#[test]
+fn requests_queue_when_they_outpace_their_connection() {
+    let latency = |peak, producer| {
+        let workload = format!("producers = 4;peak = {peak};record-bytes = 200;keys = [{{ name = 'id' }}]");
+        let design =
+            format!("[producer];key=id;{producer};[topic];partitions=24;replication.factor=3;[cluster];zones=3");
+        sized(&workload, &design).latency_ms(3)
+    };
+    assert_eq!([2_900, 3_100].map(|peak| latency(peak, "linger.ms=0")), [8, 4 + 5 * 4]);
+    assert_eq!(latency(20_000, "linger.ms=5"), 5 + 8);
+    assert_eq!(latency(20_000, "linger.ms=0;max.in.flight.requests.per.connection=1"), 8 + 8);
+    assert_eq!(latency(4_000, "linger.ms=0;acks=1;enable.idempotence=false"), 4);
 }
 
 /// `tenant-0` to `tenant-11` fill 8 of 12 partitions on a real broker.

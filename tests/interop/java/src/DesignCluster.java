@@ -18,6 +18,7 @@ import org.apache.kafka.tools.ClusterTool;
 import org.apache.kafka.tools.FeatureCommand;
 import org.apache.kafka.tools.TopicCommand;
 
+import kafka.admin.ConfigCommand;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 
@@ -107,6 +108,7 @@ final class DesignCluster implements AutoCloseable {
         try {
             switch (words.get(0)) {
                 case "kafka-topics.sh" -> TopicCommand.main(arguments);
+                case "kafka-configs.sh" -> ConfigCommand.main(arguments);
                 case "kafka-features.sh" -> FeatureCommand.main(arguments);
                 case "kafka-cluster.sh" -> ClusterTool.main(arguments);
                 default -> throw new Verb.Wrong("there is no tool " + words.get(0));

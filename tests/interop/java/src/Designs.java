@@ -48,11 +48,18 @@ final class Designs implements Verb {
             int brokers = Integer.parseInt(Files.readString(folder.resolve("brokers")));
             Verb.say("cluster %s (brokers: %d, cases: %d)".formatted(folder.getFileName(), brokers, cases.size()));
             try (var cluster = new DesignCluster(folder, brokers, files(cases.get(0), "broker"))) {
+                for (Path script : files(cases.get(0), "set-min-isr.sh")) {
+                    cluster.runScript(script);
+                }
                 for (Path script : files(cases.get(0), "disable-elr.sh")) {
                     cluster.runScript(script);
                 }
                 String described = createTopics(cluster, cases);
                 runClients(cluster, cases);
+                if (brokers >= 3) {
+                    cluster.ask("kafka-topics.sh %s --describe --topic __consumer_offsets",
+                        text -> text.contains("min.insync.replicas=2"));
+                }
                 described += cluster.ask("kafka-cluster.sh list-endpoints %s", text -> text.lines().count() > brokers);
                 described += cluster.ask("kafka-features.sh %s describe", text -> true);
                 Files.writeString(folder.resolve("described.txt"), described);

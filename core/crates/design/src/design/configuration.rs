@@ -22,6 +22,7 @@ pub fn configuration(design: &Design, workload: &Workload) -> Vec<ConfigFile> {
     } else {
         files.push(broker(design, None));
     }
+    files.extend((internal_min_isr(design) > 1).then(|| set_min_isr(design)));
     files.extend((!design.cluster.elr).then(disable_elr));
     files.push(java_producer(design));
     files.extend(workload.librdkafka.then(|| librdkafka_producer(design)));
@@ -118,11 +119,28 @@ fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
         let why = "Kafka can't create this internal topic with more copies than there are brokers.";
         file.set(Scope::Broker, name, &brokers.len().min(3).to_string(), why);
     }
-    let in_sync = if brokers.len() < 3 { "1" } else { "2" };
-    file.set(Scope::Broker, "transaction.state.log.min.isr", in_sync, "Lets transactions run on a single broker.");
+    let in_sync = internal_min_isr(design).to_string();
+    file.set(Scope::Broker, "transaction.state.log.min.isr", &in_sync, "Lets transactions run on a single broker.");
     if design.cluster.elr {
         file.comment("Eligible leader replicas have a feature flag. It is on for clusters created with 4.1 or later.");
     }
+    file
+}
+
+/// Two copies, as long as that leaves a broker to spare.
+fn internal_min_isr(design: &Design) -> u8 {
+    if design.cluster.brokers.len() < 3 { 1 } else { 2 }
+}
+
+/// Enabling eligible leader replicas stores a cluster-wide value, which overrides `server.properties` (Kafka:
+/// `ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
+fn set_min_isr(design: &Design) -> ConfigFile {
+    let mut file = ConfigFile::script("set-min-isr");
+    file.comment("Keeps committed offsets on more than one broker: __consumer_offsets uses the cluster's minimum.");
+    file.comment("So does every other topic that doesn't set its own, so check those first. Default: 1.");
+    file.text += &format!("kafka-configs.sh --bootstrap-server {SERVER} --alter \\\n");
+    file.text += "  --entity-type brokers --entity-default \\\n";
+    file.text += &format!("  --add-config min.insync.replicas={}\n", internal_min_isr(design));
     file
 }
 
@@ -202,6 +220,13 @@ fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> Confi
         Commit::AfterWork => "process all the records from a poll(), then call commitSync()",
         Commit::InTransaction => "commit with the producer's sendOffsetsToTransaction(), never with commitSync()",
     });
+    if group.rebalance == Rebalance::Cooperative {
+        file.in_code(match group.commit {
+            Commit::BeforeWork => "on RebalanceInProgressException, seek() back to the unprocessed records and poll()",
+            Commit::AfterWork => "if commitSync() throws RebalanceInProgressException, catch it and poll() again",
+            Commit::InTransaction => "on CommitFailedException, abort and seek() back to the committed offsets",
+        });
+    }
     if group.upserts && sink == SinkKind::Database {
         file.in_code("upsert each row by its record's id, so that a repeat changes nothing");
     }
@@ -214,6 +239,13 @@ fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {
     formats(&mut file, "Serializer");
     let why = "Example only. Each instance needs its own id, and should keep it across restarts.";
     file.explained("transactional.id", &format!("{}-1", group.name), why);
+    let timeout_ms = group.transaction_timeout_ms();
+    let why = if timeout_ms < group.max_poll_interval_ms {
+        "The most that brokers allow by default. Each poll's work must finish within this time."
+    } else {
+        "Matches max.poll.interval.ms, so that a slow poll's transaction isn't aborted."
+    };
+    file.set(Scope::Producer, "transaction.timeout.ms", &timeout_ms.to_string(), why);
     file.in_code("call initTransactions() once, then put each poll's results and offsets in one transaction");
     file.comment(&match sink {
         SinkKind::Topic => "Consumers of the results need isolation.level=read_committed.".to_owned(),

@@ -12,6 +12,8 @@ pub const BROKERS_MOST: u8 = 200;
 pub const PARTITIONS_MOST: u16 = 5_000;
 /// And this many groups read it.
 pub const GROUPS_MOST: usize = 12;
+/// The default of a broker's `transaction.max.timeout.ms`.
+const TRANSACTION_MAX_TIMEOUT_MS: u32 = 900_000;
 
 /// One topic, with its producers, its brokers and the groups that read it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -264,6 +266,11 @@ impl Group {
             max_poll_interval_ms: Membership::of(GroupIndex(1)).max_poll_interval_ms,
             upserts: false,
         }
+    }
+
+    /// Long enough for the slowest poll that the group allows, if a broker accepts that by default.
+    pub(super) fn transaction_timeout_ms(&self) -> u32 {
+        self.max_poll_interval_ms.min(TRANSACTION_MAX_TIMEOUT_MS)
     }
 
     /// The settings of its members in a world.

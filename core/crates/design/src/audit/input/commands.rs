@@ -4,7 +4,7 @@ use super::configs::Entity;
 use super::describe::ELR_FEATURE;
 use super::lines::Kind;
 use super::{IRRELEVANT, Reader, Within, broker_ids, names};
-use crate::audit::facts::Settings;
+use crate::audit::facts::{Level, Settings};
 
 /// The options of `kafka-topics.sh --create` that take a value.
 const WITH_VALUE: [&str; 8] = [
@@ -63,9 +63,15 @@ impl Reader<'_> {
         let value = |option: &str| words.iter().skip_while(|word| **word != option).nth(1).copied();
         let elr_level = words.iter().find_map(|word| word.strip_prefix(ELR_FEATURE));
         self.group = value("--group").map(str::to_owned);
+        let sets_defaults = has("alter") && has("brokers") && has("entity-default") && !has("delete-config");
         match tool {
             "topics" if has("create") && next == Some(Kind::Failure) => {}
             "topics" if has("create") => return self.create(value("--topic")?, words),
+            "configs" if sets_defaults && has("add-config") && next != Some(Kind::Failure) => {
+                let settings = self.list(names::BROKER, value("--add-config")?);
+                self.facts.add_broker(None, Level::Cluster, settings);
+                self.within = Within::Irrelevant;
+            }
             "topics" | "configs" if has("alter") || has("delete") => {
                 self.skip_output("The audit skipped this change. Run --describe again and add its output.");
             }

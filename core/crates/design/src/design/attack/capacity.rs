@@ -134,26 +134,39 @@ pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Verdict {
 
 pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
     let design = &sizing.design;
-    let (replicas, linger_ms) = (design.topic.replication_factor, u64::from(design.producer.linger_ms));
+    let (replicas, limit_ms) = (design.topic.replication_factor, u64::from(limit_ms));
     let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));
-    let says = match ms - linger_ms {
-        0 => format!("A record spends {} in its batch, and nobody waits for a reply.", time(ms)),
-        trip_ms => format!(
-            "A write takes {}: {} in its batch, and {} waiting for {whom}.",
-            time(ms),
-            time(linger_ms),
-            time(trip_ms)
+    let (batch_ms, queue_ms, trip_ms) =
+        (sizing.batch_wait_ms(), sizing.queue_ms(replicas), sizing.round_trip_ms(replicas));
+    let [total, batch, queue, trip] = [ms, batch_ms, queue_ms, trip_ms].map(time);
+    let says = match (queue_ms, trip_ms) {
+        (_, 0) => format!("A record spends {total} in its batch, and nobody waits for a reply."),
+        (0, _) => format!("A write takes {total}: {batch} in its batch, and {trip} waiting for {whom}."),
+        _ => format!(
+            "At the peak, a write takes up to {total}: {batch} in its batch, {queue} behind earlier requests on its \
+             connection, and {trip} waiting for {whom}."
         ),
     };
-    if ms <= limit_ms.into() {
+    if ms <= limit_ms {
         return calculated(&says);
     }
-    let (part, knob) = match ms - linger_ms <= limit_ms.into() {
+    // Lingering for one turn of the connection keeps a queue from forming.
+    let needed_linger_ms = if queue_ms > 0 { sizing.turn_us(replicas).div_ceil(1_000) } else { 0 };
+    let (part, knob) = match needed_linger_ms + trip_ms <= limit_ms {
+        true if needed_linger_ms > 0 && needed_linger_ms <= design.producer.linger_ms.into() => {
+            (Part::Topic, Knob::Partitions)
+        }
         true => (Part::Producer, Knob::Linger),
         false if design.cluster.zones().len() > 1 => (Part::Cluster, Knob::Zones),
         false => (Part::Producer, Knob::Acks),
     };
-    let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(design, 1));
+    if queue_ms > 0 {
+        // Simulated brokers handle a connection's requests concurrently, so a run can't show the queue.
+        return Verdict::broken(part, knob, says);
+    }
+    let mut shown = design.clone();
+    shown.producer.linger_ms = u32::try_from(batch_ms).unwrap_or(u32::MAX);
+    let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(&shown, 1));
     let script = script![
         "cluster brokers={brokers}",
         "network latency.ms={hop_ms}",
@@ -164,7 +177,11 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
         "wait {ms}"
     ];
     let steps = [
-        "The record waits in its batch for linger.ms.",
+        if sizing.batches_fill_early() {
+            "The record waits until its batch is full. Here, a shorter linger.ms stands in for the other records."
+        } else {
+            "The record waits in its batch for linger.ms."
+        },
         &format!("Then it is sent, and the producer waits for {whom}."),
         &format!("That took {}, but the limit is {limit_ms} ms.", time(ms)),
     ];

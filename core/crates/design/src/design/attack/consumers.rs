@@ -2,7 +2,7 @@
 
 use super::trial::{C1, Played, Trial, judge, script, wait, writer};
 use super::{Verdict, Work, aging, order, searches};
-use crate::command::{Command, ConsumerSettings, OffsetReset};
+use crate::command::{Acks, Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
@@ -16,12 +16,20 @@ use crate::ids::ConsumerIndex;
 use crate::words::count;
 
 pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
-    judge(skips(sizing, place), "The lab crashed a consumer after each step of its work. No record was skipped.")
+    let caveat = match sizing.design.producer.acks {
+        Acks::None => " With acks=0, that only covers records that reach the log.",
+        Acks::Leader | Acks::All => "",
+    };
+    let held = format!("The lab crashed a consumer after each step of its work. No record was skipped.{caveat}");
+    judge(skips(sizing, place), &held)
 }
 
 /// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
 pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     let group = &sizing.design.groups[place];
+    if sizing.design.producer.acks == Acks::None && (sizing.ignores_repeats(group) || sizing.is_atomic(group)) {
+        return searches::for_a_loss(&sizing.design, 1);
+    }
     if sizing.ignores_repeats(group) {
         let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
                     makes repeats harmless.";
@@ -150,6 +158,11 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdi
     let group = &sizing.design.groups[place];
     let (poll_ms, allowed_ms) =
         (u64::from(group.max_poll_records) * u64::from(seconds) * 1_000, u64::from(group.max_poll_interval_ms));
+    let takes = format!("Processing {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
+    let timeout_ms = u64::from(group.transaction_timeout_ms());
+    if group.commit == Commit::InTransaction && timeout_ms < poll_ms.min(allowed_ms) {
+        return slow_transaction(place, &takes, timeout_ms);
+    }
     // A static member's partition only moves once its session has run out, too.
     let lasts_ms = poll_ms.min(allowed_ms) + if group.is_static { 60_000 } else { 10_000 };
     if lasts_ms > HOUR_MS {
@@ -171,7 +184,6 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdi
         "send p1 key=ada value=slow",
         "{waits}",
     ];
-    let takes = format!("Processing {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
     let says = format!(
         "{takes}, but after {} the consumer drops out of its group and loses its partitions.",
         time(allowed_ms)
@@ -187,4 +199,31 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdi
         breaks: |played| played.has(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })),
     };
     judge(vec![trial], &format!("{takes}, and the consumer stays in its group."))
+}
+
+/// A transaction that is still open at its timeout (Kafka: `TransactionCoordinator.abortTimedOutTransactions`).
+fn slow_transaction(place: usize, takes: &str, timeout_ms: u64) -> Verdict {
+    let script = script![
+        "cluster brokers=1 transaction.state.log.num.partitions=1",
+        "producer p1 transactional.id=x1 transaction.timeout.ms={timeout_ms}",
+        "wait 1000",
+        "mark show",
+        "transaction p1 begin",
+        "send p1 key=ada value=result",
+        "wait {timeout_ms}",
+        "wait 11000",
+    ];
+    let says = format!(
+        "{takes}, but the transaction times out after {}, the longest that brokers allow by default.",
+        time(timeout_ms)
+    );
+    let steps = [
+        "The program begins a transaction and sends its first result.",
+        "It is still working on the rest of the poll when the transaction times out.",
+        "The coordinator has aborted the transaction, so the work has to be done again.",
+    ];
+    let verdict = Verdict::broken(Part::Group(place), Knob::MaxPollRecords, says).shown_by(script, &steps);
+    // The script never ends the transaction, so anything after the result is an abort marker.
+    let trial = Trial { verdict, breaks: |played| played.number(&Quantity::Stored) > 1 };
+    judge(vec![trial], &format!("{takes}, and the transaction stays open."))
 }

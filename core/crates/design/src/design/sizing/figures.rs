@@ -92,17 +92,25 @@ impl Sizing {
             _ if producer.acks == Acks::All && in_sync < topic.needs_in_sync() => Reading::bad("writes are refused"),
             _ => Reading::fine(format!("{}, waits for {}", time(self.latency_ms(in_sync)), self.waits_for(in_sync))),
         };
-        let (linger, hops, hop) = (producer.linger_ms, self.hops(topic.replication_factor), self.hop_ms());
+        let (batch, hops, hop) = (self.batch_wait_ms(), self.hops(topic.replication_factor), self.hop_ms());
+        let batching = if self.batches_fill_early() { "to fill a batch" } else { "of linger" };
+        let queue_ms = self.queue_ms(topic.replication_factor);
+        let queue = if queue_ms > 0 { format!(" + {} behind earlier requests", time(queue_ms)) } else { String::new() };
         Figure {
             name: "Write latency".to_owned(),
             normal: reading(topic.replication_factor),
             degraded: Some(reading(topic.replication_factor.saturating_sub(1))),
             how: format!(
-                "{linger} ms of linger + {hops} messages \u{d7} {hop} ms. A request and its reply are two messages, \
-                 and waiting for followers adds two more. As a rule of thumb, a message takes 1 ms within a zone and \
-                 2 ms between zones. Queues and slow disks add to this."
+                "{batch} ms {batching}{queue} + {hops} messages \u{d7} {hop} ms. A request and its reply are two \
+                 messages, and waiting for followers adds two more. As a rule of thumb, a message takes 1 ms within a \
+                 zone and 2 ms between zones. A broker handles one request at a time on each connection, so frequent \
+                 requests can queue up at the peak. Slow disks add to this."
             ),
-            basis: Basis::Run { within: "1 ms" },
+            basis: if queue_ms > 0 || self.batches_fill_early() {
+                Basis::RuleOfThumb
+            } else {
+                Basis::Run { within: "1 ms" }
+            },
         }
     }
 
@@ -260,8 +268,8 @@ impl Sizing {
             normal: Reading::fine(bytes(self.stored_bytes())),
             degraded: None,
             how: format!(
-                "A record is {sent}. A batch collects records for linger.ms, up to batch.size, so on average it holds \
-                 {records}. Each batch adds a 61-byte header. {compressed}"
+                "A record is {sent}. A batch collects records for linger.ms, up to batch.size after compression, so \
+                 on average it holds {records}. Each batch adds a 61-byte header. {compressed}"
             ),
             basis: Basis::RuleOfThumb,
         }

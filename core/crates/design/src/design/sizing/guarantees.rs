@@ -50,13 +50,17 @@ impl Sizing {
     #[must_use]
     pub fn delivery(&self, group: &Group) -> &'static str {
         let is_repeated = self.retries_duplicate() && !self.ignores_repeats(group);
+        let never_repeats = self.ignores_repeats(group) || (self.is_atomic(group) && !is_repeated);
+        let may_not_arrive = self.design.producer.acks == Acks::None;
         match group.commit {
             Commit::BeforeWork if is_repeated => "no guarantee",
             Commit::BeforeWork => "at most once",
+            _ if may_not_arrive && never_repeats => "at most once",
+            _ if may_not_arrive => "no guarantee",
             _ if self.design.topic.cleanup.compacts() && self.key().is_some_and(|key| key.values.is_some()) => {
                 "latest values"
             }
-            _ if self.ignores_repeats(group) || (self.is_atomic(group) && !is_repeated) => "exactly once",
+            _ if never_repeats => "exactly once",
             _ => "at least once",
         }
     }
@@ -80,7 +84,9 @@ impl Sizing {
             degraded: None,
             how: "After a crash, a consumer that commits before its work skips records, and one that commits \
                   afterwards repeats them. An upsert hides repeats in a database, and a transaction hides them in a \
-                  topic. From a compacted topic, a slow consumer may only get each key's latest value."
+                  topic. From a compacted topic, a slow consumer may only get each key's latest value. With acks=0, a \
+                  record may never reach the log. Otherwise, this assumes that the log keeps every acknowledged \
+                  record, which acks=1 doesn't guarantee."
                 .to_owned(),
             basis: Basis::Rule,
         }

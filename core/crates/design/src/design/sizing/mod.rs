@@ -2,6 +2,7 @@
 
 mod figures;
 mod guarantees;
+mod latency;
 
 use std::collections::BinaryHeap;
 
@@ -12,7 +13,7 @@ use super::placement::Placement;
 use super::units::{MILLION, scaled};
 use super::workload::{Key, SinkKind, Workload};
 use crate::bytes::HEADER_BYTES;
-use crate::command::{Acks, LogSettings, ProducerSettings};
+use crate::command::{LogSettings, ProducerSettings};
 use crate::rules::broker_session::SESSION_TIMEOUT_MS;
 
 /// Dollars a month for one consumer, and cents for a gigabyte between zones. Made up, like the brokers' prices.
@@ -22,6 +23,8 @@ const MONTH_SECONDS: u64 = 30 * 86_400;
 /// Rules of thumb: how much of its speed a consumer keeps, in percent.
 const UPSERT_SPEED: u64 = 80;
 const TRANSACTION_SPEED: u64 = 90;
+/// A producer pads its estimate of a batch's compressed size to this percentage.
+const COMPRESSION_ESTIMATE_PERCENT: u64 = 105;
 
 /// A design under a workload.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,12 +74,26 @@ impl Sizing {
     /// Records in a batch, in hundredths: the first, and those that arrive for it within `linger.ms`, until it is full.
     #[must_use]
     pub fn batch_hundredths(&self) -> u64 {
-        let Workload { rate, producers, record_bytes, .. } = self.workload;
-        // Without a key, a producer sticks to one partition at a time.
-        let open = u64::from(producers) * if self.key().is_some() { self.partitions_in_use() as u64 } else { 1 };
-        let arriving = scaled(rate.into(), self.design.producer.linger_ms.into(), 10 * open);
-        let room = scaled(ProducerSettings::default().batch_size_bytes.into(), 100, record_bytes.into());
-        arriving.saturating_add(100).min(room).max(100)
+        let arriving =
+            scaled(self.workload.rate.into(), self.design.producer.linger_ms.into(), 10 * self.open_batches());
+        arriving.saturating_add(100).min(self.full_batch_hundredths())
+    }
+
+    /// How many batches all producers are filling at once. Without a key, each sticks to one partition at a time.
+    fn open_batches(&self) -> u64 {
+        u64::from(self.workload.producers) * if self.key().is_some() { self.partitions_in_use() as u64 } else { 1 }
+    }
+
+    /// Records in a full batch, in hundredths. `batch.size` limits the estimated size after compression (Kafka:
+    /// `MemoryRecordsBuilder.hasRoomFor`), and the first record always fits.
+    fn full_batch_hundredths(&self) -> u64 {
+        let record_bytes = u64::from(self.workload.record_bytes);
+        let mut room = u64::from(ProducerSettings::default().batch_size_bytes) - HEADER_BYTES as u64;
+        if self.design.producer.compression != Compression::None {
+            room = scaled(room, 100, COMPRESSION_ESTIMATE_PERCENT);
+        }
+        scaled(room.saturating_sub(record_bytes), 100 * 100, record_bytes * self.compressed_percent())
+            .saturating_add(100)
     }
 
     /// A rule of thumb for text such as JSON: what is left of each record of a batch but the first, in percent.
@@ -189,27 +206,6 @@ impl Sizing {
     #[must_use]
     pub fn failover_ms(&self) -> Option<u64> {
         (self.design.topic.replication_factor > 1).then_some(SESSION_TIMEOUT_MS.unsigned_abs())
-    }
-
-    /// A rule of thumb for one message, one way.
-    #[must_use]
-    pub fn hop_ms(&self) -> u64 {
-        if self.design.cluster.zones().len() > 1 { 2 } else { 1 }
-    }
-
-    /// The messages that a write waits for, one after the other, with so many replicas in sync.
-    fn hops(&self, in_sync: u8) -> u64 {
-        match self.design.producer.acks {
-            Acks::None => 0,
-            Acks::All if in_sync > 1 => 4,
-            Acks::Leader | Acks::All => 2,
-        }
-    }
-
-    /// How long the first record of a batch waits for its acknowledgement, with so many replicas in sync.
-    #[must_use]
-    pub fn latency_ms(&self, in_sync: u8) -> u64 {
-        u64::from(self.design.producer.linger_ms) + self.hops(in_sync) * self.hop_ms()
     }
 
     /// Whether a repeated write leaves this group's sink as it was.
