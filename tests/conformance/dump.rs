@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
+use kafka_lab::bytes::BatchHeader;
 use kafka_lab::cli::{Exit, java_utf8, run};
 
 use super::fixtures::{Case, cases, folder, index_cases};
@@ -243,4 +244,27 @@ fn broken_text_is_printed_as_java_does() {
     ] {
         assert_eq!(java_utf8(bytes), expected, "{bytes:x?}");
     }
+}
+
+/// Kafka 3 can index the record with the largest timestamp instead of its batch's last offset.
+#[test]
+fn a_time_index_may_name_a_record_inside_a_batch() {
+    let log = std::fs::read(folder("kafka-4.3.1/03-idempotent/idem-0/00000000000000000000.log")).unwrap();
+    let batch = BatchHeader::decode(log.first_chunk::<61>().unwrap()).unwrap();
+    let last = i32::try_from(batch.last_offset().0).unwrap();
+    assert!(last > 0);
+    let folder = std::env::temp_dir().join(format!("kafka-lab-time-index-{}", std::process::id()));
+    let file = |suffix| folder.join(format!("00000000000000000000.{suffix}"));
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(file("log"), &log).unwrap();
+    std::fs::write(file("index"), []).unwrap();
+    let [healthy, wrong_time, past_the_end] = [(0, last - 1), (1, last - 1), (0, 9_999)].map(|(late_ms, offset)| {
+        let entry = [&(batch.max_timestamp_ms + late_ms).to_be_bytes()[..], &offset.to_be_bytes()].concat();
+        std::fs::write(file("timeindex"), entry).unwrap();
+        dump(&[], &[file("timeindex")])
+    });
+    std::fs::remove_dir_all(&folder).unwrap();
+    assert_eq!((healthy.exit, healthy.err.as_str()), (Exit::Fine, ""));
+    assert!(healthy.out.contains(&format!("Indexed offset: {}, found log offset: {last}", last - 1)));
+    assert_eq!([wrong_time.exit, past_the_end.exit], [Exit::Problems; 2]);
 }

@@ -81,3 +81,21 @@ fn an_unknown_file_is_said() {
     assert_eq!(exit, Exit::Usage);
     assert!(err.contains("cannot read"), "{err}");
 }
+
+#[test]
+fn random_leaders_and_bare_class_names_are_accepted_but_wrong_ones_are_not() {
+    for (name, right, wrong) in [
+        // M1 hasn't rejoined, so it can't be picked.
+        ("groups_classic.jsonl", r#""leader":"M2""#, r#""leader":"M1""#),
+        ("config.jsonl", r#"RoundRobinPartitioner","effective"#, r#"OtherPartitioner","effective"#),
+    ] {
+        let recorded = folder("variants").join(name);
+        let (exit, out, _) = verify(&[], &recorded);
+        assert_eq!(exit, Exit::Fine, "{out}");
+        let changed = std::env::temp_dir().join(format!("kafka-lab-{}-variant-{name}", std::process::id()));
+        std::fs::write(&changed, std::fs::read_to_string(recorded).unwrap().replace(right, wrong)).unwrap();
+        let (exit, out, _) = verify(&[], &changed);
+        std::fs::remove_file(changed).unwrap();
+        assert_eq!(exit, Exit::Problems, "{out}");
+    }
+}

@@ -244,6 +244,20 @@ fn what_the_cleaner_took_is_not_held_against_an_older_snapshot() {
 }
 
 #[test]
+fn damage_in_a_closed_segment_warns_about_the_cleaner() {
+    let warns = |name: &str, byte: usize, warning: &str| {
+        let mut disk = Disk::default();
+        let folder = disk.folder("04-transactions/txn-0");
+        disk.file(name)[byte] ^= 0x80;
+        Opened::new(disk, vec![folder]).told.iter().any(|told| told.then.contains(warning))
+    };
+    let (closed, active, length, crc) = ("00000000000000000005.log", "00000000000000000028.log", 8, 17);
+    assert!(warns(closed, length, "If the topic is compacted, the log cleaner gives up"));
+    assert!(warns(closed, crc, "can no longer be parsed, the log cleaner gives up"));
+    assert!(!warns(active, length, "gives up"));
+}
+
+#[test]
 fn the_recovery_point_says_what_becomes_of_a_closed_segment() {
     let told = |point: Option<&str>, name: &str| {
         let mut disk = Disk::default();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use super::beside::{Beside, problem};
-use super::log_beside::{IndexStops, LogBeside, last_offset};
+use super::log_beside::{IndexStops, LogBeside, first_offset, last_offset};
 use super::problems::Report;
 use crate::ids::Offset;
 use crate::log::{OFFSET_ENTRY_BYTES, absolute, raw_entry};
@@ -63,6 +63,5 @@ pub(super) fn dump(
 /// The first and the last offset of the batch at a position.
 fn offsets_at(log: &mut LogBeside, at: usize, position: i32) -> Result<(Offset, Offset), IndexStops> {
     let batch = log.batch_at(at + 4, position, BATCH_BYTES_MAX)?;
-    let first = batch.bytes.first_chunk().map_or(Offset::ZERO, |first| Offset(i64::from_be_bytes(*first)));
-    Ok((first, last_offset(&batch)?))
+    Ok((first_offset(&batch), last_offset(&batch)?))
 }

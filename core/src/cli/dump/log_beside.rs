@@ -143,6 +143,11 @@ impl LogBeside {
     }
 }
 
+/// A batch's base offset. For magic 0 or 1, this is the same as [`last_offset`].
+pub(super) fn first_offset(entry: &Entry) -> Offset {
+    entry.bytes.first_chunk().map_or(Offset::ZERO, |first| Offset(i64::from_be_bytes(*first)))
+}
+
 /// A batch's last offset. Of a message of magic 0 or 1, or a packed set of them, that is the offset in front.
 pub(super) fn last_offset(entry: &Entry) -> Result<Offset, IndexStops> {
     let in_log = |problem: Problem| IndexStops::InLog(problem.further(entry.at));

@@ -3,7 +3,9 @@
 use std::io::{self, Read, Write};
 
 use super::beside::{Beside, problem};
-use super::log_beside::{IndexStops, LogBeside, last_offset, max_timestamp_ms, open, stated_max_timestamp_ms};
+use super::log_beside::{
+    IndexStops, LogBeside, first_offset, last_offset, max_timestamp_ms, open, stated_max_timestamp_ms,
+};
 use super::problems::Report;
 use crate::ids::Offset;
 use crate::log::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, TimeEntry, absolute, raw_entry};
@@ -84,11 +86,17 @@ impl Check {
         let position = lookup(&self.offset_index, self.base_offset, entry.offset);
         let batch = self.log.find(at + 8, position, entry.offset)?;
         let found = batch.as_ref().map_or(Ok(Offset(-1)), last_offset)?;
-        let Some(batch) = batch.filter(|_| found == entry.offset) else {
+        if found != entry.offset {
             errors.not_found.push((entry.offset, found));
+        }
+        let Some(batch) = batch.filter(|batch| first_offset(batch) <= entry.offset) else {
             let place = at + 8;
-            return Ok(Some(format!("byte {place}: offset: found {}, expected a batch's last offset", entry.offset)));
+            return Ok(Some(format!("byte {place}: offset: found {}, expected an offset in a batch", entry.offset)));
         };
+        if found != entry.offset {
+            // Kafka 3 can index the record with the largest timestamp. The tool lists that entry, but look-ups work.
+            return Ok(stated_max_timestamp_ms(&batch).and_then(|max_ms| wrong_timestamp(at, entry, max_ms)));
+        }
         let max_ms = max_timestamp_ms(&batch)?;
         if before_ms >= entry.timestamp_ms {
             errors.out_of_order.push((entry.timestamp_ms, before_ms));
@@ -98,10 +106,14 @@ impl Check {
         }
         errors.mismatches.push((entry.timestamp_ms, max_ms));
         // Compaction takes records and leaves the header as it was: an index may be right where the tool complains.
-        let (found, expected) = (entry.timestamp_ms, stated_max_timestamp_ms(&batch).unwrap_or(max_ms));
-        let complaint = format!("byte {at}: timestamp: found {found}, expected {expected}, the batch's largest");
-        Ok(Some(complaint).filter(|_| found != expected))
+        Ok(wrong_timestamp(at, entry, stated_max_timestamp_ms(&batch).unwrap_or(max_ms)))
     }
+}
+
+fn wrong_timestamp(at: usize, entry: TimeEntry, expected: i64) -> Option<String> {
+    let found = entry.timestamp_ms;
+    (found != expected)
+        .then(|| format!("byte {at}: timestamp: found {found}, expected {expected}, the batch's largest"))
 }
 
 impl Errors {

@@ -49,7 +49,7 @@ fn compare_values(row: &mut Fields, expected: Map<String, Value>, mut got: Map<S
         let number = id.as_ref().and_then(|id| expected.as_str()?.strip_prefix(id.as_str()));
         let fits = match number {
             Some(number) => number.bytes().all(|byte| byte.is_ascii_digit()),
-            None => value == expected,
+            None => value == expected || is_same_class(&value, &expected),
         };
         if !fits {
             row.fail(&format!("values, {name}"), expected, id.map_or(value, Value::from));
@@ -58,6 +58,11 @@ fn compare_values(row: &mut Fields, expected: Map<String, Value>, mut got: Map<S
     for (name, value) in got {
         row.fail(&format!("values, {name}"), "not there", value);
     }
+}
+
+/// A recording has a class either as `Class.toString()` prints it, as the lab does, or by its bare name.
+fn is_same_class(value: &Value, expected: &Value) -> bool {
+    value.as_str().and_then(|text| text.strip_prefix("class ")).is_some_and(|name| expected == name)
 }
 
 /// The values as Kafka prints them, and those that it worked out.

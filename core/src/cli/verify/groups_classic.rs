@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::fields::Fields;
@@ -23,6 +24,8 @@ struct Desk {
     names: Vec<String>,
     /// Ids that were drawn.
     drawn: u32,
+    /// See [`picked_leaders`].
+    picked_leaders: Vec<Request>,
     committed: Option<i64>,
     /// Who sent each request, and as what.
     asked: BTreeMap<Request, (String, String)>,
@@ -40,6 +43,7 @@ pub(super) fn check(line: &str) -> Checks {
         group: None,
         names: Vec::new(),
         drawn: 0,
+        picked_leaders: picked_leaders(line),
         committed: None,
         asked: BTreeMap::new(),
         old: Vec::new(),
@@ -61,6 +65,26 @@ pub(super) fn check(line: &str) -> Checks {
     }
     row.finish(&mut checks);
     checks
+}
+
+/// The join requests that created the members that Kafka later picked as leaders by chance (`leader_pick`).
+///
+/// Kafka replaces a leader in the hash order of random member ids, and the lab takes the lowest id. So these members
+/// get the lowest ids, and the lab's coordinator still decides when to pick a leader and who is eligible.
+fn picked_leaders(line: &str) -> Vec<Request> {
+    let row: Value = serde_json::from_str(line).unwrap_or_default();
+    let (mut created_by, mut leaders) = (BTreeMap::new(), Vec::new());
+    for (number, step) in (0..).zip(row["steps"].as_array().into_iter().flatten()) {
+        let released = step["released"].as_array().into_iter().flatten();
+        let released = released.filter_map(|late| Some((Request::deserialize(&late["step"]).ok()?, &late["answer"])));
+        for (request, answer) in released.chain([(number, &step["answer"])]) {
+            if let Some(member) = answer["member"].as_str() {
+                created_by.entry(member).or_insert(request);
+            }
+            leaders.extend(answer["leader"].as_str().filter(|_| step["leader_pick"].is_array()));
+        }
+    }
+    leaders.into_iter().filter_map(|leader| created_by.get(leader).copied()).collect()
 }
 
 impl Desk {
@@ -155,7 +179,8 @@ impl Desk {
             self.group = Some(ClassicGroup::new(self.settings, at));
         }
         self.drawn += 1;
-        let id = format!("{:04}", self.drawn);
+        let rank = self.picked_leaders.iter().take_while(|request| **request != number).count();
+        let id = format!("{rank:04}-{:04}", self.drawn);
         let Some(group) = &mut self.group else { return Some(error(Err(GroupError::UnknownMemberId))) };
         group.join(number, &join, &id);
         None

@@ -27,7 +27,19 @@ pub fn finding_words(finding: &Finding, names: &[String], recovery: Recovery) ->
         _ if finding.wrong.is_cut() => then_cut(&finding.wrong, recovery),
         _ => then(&finding.wrong, recovery),
     };
-    (what(finding), then)
+    (what(finding), then + &effect_on_cleaner(&finding.wrong, recovery))
+}
+
+/// A sentence to append, for damage in a closed segment (Kafka: `LogCleaner.CleanerThread.tryCleanFilthiestLog`). It is
+/// conditional because a partition's files don't include its `cleanup.policy`.
+fn effect_on_cleaner(wrong: &Wrong, recovery: Recovery) -> String {
+    let is_closed = matches!(recovery, Recovery::Closed | Recovery::Unflushed { .. } | Recovery::Flushed { .. });
+    let condition = match wrong {
+        Wrong::Crc { .. } if is_closed => " and the records can no longer be parsed",
+        _ if is_closed && wrong.stops_cleaner() => "",
+        _ => return String::new(),
+    };
+    format!(" If the topic is compacted{condition}, the log cleaner gives up on the partition, so it keeps growing.")
 }
 
 /// Of a place where recovery truncates the log.

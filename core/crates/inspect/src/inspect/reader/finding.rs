@@ -378,6 +378,15 @@ impl Wrong {
         }
     }
 
+    /// Whether the log cleaner fails here. It parses lengths and records, but doesn't check CRCs.
+    pub(crate) fn stops_cleaner(&self) -> bool {
+        match self {
+            Wrong::Records(_) | Wrong::RecordCount { .. } | Wrong::Compressed(_) | Wrong::UnknownCodec { .. } => true,
+            Wrong::Crc { .. } => false,
+            _ => self.is_cut(),
+        }
+    }
+
     /// How bad it is in a segment that a broker treats so.
     #[must_use]
     pub fn harm(&self, recovery: Recovery) -> Harm {

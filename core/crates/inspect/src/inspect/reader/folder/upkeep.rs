@@ -3,7 +3,6 @@
 
 use super::reading::{About, Folder};
 use crate::ids::Offset;
-use crate::inspect::reader::finding::Wrong;
 use crate::inspect::{CleanerStop, Compaction};
 
 impl Folder {
@@ -38,7 +37,7 @@ impl Folder {
         let active = self.base(self.segments.len().saturating_sub(1)).unwrap_or_default();
         let open = self.history.open().min_by_key(|(_, first)| *first);
         let broken =
-            self.found.iter().filter(|found| stops(&found.finding.wrong)).find_map(|found| match found.about {
+            self.found.iter().filter(|found| found.finding.wrong.stops_cleaner()).find_map(|found| match found.about {
                 About::Segment(segment) if segment + 1 < self.segments.len() => {
                     let offset = found.finding.offset.or_else(|| self.base(segment));
                     Some((self.file_name(found.file).to_owned(), found.finding.position, offset?))
@@ -54,14 +53,4 @@ impl Folder {
             _ => (CleanerStop::ActiveSegment { base: active }, active),
         }
     }
-}
-
-/// What the cleaner can't read: it goes by lengths and records, and looks at no CRC.
-fn stops(wrong: &Wrong) -> bool {
-    let is_crc = matches!(wrong, Wrong::Crc { .. });
-    let is_record = matches!(
-        wrong,
-        Wrong::Records(_) | Wrong::RecordCount { .. } | Wrong::Compressed(_) | Wrong::UnknownCodec { .. }
-    );
-    is_record || wrong.is_cut() && !is_crc
 }
