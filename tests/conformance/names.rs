@@ -162,3 +162,25 @@ fn no_page_says_again_what_kafka_refutes() {
         assert!(!text.contains(sentence), "difference {number}, {page}: {sentence} ({source})");
     }
 }
+
+/// Advice that is wrong or unsafe without its caveat: the page, the caveat, and its source.
+const CAVEATS: &[(&str, &str, &str)] = &[
+    ("01a/practice.md", "`enable.auto.offset.store=false`", "librdkafka's CONFIGURATION.md"),
+    ("02a/prose.md", "In Java, committing automatically is safe", "ConsumerCoordinator.poll"),
+    ("03/practice.md", "`auto.offset.reset=earliest`", "ConsumerConfig"),
+    ("04a/prose.md", "can't connect to broker 1", "Sender.sendProducerData"),
+    ("04a/prose.md", "A new producer may have to wait", "RPCProducerIdManager"),
+    ("05a/practice.md", "`uncleanable-partitions-count`", "LogCleanerManager"),
+    ("07/practice.md", "`RebalanceInProgressException`", "ConsumerCoordinator.sendOffsetCommitRequest"),
+    ("07/practice.md", "remove `session.timeout.ms`", "ConsumerConfig"),
+    ("08/practice.md", "level 0 (Kafka before 4.0)", "TransactionVersion"),
+    ("08/practice.md", "upgrade --release-version", "FeatureCommand"),
+];
+
+#[test]
+fn advice_keeps_its_caveats() {
+    for (page, caveat, source) in CAVEATS {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content").join(page);
+        assert!(std::fs::read_to_string(path).expect("a page").contains(caveat), "{page}: {caveat} ({source})");
+    }
+}

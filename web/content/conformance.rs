@@ -25,8 +25,9 @@ pub(super) const SECONDS_IN_LAB: &str = " in the lab";
 pub(super) const CLOCKS: &str = "Brokers send a heartbeat every two seconds, so the time to elect a leader can \
     vary by two seconds. Times less than three seconds apart count as the same. If a new controller has to be \
     elected first, the tolerance is nine seconds.";
-pub(super) const DIFFERENT: &str = "Known differences";
-pub(super) const NO_DIFFERENCE: &str = "There are none.";
+pub(super) const DIFFERENT: &str = "Differences in these scenarios";
+pub(super) const NO_DIFFERENCE: &str = "None were found in the scenarios above. The lab does differ from Kafka in \
+    other situations, mostly when clients run into failures. They are listed in the repository, in docs/limits.md.";
 
 pub(super) const AGAIN: &str = "To repeat this:";
 
