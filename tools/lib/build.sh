@@ -80,8 +80,8 @@ cargo_native() {
   local package=$1 chosen
   shift
   chosen=(--package "$package")
-  [[ -z ${as_tested:-} ]] || chosen=(--workspace --example interop --bin kafka-lab-site)
-  cargo build --quiet --locked --profile test "${chosen[@]}" "$@"
+  [[ -z ${as_tested:-} ]] || chosen=(--profile test --workspace --example interop --bin kafka-lab-site)
+  cargo build --quiet --locked "${chosen[@]}" "$@"
 }
 
 # cargo_wasm PROFILE WHAT… — compiles for the browser, to the same bytes wherever the clone and cargo's folders lie:

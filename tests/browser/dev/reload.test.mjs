@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { startDevServer } from "../../../tools/dev/server.mjs";
-import { ROOT, TARGET, launch, openPage } from "../harness.mjs";
+import { ROOT, SITE, launch, openPage } from "../harness.mjs";
 
 const root = mkdtempSync(join(tmpdir(), "kafka-lab-"));
 let browser, server, page;
@@ -15,8 +15,8 @@ before(async () => {
   for (const name of ["web", "index.html"]) cpSync(join(ROOT, name), join(root, name), { recursive: true });
   for (const name of ["core", "tests"]) symlinkSync(join(ROOT, name), join(root, name));
   const site = join(root, "site");
-  for (const suffix of ["", "-cache"]) cpSync(process.env.LAB_SITE + suffix, site + suffix, { recursive: true });
-  [browser, server] = await Promise.all([launch(), startDevServer({ root, target: TARGET, site }, 0)]);
+  for (const suffix of ["", "-cache"]) cpSync(SITE + suffix, site + suffix, { recursive: true });
+  [browser, server] = await Promise.all([launch(), startDevServer({ root, target: process.env.LAB_TARGET, site }, 0)]);
   page = await openPage(browser, `${server.address}#/tracer`);
 });
 

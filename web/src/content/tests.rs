@@ -96,7 +96,7 @@ fn every_beat_that_is_jumped_to_is_the_beat_that_was_played_to() {
             let (before, _) = scene.script.split_once(&mark).expect("the content compiler compared the marks");
             let played_to = run_of(&scene.slug, &format!("{before}{mark}"));
             let jumped_to = run.world_at(run.moment_of_mark(&beat.id).expect("marked"));
-            assert_eq!(jumped_to.hash(), played_to.end().hash(), "{}: {}", scene.slug, beat.id);
+            assert!(jumped_to == *played_to.end(), "{}: {}", scene.slug, beat.id);
         }
     }
 }

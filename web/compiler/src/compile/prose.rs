@@ -225,7 +225,7 @@ fn special(address: String, text: String) -> Result<Vec<Inline>, String> {
     if let Some(subject) = address.strip_prefix('=') {
         return Ok(vec![Inline::Value(subject.replacen('.', " ", 1))]);
     }
-    let named = |path| Setting::named(path).ok_or_else(|| format!("core/src/settings has no `{path}`"));
+    let named = |path| Setting::named(path).ok_or_else(|| format!("there is no setting `{path}`"));
     if let Some(path) = address.strip_prefix("setting:") {
         let setting = named(path)?;
         let value = Inline::Code(format!("{}={}", setting.name, setting.default));

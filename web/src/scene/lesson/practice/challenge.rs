@@ -197,7 +197,7 @@ struct Ways {
 impl Ways {
     fn of(scene: SceneId, challenge: &ChallengeText) -> Self {
         let ways = Ways { scene, progress: Progress::use_context(), shown: RwSignal::new(0) };
-        let first = challenge.ways.iter().position(|way| !ways.is_found(&challenge.id, &way.id));
+        let first = untrack(|| challenge.ways.iter().position(|way| !ways.is_found(&challenge.id, &way.id)));
         ways.shown.set(first.unwrap_or(0));
         ways
     }
