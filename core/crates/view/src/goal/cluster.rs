@@ -4,14 +4,15 @@ use super::{Fate, Sight};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{
-    BrokerId, BrokerSet, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, ProducerIndex, RecordId, Tick,
+    BrokerId, BrokerSet, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId,
+    Tick,
 };
 use crate::rules::acknowledge::{Admission, may_append};
 use crate::rules::fences::Fences;
 use crate::rules::offset_for_leader_epoch::{LeaderAnswer, offset_for_leader_epoch};
 use crate::rules::quorum_election::majority;
 use crate::world::{Body, Broker, Premise, Process, StoredBatch, World};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The committed ISR as the leader has it; without a leader, as the controllers have it.
@@ -43,12 +44,12 @@ pub(super) fn fewest_copies(sight: &Sight) -> Option<usize> {
     let told = sight.happened().iter().enumerate().filter_map(|(moment, event)| match &event.kind {
         EventKind::Acknowledged { producer, base, .. } => {
             let settings = sight.world.producers.get(producer)?.settings;
-            (settings.acks == Acks::All).then_some((moment, *base))
+            (settings.acks == Acks::All).then_some((moment, event.partition.unwrap_or(PartitionId::FIRST), *base))
         }
         _ => None,
     });
-    told.map(|(moment, base)| {
-        let world = sight.run.world_at(moment);
+    told.map(|(moment, partition, base)| {
+        let world = sight.run.world_at(moment).showing(partition);
         let batch_at = |broker: &Broker| broker.log.batches_from(base).next().cloned();
         let written = world.leader().and_then(|(leader, _)| batch_at(leader));
         world.brokers.values().filter(|broker| written.is_some() && batch_at(broker) == written).count()
@@ -61,7 +62,7 @@ pub(super) fn held_unread(world: &World) -> Option<usize> {
     let (leader, _) = world.leader()?;
     let everywhere = |batch: &&Arc<StoredBatch>| {
         let there = |broker: &Broker| broker.log.batches_from(batch.base_offset()).next() == Some(batch);
-        world.brokers.values().all(there)
+        world.brokers.values().filter(|broker| leader.image.partition.replicas.contains(&broker.id)).all(there)
     };
     let unread = leader.log.batches_from(leader.high_watermark);
     Some(unread.filter(everywhere).map(|batch| batch.names.len()).sum())
@@ -69,23 +70,27 @@ pub(super) fn held_unread(world: &World) -> Option<usize> {
 
 /// The longest time that a leader's mark stood still with records above it.
 pub(super) fn mark_stood_ms(sight: &Sight) -> i64 {
-    let mut stands_since: Option<Tick> = None;
+    let mut partitions: BTreeMap<PartitionId, (Option<Tick>, Offset)> = BTreeMap::new();
     let mut longest = 0;
-    let mut log_end = Offset::ZERO;
     for event in sight.happened() {
+        let partition = event.partition.unwrap_or(PartitionId::FIRST);
+        if partition.topic.is_internal() {
+            continue;
+        }
+        let (stands_since, log_end) = partitions.entry(partition).or_default();
         match &event.kind {
             EventKind::BatchAppended { batch, .. } => {
-                log_end = batch.next_offset();
+                *log_end = batch.next_offset();
                 stands_since.get_or_insert(event.tick);
             }
             EventKind::HighWatermarkAdvanced { to, .. } => {
                 longest = longest.max(stands_since.map_or(0, |since| event.tick.0 - since.0));
-                stands_since = (*to < log_end).then_some(event.tick);
+                *stands_since = (*to < *log_end).then_some(event.tick);
             }
             _ => {}
         }
     }
-    longest.max(stands_since.map_or(0, |since| sight.world.tick.0 - since.0))
+    partitions.into_values().filter_map(|(since, _)| Some(sight.world.tick.0 - since?.0)).fold(longest, i64::max)
 }
 
 /// The broker processes that ended, by themselves or not.

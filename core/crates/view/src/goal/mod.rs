@@ -11,6 +11,8 @@ mod quantity;
 #[doc(hidden)]
 pub mod reference;
 mod tables;
+#[cfg(test)]
+mod tests;
 pub(crate) mod transactions;
 mod work;
 

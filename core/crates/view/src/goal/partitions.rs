@@ -6,6 +6,26 @@ use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::world::World;
+use std::iter::Sum;
+
+/// The partitions that goals count. Internal topics hold the coordinators' bookkeeping, so they are left out.
+pub(super) fn all(world: &World) -> impl Iterator<Item = World> {
+    world.partitions_of_users().into_iter().map(|partition| world.showing(partition))
+}
+
+/// Sums a value over all partitions. The total is unknown if any partition's value is.
+pub(super) fn sum<T: Sum>(world: &World, value: impl Fn(&World) -> Option<T>) -> Option<T> {
+    all(world).map(|partition| value(&partition)).sum()
+}
+
+pub(super) fn acknowledged(world: &World) -> usize {
+    all(world).map(|partition| partition.ledger.acknowledged.size()).sum()
+}
+
+/// The sum of the offsets that the consumer's group has committed, or `None` if there are none.
+pub(super) fn committed(world: &World, consumer: ConsumerIndex) -> Option<i64> {
+    all(world).filter_map(|partition| Some(partition.committed(consumer)?.0)).reduce(i64::saturating_add)
+}
 
 /// The partition that got a producer's last record, by number; none before the first.
 pub(super) fn of_last_record(sight: &Sight, of: ProducerIndex) -> Option<u16> {
@@ -28,11 +48,14 @@ pub(super) fn directed(sight: &Sight) -> usize {
 
 /// The partition that librdkafka would have chosen by default for the key of a producer's last record.
 pub(super) fn by_librdkafka(sight: &Sight, of: ProducerIndex) -> Option<u32> {
-    let key = sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordAccumulated { producer, record } if *producer == of => Some(record.key.clone()),
+    let (key, topic) = sight.happened().iter().rev().find_map(|event| match &event.kind {
+        EventKind::RecordAccumulated { producer, record } if *producer == of => {
+            Some((record.key.as_ref(), event.partition.unwrap_or(PartitionId::FIRST).topic))
+        }
         _ => None,
-    })??;
-    librdkafka_partition(key.as_bytes(), u32::try_from(sight.world.partitions_of_users().len()).ok()?)
+    })?;
+    let count = sight.world.partitions().iter().filter(|partition| partition.topic == topic).count();
+    librdkafka_partition(key?.as_bytes(), u32::try_from(count).ok()?)
 }
 
 /// How many records all partitions hold.

@@ -17,6 +17,7 @@ pub enum Quantity {
     /// How many records a log holds, from its start on.
     Records(BrokerId),
     Position(ConsumerIndex),
+    /// The sum of its committed offsets in all partitions.
     Committed(ConsumerIndex),
     /// How many records polls have returned to it so far; a record that is read again counts again.
     Read(ConsumerIndex),
@@ -42,8 +43,8 @@ pub enum Quantity {
     Parted(ConsumerIndex, ConsumerIndex),
     /// How many records producers have been told are stored.
     Acknowledged,
-    /// Of those, how many the leader does not hold where they were acknowledged, whatever acks was. None while there
-    /// is no leader that all agree on.
+    /// Of those, how many the leader does not hold where they were acknowledged, whatever acks was. None while any
+    /// partition has no leader that all agree on.
     Lost,
     /// The same of the records that were acknowledged under acks=all alone.
     LostUnderAll,
@@ -152,7 +153,7 @@ impl Quantity {
             Quantity::LogEnd(id) => broker(id).map(|broker| offset(broker.log.log_end())),
             Quantity::Records(id) => broker(id).map(records),
             Quantity::Position(id) => partitions::position(world, *id).map(offset),
-            Quantity::Committed(id) => world.committed(*id).map(offset),
+            Quantity::Committed(id) => partitions::committed(world, *id),
             Quantity::Read(id) => reader(id).map(read),
             Quantity::Got(id) => work::got(sight, *id).map(offset),
             Quantity::Repeated(id) => Some(counted(work::repeated(sight, *id))),
@@ -164,14 +165,14 @@ impl Quantity {
             Quantity::Miscounted(id) => tables::miscounted(sight, *id),
             Quantity::DifferingRows(left, right) => Some(tables::differing_rows(table(left)?, table(right)?)),
             Quantity::Parted(left, right) => tables::parted(sight, *left, *right).map(offset),
-            Quantity::Acknowledged => Some(counted(world.ledger.acknowledged.size())),
-            Quantity::Lost => world.lost_records().map(counted),
-            Quantity::LostUnderAll => world.lost_under_all().map(counted),
+            Quantity::Acknowledged => Some(counted(partitions::acknowledged(world))),
+            Quantity::Lost => partitions::sum(world, World::lost_records).map(counted),
+            Quantity::LostUnderAll => partitions::sum(world, World::lost_under_all).map(counted),
             Quantity::Failed => Some(counted(cluster::failed(sight))),
             Quantity::Fate(id) => cluster::fate(sight, *id).map(Fate::number),
             Quantity::FewestCopies => cluster::fewest_copies(sight).map(counted),
-            Quantity::HeldUnread => cluster::held_unread(world).map(counted),
-            Quantity::Waiting(id) => world.producers.get(id).map(|producer| counted(producer.asked.len())),
+            Quantity::HeldUnread => partitions::sum(world, cluster::held_unread).map(counted),
+            Quantity::Waiting(id) => world.producers.get(id).map(|_| counted(world.in_flight(*id).values().sum())),
             Quantity::InSync => cluster::in_sync(world).map(cluster::as_number),
             Quantity::IsInSync(id) => cluster::in_sync(world).map(|isr| i64::from(isr.contains(*id))),
             Quantity::Isr => cluster::in_sync(world).map(|isr| counted(isr.len())),
@@ -184,7 +185,7 @@ impl Quantity {
             Quantity::Crashes => Some(counted(cluster::crashes(sight))),
             Quantity::Killed => Some(counted(cluster::killed(sight))),
             Quantity::Down => Some(counted(cluster::down(world))),
-            Quantity::TakesWrites => Some(i64::from(cluster::takes_writes(world))),
+            Quantity::TakesWrites => Some(i64::from(partitions::all(world).all(|it| cluster::takes_writes(&it)))),
             Quantity::KnobsTurned => cluster::knobs_turned(sight).map(counted),
             Quantity::WrongRules => Some(counted(cluster::wrong_rules(world))),
             Quantity::EpochEnd(id, epoch) => cluster::epoch_end(world, *id, *epoch).map(offset),
@@ -207,7 +208,7 @@ impl Quantity {
             Quantity::VisibleOf(id, key) => Some(counted(transactions::how_many_visible_of(world, *id, key))),
             Quantity::ReadAborted(id) => Some(counted(transactions::read_aborted(sight, *id))),
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
-            Quantity::Undecided => transactions::undecided(world),
+            Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
         }
     }

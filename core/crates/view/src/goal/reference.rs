@@ -113,9 +113,6 @@ quantities! {
         "isr", None(|| Quantity::Isr), "The size of the ISR.";
         "in-sync", None(|| Quantity::InSync), "The ISR as a bit set, with bit n for broker n: brokers 1 and 2 make 6.";
         "in-sync", Broker(Quantity::IsInSync), "1 if the broker is in the ISR, otherwise 0.";
-        "takes-writes", None(|| Quantity::TakesWrites), "1 if an `acks=all` write would be accepted now, otherwise 0.";
-        "held-unread", None(|| Quantity::HeldUnread),
-            "Records that every broker has but the high watermark hasn't passed.";
         "last-epoch", Broker(Quantity::LastEpoch), "The latest leader epoch that the replica's log knows.";
         "epoch-end", BrokerEpoch(Quantity::EpochEnd), "The offset where the epoch ends, according to the broker.";
         "agree-to", TwoBrokers(Quantity::AgreeTo), "The offset where two logs diverge, or where the shorter one ends.";
@@ -133,11 +130,11 @@ quantities! {
             "How many of `commit-rule`, `truncation-rule` and `storage` have ever differed from Kafka's, plus 1 while \
              `fencing` does.";
         "mark-stood", None(|| Quantity::MarkStood),
-            "The longest time, in ms, that the high watermark was stuck behind the log end. For runs with one \
-             partition.";
+            "The longest time, in ms, that any partition's high watermark was stuck behind its log end.";
     }
     "Partitions" {
-        "partitions", None(|| Quantity::Partitions), "Partitions in all topics except the internal ones.";
+        "partitions", None(|| Quantity::Partitions),
+            "Partitions in all topics except the internal ones, which every total over partitions leaves out.";
         "stored", None(|| Quantity::Stored),
             "Records that the leaders of those partitions have, including transaction markers.";
         "batches", None(|| Quantity::Batches), "Batches that the leaders of those partitions have.";
@@ -146,25 +143,32 @@ quantities! {
         "homes", Key(Quantity::Homes), "Partitions that contain the key.";
     }
     "Writes" {
-        "acknowledged", None(|| Quantity::Acknowledged), "Acknowledged records in `t1-0`.";
-        "lost", None(|| Quantity::Lost), "Acknowledged records that the leader of `t1-0` doesn't have at their offset.";
+        "acknowledged", None(|| Quantity::Acknowledged), "Acknowledged records in all partitions.";
+        "lost", None(|| Quantity::Lost),
+            "Acknowledged records that their leader doesn't have at their offset. No value while any partition lacks \
+             a running leader.";
         "lost-under-all", None(|| Quantity::LostUnderAll), "The same, counting only `acks=all`.";
         "fewest-copies", None(|| Quantity::FewestCopies),
-            "The fewest replicas that had an `acks=all` record when it was acknowledged. For runs with one partition.";
+            "The fewest replicas that had an `acks=all` record when it was acknowledged.";
+        "takes-writes", None(|| Quantity::TakesWrites),
+            "1 if every partition would accept an `acks=all` write now, otherwise 0.";
+        "held-unread", None(|| Quantity::HeldUnread),
+            "Records that every replica has but the high watermark hasn't passed, in all partitions.";
         "failed", None(|| Quantity::Failed), "Records whose send failed.";
         "vanished", None(|| Quantity::Vanished),
             "Records that no longer exist anywhere, although their send didn't fail.";
         "fate", Producer(Quantity::Fate), "The state of its last record: 0 pending, 1 acknowledged, 2 failed.";
-        "waiting", Producer(Quantity::Waiting), "Its unanswered produce requests for `t1-0`.";
+        "waiting", Producer(Quantity::Waiting), "Its unanswered produce requests, to all brokers.";
         "requests", Producer(Quantity::Requests), "Produce requests that it has sent.";
         "partition", Producer(Quantity::Partition), "The partition number of its last record.";
         "by-librdkafka", Producer(Quantity::ByLibrdkafka),
-            "The partition that librdkafka would choose for that record's key. For runs with one topic.";
+            "The partition that librdkafka would choose for that record's key.";
         "directed", None(|| Quantity::Directed), "`send` commands that named a partition.";
     }
     "Reads" {
         "position", Consumer(Quantity::Position), "Its position in the first partition that it reads.";
-        "committed", Consumer(Quantity::Committed), "Its committed offset in `t1-0`, or its group's.";
+        "committed", Consumer(Quantity::Committed),
+            "Its committed offset, or its group's, summed over all partitions.";
         "lag", Consumer(Quantity::Lag),
             "The distance from its position to the high watermark, summed over its partitions.";
         "read", Consumer(Quantity::Read), "Records that its polls have returned, including repeats.";
@@ -177,9 +181,9 @@ quantities! {
         "row", ConsumerKey(Quantity::Row), "The key's value in the consumer's table.";
         "rows", Consumer(Quantity::Rows), "Rows in its table.";
         "wrong-rows", Consumer(Quantity::WrongRows),
-            "Rows that differ from what a bug-free program makes of all acknowledged records in `t1-0`.";
+            "Rows that differ from what a bug-free program makes of all acknowledged records in its partitions.";
         "miscounted", Consumer(Quantity::Miscounted),
-            "Rows that differ from what its program makes of reading `t1-0` once, up to its position.";
+            "Rows that differ from what its program makes of reading each of its partitions once, up to its position.";
         "differing-rows", TwoConsumers(Quantity::DifferingRows), "Rows that differ between two tables.";
         "parted", TwoConsumers(Quantity::Parted),
             "The first position in `t1-0` at which the two programs' tables differ.";
@@ -215,7 +219,7 @@ quantities! {
         "duplicates", None(|| Quantity::Duplicates),
             "Visible records with the same key and value as an earlier one in their partition.";
         "undecided", None(|| Quantity::Undecided),
-            "The distance from the last stable offset to the high watermark in `t1-0`.";
+            "The distance from the last stable offset to the high watermark, summed over all partitions.";
         "read-aborted", Consumer(Quantity::ReadAborted),
             "Records that it has read whose transaction was aborted, before or since.";
     }

@@ -4,8 +4,9 @@ use super::Sight;
 use crate::bytes::Record;
 use crate::event::EventKind;
 use crate::format::readable;
-use crate::ids::{ConsumerIndex, Offset};
+use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::rules::fold::{Fold, Program, fold};
+use crate::world::World;
 use litemap::LiteMap;
 
 pub(super) type Table = LiteMap<String, i64>;
@@ -33,17 +34,26 @@ pub(super) fn differing_rows(left: &Table, right: &Table) -> i64 {
     i64::try_from(only_right + others).unwrap_or(i64::MAX)
 }
 
+/// The partitions assigned to a consumer. Without any, there is nothing to compare its table with.
+fn assigned(sight: &Sight, consumer: ConsumerIndex) -> Option<LiteMap<PartitionId, World>> {
+    let ids = sight.world.places(consumer).map(|(id, _)| id);
+    let partitions: LiteMap<_, _> = ids.map(|id| (id, sight.world.showing(id))).collect();
+    (!partitions.is_empty()).then_some(partitions)
+}
+
 /// Rows of the consumer's table that are not what its program, without its bug, makes of every record that was ever
 /// acknowledged, deleted ones too. None if it runs no program.
 pub(super) fn wrong_rows(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> {
     let consumer = sight.world.consumers.get(&consumer)?;
     let program = consumer.settings.program?.without_bug();
-    let leader = sight.world.leader()?.0.id;
+    let partitions = assigned(sight, consumer.id)?;
     let mut truth = Table::new();
     for event in sight.happened() {
         let EventKind::BatchAppended { broker, batch } = &event.kind else { continue };
+        let Some(partition) = partitions.get(&event.partition.unwrap_or(PartitionId::FIRST)) else { continue };
+        let leader = partition.leader()?.0.id;
         for (record, name) in batch.batch.records.iter().zip(&batch.names) {
-            if *broker == leader && sight.world.ledger.acknowledged.contains_key(name) {
+            if *broker == leader && partition.ledger.acknowledged.contains_key(name) {
                 fold_record(program, &mut truth, record);
             }
         }
@@ -56,11 +66,13 @@ pub(super) fn wrong_rows(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> 
 pub(super) fn miscounted(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> {
     let consumer = sight.world.consumers.get(&consumer)?;
     let program = consumer.settings.program?;
-    let log = &sight.world.leader()?.0.log;
     let mut once = Table::new();
-    let records = log.batches().flat_map(|batch| &batch.batch.records);
-    let read = records.into_iter().filter(|record| (log.log_start..consumer.position).contains(&record.offset));
-    read.for_each(|record| _ = fold_record(program, &mut once, record));
+    for partition in assigned(sight, consumer.id)?.values() {
+        let (log, position) = (&partition.leader()?.0.log, partition.consumers.get(&consumer.id)?.position);
+        let records = log.batches().flat_map(|batch| &batch.batch.records);
+        let read = records.into_iter().filter(|record| (log.log_start..position).contains(&record.offset));
+        read.for_each(|record| _ = fold_record(program, &mut once, record));
+    }
     Some(differing_rows(&consumer.table, &once))
 }
 
