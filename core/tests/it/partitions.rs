@@ -296,3 +296,20 @@ fn five_requests_may_be_in_flight() {
     let one = play(&format!("{}{}", begin("max.in.flight.requests.per.connection=1"), sends(3, "")));
     assert_eq!(sent(one.end()), 1);
 }
+
+#[test]
+fn a_snapshot_shares_the_partitions_that_have_not_changed() {
+    let second = PartitionId { index: 1, ..PartitionId::FIRST };
+    let run = play("cluster brokers=1 partitions=2\nproducer p1\nmark before\nsend p1 partition=1 value=x\nwait 100");
+    let moment = run.moment_of_mark("before").expect("marked");
+    let before = run.world_at(moment);
+    let mut after = before.clone();
+    run.events()[moment..].iter().for_each(|event| after.apply_event(event));
+
+    assert!(std::ptr::eq(before.partition(PartitionId::FIRST).state, after.partition(PartitionId::FIRST).state));
+    let log_end = |world: &World| world.partition(second).leader().map(|(leader, _)| leader.log.log_end().0);
+    assert_eq!((log_end(&before), log_end(&after)), (Some(0), Some(1)));
+    assert_eq!(after.showing(second).ledger.acknowledged.size(), 1);
+    assert_eq!(after.showing(second).showing(PartitionId::FIRST), after);
+    assert!(after.partition(PartitionId { index: 2, ..second }).leader().is_none());
+}

@@ -203,7 +203,7 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
     match draws.below(27) {
         0 | 1 => Command::Crash { at, keep: None },
         2 => {
-            let end = world.brokers.get(&broker).map_or(0, |broker| broker.log.log_end().0);
+            let end = world.brokers.get(&broker).map_or(0, |broker| broker.replica.log.log_end().0);
             let keep = Offset(i64::try_from(draws.below(u64::try_from(end).unwrap_or(0) + 1)).unwrap_or(0));
             Command::Crash { at: Endpoint::Broker(broker), keep: Some(keep) }
         }

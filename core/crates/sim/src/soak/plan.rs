@@ -316,7 +316,7 @@ fn follower(draws: &mut Draws, world: &World) -> Option<BrokerId> {
 
 fn send(draws: &mut Draws, world: &World) -> Command {
     let producer = pick(draws, world.producers.keys()).copied().unwrap_or(ProducerIndex(1));
-    if world.producers.get(&producer).is_some_and(|at| at.open.len() > 1) {
+    if world.producers.get(&producer).is_some_and(|at| at.queue.open.len() > 1) {
         return Command::Flush { producer };
     }
     // A compacted topic takes no record without a key.

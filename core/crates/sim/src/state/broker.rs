@@ -17,7 +17,6 @@ use crate::rules::last_stable_offset::Unstable;
 use crate::rules::producer_state::ProducerState;
 use crate::rules::replica::Follower;
 use litemap::LiteMap;
-use std::ops::Deref;
 use std::sync::Arc;
 
 /// A process: whether it works, stands still, or is gone.
@@ -39,6 +38,7 @@ pub struct Broker {
     pub process: Process,
     /// `broker.rack`.
     pub rack: Option<Rack>,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub replica: Replica,
     /// How far its clock is ahead of the world's.
     pub clock_ahead_ms: i64,
@@ -59,14 +59,6 @@ pub struct AnsweredPart {
     pub request: MessageId,
     pub partition: PartitionId,
     pub answer: Result<Offset, ErrorCode>,
-}
-
-impl Deref for Broker {
-    type Target = Replica;
-
-    fn deref(&self) -> &Replica {
-        &self.replica
-    }
 }
 
 /// What a broker has of a partition: an empty log, where it has no replica.

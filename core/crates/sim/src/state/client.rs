@@ -13,7 +13,6 @@ use crate::ids::{
 };
 use crate::rules::producer_sequences::Sequences;
 use litemap::LiteMap;
-use std::ops::Deref;
 use std::sync::Arc;
 
 /// A producer, and its records for the partition that the world shows: `producer.open` are those.
@@ -22,6 +21,7 @@ pub struct Producer {
     pub id: ProducerIndex,
     /// Records given to `send()` so far.
     pub given: u32,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub queue: Queue,
     /// Of each topic with several partitions: where records without a key go now.
     pub sticky: LiteMap<TopicName, Sticky>,
@@ -35,14 +35,6 @@ pub struct Producer {
     pub had: ProducerIdAndEpoch,
     /// Its part in transactions; none without a `transactional.id`.
     pub transacting: Option<Arc<Transacting>>,
-}
-
-impl Deref for Producer {
-    type Target = Queue;
-
-    fn deref(&self) -> &Queue {
-        &self.queue
-    }
 }
 
 /// The partition that a producer sticks to for records without a key (KIP-794).
@@ -134,6 +126,7 @@ pub struct LeaderKnown {
 pub struct Consumer {
     pub id: ConsumerIndex,
     pub settings: ConsumerSettings,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub place: Place,
     /// What its program has folded so far; in memory, so a restart empties it.
     pub table: LiteMap<String, i64>,
@@ -181,14 +174,6 @@ pub enum NoOffset {
     NeverCommitted,
     /// `OffsetOutOfRangeException`.
     OutOfRange,
-}
-
-impl Deref for Consumer {
-    type Target = Place;
-
-    fn deref(&self) -> &Place {
-        &self.place
-    }
 }
 
 /// Where a consumer is in one partition.
@@ -267,4 +252,50 @@ pub struct Folded {
     pub key: String,
     /// False if the program left the table as it was.
     pub changed: bool,
+}
+
+/// A client's progress in refreshing its metadata: the part of [`LeaderKnown`] that all partitions share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct MetadataRefresh {
+    pub request: Asking,
+    pub next_broker: BrokerId,
+    pub failed_attempts: u32,
+    pub last_response: Tick,
+}
+
+impl MetadataRefresh {
+    pub(crate) const IDLE: Self = MetadataRefresh {
+        request: Asking::Idle,
+        next_broker: BrokerId(1),
+        failed_attempts: 0,
+        last_response: Tick::ZERO,
+    };
+}
+
+impl LeaderKnown {
+    /// Of a partition that the client hasn't heard of.
+    pub(crate) const UNKNOWN: Self = LeaderKnown {
+        leader: None,
+        epoch: LeaderEpoch(-1),
+        stale: false,
+        asks: Asking::Idle,
+        next: BrokerId(1),
+        in_vain: 0,
+        answered: Tick::ZERO,
+    };
+
+    pub(crate) fn refresh(&self) -> MetadataRefresh {
+        MetadataRefresh {
+            request: self.asks,
+            next_broker: self.next,
+            failed_attempts: self.in_vain,
+            last_response: self.answered,
+        }
+    }
+
+    pub(crate) fn with_refresh(self, refresh: MetadataRefresh) -> Self {
+        let MetadataRefresh { request: asks, next_broker: next, failed_attempts: in_vain, last_response: answered } =
+            refresh;
+        LeaderKnown { asks, next, in_vain, answered, ..self }
+    }
 }

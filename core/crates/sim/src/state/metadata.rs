@@ -3,6 +3,7 @@
 //! Controllers write it; each broker reads it at its own pace, so what two of them believe may differ for a while.
 //! Source: `MetadataImage`, `ReplicationControlManager`, `ClusterControlManager`.
 
+use super::partition::Known;
 use crate::command::{ClusterSettings, LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, TopicName};
 use crate::rules::election::{Elected, Registration};
@@ -58,7 +59,7 @@ pub struct Written {
 
 impl Written {
     /// Whether it changes what is known of this partition, or of the brokers.
-    fn concerns(&self, partition: PartitionId) -> bool {
+    pub(super) fn concerns(&self, partition: PartitionId) -> bool {
         match &*self.record {
             MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. } => self.partition == partition,
             MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => self.partition.topic == partition.topic,
@@ -98,9 +99,12 @@ pub struct Image {
     /// Records below this are replayed.
     pub end: Offset,
     pub brokers: LiteMap<BrokerId, RegisteredBroker>,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub partition: Registration,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub topic: TopicSettings,
     /// None: nobody has said anything of it, and the log stays as it is.
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub log: Option<LogSettings>,
 }
 
@@ -112,9 +116,39 @@ impl Image {
     }
 
     /// Replays the next record, which is not about another partition than this one.
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub fn replay(&mut self, record: &MetadataRecord) {
+        let mut known = self.known();
+        known.replay(record);
+        self.set_known(known);
+        self.replay_cluster(record);
+    }
+
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    pub(crate) fn known(&self) -> Known {
+        Known { partition: self.partition.clone(), topic: self.topic, log: self.log }
+    }
+
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    pub(crate) fn set_known(&mut self, known: Known) {
+        (self.partition, self.topic, self.log) = (known.partition, known.topic, known.log);
+    }
+
+    /// The brokers that a log registers, without any partition.
+    pub(crate) fn of_cluster<'a>(log: impl IntoIterator<Item = &'a Written>) -> Self {
+        let mut image = Image::empty();
+        log.into_iter().for_each(|written| image.replay_cluster(&written.record));
+        image
+    }
+
+    /// Replays what the next record says about brokers. [`Known::replay`] does the rest.
+    pub(crate) fn replay_cluster(&mut self, record: &MetadataRecord) {
         match record {
-            MetadataRecord::LeaderChange { .. } => {}
+            MetadataRecord::LeaderChange { .. }
+            | MetadataRecord::Partition(_)
+            | MetadataRecord::PartitionChange { .. }
+            | MetadataRecord::Config(_)
+            | MetadataRecord::LogConfig(_) => {}
             MetadataRecord::RegisterBroker { broker, start, epoch, rack } => {
                 let (epoch, start, rack, registered_at) = (*epoch, *start, *rack, self.end);
                 let (fenced, shutting_down) = (true, false);
@@ -127,17 +161,13 @@ impl Image {
                     registered.shutting_down = *shutting_down;
                 }
             }
-            MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
-                self.partition = partition.clone();
-            }
-            MetadataRecord::Config(topic) => self.topic = *topic,
-            MetadataRecord::LogConfig(log) => self.log = Some(*log),
         }
         self.end = self.end.plus(1);
     }
 
     /// What a log comes to, as a world has it that shows this partition.
     #[must_use]
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub fn of<'a>(log: impl IntoIterator<Item = &'a Written>, shown: PartitionId) -> Self {
         let mut image = Image::empty();
         for written in log {
@@ -152,6 +182,7 @@ impl Image {
 
     /// `min.insync.replicas`, but never more than there are replicas.
     #[must_use]
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub fn min_in_sync(&self) -> usize {
         self.partition.min_in_sync(self.topic.min_in_sync)
     }

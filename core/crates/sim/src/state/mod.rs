@@ -22,6 +22,7 @@ pub use asking::{Asked, Asking};
 pub(crate) use batch::record;
 pub use batch::{PendingSend, StoredBatch};
 pub use broker::{AnsweredPart, Broker, Disk, Duties, Following, Leading, Process, Replica, Role, Waiting, Wants};
+pub(crate) use client::MetadataRefresh;
 pub use client::{
     Again, Consumer, Folded, GroupMembership, LeaderKnown, NoOffset, Place, Producer, Queue, Sent, Sticky,
 };

@@ -1,15 +1,16 @@
-//! A partition that a world does not show just now.
+//! The state of one partition, across all brokers, controllers and clients.
 
 use super::broker::Replica;
 use super::client::{Place, Queue};
 use super::ledger::Ledger;
+use super::metadata::{MetadataRecord, Written};
 use crate::command::{LogSettings, TopicSettings};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, MessageId, Offset, ProducerIndex, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, MessageId, Offset, PartitionId, ProducerIndex, Tick};
 use crate::rules::election::Registration;
 use litemap::LiteMap;
 
-/// What everybody has of one partition. A world shows one at a time, and keeps the others like this.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+/// What everybody has of one partition.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PartitionState {
     pub replicas: LiteMap<BrokerId, Replica>,
     /// As each broker and each controller has it in its image.
@@ -28,6 +29,40 @@ pub struct Known {
     pub partition: Registration,
     pub topic: TopicSettings,
     pub log: Option<LogSettings>,
+}
+
+impl Known {
+    /// Before any record about the partition has been replayed.
+    pub(crate) fn nothing() -> Self {
+        Known { partition: Registration::unknown(), topic: TopicSettings::default(), log: None }
+    }
+
+    /// What a metadata log says about a partition.
+    pub(crate) fn of<'a>(log: impl IntoIterator<Item = &'a Written>, partition: PartitionId) -> Self {
+        let mut known = Known::nothing();
+        log.into_iter().filter(|written| written.concerns(partition)).for_each(|written| known.replay(&written.record));
+        known
+    }
+
+    /// Replays a record about this partition or its topic.
+    pub(crate) fn replay(&mut self, record: &MetadataRecord) {
+        match record {
+            MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
+                self.partition = partition.clone();
+            }
+            MetadataRecord::Config(topic) => self.topic = *topic,
+            MetadataRecord::LogConfig(log) => self.log = Some(*log),
+            MetadataRecord::LeaderChange { .. }
+            | MetadataRecord::RegisterBroker { .. }
+            | MetadataRecord::BrokerRegistrationChange { .. } => {}
+        }
+    }
+
+    /// `min.insync.replicas`, capped at the number of replicas.
+    #[must_use]
+    pub fn min_in_sync(&self) -> usize {
+        self.partition.min_in_sync(self.topic.min_in_sync)
+    }
 }
 
 impl PartitionState {

@@ -109,9 +109,7 @@ impl Run {
         let moment = moment.min(self.len());
         let nearest = moment / SNAPSHOT_EVERY;
         let mut world = self.recording.snapshots.get(nearest).unwrap_or(&self.end).clone();
-        for event in self.events().iter().take(moment).skip(nearest * SNAPSHOT_EVERY) {
-            world.apply_event(event);
-        }
+        world.apply_events(self.events().iter().take(moment).skip(nearest * SNAPSHOT_EVERY));
         world
     }
 
@@ -223,7 +221,7 @@ impl Walk {
         if self.at > moment || self.at < nearest_snapshot {
             self.world = self.run.world_at(moment);
         } else {
-            self.run.events()[self.at..moment].iter().for_each(|event| self.world.apply_event(event));
+            self.world.apply_events(&self.run.events()[self.at..moment]);
         }
         self.at = moment;
         &self.world

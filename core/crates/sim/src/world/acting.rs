@@ -1,6 +1,6 @@
 //! Commands carried out.
 
-use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World};
+use super::{Acting, Asking, Consumer, Message, PartitionView, Process, Producer, Recording, World};
 use crate::bytes::Record;
 use crate::command::{Command, ConsumerSettings, OffsetReset, ProducerSettings};
 use crate::event::{EventKind, Refusal};
@@ -11,15 +11,29 @@ use std::sync::Arc;
 
 impl World {
     /// Carries out a command. What happens is added to the recording and has changed the world.
+    #[cfg_attr(test, expect(deprecated, reason = "a command that names no partition means the shown one"))]
     pub fn perform(&mut self, command: &Command, recording: &mut Recording) {
-        let mut acting = Acting::new(self, recording);
-        acting.emit_then(EventKind::Commanded(command.clone()));
-        let asked = acting.trigger;
-        if let Err(refusal) = acting.carry_out(command) {
-            acting.trigger = asked;
-            acting.emit(EventKind::Refused(refusal));
-        }
-        acting.end_step();
+        self.act(self.shown(), recording, |acting| {
+            acting.emit_then(EventKind::Commanded(command.clone()));
+            let asked = acting.trigger;
+            if let Err(refusal) = acting.carry_out(command) {
+                acting.trigger = asked;
+                acting.emit(EventKind::Refused(refusal));
+            }
+            acting.end_step();
+        });
+    }
+
+    /// The way into the engine: runs a handler, then brings what is derived from the partitions up to date.
+    pub(super) fn act<T>(
+        &mut self,
+        partition: PartitionId,
+        recording: &mut Recording,
+        handler: impl FnOnce(&mut Acting<'_>) -> T,
+    ) -> T {
+        let result = handler(&mut Acting::new(self, partition, recording));
+        self.copy_shown();
+        result
     }
 
     pub(super) fn producer(&self, id: ProducerIndex) -> Result<&Producer, Refusal> {
@@ -96,7 +110,7 @@ impl Acting<'_> {
             Command::On { partition, command } => self.carry_out_on(*partition, command)?,
             Command::OnTopic { topic, command } => {
                 let first = PartitionId { topic: *topic, index: 0 };
-                if !self.world.partitions().contains(&first) {
+                if !self.world.partitions.contains_key(&first) {
                     return Err(Refusal::NoSuchTopic(*topic));
                 }
                 self.on(first, |acting| acting.carry_out(command))?;
@@ -144,7 +158,7 @@ impl Acting<'_> {
                 self.emit(EventKind::FencingSet(*fences));
             }
             Command::Disconnect { link } => {
-                self.world.requests_on(*link).into_iter().for_each(|request| self.connection_lost(request));
+                self.view().requests_on(*link).into_iter().for_each(|request| self.connection_lost(request));
             }
             Command::Cut { link, both_ways } => self.cut(*link, *both_ways),
             Command::Heal { link, both_ways } => self.heal(*link, *both_ways),
@@ -168,7 +182,7 @@ impl Acting<'_> {
             }
             Command::CheckIsr { broker } => {
                 self.world.running(Endpoint::Broker(*broker))?;
-                self.world.leading(*broker).ok_or(Refusal::DoesNotLead(*broker))?;
+                self.view().leading(*broker).ok_or(Refusal::DoesNotLead(*broker))?;
                 self.check_isr(*broker);
             }
             Command::Checkpoint { broker } => {
@@ -190,7 +204,7 @@ impl Acting<'_> {
         if self.world.controllers.is_empty() {
             return Err(Refusal::NoController);
         }
-        match self.world.brokers.get(&id).and_then(|broker| broker.asking(kind)) {
+        match self.world.brokers.get(&id).and_then(|broker| broker.duty(kind)) {
             Some(Asking::Asked(asked)) => Err(Refusal::AlreadyAsked(asked.request)),
             _ => Ok(()),
         }
@@ -223,7 +237,7 @@ impl Acting<'_> {
 
     /// A command that names a partition.
     fn carry_out_on(&mut self, partition: PartitionId, command: &Command) -> Result<(), Refusal> {
-        if !self.world.partitions().contains(&partition) {
+        if !self.world.partitions.contains_key(&partition) {
             return Err(Refusal::NoSuchPartition(partition));
         }
         self.on(partition, |acting| match command {
@@ -264,9 +278,9 @@ impl Acting<'_> {
         } else if settings.assigned {
             self.begin_to_read(id, settings);
         } else {
-            let topic = self.world.shown().topic;
+            let topic = self.partition.topic;
             self.on_each(|acting| {
-                if acting.world.shown().topic == topic {
+                if acting.partition.topic == topic {
                     acting.begin_to_read(id, settings);
                 }
             });
@@ -274,9 +288,9 @@ impl Acting<'_> {
         Ok(())
     }
 
-    /// In the partition that is shown.
+    /// In this partition.
     pub(super) fn begin_to_read(&mut self, id: ConsumerIndex, settings: ConsumerSettings) {
-        let position = self.world.reset_offset(settings.auto_offset_reset);
+        let position = self.view().reset_offset(settings.auto_offset_reset);
         let (consumer, begins) = (id, position.unwrap_or(Offset::ZERO));
         self.emit(EventKind::ConsumerAdded { consumer, settings, position: begins });
         if position.is_none() {
@@ -285,9 +299,9 @@ impl Acting<'_> {
     }
 
     /// Acts on each partition that a consumer reads.
-    fn on_assigned(&mut self, id: ConsumerIndex, mut act: impl FnMut(&mut Self)) {
+    fn on_assigned(&mut self, id: ConsumerIndex, mut act: impl FnMut(&mut Acting<'_>)) {
         self.on_each(|acting| {
-            if acting.world.consumers.get(&id).is_some_and(|consumer| consumer.assigned) {
+            if acting.view().place(id).is_some_and(|place| place.assigned) {
                 act(acting);
             }
         });
@@ -318,7 +332,8 @@ impl Acting<'_> {
     }
 
     fn commit_now(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
-        if let Some(asked) = self.world.consumer(id)?.commit {
+        self.world.consumer(id)?;
+        if let Some(asked) = self.view().place(id).and_then(|place| place.commit) {
             return Err(Refusal::AlreadyAsked(asked.request));
         }
         match self.world.refuses_to_commit(id) {
@@ -335,14 +350,14 @@ impl Acting<'_> {
     }
 
     fn seek_here(&mut self, id: ConsumerIndex, to: Offset) {
-        let from = self.world.consumers.get(&id).map_or(to, |consumer| consumer.position);
+        let from = self.view().place(id).map_or(to, |place| place.position);
         self.emit(EventKind::PositionSought { consumer: id, from, to });
     }
 
     fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
         self.world.consumer(id)?;
         self.on_assigned(id, |acting| {
-            let to = acting.world.log_start();
+            let to = acting.view().log_start();
             acting.emit(EventKind::ProgramDeployed { consumer: id, program, to });
         });
         Ok(())
@@ -351,11 +366,11 @@ impl Acting<'_> {
     fn restart(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         self.world.consumer(id)?;
         self.on_assigned(id, |acting| {
-            let from = acting.world.consumers.get(&id).map_or(Offset::ZERO, |consumer| consumer.position);
-            let begins = acting.world.restart_offset(id);
+            let from = acting.view().place(id).map_or(Offset::ZERO, |place| place.position);
+            let begins = acting.view().restart_offset(id);
             let to = begins.unwrap_or(Offset::ZERO);
             acting.emit(EventKind::ConsumerRestarted { consumer: id, from, to });
-            if acting.world.is_unstable(id, acting.world.shown()) {
+            if acting.world.is_unstable(id, acting.partition) {
                 acting.emit(EventKind::PartitionAssigned { consumer: id, position: to, unstable: true });
             } else if begins.is_none() {
                 acting.emit(EventKind::ConsumerStopped { consumer: id, why: NoOffset::NeverCommitted });
@@ -366,10 +381,10 @@ impl Acting<'_> {
 
     fn fetch_now(&mut self, id: BrokerId) -> Result<(), Refusal> {
         self.world.running(Endpoint::Broker(id))?;
-        if self.world.leading(id).is_some() {
+        if self.view().leading(id).is_some() {
             return Err(Refusal::LeaderDoesNotFetch(id));
         }
-        let (_, following) = self.world.following(id).ok_or(Refusal::HasNoLeader(id))?;
+        let (_, following) = self.view().following(id).ok_or(Refusal::HasNoLeader(id))?;
         if let Asking::Asked(asked) = following.fetch {
             return Err(Refusal::AlreadyAsked(asked.request));
         }
@@ -378,7 +393,7 @@ impl Acting<'_> {
     }
 }
 
-impl World {
+impl PartitionView<'_> {
     fn log_start(&self) -> Offset {
         self.leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start)
     }
@@ -392,7 +407,7 @@ impl World {
             OffsetReset::Latest => Some(latest()),
             OffsetReset::None => None,
             OffsetReset::ByDuration(ms) => {
-                let from_ms = self.tick.0.saturating_sub(i64::try_from(ms).unwrap_or(i64::MAX));
+                let from_ms = self.world.tick.0.saturating_sub(i64::try_from(ms).unwrap_or(i64::MAX));
                 let (leader, _) = self.leader()?;
                 let records = leader.log.batches().flat_map(|batch| &batch.batch.records);
                 let young = |record: &&Record| record.timestamp_ms >= from_ms && record.offset < leader.high_watermark;
@@ -403,7 +418,7 @@ impl World {
 
     pub(super) fn restart_offset(&self, id: ConsumerIndex) -> Option<Offset> {
         let committed = self.committed(id);
-        let reset = self.consumers.get(&id).map(|consumer| consumer.settings.auto_offset_reset);
+        let reset = self.world.consumers.get(&id).map(|consumer| consumer.settings.auto_offset_reset);
         committed.or_else(|| self.reset_offset(reset.unwrap_or(OffsetReset::Latest)))
     }
 }

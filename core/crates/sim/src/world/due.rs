@@ -1,8 +1,9 @@
 //! What happens next by itself, and time passing.
 
+use super::partition_view::ControllerView;
 use super::{
     Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants,
-    PRODUCER_ID_CHECK_MS, PartitionState, Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, TopicSettings, World,
+    PRODUCER_ID_CHECK_MS, PartitionState, PartitionView, Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, World,
 };
 use crate::command::{LogSettings, Polls, Schedule};
 use crate::event::{EventKind, Subject};
@@ -12,7 +13,6 @@ use crate::ids::{
     TransactionalId,
 };
 use crate::rules::broker_session::expiry_seen_at;
-use crate::rules::election::Registration;
 use crate::rules::offset_expiry::next_expiry_check;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::rules::unasked_election::next_election_check;
@@ -147,28 +147,26 @@ impl Soonest {
 }
 
 impl World {
-    /// The next thing that is due, when, and in which partition; never before now.
-    pub(super) fn next_due(&self) -> Option<(Tick, Due, PartitionId)> {
-        let mut soonest = Soonest { now: self.tick, partition: self.shown(), next: None };
+    /// The next thing that is due, when, and in which partition; never before now. What belongs to no
+    /// partition happens in `default`.
+    pub(super) fn next_due(&self, default: PartitionId) -> Option<(Tick, Due, PartitionId)> {
+        let mut soonest = Soonest { now: self.tick, partition: default, next: None };
         self.due_messages(&mut soonest);
         for producer in self.producers.values() {
-            due_at_queue(self, producer.id, &producer.queue, &mut soonest);
-            self.due_of_looking(&producer.leader, Endpoint::Producer(producer.id), &mut soonest);
+            self.due_of_looking(Endpoint::Producer(producer.id), &mut soonest);
             if let Some(transacting) = producer.transacting.as_ref() {
                 soonest.offer_time_out(transacting.asking.asked());
                 soonest.offer_if(self.transacting_due(producer.id), Due::Transacting(producer.id));
             }
         }
         for consumer in self.consumers.values() {
-            self.due_at_place(consumer, &consumer.place, &mut soonest);
-            self.due_of_looking(&consumer.leader, Endpoint::Consumer(consumer.id), &mut soonest);
+            self.due_of_looking(Endpoint::Consumer(consumer.id), &mut soonest);
             if let Some(membership) = consumer.membership.as_ref().filter(|_| self.runs_by_itself()) {
                 soonest.offer_if(self.member_due(consumer.id), Due::Member(consumer.id));
                 soonest.offer_time_out(membership.asked);
             }
         }
         for broker in self.brokers.values().filter(|broker| broker.process == Process::Up) {
-            self.due_at_replica(broker, &broker.replica, broker.image.log, &mut soonest);
             self.due_to_controller(broker, &mut soonest);
             if let Some((at, group)) = self.group_due(broker.id).filter(|_| self.runs_by_itself()) {
                 soonest.offer(at, Due::GroupTime { broker: broker.id, group });
@@ -187,84 +185,43 @@ impl World {
         {
             soonest.offer(at, Due::OffsetExpiry(coordinator));
         }
-        for (partition, other) in &self.others {
+        for (partition, state) in &self.partitions {
             soonest.partition = *partition;
-            self.due_aside(other, &mut soonest);
+            self.due_in_partition(state, &mut soonest);
         }
         soonest.next
     }
 
     /// Whether a producer has to wait before it sends more to this broker.
     fn is_crowded(&self, id: ProducerIndex, to: BrokerId) -> bool {
-        let Some(producer) = self.producers.get(&id) else { return false };
-        let most = usize::try_from(producer.settings.max_in_flight).unwrap_or(usize::MAX);
+        let Some(settings) = self.producer_settings(id) else { return false };
+        let most = usize::try_from(settings.max_in_flight).unwrap_or(usize::MAX);
         !self.may_send_batches(id) || self.in_flight(id).get(&to).is_some_and(|waiting| *waiting >= most)
     }
 
-    /// What is due in a partition that is not shown.
-    fn due_aside(&self, other: &PartitionState, soonest: &mut Soonest) {
-        for (id, queue) in &other.queues {
+    /// What is due in a partition.
+    fn due_in_partition(&self, state: &PartitionState, soonest: &mut Soonest) {
+        for (id, queue) in &state.queues {
             due_at_queue(self, *id, queue, soonest);
             self.due_of_doubt(&queue.leader, (*id).into(), soonest);
         }
-        for (id, place) in &other.places {
+        for (id, place) in &state.places {
             if let Some(consumer) = self.consumers.get(id) {
                 self.due_at_place(consumer, place, soonest);
                 self.due_of_doubt(&place.leader, (*id).into(), soonest);
             }
         }
-        for (id, replica) in &other.replicas {
+        for (id, replica) in &state.replicas {
             if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
-                let log = other.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
+                let log = state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
                 self.due_at_replica(broker, replica, log, soonest);
             }
         }
         for controller in self.controllers.values().filter(|at| at.process == Process::Up && at.is_active()) {
-            if let Some(known) = other.known.get(&Endpoint::Controller(controller.id)) {
-                self.due_election(controller, &known.partition, known.topic, soonest);
+            if let Some(known) = state.known.get(&Endpoint::Controller(controller.id)) {
+                self.due_election(ControllerView { node: controller, known }, soonest);
             }
         }
-    }
-
-    /// When the next thing will happen by itself, if the world is left alone.
-    #[must_use]
-    pub fn next_due_at(&self) -> Option<Tick> {
-        self.next_due().map(|(tick, ..)| tick)
-    }
-
-    /// The event that made this due: a message was sent, a timer began.
-    fn set_off_by(&self, due: Due) -> Option<EventId> {
-        let subject = match due {
-            Due::Delivery { message, .. } => Subject::Message(message),
-            Due::Linger(producer) | Due::SendAgain(producer) | Due::DeliveryOver(producer) => {
-                // Its last record for this partition, not for any.
-                let newest = self.producers.get(&producer).and_then(|producer| producer.queue.open.last());
-                newest.map_or(Subject::Producer(producer), |send| Subject::Record(send.name))
-            }
-            Due::WaitOver { request, .. } | Due::TimeOut(request) | Due::MetadataWaitOver { request, .. } => {
-                Subject::Message(request)
-            }
-            Due::BackOff(broker) | Due::FollowerFetch(broker) => Subject::Fetcher(broker),
-            Due::Poll(consumer) => Subject::Position(consumer),
-            Due::AskLeader(client) | Due::RefreshMetadata(client) => Subject::Leader(client),
-            Due::Register(broker) | Due::Heartbeat(broker) | Due::Learn(broker) | Due::RegularWork(broker) => {
-                Subject::Duties(broker)
-            }
-            Due::Retention(broker) | Due::Cleaner(broker) | Due::Cleaned(broker) | Due::ProducerExpiry(broker) => {
-                Subject::Segments(broker)
-            }
-            Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
-            Due::Member(consumer) => Subject::Member(consumer),
-            Due::GroupTime { group, .. } => Subject::Group(group),
-            Due::Transacting(producer) => Subject::Producer(producer),
-            Due::TransactionTime { id, .. } => Subject::Transaction(id),
-            Due::OffsetStable(consumer) => Subject::Position(consumer),
-            Due::AskIsr(_) => Subject::Isr,
-            Due::SessionOver { broker, .. } => Subject::Session(broker),
-            Due::Elect(_) => Subject::Partition,
-            Due::QuorumTime(controller) | Due::QuorumFetch(controller) => Subject::Quorum(controller),
-        };
-        self.last_touch(subject).or_else(|| self.last_touch(Subject::Cluster))
     }
 
     fn due_messages(&self, soonest: &mut Soonest) {
@@ -303,14 +260,15 @@ impl World {
     /// A client that doubts who leads this partition asks again after a while.
     fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
         if known.stale
-            && let Some(at) = self.leader_known(client).and_then(LeaderKnown::asks_again_at)
+            && let Some(at) = known.with_refresh(self.metadata_refresh(client)).asks_again_at()
         {
             soonest.offer(at, Due::AskLeader(client));
         }
     }
 
     /// A client that looks for the leader, or makes sure that it is still the same.
-    fn due_of_looking(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
+    fn due_of_looking(&self, client: Endpoint, soonest: &mut Soonest) {
+        let Some(known) = self.partition(soonest.partition).leader_known(client) else { return };
         match known.asks {
             Asking::Asked(asked) => soonest.offer_time_out(Some(asked)),
             _ if known.stale => soonest.offer_if(known.asks_again_at(), Due::AskLeader(client)),
@@ -397,7 +355,6 @@ impl World {
         if !controller.is_active() {
             return;
         }
-        self.due_election(controller, &controller.image.partition, controller.image.topic, soonest);
         for (broker, known) in &controller.image.brokers {
             if let Some(session) = controller.sessions.get(broker).filter(|_| !known.fenced) {
                 let seen_at = expiry_seen_at(session.heard, controller.active_since, SESSION_TIMEOUT_MS);
@@ -409,16 +366,10 @@ impl World {
 
 impl World {
     /// The controller's next look at who leads, if it would change something in this partition.
-    fn due_election(
-        &self,
-        controller: &Controller,
-        partition: &Registration,
-        topic: TopicSettings,
-        soonest: &mut Soonest,
-    ) {
+    fn due_election(&self, controller: ControllerView<'_>, soonest: &mut Soonest) {
         let acts = self.runs_by_itself() && controller.is_active();
         let at = next_election_check(controller.active_since, self.tick);
-        if acts && soonest.could_be(at) && controller.unasked_election(partition, topic, self.topic.elr).is_some() {
+        if acts && soonest.could_be(at) && controller.unasked_election(self.topic.elr).is_some() {
             soonest.offer(at, Due::Elect(controller.id));
         }
     }
@@ -461,7 +412,7 @@ impl Acting<'_> {
     pub(super) fn wait(&mut self, ms: u32) {
         let asked = self.trigger;
         let until = self.world.tick.plus_ms(i64::from(ms));
-        while let Some((tick, due, partition)) = self.world.next_due()
+        while let Some((tick, due, partition)) = self.world.next_due(self.partition)
             && tick <= until
         {
             if self.is_full() {
@@ -480,7 +431,7 @@ impl Acting<'_> {
     /// The next `count` due things happen. Says whether there were so many.
     pub(super) fn step(&mut self, count: u32) -> bool {
         for _ in 0..count {
-            let Some((tick, due, partition)) = self.world.next_due() else { return false };
+            let Some((tick, due, partition)) = self.world.next_due(self.partition) else { return false };
             if self.is_full() {
                 return true;
             }
@@ -496,7 +447,7 @@ impl Acting<'_> {
     }
 
     fn happen_here(&mut self, due: Due) {
-        self.trigger = self.world.set_off_by(due);
+        self.trigger = self.view().set_off_by(due);
         match due {
             Due::Delivery { message, .. } => self.deliver(message),
             Due::Linger(producer) => self.send_if_ready(producer),
@@ -547,5 +498,42 @@ impl World {
     /// Whether there may be news of who leads, by itself: without a controller there is none, by hand nobody asks.
     pub(super) fn metadata_moves(&self) -> bool {
         self.runs_by_itself() && !self.controllers.is_empty()
+    }
+}
+
+impl PartitionView<'_> {
+    /// The event that made this due: a message was sent, a timer began.
+    fn set_off_by(&self, due: Due) -> Option<EventId> {
+        let subject = match due {
+            Due::Delivery { message, .. } => Subject::Message(message),
+            Due::Linger(producer) | Due::SendAgain(producer) | Due::DeliveryOver(producer) => {
+                // Its last record for this partition, not for any.
+                let newest = self.queue(producer).and_then(|queue| queue.open.last());
+                newest.map_or(Subject::Producer(producer), |send| Subject::Record(send.name))
+            }
+            Due::WaitOver { request, .. } | Due::TimeOut(request) | Due::MetadataWaitOver { request, .. } => {
+                Subject::Message(request)
+            }
+            Due::BackOff(broker) | Due::FollowerFetch(broker) => Subject::Fetcher(broker),
+            Due::Poll(consumer) => Subject::Position(consumer),
+            Due::AskLeader(client) | Due::RefreshMetadata(client) => Subject::Leader(client),
+            Due::Register(broker) | Due::Heartbeat(broker) | Due::Learn(broker) | Due::RegularWork(broker) => {
+                Subject::Duties(broker)
+            }
+            Due::Retention(broker) | Due::Cleaner(broker) | Due::Cleaned(broker) | Due::ProducerExpiry(broker) => {
+                Subject::Segments(broker)
+            }
+            Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
+            Due::Member(consumer) => Subject::Member(consumer),
+            Due::GroupTime { group, .. } => Subject::Group(group),
+            Due::Transacting(producer) => Subject::Producer(producer),
+            Due::TransactionTime { id, .. } => Subject::Transaction(id),
+            Due::OffsetStable(consumer) => Subject::Position(consumer),
+            Due::AskIsr(_) => Subject::Isr,
+            Due::SessionOver { broker, .. } => Subject::Session(broker),
+            Due::Elect(_) => Subject::Partition,
+            Due::QuorumTime(controller) | Due::QuorumFetch(controller) => Subject::Quorum(controller),
+        };
+        self.last_touch(subject).or_else(|| self.last_touch(Subject::Cluster))
     }
 }

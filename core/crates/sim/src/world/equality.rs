@@ -20,6 +20,7 @@ impl World {
     }
 
     /// Every field except the history. The pattern is exhaustive, so a new field can't be forgotten.
+    #[cfg_attr(test, expect(deprecated, reason = "the pattern names every field"))]
     fn state(&self) -> impl Eq + Hash {
         let World {
             seed,
@@ -34,11 +35,12 @@ impl World {
             ledger,
             next_producer_id,
             shown,
-            others,
+            partitions,
+            metadata_refresh,
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers);
-        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, others)
+        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, metadata_refresh)
     }
 }
 

@@ -53,7 +53,7 @@ impl Acting<'_> {
         }
         let mut log_end = Offset::ZERO;
         if let Endpoint::Broker(id) = at
-            && let Some(broker) = self.world.brokers.get(&id)
+            && let Some(broker) = self.view().broker(id)
         {
             let (flushed, end) = (broker.disk.flushed, broker.log.log_end());
             log_end = keep.unwrap_or(end);
@@ -85,13 +85,13 @@ impl Acting<'_> {
         for message in messages {
             self.on(message.partition, |acting| acting.emit(EventKind::MessageDropped { message }));
         }
-        for request in self.world.requests_to(at) {
+        for request in self.view().requests_to(at) {
             self.connection_lost(request);
         }
         if let Endpoint::Broker(id) = at
             && self.world.metadata_moves()
         {
-            self.world.idle_clients_of(id).into_iter().for_each(|client| self.ask_who_leads(client));
+            self.view().idle_clients_of(id).into_iter().for_each(|client| self.ask_who_leads(client));
         }
     }
 
@@ -161,7 +161,7 @@ impl Acting<'_> {
     pub(super) fn sync(&mut self, id: BrokerId) -> Result<(), Refusal> {
         self.world.running(Endpoint::Broker(id))?;
         self.on_each(|acting| {
-            let to = acting.world.brokers.get(&id).map_or(Offset::ZERO, |broker| broker.log.log_end());
+            let to = acting.view().broker(id).map_or(Offset::ZERO, |broker| broker.log.log_end());
             acting.emit(EventKind::Flushed { broker: id, to });
         });
         Ok(())

@@ -65,7 +65,7 @@ impl Harness {
     }
 
     fn act<T>(&mut self, act: impl FnOnce(&mut Acting<'_>) -> T) -> T {
-        act(&mut Acting::new(&mut self.world, &mut self.recording))
+        self.world.act(PartitionId::FIRST, &mut self.recording, act)
     }
 
     /// Everything that is due until then happens.
@@ -119,7 +119,7 @@ impl Harness {
         self.act(|acting| {
             acting.on(partition, |acting| {
                 acting.produce(BROKER, &produced);
-                let held = acting.world.leading(BROKER).and_then(|(_, leading)| leading.held.last()?.asked);
+                let held = acting.view().leading(BROKER).and_then(|(_, leading)| leading.held.last()?.asked);
                 if let Some(asked) = held.filter(|_| !acting.world.runs_by_itself()) {
                     acting.coordinator_answered(BROKER, asked.request, Ok(None));
                 }
@@ -165,7 +165,7 @@ impl Harness {
     }
 
     pub fn set_high_watermark(&mut self, to: Offset) {
-        let from = self.broker().map_or(Offset::ZERO, |broker| broker.high_watermark);
+        let from = self.replica(PartitionId::FIRST).map_or(Offset::ZERO, |replica| replica.high_watermark);
         let to = to.clamp(Offset::ZERO, self.log_end());
         self.act(|acting| acting.emit(EventKind::HighWatermarkLearned { broker: BROKER, from, to }));
     }
@@ -190,6 +190,6 @@ impl Harness {
     }
 
     fn log_end(&self) -> Offset {
-        self.broker().map_or(Offset::ZERO, |broker| broker.log.log_end())
+        self.replica(PartitionId::FIRST).map_or(Offset::ZERO, |replica| replica.log.log_end())
     }
 }

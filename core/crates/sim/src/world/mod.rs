@@ -4,9 +4,11 @@
 //! What it has: partitions and their replicas, a controller with the metadata log, clients that write and read, and all
 //! that can go wrong with them.
 //!
-//! All of this is written for one partition; which one is said once, beside it ([`turning`]).
+//! Read a partition with [`World::partition`].
 //!
 //! A world changes in one place only, [`World::apply_event`]; handlers read it and emit events.
+
+#![deny(deprecated)]
 
 mod acting;
 mod apply;
@@ -20,8 +22,10 @@ mod faults;
 pub mod harness;
 mod invariants;
 mod network;
+mod partition_view;
+mod partitions;
 mod producer;
-mod turning;
+mod shown;
 
 pub use crate::command::TopicSettings;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};
@@ -37,11 +41,15 @@ pub use consumer::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use consumer::readers::Turn;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
+pub use partition_view::{BrokerView, PartitionView};
 pub use producer::producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
 
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, EventId, PartitionId, ProducerId, ProducerIndex, Tick};
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, PartitionId, ProducerId, ProducerIndex, Tick,
+};
+use crate::state::MetadataRefresh;
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync;
 use std::sync::Arc;
@@ -79,13 +87,14 @@ pub struct World {
     pub producers: LiteMap<ProducerIndex, Producer>,
     pub consumers: LiteMap<ConsumerIndex, Consumer>,
     pub network: Network,
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub ledger: Ledger,
     /// The first that no producer has had.
     pub next_producer_id: ProducerId,
-    /// The partition that all of this shows.
-    shown: PartitionId,
-    /// The other ones.
-    others: LiteMap<PartitionId, Arc<PartitionState>>,
+    /// Persistent, so snapshots share every partition that hasn't changed.
+    partitions: RedBlackTreeMapSync<PartitionId, PartitionState>,
+    metadata_refresh: LiteMap<Endpoint, MetadataRefresh>,
+    shown: shown::Shown,
     history: History,
 }
 
@@ -100,8 +109,16 @@ struct History {
     readers: consumer::readers::Readers,
 }
 
+impl History {
+    /// Where a subject is one of many, each partition has its own.
+    fn key(subject: Subject, partition: PartitionId) -> (Subject, PartitionId) {
+        (subject, if subject.is_of_partition() { partition } else { PartitionId::FIRST })
+    }
+}
+
 impl World {
     /// Before anything has happened.
+    #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     #[must_use]
     pub fn new(seed: u64) -> Self {
         World {
@@ -125,8 +142,9 @@ impl World {
             },
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),
-            shown: PartitionId::FIRST,
-            others: LiteMap::new(),
+            partitions: RedBlackTreeMapSync::new_sync().insert(PartitionId::FIRST, PartitionState::default()),
+            metadata_refresh: LiteMap::new(),
+            shown: shown::Shown::FIRST,
             history: History::default(),
         }
     }
@@ -138,29 +156,11 @@ impl World {
         World { history: History { skips_causes: true, ..History::default() }, ..World::new(seed) }
     }
 
-    /// The broker that leads the partition: of those that think so, the one with the latest epoch.
-    #[must_use]
-    pub fn leader(&self) -> Option<(&Broker, &Leading)> {
-        let leading = self.brokers.keys().filter_map(|id| self.leading(*id));
-        leading.max_by_key(|(_, leading)| leading.epoch)
-    }
-
-    /// The event that last changed this, if any did.
-    #[must_use]
-    pub fn last_touch(&self, subject: Subject) -> Option<EventId> {
-        self.history.touched.get(&self.named(subject)).copied()
-    }
-
-    /// The same, in whichever partition that was.
+    /// The event that last changed this, in whichever partition that was.
     #[must_use]
     pub fn last_touch_anywhere(&self, subject: Subject) -> Option<EventId> {
         let touches = self.partitions().into_iter().map(|partition| self.history.touched.get(&(subject, partition)));
         touches.flatten().max().copied()
-    }
-
-    /// Where a subject is one of many, each partition has its own.
-    fn named(&self, subject: Subject) -> (Subject, PartitionId) {
-        (subject, if subject.is_of_partition() { self.shown } else { PartitionId::FIRST })
     }
 }
 
@@ -195,14 +195,20 @@ impl Recording {
 /// A world at work: handlers read the world and emit events, each of which changes it at once.
 pub(crate) struct Acting<'a> {
     pub(crate) world: &'a mut World,
+    /// The partition that the handler works on, and that its events name. [`Acting::on`] passes another.
+    partition: PartitionId,
     recording: &'a mut Recording,
     /// What the next event is set off by.
     trigger: Option<EventId>,
 }
 
 impl<'a> Acting<'a> {
-    pub(crate) fn new(world: &'a mut World, recording: &'a mut Recording) -> Self {
-        Acting { world, recording, trigger: None }
+    pub(crate) fn new(world: &'a mut World, partition: PartitionId, recording: &'a mut Recording) -> Self {
+        Acting { world, partition, recording, trigger: None }
+    }
+
+    fn view(&self) -> PartitionView<'_> {
+        self.world.partition(self.partition)
     }
 
     /// Makes it happen: the event gets its causes, is kept, and changes the world.
@@ -211,15 +217,19 @@ impl<'a> Acting<'a> {
         // Ascending, each once: what set the event off is said apart.
         let mut rests_on: Vec<EventId> = Vec::new();
         let has_causes = !self.world.history.skips_causes;
-        let decided_by = if has_causes { kind.decided_by() } else { Vec::new() };
-        for cause in decided_by.into_iter().filter_map(|subject| self.world.last_touch(subject)) {
-            if let (Err(place), false) = (rests_on.binary_search(&cause), Some(cause) == self.trigger) {
-                rests_on.insert(place, cause);
+        if has_causes {
+            let view = self.view();
+            for cause in kind.decided_by().into_iter().filter_map(|subject| view.last_touch(subject)) {
+                if let (Err(place), false) = (rests_on.binary_search(&cause), Some(cause) == self.trigger) {
+                    rests_on.insert(place, cause);
+                }
             }
         }
-        let partition = (!self.world.others.is_empty()).then_some(self.world.shown);
+        // Events name no partition while there is only one.
+        let partition =
+            (self.world.partitions.size() > 1 || self.partition != PartitionId::FIRST).then_some(self.partition);
         let event = Event { id, tick: self.world.tick, partition, kind, trigger: self.trigger, rests_on };
-        self.world.apply_event(&event);
+        self.world.apply(&event);
         self.recording.events.push(Arc::new(event));
         if has_causes && self.recording.events.len().is_multiple_of(SNAPSHOT_EVERY) {
             self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
@@ -228,22 +238,20 @@ impl<'a> Acting<'a> {
     }
 
     /// Acts on another partition, then goes on with this one.
-    fn on<T>(&mut self, partition: PartitionId, act: impl FnOnce(&mut Self) -> T) -> T {
-        let shown = self.world.turn_to(partition);
-        let done = act(self);
-        self.world.turn_to(shown);
+    fn on<T>(&mut self, partition: PartitionId, act: impl FnOnce(&mut Acting<'_>) -> T) -> T {
+        let mut acting = Acting { world: self.world, partition, recording: self.recording, trigger: self.trigger };
+        let done = act(&mut acting);
+        self.trigger = acting.trigger;
         done
     }
 
     /// Acts on each partition.
-    fn on_each(&mut self, mut act: impl FnMut(&mut Self)) {
-        let (trigger, shown) = (self.trigger, self.world.shown);
+    fn on_each(&mut self, mut act: impl FnMut(&mut Acting<'_>)) {
+        let trigger = self.trigger;
         for partition in self.world.partitions() {
             self.trigger = trigger;
-            self.world.turn_to(partition);
-            act(self);
+            self.on(partition, &mut act);
         }
-        self.world.turn_to(shown);
     }
 
     /// Emits, and makes the new event the trigger of what follows.

@@ -81,12 +81,12 @@ pub(super) fn frame(world: &World) -> Option<Frame> {
 
 fn view(world: &World, group: GroupIndex) -> GroupView {
     let lane = |partition: PartitionId| {
-        let shown = world.showing(partition);
+        let view = world.partition(partition);
         GroupLane {
             partition,
             lane: world.lane(group, partition),
-            committed: shown.topic.committed.get(&GroupId::Named(group)).copied(),
-            log_end: shown.leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_end()),
+            committed: view.state.committed.get(&GroupId::Named(group)).copied(),
+            log_end: view.leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_end()),
         }
     };
     let partitions = world.partitions_of_users().into_iter();

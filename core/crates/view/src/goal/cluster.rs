@@ -11,7 +11,7 @@ use crate::rules::acknowledge::{Admission, may_append};
 use crate::rules::fences::Fences;
 use crate::rules::offset_for_leader_epoch::{LeaderAnswer, offset_for_leader_epoch};
 use crate::rules::quorum_election::majority;
-use crate::world::{Body, Broker, Premise, Process, StoredBatch, World};
+use crate::world::{Body, Broker, BrokerView, PartitionView, Premise, Process, StoredBatch, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -49,20 +49,21 @@ pub(super) fn fewest_copies(sight: &Sight) -> Option<usize> {
         _ => None,
     });
     told.map(|(moment, partition, base)| {
-        let world = sight.run.world_at(moment).showing(partition);
-        let batch_at = |broker: &Broker| broker.log.batches_from(base).next().cloned();
-        let written = world.leader().and_then(|(leader, _)| batch_at(leader));
-        world.brokers.values().filter(|broker| written.is_some() && batch_at(broker) == written).count()
+        let world = sight.run.world_at(moment);
+        let partition = world.partition(partition);
+        let batch_at = |broker: BrokerView<'_>| broker.log.batches_from(base).next().cloned();
+        let written = partition.leader().and_then(|(leader, _)| batch_at(leader));
+        partition.brokers().filter(|broker| written.is_some() && batch_at(*broker) == written).count()
     })
     .min()
 }
 
 /// The records above the leader's mark that every replica holds.
-pub(super) fn held_unread(world: &World) -> Option<usize> {
-    let (leader, _) = world.leader()?;
+pub(super) fn held_unread(partition: PartitionView<'_>) -> Option<usize> {
+    let (leader, _) = partition.leader()?;
     let everywhere = |batch: &&Arc<StoredBatch>| {
-        let there = |broker: &Broker| broker.log.batches_from(batch.base_offset()).next() == Some(batch);
-        world.brokers.values().filter(|broker| leader.image.partition.replicas.contains(&broker.id)).all(there)
+        let there = |broker: BrokerView<'_>| broker.log.batches_from(batch.base_offset()).next() == Some(batch);
+        partition.brokers().filter(|broker| leader.known.partition.replicas.contains(&broker.id)).all(there)
     };
     let unread = leader.log.batches_from(leader.high_watermark);
     Some(unread.filter(everywhere).map(|batch| batch.names.len()).sum())
@@ -119,9 +120,9 @@ pub(super) fn down(world: &World) -> usize {
 }
 
 /// Would a write under acks=all be taken now?
-pub(super) fn takes_writes(world: &World) -> bool {
-    let Some((leader, leading)) = world.settled_leader() else { return false };
-    let min_in_sync = world.partition_at(leader, leading).min_in_sync;
+pub(super) fn takes_writes(partition: PartitionView<'_>) -> bool {
+    let Some((leader, leading)) = partition.settled_leader() else { return false };
+    let min_in_sync = partition.partition_at(leader, leading).min_in_sync;
     may_append(Acks::All, leading.isr.committed.len(), min_in_sync) == Admission::Append
 }
 
@@ -166,11 +167,10 @@ pub(super) fn fate(sight: &Sight, producer: ProducerIndex) -> Option<Fate> {
 pub(super) fn vanished(sight: &Sight) -> usize {
     let world = &sight.world;
     let mut known = BTreeSet::new();
-    for partition in world.partitions() {
-        let world = world.showing(partition);
-        let batches = world.brokers.values().flat_map(|broker| broker.log.batches());
+    for partition in world.partition_views() {
+        let batches = partition.state.replicas.values().flat_map(|replica| replica.log.batches());
         known.extend(batches.flat_map(|batch| batch.names.iter().copied()));
-        known.extend(world.producers.values().flat_map(|producer| producer.records()));
+        known.extend(partition.state.queues.values().flat_map(|queue| queue.records()));
     }
     for travel in world.network.on_the_way.values() {
         for (_, body) in travel.message.parts() {

@@ -161,7 +161,7 @@ fn last_turn(world: &World, group: GroupIndex) -> Option<Tick> {
 }
 
 fn committed(world: &World, group: GroupIndex, partition: PartitionId) -> Option<i64> {
-    world.showing(partition).topic.committed.get(&GroupId::Named(group)).map(|offset| offset.0)
+    world.partition(partition).state.committed.get(&GroupId::Named(group)).map(|offset| offset.0)
 }
 
 fn assigner(sight: &Sight) -> Option<ConsumerIndex> {

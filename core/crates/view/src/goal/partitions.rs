@@ -5,21 +5,21 @@ use crate::command::Command;
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex};
 use crate::rules::librdkafka_partition::librdkafka_partition;
-use crate::world::World;
+use crate::world::{PartitionView, Replica, World};
 use std::iter::Sum;
 
 /// The partitions that goals count. Internal topics hold the coordinators' bookkeeping, so they are left out.
-pub(super) fn all(world: &World) -> impl Iterator<Item = World> {
-    world.partitions_of_users().into_iter().map(|partition| world.showing(partition))
+pub(super) fn all(world: &World) -> impl Iterator<Item = PartitionView<'_>> {
+    world.partition_views().filter(|partition| !partition.id.topic.is_internal())
 }
 
 /// Sums a value over all partitions. The total is unknown if any partition's value is.
-pub(super) fn sum<T: Sum>(world: &World, value: impl Fn(&World) -> Option<T>) -> Option<T> {
-    all(world).map(|partition| value(&partition)).sum()
+pub(super) fn sum<T: Sum>(world: &World, value: impl Fn(PartitionView<'_>) -> Option<T>) -> Option<T> {
+    all(world).map(value).sum()
 }
 
 pub(super) fn acknowledged(world: &World) -> usize {
-    all(world).map(|partition| partition.ledger.acknowledged.size()).sum()
+    all(world).map(|partition| partition.state.ledger.acknowledged.size()).sum()
 }
 
 /// The sum of the offsets that the consumer's group has committed, or `None` if there are none.
@@ -60,27 +60,17 @@ pub(super) fn by_librdkafka(sight: &Sight, of: ProducerIndex) -> Option<u32> {
 
 /// How many records all partitions hold.
 pub(super) fn stored(world: &World) -> i64 {
-    let of_partition = |partition| {
-        let world = world.showing(partition);
-        world.leader().map_or(0, |(leader, _)| super::quantity::records(leader))
-    };
-    world.partitions_of_users().into_iter().map(of_partition).sum()
+    all(world).filter_map(PartitionView::leader).map(|(leader, _)| super::quantity::records(leader.replica)).sum()
 }
 
 /// How many batches the partitions hold, as their leaders have them.
 pub(super) fn batches(world: &World) -> usize {
-    let of_partition = |partition| {
-        let world = world.showing(partition);
-        world.leader().map_or(0, |(leader, _)| leader.log.batches().count())
-    };
-    world.partitions_of_users().into_iter().map(of_partition).sum()
+    all(world).filter_map(PartitionView::leader).map(|(leader, _)| leader.log.batches().count()).sum()
 }
 
 /// Where a partition's log ends, as its leader has it.
 pub(super) fn end(world: &World, partition: PartitionId) -> Option<Offset> {
-    let world = world.showing(partition);
-    let (leader, _) = world.leader()?;
-    Some(leader.log.log_end())
+    world.partition(partition).leader().map(|(leader, _)| leader.log.log_end())
 }
 
 /// The offset of the newest record; none while there is none.
@@ -91,28 +81,27 @@ pub(super) fn newest(world: &World, partition: PartitionId) -> Option<Offset> {
 
 /// How many records a consumer could read and has not, in all partitions that are its own.
 pub(super) fn lag(world: &World, consumer: ConsumerIndex) -> i64 {
-    let of_partition = |partition: PartitionId| {
-        let world = world.showing(partition);
-        let place = world.consumers.get(&consumer).filter(|consumer| consumer.assigned)?.position;
-        let (leader, _) = world.leader()?;
-        Some((leader.high_watermark.0 - place.0).max(0))
+    let of_partition = |partition: PartitionView<'_>| {
+        let position = partition.place(consumer).filter(|place| place.assigned)?.position;
+        let (leader, _) = partition.leader()?;
+        Some((leader.high_watermark.0 - position.0).max(0))
     };
-    world.partitions_of_users().into_iter().filter_map(of_partition).sum()
+    all(world).filter_map(of_partition).sum()
 }
 
 /// In how many partitions there are records with this key.
 pub(super) fn homes(world: &World, key: &str) -> usize {
-    let holds = |partition: &PartitionId| {
-        let world = world.showing(*partition);
-        let leader = world.leader().map(|(leader, _)| leader.log.clone());
-        let records = leader.iter().flat_map(|log| log.batches()).flat_map(|batch| &batch.batch.records);
-        records.into_iter().any(|record| record.key.as_deref() == Some(key.as_bytes()))
+    let holds = |leader: &Replica| {
+        let mut records = leader.log.batches().flat_map(|batch| &batch.batch.records);
+        records.any(|record| record.key.as_deref() == Some(key.as_bytes()))
     };
-    world.partitions_of_users().iter().filter(|partition| holds(partition)).count()
+    all(world).filter_map(PartitionView::leader).filter(|(leader, _)| holds(leader)).count()
 }
 
 /// Where a consumer is: in the first partition that it reads.
 pub(super) fn position(world: &World, consumer: ConsumerIndex) -> Option<Offset> {
-    let mut all = world.partitions_of_users().into_iter().map(|partition| world.showing(partition));
-    all.find_map(|world| world.consumers.get(&consumer).filter(|at| at.assigned).map(|at| at.position))
+    all(world)
+        .filter_map(|partition| partition.place(consumer))
+        .find(|place| place.assigned)
+        .map(|place| place.position)
 }

@@ -4,7 +4,7 @@ use super::{OfGroup, Sight, cluster, partitions, reference, tables, transactions
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset, PartitionId, ProducerIndex};
 use crate::words::Noun;
-use crate::world::{Broker, Consumer, World};
+use crate::world::{Consumer, Replica, World};
 use std::fmt;
 
 /// Written as a word and whose it is: `log-end 1`, `position c1`, `row c1.ada`, `parted c1.c2`, `epoch-end 1.0`;
@@ -151,7 +151,7 @@ impl Quantity {
             Quantity::LogStart(id) => broker(id).map(|broker| offset(broker.log.log_start)),
             Quantity::HighWatermark(id) => broker(id).map(|broker| offset(broker.high_watermark)),
             Quantity::LogEnd(id) => broker(id).map(|broker| offset(broker.log.log_end())),
-            Quantity::Records(id) => broker(id).map(records),
+            Quantity::Records(id) => broker(id).map(|broker| records(broker)),
             Quantity::Position(id) => partitions::position(world, *id).map(offset),
             Quantity::Committed(id) => partitions::committed(world, *id),
             Quantity::Read(id) => reader(id).map(read),
@@ -166,8 +166,8 @@ impl Quantity {
             Quantity::DifferingRows(left, right) => Some(tables::differing_rows(table(left)?, table(right)?)),
             Quantity::Parted(left, right) => tables::parted(sight, *left, *right).map(offset),
             Quantity::Acknowledged => Some(counted(partitions::acknowledged(world))),
-            Quantity::Lost => partitions::sum(world, World::lost_records).map(counted),
-            Quantity::LostUnderAll => partitions::sum(world, World::lost_under_all).map(counted),
+            Quantity::Lost => partitions::sum(world, |partition| partition.lost_records()).map(counted),
+            Quantity::LostUnderAll => partitions::sum(world, |partition| partition.lost_under_all()).map(counted),
             Quantity::Failed => Some(counted(cluster::failed(sight))),
             Quantity::Fate(id) => cluster::fate(sight, *id).map(Fate::number),
             Quantity::FewestCopies => cluster::fewest_copies(sight).map(counted),
@@ -185,7 +185,7 @@ impl Quantity {
             Quantity::Crashes => Some(counted(cluster::crashes(sight))),
             Quantity::Killed => Some(counted(cluster::killed(sight))),
             Quantity::Down => Some(counted(cluster::down(world))),
-            Quantity::TakesWrites => Some(i64::from(partitions::all(world).all(|it| cluster::takes_writes(&it)))),
+            Quantity::TakesWrites => Some(i64::from(partitions::all(world).all(cluster::takes_writes))),
             Quantity::KnobsTurned => cluster::knobs_turned(sight).map(counted),
             Quantity::WrongRules => Some(counted(cluster::wrong_rules(world))),
             Quantity::EpochEnd(id, epoch) => cluster::epoch_end(world, *id, *epoch).map(offset),
@@ -290,9 +290,9 @@ impl Fate {
     }
 }
 
-pub(super) fn records(broker: &Broker) -> i64 {
-    let offsets = broker.log.batches().flat_map(|batch| batch.offsets_and_names()).map(|(offset, _)| offset);
-    i64::try_from(offsets.filter(|offset| *offset >= broker.log.log_start).count()).unwrap_or(i64::MAX)
+pub(super) fn records(replica: &Replica) -> i64 {
+    let offsets = replica.log.batches().flat_map(|batch| batch.offsets_and_names()).map(|(offset, _)| offset);
+    i64::try_from(offsets.filter(|offset| *offset >= replica.log.log_start).count()).unwrap_or(i64::MAX)
 }
 
 fn read(reader: &Consumer) -> i64 {

@@ -6,7 +6,7 @@ use crate::event::EventKind;
 use crate::format::readable;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::rules::fold::{Fold, Program, fold};
-use crate::world::World;
+use crate::world::PartitionView;
 use litemap::LiteMap;
 
 pub(super) type Table = LiteMap<String, i64>;
@@ -35,9 +35,9 @@ pub(super) fn differing_rows(left: &Table, right: &Table) -> i64 {
 }
 
 /// The partitions assigned to a consumer. Without any, there is nothing to compare its table with.
-fn assigned(sight: &Sight, consumer: ConsumerIndex) -> Option<LiteMap<PartitionId, World>> {
+fn assigned(sight: &Sight, consumer: ConsumerIndex) -> Option<LiteMap<PartitionId, PartitionView<'_>>> {
     let ids = sight.world.places(consumer).map(|(id, _)| id);
-    let partitions: LiteMap<_, _> = ids.map(|id| (id, sight.world.showing(id))).collect();
+    let partitions: LiteMap<_, _> = ids.map(|id| (id, sight.world.partition(id))).collect();
     (!partitions.is_empty()).then_some(partitions)
 }
 
@@ -53,7 +53,7 @@ pub(super) fn wrong_rows(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> 
         let Some(partition) = partitions.get(&event.partition.unwrap_or(PartitionId::FIRST)) else { continue };
         let leader = partition.leader()?.0.id;
         for (record, name) in batch.batch.records.iter().zip(&batch.names) {
-            if *broker == leader && partition.ledger.acknowledged.contains_key(name) {
+            if *broker == leader && partition.state.ledger.acknowledged.contains_key(name) {
                 fold_record(program, &mut truth, record);
             }
         }
@@ -68,7 +68,7 @@ pub(super) fn miscounted(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> 
     let program = consumer.settings.program?;
     let mut once = Table::new();
     for partition in assigned(sight, consumer.id)?.values() {
-        let (log, position) = (&partition.leader()?.0.log, partition.consumers.get(&consumer.id)?.position);
+        let (log, position) = (&partition.leader()?.0.replica.log, partition.place(consumer.id)?.position);
         let records = log.batches().flat_map(|batch| &batch.batch.records);
         let read = records.into_iter().filter(|record| (log.log_start..position).contains(&record.offset));
         read.for_each(|record| _ = fold_record(program, &mut once, record));

@@ -4,7 +4,7 @@ use super::Sight;
 use crate::bytes::Record;
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
-use crate::world::World;
+use crate::world::{PartitionView, World};
 
 fn visible(world: &World, partition: PartitionId) -> impl Iterator<Item = &Record> {
     let log = world.leader_of(partition).map(|(_, log)| log);
@@ -49,6 +49,6 @@ pub(super) fn read_aborted(sight: &Sight, of: ConsumerIndex) -> usize {
 }
 
 /// How many offsets are committed, and closed to readers of committed records: a transaction before them is open.
-pub(super) fn undecided(world: &World) -> Option<i64> {
-    world.leader().map(|(leader, _)| leader.high_watermark.0 - leader.last_stable_offset().0)
+pub(super) fn undecided(partition: PartitionView<'_>) -> Option<i64> {
+    partition.leader().map(|(leader, _)| leader.high_watermark.0 - leader.last_stable_offset().0)
 }

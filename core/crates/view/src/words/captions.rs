@@ -237,10 +237,10 @@ pub fn differs_caption(at: BrokerId, from: Offset) -> Sentence {
 #[must_use]
 pub fn caption_of_partitions(world: &World) -> Sentence {
     let ends = |partition: PartitionId| {
-        let world = world.showing(partition);
+        let view = world.partition(partition);
         // Records are there even while nobody leads.
-        let longest = world.brokers.values().map(|broker| broker.log.log_end().0).max();
-        let end = world.leader().map(|(leader, _)| leader.log.log_end().0).or(longest).unwrap_or(0);
+        let longest = view.brokers().map(|broker| broker.log.log_end().0).max();
+        let end = view.leader().map(|(leader, _)| leader.log.log_end().0).or(longest).unwrap_or(0);
         (partition, end)
     };
     let ends: Vec<(PartitionId, i64)> = world.partitions_of_users().into_iter().map(ends).collect();

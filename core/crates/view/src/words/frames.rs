@@ -18,9 +18,8 @@ use std::fmt::Write;
 /// What a producer holds and waits for.
 #[must_use]
 pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
-    let has_ended = |world: &World| world.producers.get(&producer.id).is_some_and(|there| there.ended);
     // The next record that it is given is a new program's.
-    if producer.ended && world.partitions_of_users().into_iter().all(|id| has_ended(&world.showing(id))) {
+    if producer.ended {
         return vec![Sentence::new().noun(Noun::Danger, "not running")];
     }
     let settings = producer.settings;
@@ -114,8 +113,8 @@ pub fn consumer_lines(world: &World, consumer: &Consumer) -> Vec<Sentence> {
 fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
     let places: Vec<_> = world.places(consumer.id).collect();
     let ahead = |(partition, place): &(PartitionId, &Place)| {
-        let world = world.showing(*partition);
-        world.leader().map_or(0, |(leader, _)| (leader.high_watermark.0 - place.position.0).max(0))
+        let leader = world.partition(*partition).leader();
+        leader.map_or(0, |(leader, _)| (leader.high_watermark.0 - place.position.0).max(0))
     };
     let lag: i64 = places.iter().map(ahead).sum();
     let reads = match places.as_slice() {

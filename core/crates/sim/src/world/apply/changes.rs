@@ -2,7 +2,6 @@
 
 use crate::command::Link;
 use crate::ids::{MessageId, Offset, RecordId, Tick};
-use crate::rules::fold::Program;
 use crate::state::{Again, Asked, Consumer, Network, Place, Producer, Queue, Sent};
 use crate::world::StoredBatch;
 use litemap::LiteMap;
@@ -35,7 +34,6 @@ impl Network {
 impl Producer {
     /// Its program ended: all that was in its memory is gone.
     pub(in crate::world) fn start_anew(&mut self) {
-        self.queue = Queue::new(self.queue.settings, self.queue.leader);
         self.sticky = LiteMap::new();
         self.ended = true;
         self.failed = None;
@@ -109,11 +107,9 @@ impl Queue {
 
 impl Consumer {
     /// A poll returns so many records, and the program works on them.
-    pub(in crate::world) fn take(&mut self, records: usize, position: Offset, busy_until: Tick) {
-        self.place.position = position;
+    pub(in crate::world) fn take(&mut self, records: usize, busy_until: Tick) {
         self.read += u64::try_from(records).unwrap_or(u64::MAX);
         self.busy_until = busy_until;
-        self.place.buffer.retain(|batch| batch.next_offset() > position);
     }
 
     pub(in crate::world) fn set_row(&mut self, key: &str, to: Option<i64>) {
@@ -123,15 +119,8 @@ impl Consumer {
         };
     }
 
-    pub(in crate::world) fn deploy(&mut self, program: Program, to: Offset) {
-        self.settings.program = Some(program);
-        self.start_anew(to);
-    }
-
     /// A new process: what was only in memory is gone.
-    pub(in crate::world) fn start_anew(&mut self, at: Offset) {
-        self.place.move_to(at);
-        (self.place.fetch, self.place.commit) = (None, None);
+    pub(in crate::world) fn start_anew(&mut self) {
         self.table.clear();
         self.folded = None;
         self.busy_until = Tick::ZERO;

@@ -10,10 +10,10 @@ use crate::rules::producer_state::ProducerState;
 use crate::rules::quorum_voter::{QuorumClock, QuorumVoter};
 use crate::rules::replica::Follower;
 use crate::state::{
-    Asking, Broker, Compaction, Controller, Disk, Duties, Following, Leading, Place, Process, Replica, ReplicaLog,
-    Role, Session, Topic,
+    Asking, Broker, Compaction, Controller, Disk, Duties, Following, Known, Leading, Place, Process, Replica,
+    ReplicaLog, Role, Session, Topic,
 };
-use crate::state::{Image, MetadataRecord, Written, bootstrap, first_partitions};
+use crate::state::{Image, MetadataRecord, Written, bootstrap};
 use crate::world::{MARK_CHECKPOINT_INTERVAL_MS, Premise, StoredBatch, World};
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync as Shared;
@@ -23,7 +23,7 @@ impl World {
     /// All brokers are registered, in sync, and have replayed the metadata; of each partition the first replica leads.
     pub(in crate::world) fn start_cluster(&mut self, settings: &ClusterSettings) {
         let log = bootstrap(settings);
-        let image = Image::of(&log, PartitionId::FIRST);
+        let image = Image::of_cluster(&log);
         let (storage, elr, lag_max_ms) = (settings.storage, settings.elr, settings.lag_max_ms);
         let ClusterSettings { transaction_version, transaction_checks, .. } = *settings;
         self.topic = Topic { storage, elr, lag_max_ms, transaction_version, transaction_checks, ..Topic::default() };
@@ -35,29 +35,30 @@ impl World {
             let controller = Controller::begin(*id, &voters, &image, &log, self.quorum_clock());
             self.controllers.insert(*id, controller);
         }
+        let partition = PartitionId::FIRST;
         if settings.topic.min_in_sync.min(settings.replication_factor) < 2 {
-            self.ledger.given_up.insert(Premise::MinInSyncTwo);
+            self.partition_mut(partition).ledger.given_up.insert(Premise::MinInSyncTwo);
         }
         if !settings.elr {
-            self.ledger.given_up.insert(Premise::EligibleLeaderReplicas);
+            self.partition_mut(partition).ledger.given_up.insert(Premise::EligibleLeaderReplicas);
         }
-        let others = first_partitions(settings).into_iter().map(|(partition, _)| partition);
-        for partition in others.filter(|partition| *partition != PartitionId::FIRST) {
-            let shown = self.turn_to(partition);
-            self.begin_partition(&Image::of(&log, partition));
-            self.turn_to(shown);
+        let (created, configs): (Vec<_>, Vec<_>) =
+            log.iter().partition(|written| matches!(*written.record, MetadataRecord::Partition(_)));
+        // The first partition exists even if its replicas couldn't be placed.
+        self.begin_partition(partition, &Known::of(configs.iter().copied(), partition));
+        for written in created {
+            self.begin_partition(
+                written.partition,
+                &Known::of(configs.iter().copied().chain([written]), written.partition),
+            );
         }
     }
 
-    /// Everybody knows of the partition that is shown, and every replica takes up its part.
-    fn begin_partition(&mut self, image: &Image) {
-        for (id, broker) in self.brokers.iter_mut() {
-            broker.image = image.clone();
-            broker.replica.begin(*id, &image.partition);
-        }
-        for (_, controller) in self.controllers.iter_mut() {
-            controller.image = image.clone();
-        }
+    /// Everybody knows of the partition, and every replica takes up its part.
+    fn begin_partition(&mut self, partition: PartitionId, known: &Known) {
+        let mut state = self.new_partition(known);
+        state.replicas.iter_mut().for_each(|(id, replica)| replica.begin(*id, &known.partition));
+        *self.partition_mut(partition) = state;
     }
 
     pub(in crate::world) fn set_process(&mut self, at: Endpoint, process: Process) {
@@ -69,18 +70,18 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn crash(&mut self, at: Endpoint, log_end: Offset, lost_power: bool) {
+    pub(in crate::world) fn crash(&mut self, partition: PartitionId, at: Endpoint, log_end: Offset, lost_power: bool) {
         self.set_process(at, Process::Down { clean: false });
         if let Endpoint::Broker(id) = at {
             self.at_broker(id, Broker::forget_duties);
-            let shown = self.shown;
-            self.on_each(|world| {
+            let named = partition;
+            self.for_each_partition(|world, partition| {
                 // Of the other partitions nothing is said: what was not flushed is gone.
-                let is_meant = world.shown == shown;
+                let is_meant = partition == named;
                 if lost_power {
-                    world.ledger.given_up.insert(Premise::NoPowerLoss);
+                    world.partition_mut(partition).ledger.given_up.insert(Premise::NoPowerLoss);
                 }
-                world.at_replica_now(id, |at, now_ms| {
+                world.at_replica_now(partition, id, |at, now_ms| {
                     if lost_power {
                         at.cut(if is_meant { log_end } else { at.disk.flushed }, now_ms);
                     }
@@ -90,7 +91,7 @@ impl World {
         }
         if let Endpoint::Consumer(id) = at {
             self.at_membership(id, |at| at.asked = None);
-            self.on_each(|world| world.at_consumer(id, |at| at.place = Place::new(at.place.leader)));
+            self.for_each_partition(|world, partition| world.at_place(partition, id, |at| *at = Place::new(at.leader)));
         }
         if let Endpoint::Controller(id) = at {
             self.at_controller(id, |at| {
@@ -108,7 +109,7 @@ impl World {
         match at {
             Endpoint::Broker(id) => {
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
-                self.on_each(|world| world.at_replica_now(id, Replica::load));
+                self.for_each_partition(|world, partition| world.at_replica_now(partition, id, Replica::load));
             }
             Endpoint::Controller(id) => self.at_controller(id, |at| {
                 at.process = Process::Up;
@@ -129,8 +130,8 @@ impl World {
 
     /// It ends of its own accord: everything is on the disk.
     pub(in crate::world) fn stop_process(&mut self, id: BrokerId) {
-        self.on_each(|world| {
-            world.at_replica(id, |at| {
+        self.for_each_partition(|world, partition| {
+            world.at_replica(partition, id, |at| {
                 at.disk.flushed = at.log.log_end();
                 at.producers.take_snapshot();
                 at.disk.checkpointed = at.high_watermark;
@@ -145,21 +146,22 @@ impl World {
 
     /// The disk is empty: logs, checkpoints and the metadata that was on it.
     pub(in crate::world) fn wipe(&mut self, id: BrokerId) {
-        self.on_each(|world| {
-            world.ledger.given_up.insert(Premise::NoWipedDisk);
-            world.at_broker(id, |at| {
-                at.replica.delete();
-                at.image = Image::empty();
-            });
+        self.for_each_partition(|world, partition| {
+            world.partition_mut(partition).ledger.given_up.insert(Premise::NoWipedDisk);
+            world.at_replica(partition, id, Replica::delete);
+            world.at_known(partition, id.into(), |at| *at = Known::nothing());
         });
-        self.at_broker(id, |at| at.process = Process::Down { clean: false });
+        self.at_broker(id, |at| {
+            at.image = Image::empty();
+            at.process = Process::Down { clean: false };
+        });
     }
 
     /// A leader leads again: has another been named since, or a follower been no replica for a while, of which it has
     /// not heard?
-    pub(in crate::world) fn note_missed_reign(&mut self, id: BrokerId, epoch: LeaderEpoch) {
-        let Some((leader, leading)) = self.leading(id) else { return };
-        let (since, now) = (leading.epoch, &leader.image.partition);
+    pub(in crate::world) fn note_missed_reign(&mut self, partition: PartitionId, id: BrokerId, epoch: LeaderEpoch) {
+        let Some((leader, leading)) = self.partition(partition).leading(id) else { return };
+        let (since, now) = (leading.epoch, &leader.known.partition);
         let was_out = |partition: &Registration| {
             let back = leading.followers.keys().filter(|follower| now.replicas.contains(follower));
             partition.partition_epoch < now.partition_epoch
@@ -173,38 +175,37 @@ impl World {
             _ => false,
         };
         let written = self.controllers.values().flat_map(|at| at.log.values());
-        let missed =
-            written.filter(|written| written.partition == self.shown).any(|written| is_missed(&written.record));
+        let missed = written.filter(|written| written.partition == partition).any(|written| is_missed(&written.record));
         if missed {
-            self.ledger.given_up.insert(Premise::NoReignMissed);
+            self.partition_mut(partition).ledger.given_up.insert(Premise::NoReignMissed);
         }
     }
 
     /// The mark moves: with as many in sync as the newest `min.insync.replicas` asks for?
-    pub(in crate::world) fn note_unheard_minimum(&mut self, id: BrokerId) {
-        let Some((leader, leading)) = self.leading(id) else { return };
-        let newest = self.controllers.values().max_by_key(|controller| controller.image.end);
-        let newest = newest.map_or(0, |controller| controller.image.min_in_sync());
-        if leader.image.min_in_sync() < newest && leading.isr.committed.len() < newest {
-            self.ledger.given_up.insert(Premise::MinInSyncHeard);
+    pub(in crate::world) fn note_unheard_minimum(&mut self, partition: PartitionId, id: BrokerId) {
+        let Some((leader, leading)) = self.partition(partition).leading(id) else { return };
+        let newest = self.partition(partition).controllers().max_by_key(|controller| controller.image.end);
+        let newest = newest.map_or(0, |controller| controller.known.min_in_sync());
+        if leader.known.min_in_sync() < newest && leading.isr.committed.len() < newest {
+            self.partition_mut(partition).ledger.given_up.insert(Premise::MinInSyncHeard);
         }
     }
 
     /// What a record gives up of what the promises rest on.
-    pub(in crate::world) fn note_premises(&mut self, record: &MetadataRecord) {
+    pub(in crate::world) fn note_premises(&mut self, partition: PartitionId, record: &MetadataRecord) {
         match record {
             MetadataRecord::Config(topic) if topic.min_in_sync < 2 => {
-                self.ledger.given_up.insert(Premise::MinInSyncTwo);
+                self.partition_mut(partition).ledger.given_up.insert(Premise::MinInSyncTwo);
             }
-            MetadataRecord::PartitionChange { partition, .. } => {
-                let is_none = |broker: &BrokerId| !partition.replicas.contains(broker);
+            MetadataRecord::PartitionChange { partition: after, .. } => {
+                let is_none = |broker: &BrokerId| !after.replicas.contains(broker);
                 for (given_up, premise) in [
-                    (partition.recovering, Premise::CleanElections),
-                    (partition.replicas.len() < 2, Premise::MinInSyncTwo),
-                    (partition.elr.iter().any(is_none), Premise::ElrOfReplicas),
+                    (after.recovering, Premise::CleanElections),
+                    (after.replicas.len() < 2, Premise::MinInSyncTwo),
+                    (after.elr.iter().any(is_none), Premise::ElrOfReplicas),
                 ] {
                     if given_up {
-                        self.ledger.given_up.insert(premise);
+                        self.partition_mut(partition).ledger.given_up.insert(premise);
                     }
                 }
             }
@@ -262,7 +263,7 @@ impl Controller {
 
     pub(in crate::world) fn write(&mut self, offset: Offset, written: Written) {
         self.epochs.assign(LeaderEpoch(written.epoch), offset);
-        self.image.replay(&written.record);
+        self.image.replay_cluster(&written.record);
         self.log.insert_mut(offset, written);
     }
 
@@ -272,6 +273,7 @@ impl Controller {
             self.log.remove_mut(&last);
         }
         self.epochs.truncate_from_end(end);
+        self.image = Image::of_cluster(self.log.values());
     }
 
     /// Its part in the quorum changes. Who follows another leader than before fetches anew, who does not lead watches
@@ -288,6 +290,7 @@ impl Controller {
 }
 
 impl Broker {
+    #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     fn begin(id: BrokerId, image: &Image, settings: &ClusterSettings) -> Broker {
         let mut broker = Broker {
             id,
@@ -317,7 +320,6 @@ impl Broker {
             transactions: LiteMap::new(),
         };
         broker.start(Tick::ZERO, settings.lag_max_ms, true);
-        broker.replica.begin(id, &image.partition);
         broker
     }
 

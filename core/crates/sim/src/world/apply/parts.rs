@@ -1,7 +1,10 @@
 //! How `apply` reaches the part of a world that an event changes. If there is no such part, nothing changes.
 
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, ProducerIndex};
-use crate::state::{Broker, Consumer, Controller, Following, LeaderKnown, Leading, Producer, Replica, Role};
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageKind, PartitionId, ProducerIndex};
+use crate::state::{
+    Asking, Broker, Consumer, Controller, Following, Known, LeaderKnown, Leading, MetadataRefresh, Place, Producer,
+    Queue, Replica, Role,
+};
 use crate::world::World;
 
 impl World {
@@ -23,21 +26,96 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn at_replica(&mut self, id: BrokerId, change: impl FnOnce(&mut Replica)) {
-        self.at_broker(id, |at| change(&mut at.replica));
+    pub(in crate::world) fn at_replica(
+        &mut self,
+        partition: PartitionId,
+        id: BrokerId,
+        change: impl FnOnce(&mut Replica),
+    ) {
+        if let Some(replica) = self.partition_mut(partition).replicas.get_mut(&id) {
+            change(replica);
+        }
     }
 
     /// The same, with the time on the broker's own clock.
-    pub(in crate::world) fn at_replica_now(&mut self, id: BrokerId, change: impl FnOnce(&mut Replica, i64)) {
+    pub(in crate::world) fn at_replica_now(
+        &mut self,
+        partition: PartitionId,
+        id: BrokerId,
+        change: impl FnOnce(&mut Replica, i64),
+    ) {
         let now_ms = self.brokers.get(&id).map_or(0, |broker| self.now_at(broker));
-        self.at_replica(id, |at| change(at, now_ms));
+        self.at_replica(partition, id, |at| change(at, now_ms));
     }
 
-    pub(in crate::world) fn at_client(&mut self, client: Endpoint, change: impl FnOnce(&mut LeaderKnown)) {
+    pub(in crate::world) fn at_queue(
+        &mut self,
+        partition: PartitionId,
+        id: ProducerIndex,
+        change: impl FnOnce(&mut Queue),
+    ) {
+        if let Some(queue) = self.partition_mut(partition).queues.get_mut(&id) {
+            change(queue);
+        }
+    }
+
+    pub(in crate::world) fn at_place(
+        &mut self,
+        partition: PartitionId,
+        id: ConsumerIndex,
+        change: impl FnOnce(&mut Place),
+    ) {
+        if let Some(place) = self.partition_mut(partition).places.get_mut(&id) {
+            change(place);
+        }
+    }
+
+    pub(in crate::world) fn at_known(
+        &mut self,
+        partition: PartitionId,
+        node: Endpoint,
+        change: impl FnOnce(&mut Known),
+    ) {
+        if let Some(known) = self.partition_mut(partition).known.get_mut(&node) {
+            change(known);
+        }
+    }
+
+    /// Changes what a client knows of this partition's leader, and its metadata refresh, which covers all partitions.
+    pub(in crate::world) fn at_client(
+        &mut self,
+        partition: PartitionId,
+        client: Endpoint,
+        change: impl FnOnce(&mut LeaderKnown),
+    ) {
+        let Some(mut known) = self.partition(partition).leader_known(client) else { return };
+        change(&mut known);
+        self.metadata_refresh.insert(client, known.refresh());
+        let known = known.with_refresh(MetadataRefresh::IDLE);
         match client {
-            Endpoint::Producer(id) => self.at_producer(id, |at| change(&mut at.queue.leader)),
-            Endpoint::Consumer(id) => self.at_consumer(id, |at| change(&mut at.place.leader)),
+            Endpoint::Producer(id) => self.at_queue(partition, id, |at| at.leader = known),
+            Endpoint::Consumer(id) => self.at_place(partition, id, |at| at.leader = known),
             Endpoint::Broker(_) | Endpoint::Controller(_) => {}
+        }
+    }
+
+    /// Changes the state of a broker's request of this kind.
+    pub(in crate::world) fn at_asking(
+        &mut self,
+        partition: PartitionId,
+        id: BrokerId,
+        kind: MessageKind,
+        change: impl FnOnce(&mut Asking),
+    ) {
+        match kind {
+            MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch => {
+                self.at_follower(partition, id, |at| change(&mut at.fetch))
+            }
+            MessageKind::AlterPartition => self.at_replica(partition, id, |at| change(&mut at.alter_partition)),
+            MessageKind::BrokerRegistration => self.at_broker(id, |at| change(&mut at.duties.registration)),
+            MessageKind::BrokerHeartbeat => self.at_broker(id, |at| change(&mut at.duties.heartbeat)),
+            MessageKind::FetchMetadata => self.at_broker(id, |at| change(&mut at.duties.metadata)),
+            _ => {}
         }
     }
 
@@ -48,16 +126,26 @@ impl World {
     }
 
     /// Changes what only a leader keeps, if this broker leads.
-    pub(in crate::world) fn at_leader(&mut self, id: BrokerId, change: impl FnOnce(&mut Leading)) {
-        self.at_replica(id, |replica| match &mut replica.role {
+    pub(in crate::world) fn at_leader(
+        &mut self,
+        partition: PartitionId,
+        id: BrokerId,
+        change: impl FnOnce(&mut Leading),
+    ) {
+        self.at_replica(partition, id, |replica| match &mut replica.role {
             Role::Leader(leading) => change(leading),
             Role::Follower(_) | Role::None => {}
         });
     }
 
     /// Changes what only a follower keeps, if this broker follows.
-    pub(in crate::world) fn at_follower(&mut self, id: BrokerId, change: impl FnOnce(&mut Following)) {
-        self.at_replica(id, |replica| match &mut replica.role {
+    pub(in crate::world) fn at_follower(
+        &mut self,
+        partition: PartitionId,
+        id: BrokerId,
+        change: impl FnOnce(&mut Following),
+    ) {
+        self.at_replica(partition, id, |replica| match &mut replica.role {
             Role::Follower(following) => change(following),
             Role::Leader(_) | Role::None => {}
         });

@@ -2,7 +2,7 @@
 //! `apply` calls.
 
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex, Tick};
-use crate::state::{Asked, Asking, OnTheWay, Role, Transacting};
+use crate::state::{Asked, Asking, OnTheWay, Transacting};
 use crate::world::{Body, Message, World};
 use std::sync::Arc;
 
@@ -16,40 +16,42 @@ impl World {
     }
 
     /// The message is on its way; whoever sent it remembers so.
-    pub(in crate::world) fn send(&mut self, message: &Arc<Message>, due: Tick) {
+    pub(in crate::world) fn send(&mut self, partition: PartitionId, message: &Arc<Message>, due: Tick) {
         let id = message.id;
         let sent = self.tick;
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
         self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
-        self.on_parts(message, |world, body| match body.request() {
-            Some(request) => world.no_longer_waits(request),
-            None => world.remember_request(id, body, asked),
+        self.on_parts(partition, message, |world, partition, body| match body.request() {
+            Some(request) => world.no_longer_waits(partition, request),
+            None => world.remember_request(partition, id, body, asked),
         });
     }
 
     /// Takes each part of a message where it belongs.
-    fn on_parts(&mut self, message: &Message, mut take: impl FnMut(&mut World, &Body)) {
-        let Body::Parts(parts) = &message.body else { return take(self, &message.body) };
-        let shown = self.shown();
+    fn on_parts(
+        &mut self,
+        partition: PartitionId,
+        message: &Message,
+        mut take: impl FnMut(&mut World, PartitionId, &Body),
+    ) {
+        let Body::Parts(parts) = &message.body else { return take(self, partition, &message.body) };
         for part in parts {
-            self.turn_to(part.partition);
-            take(self, &part.body);
+            take(self, part.partition, &part.body);
         }
-        self.turn_to(shown);
     }
 
-    fn remember_request(&mut self, id: MessageId, body: &Body, asked: Asked) {
+    fn remember_request(&mut self, partition: PartitionId, id: MessageId, body: &Body, asked: Asked) {
         let sent = self.tick;
         match (body, id.from) {
             (Body::Produce { batch, .. }, Endpoint::Producer(producer)) => {
-                self.at_producer(producer, |at| at.queue.ask(asked, batch));
+                self.at_queue(partition, producer, |at| at.ask(asked, batch));
             }
             (Body::Metadata, client) => {
                 let after = |other: &BrokerId| Endpoint::Broker(*other) > id.to;
                 let max_age_ms = self.metadata_max_age_ms(client);
                 let next = self.brokers.keys().copied().find(after).unwrap_or(BrokerId(1));
-                self.at_client(client, |known| {
+                self.at_client(partition, client, |known| {
                     (known.asks, known.next) = (Asking::Asked(asked), next);
                     if known.answered.plus_ms(max_age_ms) <= sent {
                         known.in_vain = 0;
@@ -57,17 +59,16 @@ impl World {
                 });
             }
             (Body::OffsetCommit { .. }, Endpoint::Consumer(consumer)) => {
-                self.at_consumer(consumer, |at| at.place.commit = Some(asked));
+                self.at_place(partition, consumer, |at| at.commit = Some(asked));
             }
             (Body::Transaction { .. } | Body::TxnOffsetCommit { .. }, Endpoint::Producer(producer)) => {
                 self.at_transacting(producer, |at| at.asking = Asking::Asked(asked));
             }
-            (Body::Transaction { .. }, Endpoint::Broker(broker)) => self.at_leader(broker, |at| {
+            (Body::Transaction { .. }, Endpoint::Broker(broker)) => self.at_leader(partition, broker, |at| {
                 let unasked = at.held.iter_mut().find(|held| held.asked.is_none());
                 unasked.into_iter().for_each(|held| Arc::make_mut(held).asked = Some(asked));
             }),
             (Body::WriteTxnMarkers { id: transactional_id, .. }, Endpoint::Broker(broker)) => {
-                let partition = self.shown();
                 self.at_broker(broker, |at| {
                     let known = at.transactions.get_mut(transactional_id).map(Arc::make_mut);
                     known.into_iter().for_each(|at| _ = at.markers.insert(partition, Asking::Asked(asked)));
@@ -76,20 +77,18 @@ impl World {
             (Body::Group { .. }, Endpoint::Consumer(consumer)) => {
                 self.at_membership(consumer, |at| at.asked = Some(asked));
             }
-            (body, Endpoint::Consumer(consumer)) => self.at_consumer(consumer, |at| {
-                at.place.fetch = Some(asked);
+            (body, Endpoint::Consumer(consumer)) => self.at_place(partition, consumer, |at| {
+                at.fetch = Some(asked);
                 if let Body::Fetch { offset, .. } = body {
-                    at.place.last_asked = Some(*offset);
+                    at.last_asked = Some(*offset);
                 }
             }),
-            (body, Endpoint::Broker(broker)) => self.at_broker(broker, |at| {
-                if let Some(asking) = at.asking_mut(id.kind) {
-                    *asking = Asking::Asked(asked);
+            (body, Endpoint::Broker(broker)) => {
+                self.at_asking(partition, broker, id.kind, |asking| *asking = Asking::Asked(asked));
+                if let Body::Fetch { offset, .. } = body {
+                    self.at_follower(partition, broker, |at| at.last_asked = Some(*offset));
                 }
-                if let (Body::Fetch { offset, .. }, Role::Follower(following)) = (body, &mut at.replica.role) {
-                    following.last_asked = Some(*offset);
-                }
-            }),
+            }
             (Body::FetchQuorum(_), Endpoint::Controller(controller)) => {
                 self.at_controller(controller, |at| at.fetch = Asking::Asked(asked));
             }
@@ -98,18 +97,17 @@ impl World {
     }
 
     /// The request has its answer.
-    fn no_longer_waits(&mut self, request: MessageId) {
+    fn no_longer_waits(&mut self, partition: PartitionId, request: MessageId) {
         match request.to {
             Endpoint::Broker(broker) => {
-                let shown = self.shown();
                 // A commit waits where its record is, and its answer is about the partition that was read.
                 let waits_there = request.kind == MessageKind::OffsetCommit || request.kind.is_of_group();
-                if let (true, Endpoint::Consumer(consumer)) = (waits_there, request.from) {
-                    self.turn_to(self.group_partition(consumer).unwrap_or(shown));
-                }
+                let partition = match request.from {
+                    Endpoint::Consumer(consumer) if waits_there => self.group_partition(consumer).unwrap_or(partition),
+                    _ => partition,
+                };
                 self.at_broker(broker, |at| at.answered.retain(|part| part.request != request));
-                self.at_leader(broker, |at| at.waiting.retain(|waiting| waiting.request != request));
-                self.turn_to(shown);
+                self.at_leader(partition, broker, |at| at.waiting.retain(|waiting| waiting.request != request));
             }
             Endpoint::Controller(controller) => {
                 self.at_controller(controller, |at| at.waiting.retain(|waiting| waiting.request != request));
@@ -119,39 +117,41 @@ impl World {
     }
 
     /// The message is there; an answer ends the waiting for it.
-    pub(in crate::world) fn arrive(&mut self, message: &Message) {
+    pub(in crate::world) fn arrive(&mut self, partition: PartitionId, message: &Message) {
         self.network.forget(message.id);
-        self.on_parts(message, |world, body| {
+        self.on_parts(partition, message, |world, partition, body| {
             if let Some(request) = body.request().filter(|request| request.kind != MessageKind::Produce) {
-                world.forget_request(request, Asking::Idle, false);
+                world.forget_request(partition, request, Asking::Idle, false);
             }
         });
     }
 
-    pub(in crate::world) fn give_up(&mut self, request: MessageId, retry_at: Tick) {
-        let shown = self.shown();
-        for partition in self.awaiting(request) {
-            self.turn_to(partition);
-            self.forget_request(request, Asking::BackOff { until: retry_at }, false);
+    pub(in crate::world) fn give_up(&mut self, partition: PartitionId, request: MessageId, retry_at: Tick) {
+        for partition in self.partition(partition).awaiting(request) {
+            self.forget_request(partition, request, Asking::BackOff { until: retry_at }, false);
         }
-        self.turn_to(shown);
         if let (Endpoint::Consumer(consumer), false) = (request.from, request.kind.is_of_group()) {
             self.at_consumer(consumer, |at| at.busy_until = at.busy_until.max(retry_at));
         }
     }
 
     /// Nobody waits for the answer any more. `after_answer`: it has come, and this is what comes of it.
-    pub(in crate::world) fn forget_request(&mut self, request: MessageId, then: Asking, after_answer: bool) {
+    pub(in crate::world) fn forget_request(
+        &mut self,
+        partition: PartitionId,
+        request: MessageId,
+        then: Asking,
+        after_answer: bool,
+    ) {
         let now = self.tick;
         let over = |asking: &Asking| asking.waits_for(request) || after_answer && *asking == Asking::Idle;
         match request.from {
             Endpoint::Broker(broker) if request.kind == MessageKind::WriteTxnMarkers => {
-                let shown = self.shown();
                 self.at_broker(broker, |at| {
                     for (_, known) in at.transactions.iter_mut() {
                         let markers = Arc::make_mut(known).markers.iter_mut();
-                        let meant = |(partition, asking): &(&PartitionId, &mut Asking)| {
-                            asking.waits_for(request) || after_answer && **partition == shown && over(asking)
+                        let meant = |(target, asking): &(&PartitionId, &mut Asking)| {
+                            asking.waits_for(request) || after_answer && **target == partition && over(asking)
                         };
                         markers.filter(meant).for_each(|(_, asking)| *asking = then);
                     }
@@ -166,8 +166,8 @@ impl World {
                     }
                 });
             }
-            Endpoint::Broker(broker) => self.at_broker(broker, |at| {
-                if let Some(asking) = at.asking_mut(request.kind).filter(|asking| over(asking)) {
+            Endpoint::Broker(broker) => self.at_asking(partition, broker, request.kind, |asking| {
+                if over(asking) {
                     *asking = then;
                 }
             }),
@@ -175,8 +175,8 @@ impl World {
                 self.at_membership(consumer, |at| at.asked = at.asked.filter(|asked| asked.request != request));
             }
             Endpoint::Consumer(consumer) if request.kind != MessageKind::Metadata => {
-                self.at_consumer(consumer, |at| {
-                    for pending in [&mut at.place.fetch, &mut at.place.commit] {
+                self.at_place(partition, consumer, |at| {
+                    for pending in [&mut at.fetch, &mut at.commit] {
                         if pending.is_some_and(|asked| asked.request == request) {
                             *pending = None;
                         }
@@ -188,7 +188,7 @@ impl World {
                     at.fetch = then;
                 }
             }),
-            client => self.at_client(client, |known| {
+            client => self.at_client(partition, client, |known| {
                 if request.kind == MessageKind::Metadata && over(&known.asks) {
                     known.asks = then;
                     known.in_vain += u32::from(then != Asking::Idle);

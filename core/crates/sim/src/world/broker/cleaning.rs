@@ -18,7 +18,7 @@ use crate::rules::last_stable_offset::AbortedTxn;
 use crate::rules::record_retention::RecordRetention;
 use crate::rules::segment_groups::{GroupLimits, SegmentSizes};
 use crate::state::{CleanedLog, CleanedSegment, GoneRecord, RunningCleaning};
-use crate::world::{Acting, Broker, PartitionState, Replica, ReplicaLog, StoredBatch, World};
+use crate::world::{Acting, Broker, Replica, ReplicaLog, StoredBatch, World};
 use std::sync::Arc;
 
 /// How long a cleaning takes here. A real one takes as long as it takes to read and write the log.
@@ -49,9 +49,10 @@ impl World {
 
     /// Whether a broker's cleaner is at work.
     fn is_cleaning(&self, id: BrokerId) -> bool {
-        let runs = |replica: &Replica| replica.compaction.running.is_some();
-        let aside = |other: &Arc<PartitionState>| other.replicas.get(&id).is_some_and(runs);
-        self.brokers.get(&id).is_some_and(|broker| runs(&broker.replica)) || self.others.values().any(aside)
+        self.partitions
+            .values()
+            .filter_map(|state| state.replicas.get(&id))
+            .any(|replica| replica.compaction.running.is_some())
     }
 
     /// What a cleaning at this time would do to a log, and how dirty that is.
@@ -114,17 +115,17 @@ impl Acting<'_> {
         }
     }
 
-    /// Of the partition that is shown; none if it is not compacted.
+    /// Of this partition; none if it is not compacted.
     fn dirt_at(&self, id: BrokerId) -> Option<(Cleaning, DirtyLog)> {
-        let broker = self.world.brokers.get(&id)?;
-        let settings = broker.image.log.filter(|settings| settings.cleanup.compacts())?;
-        Some(self.world.dirt(&broker.replica, settings, self.world.now_at(broker)))
+        let broker = self.view().broker(id)?;
+        let settings = broker.known.log.filter(|settings| settings.cleanup.compacts())?;
+        Some(self.world.dirt(broker.replica, settings, self.world.now_at(broker.node)))
     }
 
     /// Notes where each key of the dirty part stands last, and what follows from it.
     fn begin_cleaning(&mut self, id: BrokerId) {
         let Some((by, dirt)) = self.dirt_at(id) else { return };
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let (log, active) = (&broker.log, last_records(&broker.producers));
         let mut store = LogStore { log, ahead: Vec::new(), cleaned: Vec::new(), gone: Vec::new(), latest: Vec::new() };
         // What this world has written it can read.
@@ -142,7 +143,7 @@ impl Acting<'_> {
 
     /// The new segments take the place of the old ones.
     pub(in crate::world) fn end_cleaning(&mut self, id: BrokerId) {
-        let running = self.world.brokers.get(&id).and_then(|broker| broker.compaction.running.clone());
+        let running = self.view().broker(id).and_then(|broker| broker.compaction.running.clone());
         if let Some(running) = running {
             self.emit(EventKind::LogCleaned { broker: id, cleaned: Arc::clone(&running.cleaned) });
         }

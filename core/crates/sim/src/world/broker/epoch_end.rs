@@ -4,7 +4,7 @@ use super::leader::error_of;
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId};
 use crate::rules::fencing::{Fencing, check_leader_epoch};
 use crate::rules::offset_for_leader_epoch::{LeaderAnswer, offset_for_leader_epoch};
-use crate::world::{Acting, Body, Broker, World};
+use crate::world::{Acting, Body, BrokerView, World};
 
 impl Acting<'_> {
     /// Where an epoch ended, for a follower that is about to cut its log or a consumer that doubts what it has read.
@@ -15,8 +15,8 @@ impl Acting<'_> {
         known: Option<LeaderEpoch>,
         asked: LeaderEpoch,
     ) {
-        let answer = match self.world.leading(id) {
-            None => Err(self.world.refusal(id, known)),
+        let answer = match self.view().leading(id) {
+            None => Err(self.view().refusal(id, known)),
             Some((leader, leading)) => match check_leader_epoch(known, leading.epoch) {
                 Fencing::Pass => Ok(self.world.epoch_end(leader, asked)),
                 refused => Err(error_of(refused)),
@@ -29,7 +29,7 @@ impl Acting<'_> {
 
 impl World {
     /// What a leader answers to "where did this epoch end", by the rule in force.
-    fn epoch_end(&self, leader: &Broker, asked: LeaderEpoch) -> LeaderAnswer {
+    fn epoch_end(&self, leader: BrokerView<'_>, asked: LeaderEpoch) -> LeaderAnswer {
         let rule = self.topic.truncation_rule;
         offset_for_leader_epoch(rule, leader.epochs.entries(), asked, leader.log.log_end())
     }

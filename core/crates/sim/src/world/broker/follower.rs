@@ -10,8 +10,8 @@ use crate::rules::out_of_range::{OutOfRange, out_of_range};
 use crate::rules::truncation::{TruncationPoint, truncation_point};
 use crate::world::producer::producers::refusal_of;
 use crate::world::{
-    Acting, Asked, Asking, Body, Broker, ErrorCode, FETCH_BACKOFF_MS, Fetched, Following, Part, Replica, Role,
-    StoredBatch, World,
+    Acting, Asked, Asking, Body, BrokerView, ErrorCode, FETCH_BACKOFF_MS, Fetched, Following, Part, PartitionView,
+    Replica, Role, StoredBatch, World,
 };
 use std::sync::Arc;
 
@@ -19,41 +19,6 @@ use std::sync::Arc;
 const FETCH_RECORDS_MOST: u32 = 10_000;
 
 impl World {
-    /// The broker, and what it keeps as a follower, if it is one.
-    #[must_use]
-    pub fn following(&self, id: BrokerId) -> Option<(&Broker, &Following)> {
-        let broker = self.brokers.get(&id)?;
-        match &broker.role {
-            Role::Follower(following) => Some((broker, following)),
-            Role::Leader(_) | Role::None => None,
-        }
-    }
-}
-
-impl World {
-    /// What a broker asks a leader for: what comes after its log end, in each partition that it follows there.
-    fn fetches_of(&self, broker: &Broker, leader: BrokerId) -> Vec<(Part, bool)> {
-        let fences = self.topic.truncation_rule.fetch_names_epochs();
-        let of_replica = |partition: PartitionId| {
-            let replica = self.replica(broker.id, partition)?;
-            let Role::Follower(following) = &replica.role else { return None };
-            let is_ready = following.fetch == Asking::Idle && following.asks_end_of.is_none();
-            if following.leader != leader || !(is_ready || partition == self.shown()) {
-                return None;
-            }
-            let offset = replica.log.log_end();
-            let body = Body::Fetch {
-                offset,
-                leader_epoch: fences.then_some(following.epoch),
-                last_fetched: replica.latest_epoch().filter(|_| fences),
-                broker_epoch: broker.duties.epoch.unwrap_or(-1),
-                most_records: FETCH_RECORDS_MOST,
-            };
-            Some((Part { partition, body }, following.last_asked == Some(offset)))
-        };
-        self.partitions().into_iter().filter_map(of_replica).collect()
-    }
-
     /// What a broker has asked of this leader, for whichever partitions: one fetch goes there at a time.
     #[doc(hidden)]
     pub fn fetches_from(&self, id: BrokerId, leader: BrokerId) -> Option<Asked> {
@@ -61,9 +26,8 @@ impl World {
             Role::Follower(following) => following.fetch.asked().filter(|_| following.leader == leader),
             Role::Leader(_) | Role::None => None,
         };
-        let others = self.others.values().filter_map(|other| other.replicas.get(&id));
-        let all = others.chain(self.brokers.get(&id).map(|at| &at.replica));
-        if self.others.is_empty() { None } else { all.into_iter().find_map(asks) }
+        let mut replicas = self.partitions.values().filter_map(|state| state.replicas.get(&id));
+        if self.partitions.size() == 1 { None } else { replicas.find_map(asks) }
     }
 }
 
@@ -77,7 +41,7 @@ impl Replica {
 impl Acting<'_> {
     /// Asks the leader for what comes after its own log end, or first where its last epoch ended.
     pub(in crate::world) fn follower_fetch(&mut self, id: BrokerId) {
-        let Some((broker, following)) = self.world.following(id) else { return };
+        let Some((broker, following)) = self.view().following(id) else { return };
         let to = Endpoint::Broker(following.leader);
         let fences = self.world.topic.truncation_rule.fetch_names_epochs();
         let leader_epoch = fences.then_some(following.epoch);
@@ -85,7 +49,7 @@ impl Acting<'_> {
             self.send(Endpoint::Broker(id), to, Body::OffsetForLeaderEpoch { leader_epoch, asked }, false);
             return;
         }
-        let parts = self.world.fetches_of(broker, following.leader);
+        let parts = self.view().fetches_of(broker, following.leader);
         self.send_parts(Endpoint::Broker(id), to, parts);
     }
 
@@ -96,7 +60,7 @@ impl Acting<'_> {
         request: MessageId,
         answer: &Result<Fetched, ErrorCode>,
     ) {
-        let asked = self.world.following(id).and_then(|(_, following)| following.last_asked);
+        let asked = self.view().following(id).and_then(|(_, following)| following.last_asked);
         let fetched = match answer {
             Ok(fetched) => fetched,
             Err(ErrorCode::OffsetOutOfRange) => return self.find_leaders_log(id, request),
@@ -106,12 +70,12 @@ impl Acting<'_> {
             self.cut_to_answer(id, LeaderAnswer::Ends { epoch, end });
             return;
         }
-        let log_end = |acting: &Self| acting.world.brokers.get(&id).map(|broker| broker.log.log_end());
+        let log_end = |acting: &Acting<'_>| acting.view().broker(id).map(|broker| broker.log.log_end());
         // What lies between the log end and the first batch was compacted away, unless something else was asked for.
         let mut continues = asked == log_end(self);
         let mut wrote = false;
         for batch in &fetched.batches {
-            let Some(broker) = self.world.brokers.get(&id) else { return };
+            let Some(broker) = self.view().broker(id) else { return };
             let fails = match copy_batch(broker.log.log_end(), batch.base_offset(), batch.last_offset()) {
                 Copy::WouldLeaveAHole if !continues => false,
                 Copy::Append | Copy::WouldLeaveAHole => {
@@ -128,7 +92,7 @@ impl Acting<'_> {
             }
         }
         self.learn_marks(id, fetched);
-        let slow_ms = self.world.brokers.get(&id).map_or(0, |broker| broker.disk.slow_ms);
+        let slow_ms = self.view().broker(id).map_or(0, |broker| broker.disk.slow_ms);
         if wrote && slow_ms > 0 {
             let until = self.world.tick.plus_ms(i64::from(slow_ms));
             self.emit(EventKind::AskLater { request, until: Some(until) });
@@ -137,7 +101,7 @@ impl Acting<'_> {
 
     /// Appends a batch at the offsets that its leader gave it.
     pub(in crate::world) fn append_copy(&mut self, id: BrokerId, batch: &Arc<StoredBatch>) -> Result<(), ErrorCode> {
-        let refusal = self.world.brokers.get(&id).and_then(|broker| refusal_of(broker.judge_copy(batch)));
+        let refusal = self.view().broker(id).and_then(|broker| refusal_of(broker.judge_copy(batch)));
         refusal.map_or(Ok(()), Err)?;
         self.roll_for(id, batch);
         self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
@@ -145,7 +109,7 @@ impl Acting<'_> {
     }
 
     fn learn_marks(&mut self, id: BrokerId, fetched: &Fetched) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let (from, to) = (broker.log.log_start, fetched.log_start.min(broker.log.log_end()));
         let from_mark = broker.high_watermark;
         match learn_high_watermark(from_mark, fetched.high_watermark, broker.log.log_start, broker.log.log_end()) {
@@ -172,8 +136,8 @@ impl Acting<'_> {
     /// What it asked for is not in the leader's log, which begins or ends elsewhere. Where is looked up without a
     /// message.
     fn find_leaders_log(&mut self, id: BrokerId, request: MessageId) {
-        let Some((broker, following)) = self.world.following(id) else { return };
-        let Some((leader, _)) = self.world.leading(following.leader) else {
+        let Some((broker, following)) = self.view().following(id) else { return };
+        let Some((leader, _)) = self.view().leading(following.leader) else {
             return self.fetch_refused(request, ErrorCode::OffsetOutOfRange);
         };
         let (from, start) = (broker.log.log_end(), broker.log.log_start);
@@ -201,21 +165,21 @@ impl Acting<'_> {
 
     /// Cuts what the leader does not have. Where only an older epoch is known to both, the next question is about that.
     fn cut_to_answer(&mut self, id: BrokerId, answer: LeaderAnswer) {
-        let Some((broker, following)) = self.world.following(id) else { return };
+        let Some((broker, following)) = self.view().following(id) else { return };
         let asked = following.asks_end_of;
         let (log_end, mark) = (broker.log.log_end(), broker.high_watermark);
         let point = truncation_point(broker.epochs.entries(), log_end, mark, Some(answer));
         self.cut_log(id, point);
         if asked.is_some() {
             let again = matches!(point, TruncationPoint::AskAgain(_));
-            let ask_next = self.world.brokers.get(&id).and_then(|broker| broker.latest_epoch()).filter(|_| again);
+            let ask_next = self.view().broker(id).and_then(|broker| broker.latest_epoch()).filter(|_| again);
             self.emit(EventKind::EpochEndTold { broker: id, ask_next });
         }
     }
 
     /// Drops what lies at the truncation point and above: records, and an epoch that began there without any.
     pub(in crate::world) fn cut_log(&mut self, id: BrokerId, point: TruncationPoint) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let from = broker.log.log_end();
         let to = broker.log.end_if_cut(point.offset().max(broker.log.log_start));
         let empty_epoch = broker.epochs.entries().last().is_some_and(|latest| latest.start >= to);
@@ -228,4 +192,39 @@ impl Acting<'_> {
 /// What is waited for until then; without a time, for new metadata.
 pub(in crate::world) fn back_off(until: Option<Tick>) -> Asking {
     until.map_or(Asking::AwaitsMetadata, |until| Asking::BackOff { until })
+}
+
+impl<'a> PartitionView<'a> {
+    /// The broker, and what it keeps as a follower, if it is one.
+    #[must_use]
+    pub fn following(&self, id: BrokerId) -> Option<(BrokerView<'a>, &'a Following)> {
+        let broker = self.broker(id)?;
+        match &broker.replica.role {
+            Role::Follower(following) => Some((broker, following)),
+            Role::Leader(_) | Role::None => None,
+        }
+    }
+
+    /// What a broker asks a leader for: what comes after its log end, in each partition that it follows there.
+    fn fetches_of(&self, broker: BrokerView<'_>, leader: BrokerId) -> Vec<(Part, bool)> {
+        let fences = self.world.topic.truncation_rule.fetch_names_epochs();
+        let of_replica = |partition: PartitionId| {
+            let replica = self.world.replica(broker.id, partition)?;
+            let Role::Follower(following) = &replica.role else { return None };
+            let is_ready = following.fetch == Asking::Idle && following.asks_end_of.is_none();
+            if following.leader != leader || !(is_ready || partition == self.id) {
+                return None;
+            }
+            let offset = replica.log.log_end();
+            let body = Body::Fetch {
+                offset,
+                leader_epoch: fences.then_some(following.epoch),
+                last_fetched: replica.latest_epoch().filter(|_| fences),
+                broker_epoch: broker.node.duties.epoch.unwrap_or(-1),
+                most_records: FETCH_RECORDS_MOST,
+            };
+            Some((Part { partition, body }, following.last_asked == Some(offset)))
+        };
+        self.world.partitions().into_iter().filter_map(of_replica).collect()
+    }
 }

@@ -22,7 +22,8 @@ use crate::state::Produced;
 use crate::transactions::MarkerError;
 use crate::world::producer::producers::refusal_of;
 use crate::world::{
-    Acting, Body, Broker, ErrorCode, FETCH_WAIT_MS, Fetched, Leading, Part, PartitionState, Role, World,
+    Acting, Body, Broker, BrokerView, ErrorCode, FETCH_WAIT_MS, Fetched, Leading, Part, PartitionState, PartitionView,
+    Role, World,
 };
 use crate::world::{StoredBatch, Waiting, Wants};
 use std::sync::Arc;
@@ -38,69 +39,24 @@ enum Judged {
 }
 
 impl World {
-    /// The broker, and what it keeps as a leader, if it takes itself for one.
-    #[must_use]
-    pub fn leading(&self, id: BrokerId) -> Option<(&Broker, &Leading)> {
-        let broker = self.brokers.get(&id)?;
-        match &broker.role {
-            Role::Leader(leading) => Some((broker, leading)),
-            Role::Follower(_) | Role::None => None,
-        }
-    }
-
     /// What a broker's own clock shows.
     pub(in crate::world) fn now_at(&self, broker: &Broker) -> i64 {
         self.tick.0.saturating_add(broker.clock_ahead_ms)
     }
 
-    /// The partition as its leader knows it, for the rules.
-    #[must_use]
-    pub fn partition_at(&self, leader: &Broker, leading: &Leading) -> Partition {
-        let facts = leader.image.brokers.iter().map(|(id, registered)| {
-            let facts = BrokerFacts {
-                fenced: registered.fenced,
-                shutting_down: registered.shutting_down,
-                epoch: registered.epoch,
-            };
-            (*id, facts)
-        });
-        Partition {
-            followers: leading.followers.clone(),
-            brokers: map_of(facts),
-            isr: leading.isr,
-            log_end: leader.log.log_end(),
-            high_watermark: leader.high_watermark,
-            leader_epoch: leading.epoch,
-            partition_epoch: leading.partition_epoch,
-            epoch_start: leading.epoch_start,
-            min_in_sync: leader.image.min_in_sync(),
-            lag_max_ms: i64::from(self.topic.lag_max_ms),
-            commit_rule: self.topic.commit_rule,
-        }
-    }
-
-    /// The rule of the high watermark, asked with what this leader knows.
-    #[must_use]
-    pub fn decide_high_watermark(&self, leader: &Broker, leading: &Leading) -> Advance {
-        self.partition_at(leader, leading).decide_high_watermark(self.now_at(leader))
-    }
-
-    /// The log ends of the replicas that the mark waits for, the leader's own first.
-    fn ends_that_count(&self, leader: &Broker, leading: &Leading) -> Vec<(BrokerId, Offset)> {
-        let partition = self.partition_at(leader, leading);
-        let known = partition.known_replicas(self.now_at(leader));
-        let followers = known.filter(|replica| replica.counts);
-        let ends = followers.filter_map(|replica| Some((replica.broker, replica.log_end?)));
-        [(leader.id, leader.log.log_end())].into_iter().chain(ends).collect()
-    }
-
     /// What a fetch comes to, and what is read.
-    fn judge_fetch(&self, leader: &Broker, leading: &Leading, from: Endpoint, asked: FetchAsked) -> Judged {
+    fn judge_fetch(&self, leader: BrokerView<'_>, leading: &Leading, from: Endpoint, asked: FetchAsked) -> Judged {
         let reader = match from {
             Endpoint::Broker(follower) => Reader::Follower {
                 is_replica: leading.followers.contains_key(&follower),
                 broker_epoch: asked.broker_epoch,
-                alive_epoch: leader.image.brokers.get(&follower).filter(|known| !known.fenced).map(|known| known.epoch),
+                alive_epoch: leader
+                    .node
+                    .image
+                    .brokers
+                    .get(&follower)
+                    .filter(|known| !known.fenced)
+                    .map(|known| known.epoch),
             },
             Endpoint::Consumer(consumer) if self.reads_committed(consumer) => Reader::ReadCommitted,
             _ => Reader::ReadUncommitted,
@@ -140,19 +96,6 @@ pub(in crate::world) fn error_of(fencing: Fencing) -> ErrorCode {
     match fencing {
         Fencing::UnknownLeaderEpoch => ErrorCode::UnknownLeaderEpoch,
         Fencing::FencedLeaderEpoch | Fencing::Pass => ErrorCode::FencedLeaderEpoch,
-    }
-}
-
-impl World {
-    /// What a request gets that only a leader answers, at a broker that leads no more or never did. The epochs are
-    /// compared first (`Partition.getLocalLog`); a broker without a replica knows of none.
-    pub(in crate::world) fn refusal(&self, id: BrokerId, known: Option<LeaderEpoch>) -> ErrorCode {
-        let registered = self.brokers.get(&id).map(|broker| &broker.image.partition);
-        let current = registered.filter(|at| at.replicas.contains(&id)).map(|at| at.leader_epoch);
-        match current.map_or(Fencing::Pass, |current| check_leader_epoch(known, current)) {
-            Fencing::Pass => ErrorCode::NotLeaderOrFollower,
-            refused => error_of(refused),
-        }
     }
 }
 
@@ -242,15 +185,15 @@ impl Acting<'_> {
         acks: Acks,
         is_guarded: bool,
     ) -> Result<(Offset, Answer), ErrorCode> {
-        let (leader, leading) = self.world.leading(id).ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let (leader, leading) = self.view().leading(id).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let blind = self.world.in_current_epoch(leader, sent);
         let sent = blind.as_ref().unwrap_or(sent);
         let records = i64::try_from(sent.names.len()).unwrap_or(i64::MAX);
-        let before = self.world.partition_at(leader, leading);
+        let before = self.view().partition_at(leader, leading);
         let mut after = before.clone();
-        let appended = after.append(acks, records, self.world.now_at(leader));
+        let appended = after.append(acks, records, self.world.now_at(leader.node));
         let base = appended.map_err(|_| ErrorCode::NotEnoughReplicas)?;
-        let is_compacted = leader.image.log.is_some_and(|settings| settings.cleanup.compacts());
+        let is_compacted = leader.known.log.is_some_and(|settings| settings.cleanup.compacts());
         if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
             return Err(ErrorCode::InvalidRecord);
         }
@@ -308,17 +251,17 @@ impl Acting<'_> {
         request: MessageId,
         asked: FetchAsked,
     ) -> (Result<Fetched, ErrorCode>, bool) {
-        let Some((leader, leading)) = self.world.leading(id) else {
-            return (Err(self.world.refusal(id, asked.leader_epoch)), true);
+        let Some((leader, leading)) = self.view().leading(id) else {
+            return (Err(self.view().refusal(id, asked.leader_epoch)), true);
         };
         let judged = self.world.judge_fetch(leader, leading, request.from, asked);
         let answer = told(leader, &judged);
         if let (Endpoint::Broker(follower), Judged::Records(..) | Judged::NothingYet) = (request.from, &judged) {
-            let before = self.world.partition_at(leader, leading);
+            let before = self.view().partition_at(leader, leading);
             let mut after = before.clone();
             let (broker_epoch, leader_epoch) = (asked.broker_epoch, leading.epoch);
             let fetch = FollowerFetch { follower, broker_epoch, leader_epoch, offset: asked.offset };
-            if matches!(after.fetch(fetch, self.world.now_at(leader)), FetchOutcome::Read { .. }) {
+            if matches!(after.fetch(fetch, self.world.now_at(leader.node)), FetchOutcome::Read { .. }) {
                 self.settle(id, &before, &after);
             }
         }
@@ -359,10 +302,10 @@ impl Acting<'_> {
 
     /// Moves the high watermark there, if it is not there yet, and serves who waited for it.
     pub(in crate::world) fn advance_to(&mut self, id: BrokerId, to: Offset) {
-        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let Some((leader, leading)) = self.view().leading(id) else { return };
         let from = leader.high_watermark;
         if to > from {
-            let ends = self.world.ends_that_count(leader, leading);
+            let ends = self.view().ends_that_count(leader, leading);
             let before = self.trigger;
             self.emit_then(EventKind::HighWatermarkAdvanced { broker: id, from, to, ends });
             self.serve_waiting_produces(id);
@@ -379,9 +322,9 @@ impl Acting<'_> {
 
     /// Produces with acks=all whose records are committed now.
     fn serve_waiting_produces(&mut self, id: BrokerId) {
-        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let Some((leader, leading)) = self.view().leading(id) else { return };
         let (mark, in_sync) = (leader.high_watermark, leading.isr.maximal().len());
-        let min_in_sync = leader.image.min_in_sync();
+        let min_in_sync = leader.known.min_in_sync();
         let mut ready = Vec::new();
         for waiting in &leading.waiting {
             let Wants::HighWatermark { base, mark: required } = waiting.wants else { continue };
@@ -411,7 +354,7 @@ impl Acting<'_> {
 
     /// Whoever waits since another epoch is refused, whatever else there is for it (`DelayedFetch`, case E).
     fn serve_waiting(&mut self, id: BrokerId, whose: impl Fn(Endpoint) -> bool) {
-        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let Some((leader, leading)) = self.view().leading(id) else { return };
         let mut ready = Vec::new();
         for waiting in &leading.waiting {
             let Some(judged) = self.world.read_again(leader, leading, waiting) else { continue };
@@ -427,7 +370,7 @@ impl Acting<'_> {
 
     /// A waiting request's time is up: an empty answer, or an error.
     pub(in crate::world) fn wait_over(&mut self, id: BrokerId, request: MessageId) {
-        let Some((leader, leading)) = self.world.leading(id) else { return };
+        let Some((leader, leading)) = self.view().leading(id) else { return };
         let Some(waiting) = leading.waiting.iter().find(|waiting| waiting.request == request) else { return };
         match self.world.read_again(leader, leading, waiting) {
             Some(judged) => {
@@ -447,11 +390,11 @@ impl Acting<'_> {
     pub(in crate::world) fn turn_away(&mut self, id: BrokerId) {
         self.turn_members_away(id);
         self.turn_producers_away(id);
-        let Some((_, leading)) = self.world.leading(id) else { return };
+        let Some((_, leading)) = self.view().leading(id) else { return };
         for waiting in leading.waiting.clone() {
             match waiting.wants {
                 Wants::Records { leader_epoch, .. } => {
-                    self.answer_fetch(id, waiting.request, Err(self.world.refusal(id, leader_epoch)));
+                    self.answer_fetch(id, waiting.request, Err(self.view().refusal(id, leader_epoch)));
                 }
                 Wants::HighWatermark { .. } | Wants::Coordinator => {
                     self.answer_produce(id, waiting.request, Acks::All, Err(ErrorCode::NotLeaderOrFollower));
@@ -484,15 +427,15 @@ impl Acting<'_> {
             let body = Body::TxnOffsetCommitResponse { request, answer: answer.map(|_| ()) };
             return self.send(id.into(), request.from, body, false);
         }
-        let shown = self.world.shown();
-        if !self.world.waits_elsewhere(id, request).is_empty() {
+        let current = self.partition;
+        if !self.view().waits_elsewhere(id, request).is_empty() {
             self.emit(EventKind::PartAnswered { broker: id, request, answer });
             return;
         }
         let known = self.world.brokers.get(&id).map_or(&[][..], |broker| &broker.answered);
         let of_it = known.iter().filter(|part| part.request == request).map(|part| (part.partition, part.answer));
         let mut answers: Vec<(PartitionId, Result<Offset, ErrorCode>)> = of_it.collect();
-        answers.insert(answers.partition_point(|(other, _)| *other < shown), (shown, answer));
+        answers.insert(answers.partition_point(|(other, _)| *other < current), (current, answer));
         self.send_produce_answers(id, request, answers);
     }
 
@@ -508,13 +451,13 @@ impl Acting<'_> {
 
     /// Of a request that has other parts, all are answered with what there is.
     fn answer_fetch(&mut self, id: BrokerId, request: MessageId, answer: Result<Fetched, ErrorCode>) {
-        let shown = self.world.shown();
+        let current = self.partition;
         let mut answers = Vec::new();
-        for partition in self.world.waits_elsewhere(id, request) {
-            let answer = self.on(partition, |acting| acting.world.told_again(id, request));
+        for partition in self.view().waits_elsewhere(id, request) {
+            let answer = self.on(partition, |acting| acting.view().told_again(id, request));
             answers.extend(answer.map(|answer| (partition, answer)));
         }
-        answers.insert(answers.partition_point(|(other, _)| *other < shown), (shown, answer));
+        answers.insert(answers.partition_point(|(other, _)| *other < current), (current, answer));
         self.send_fetch_answers(id, request, answers);
     }
 
@@ -526,7 +469,7 @@ impl Acting<'_> {
     ) {
         let mut parts = Vec::new();
         for (partition, answer) in answers {
-            let is_routine = |acting: &mut Self| {
+            let is_routine = |acting: &mut Acting<'_>| {
                 answer.as_ref().is_ok_and(|fetched| acting.brings_nothing_new(request.from, fetched))
             };
             let routine = self.on(partition, is_routine);
@@ -538,7 +481,7 @@ impl Acting<'_> {
     fn brings_nothing_new(&self, to: Endpoint, fetched: &Fetched) -> bool {
         let news_of_the_mark = match to {
             Endpoint::Broker(id) => {
-                self.world.brokers.get(&id).is_some_and(|broker| broker.high_watermark < fetched.high_watermark)
+                self.view().broker(id).is_some_and(|broker| broker.high_watermark < fetched.high_watermark)
             }
             _ => false,
         };
@@ -548,33 +491,17 @@ impl Acting<'_> {
 
 impl World {
     /// Reads for a fetch that waits. None for a produce.
-    fn read_again(&self, leader: &Broker, leading: &Leading, waiting: &Waiting) -> Option<Judged> {
+    fn read_again(&self, leader: BrokerView<'_>, leading: &Leading, waiting: &Waiting) -> Option<Judged> {
         let Wants::Records { offset, most_records, leader_epoch, last_fetched } = waiting.wants else { return None };
         // Its broker epoch was checked when it came.
         let broker_epoch = i64::MAX;
         let asked = FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records };
         Some(self.judge_fetch(leader, leading, waiting.request.from, asked))
     }
-
-    /// What a waiting fetch would get now.
-    fn told_again(&self, id: BrokerId, request: MessageId) -> Option<Result<Fetched, ErrorCode>> {
-        let (leader, leading) = self.leading(id)?;
-        let waiting = leading.waiting.iter().find(|waiting| waiting.request == request)?;
-        Some(told(leader, &self.read_again(leader, leading, waiting)?))
-    }
-
-    /// The partitions that are not shown and in which a request waits at a broker.
-    fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
-        let waits = |other: &PartitionState| match other.replicas.get(&id).map(|replica| &replica.role) {
-            Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
-            _ => false,
-        };
-        self.others.iter().filter(|(_, other)| waits(other)).map(|(partition, _)| *partition).collect()
-    }
 }
 
 /// What the reader is told, with the marks as they are.
-fn told(leader: &Broker, judged: &Judged) -> Result<Fetched, ErrorCode> {
+fn told(leader: BrokerView<'_>, judged: &Judged) -> Result<Fetched, ErrorCode> {
     let (batches, aborted, diverging) = match judged {
         Judged::Refused(error) => return Err(*error),
         Judged::Diverging(epoch, end) => (Vec::new(), Vec::new(), Some((*epoch, *end))),
@@ -583,4 +510,84 @@ fn told(leader: &Broker, judged: &Judged) -> Result<Fetched, ErrorCode> {
     };
     let (high_watermark, log_start) = (leader.high_watermark, leader.log.log_start);
     Ok(Fetched { batches, high_watermark, log_start, diverging, aborted })
+}
+
+impl<'a> PartitionView<'a> {
+    /// The broker, and what it keeps as a leader, if it takes itself for one.
+    #[must_use]
+    pub fn leading(&self, id: BrokerId) -> Option<(BrokerView<'a>, &'a Leading)> {
+        let broker = self.broker(id)?;
+        match &broker.replica.role {
+            Role::Leader(leading) => Some((broker, leading)),
+            Role::Follower(_) | Role::None => None,
+        }
+    }
+
+    /// The partition as its leader knows it, for the rules.
+    #[must_use]
+    pub fn partition_at(&self, leader: BrokerView<'_>, leading: &Leading) -> Partition {
+        let facts = leader.node.image.brokers.iter().map(|(id, registered)| {
+            let facts = BrokerFacts {
+                fenced: registered.fenced,
+                shutting_down: registered.shutting_down,
+                epoch: registered.epoch,
+            };
+            (*id, facts)
+        });
+        Partition {
+            followers: leading.followers.clone(),
+            brokers: map_of(facts),
+            isr: leading.isr,
+            log_end: leader.log.log_end(),
+            high_watermark: leader.high_watermark,
+            leader_epoch: leading.epoch,
+            partition_epoch: leading.partition_epoch,
+            epoch_start: leading.epoch_start,
+            min_in_sync: leader.known.min_in_sync(),
+            lag_max_ms: i64::from(self.world.topic.lag_max_ms),
+            commit_rule: self.world.topic.commit_rule,
+        }
+    }
+
+    /// The rule of the high watermark, asked with what this leader knows.
+    #[must_use]
+    pub fn decide_high_watermark(&self, leader: BrokerView<'_>, leading: &Leading) -> Advance {
+        self.partition_at(leader, leading).decide_high_watermark(self.world.now_at(leader.node))
+    }
+
+    /// The log ends of the replicas that the mark waits for, the leader's own first.
+    fn ends_that_count(&self, leader: BrokerView<'_>, leading: &Leading) -> Vec<(BrokerId, Offset)> {
+        let partition = self.partition_at(leader, leading);
+        let known = partition.known_replicas(self.world.now_at(leader.node));
+        let followers = known.filter(|replica| replica.counts);
+        let ends = followers.filter_map(|replica| Some((replica.broker, replica.log_end?)));
+        [(leader.id, leader.log.log_end())].into_iter().chain(ends).collect()
+    }
+
+    /// What a request gets that only a leader answers, at a broker that leads no more or never did. The epochs are
+    /// compared first (`Partition.getLocalLog`); a broker without a replica knows of none.
+    pub(in crate::world) fn refusal(&self, id: BrokerId, known: Option<LeaderEpoch>) -> ErrorCode {
+        let registered = self.broker(id).map(|broker| &broker.known.partition);
+        let current = registered.filter(|at| at.replicas.contains(&id)).map(|at| at.leader_epoch);
+        match current.map_or(Fencing::Pass, |current| check_leader_epoch(known, current)) {
+            Fencing::Pass => ErrorCode::NotLeaderOrFollower,
+            refused => error_of(refused),
+        }
+    }
+
+    /// What a waiting fetch would get now.
+    fn told_again(&self, id: BrokerId, request: MessageId) -> Option<Result<Fetched, ErrorCode>> {
+        let (leader, leading) = self.leading(id)?;
+        let waiting = leading.waiting.iter().find(|waiting| waiting.request == request)?;
+        Some(told(leader, &self.world.read_again(leader, leading, waiting)?))
+    }
+
+    /// The other partitions in which a request waits at a broker.
+    fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
+        let waits = |other: &PartitionState| match other.replicas.get(&id).map(|replica| &replica.role) {
+            Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
+            _ => false,
+        };
+        self.others().filter(|other| waits(other.state)).map(|other| other.id).collect()
+    }
 }

@@ -57,8 +57,8 @@ impl Broker {
 impl Acting<'_> {
     /// Begins a new file before this batch is written, if the active one can't take it.
     pub(in crate::world) fn roll_for(&mut self, id: BrokerId, batch: &StoredBatch) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
-        let Some(settings) = broker.image.log else { return };
+        let Some(broker) = self.view().broker(id) else { return };
+        let Some(settings) = broker.known.log else { return };
         let next = NextBatch {
             size_bytes: u64::try_from(batch.batch.encoded_len()).unwrap_or(u64::MAX),
             last: batch.last_offset(),
@@ -78,11 +78,11 @@ impl Acting<'_> {
 
     /// Deletes the segments that are too old or too many.
     pub(in crate::world) fn check_retention(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
-        let Some(settings) = broker.image.log else { return };
+        let Some(broker) = self.view().broker(id) else { return };
+        let Some(settings) = broker.known.log else { return };
         let log_end = broker.log.log_end();
         let segments = broker.log.segments.facts(log_end);
-        let by = World::retention(&broker.replica, settings, self.world.now_at(broker));
+        let by = World::retention(broker.replica, settings, self.world.now_at(broker.node));
         let gone = segments_to_delete(&segments, by);
         let Some(last) = gone.checked_sub(1).and_then(|place| segments.get(place)) else { return };
         let log_bytes = segments.iter().map(|segment| segment.size_bytes).sum();
@@ -93,9 +93,9 @@ impl Acting<'_> {
 
     /// `kafka-delete-records`, at the leader. Followers hear of the new log start with their next fetch.
     pub(in crate::world) fn delete_records(&mut self, before: Option<Offset>) -> Result<(), Refusal> {
-        let (leader, _) = self.world.leader().ok_or(Refusal::NobodyLeads)?;
+        let (leader, _) = self.view().leader().ok_or(Refusal::NobodyLeads)?;
         let (id, from, mark) = (leader.id, leader.log.log_start, leader.high_watermark);
-        if leader.image.log.is_some_and(|settings| !settings.cleanup.deletes()) {
+        if leader.known.log.is_some_and(|settings| !settings.cleanup.deletes()) {
             return Err(Refusal::NotDeleted);
         }
         match delete_records(before.unwrap_or(mark), from, mark) {

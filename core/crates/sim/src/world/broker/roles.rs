@@ -14,8 +14,8 @@ use std::sync::Arc;
 impl Acting<'_> {
     /// Compares what the broker does with what the metadata that it has replayed says, and makes it so.
     pub(in crate::world) fn take_up_role(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id).filter(|broker| broker.duties.caught_up) else { return };
-        let partition = &broker.image.partition;
+        let Some(broker) = self.view().broker(id).filter(|broker| broker.node.duties.caught_up) else { return };
+        let partition = &broker.known.partition;
         let (leader, epoch) = (partition.leader, partition.leader_epoch);
         let is_replica = partition.replicas.contains(&id);
         match (leader.filter(|_| is_replica), &broker.role) {
@@ -39,8 +39,8 @@ impl Acting<'_> {
     /// What lies on a broker's disk that is no replica any more, or was none when it started, is deleted (Kafka:
     /// `ReplicaManager.stopPartitions`).
     fn delete_what_is_no_replica(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
-        let partition = &broker.image.partition;
+        let Some(broker) = self.view().broker(id) else { return };
+        let partition = &broker.known.partition;
         let has_none = partition.partition_epoch >= 0 && !partition.replicas.contains(&id);
         if has_none && broker.log.log_end() > Offset::ZERO {
             self.emit(EventKind::ReplicaDeleted { broker: id });
@@ -48,8 +48,8 @@ impl Acting<'_> {
     }
 
     fn become_leader(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
-        let registered = broker.image.partition.clone();
+        let Some(broker) = self.view().broker(id) else { return };
+        let registered = broker.known.partition.clone();
         let led = match &broker.role {
             Role::Leader(leading) => Some(leading.clone()),
             Role::Follower(_) | Role::None => None,
@@ -66,9 +66,14 @@ impl Acting<'_> {
             waiting: Vec::new(),
             held: Vec::new(),
         };
-        let mut partition = self.world.partition_at(broker, &fresh);
+        let mut partition = self.view().partition_at(broker, &fresh);
         let isr: BrokerSet = registered.isr.iter().copied().collect();
-        partition.become_leader(registered.leader_epoch, registered.partition_epoch, isr, self.world.now_at(broker));
+        partition.become_leader(
+            registered.leader_epoch,
+            registered.partition_epoch,
+            isr,
+            self.world.now_at(broker.node),
+        );
         // Whoever waits at a leader that leads on goes on waiting.
         let (waiting, held) = led.map_or_else(Default::default, |led| (led.waiting, led.held));
         let leading = Arc::new(Leading { waiting, held, ..leading_of(&partition) });
@@ -80,7 +85,7 @@ impl Acting<'_> {
 
     fn become_follower(&mut self, id: BrokerId, leader: BrokerId, epoch: LeaderEpoch) {
         self.turn_away(id);
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let begins = begin_to_follow(self.world.topic.truncation_rule, broker.latest_epoch());
         let point = match begins {
             BeginToFollow::CutToHighWatermark => {
@@ -102,8 +107,8 @@ impl Acting<'_> {
 
     /// The controller has written down another ISR for the same leadership.
     fn commit_isr(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
-        let registered = &broker.image.partition;
+        let Some(broker) = self.view().broker(id) else { return };
+        let registered = &broker.known.partition;
         let (isr, partition_epoch) = (registered.isr.iter().copied().collect(), registered.partition_epoch);
         self.isr_committed(id, isr, partition_epoch);
     }
@@ -112,8 +117,8 @@ impl Acting<'_> {
     pub(in crate::world) fn isr_committed(&mut self, id: BrokerId, isr: BrokerSet, partition_epoch: i32) {
         let arrived = self.trigger;
         self.emit_then(EventKind::IsrCommitted { broker: id, isr, partition_epoch });
-        if let Some((leader, leading)) = self.world.leading(id) {
-            let decision = self.world.decide_high_watermark(leader, leading);
+        if let Some((leader, leading)) = self.view().leading(id) {
+            let decision = self.view().decide_high_watermark(leader, leading);
             if let crate::rules::high_watermark::Advance::To(to) = decision {
                 self.advance_to(id, to);
             }

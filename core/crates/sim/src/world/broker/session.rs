@@ -43,14 +43,14 @@ impl Acting<'_> {
         if self.world.controllers.is_empty() {
             return;
         }
-        let Some((broker, leading)) = self.world.leading(id) else { return };
+        let Some((broker, leading)) = self.view().leading(id) else { return };
         let ready = broker.alter_partition.may_ask_at(self.world.tick).is_some_and(|at| at <= self.world.tick);
         let Some(isr) = leading.isr.in_flight.filter(|_| ready) else { return };
         let (leader_epoch, partition_epoch) = (leading.epoch, leading.partition_epoch);
         let proposal = Proposal { isr, leader_epoch, partition_epoch };
-        let recovering = broker.image.partition.recovering && isr.len() == 1;
+        let recovering = broker.known.partition.recovering && isr.len() == 1;
         let mut broker_epochs = leading.proposed_epochs.clone();
-        broker_epochs.extend(broker.duties.epoch.map(|epoch| (id, epoch)));
+        broker_epochs.extend(broker.node.duties.epoch.map(|epoch| (id, epoch)));
         self.ask_controller(id, Body::AlterPartition { proposal, broker_epochs, recovering }, false);
     }
 
@@ -132,7 +132,7 @@ impl Acting<'_> {
         proposal: Proposal,
         (error, leader_epoch): (AlterCheck, LeaderEpoch),
     ) {
-        let Some((_, leading)) = self.world.leading(id) else { return };
+        let Some((_, leading)) = self.view().leading(id) else { return };
         let of_now = (proposal.leader_epoch, proposal.partition_epoch) == (leading.epoch, leading.partition_epoch);
         if leading.isr.in_flight != Some(proposal.isr) || !of_now {
             return;
@@ -192,16 +192,16 @@ impl Acting<'_> {
 
     /// Looks for replicas that have not been caught up for too long.
     pub(in crate::world) fn check_isr(&mut self, id: BrokerId) {
-        let Some((leader, leading)) = self.world.leading(id) else { return };
-        let before = self.world.partition_at(leader, leading);
+        let Some((leader, leading)) = self.view().leading(id) else { return };
+        let before = self.view().partition_at(leader, leading);
         let mut after = before.clone();
-        if after.shrink_isr(self.world.now_at(leader)).is_some() {
+        if after.shrink_isr(self.world.now_at(leader.node)).is_some() {
             self.settle(id, &before, &after);
         }
     }
 
     pub(in crate::world) fn checkpoint(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let to = broker.high_watermark;
         if broker.disk.checkpointed != to {
             self.emit(EventKind::MarkCheckpointed { broker: id, to });

@@ -143,7 +143,9 @@ impl World {
     pub(in crate::world) fn produced(&self, request: MessageId, body: &Body) -> Option<Produced> {
         let Body::Produce { batch, acks, timeout_ms } = body else { return None };
         let id = match request.from {
-            Endpoint::Producer(producer) => self.producers.get(&producer).and_then(|at| at.settings.transactional_id),
+            Endpoint::Producer(producer) => {
+                self.producer_settings(producer).and_then(|settings| settings.transactional_id)
+            }
             _ => None,
         };
         let transaction = id.map(|id| self.in_transaction(id));
@@ -153,11 +155,11 @@ impl World {
 }
 
 impl Acting<'_> {
-    /// Whether a transactional batch may be appended to the partition that is shown, or the coordinator is asked first.
+    /// Whether a transactional batch may be appended to this partition, or the coordinator is asked first.
     pub(in crate::world) fn ask_first(&mut self, at: BrokerId, produced: &Produced) -> First {
         let verifies = self.world.topic.transaction_checks.verifies_partitions;
         let transaction = produced.transaction.filter(|is| verifies || is.support.adds_partition());
-        let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.world.leading(at)) else {
+        let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.view().leading(at)) else {
             return First::Append;
         };
         let batch = self.world.in_current_epoch(leader, &produced.batch).unwrap_or_else(|| Arc::clone(&produced.batch));
@@ -165,7 +167,7 @@ impl Acting<'_> {
             Some(Content::Data(data)) if data.transactional => data,
             _ => return First::Append,
         };
-        let (producer, partition) = (batch.identity(), self.world.shown());
+        let (producer, partition) = (batch.identity(), self.partition);
         match before_append(leader.producers.producers.get(&producer.id), data) {
             BeforeAppend::Nothing => return First::Append,
             BeforeAppend::Refuse => return First::Refuse(ErrorCode::InvalidProducerEpoch),
@@ -200,7 +202,7 @@ impl Acting<'_> {
         question: MessageId,
         answer: TransactionAnswer,
     ) {
-        let Some((_, leading)) = self.world.leading(at) else { return };
+        let Some((_, leading)) = self.view().leading(at) else { return };
         let asked = |held: &&Arc<HeldBatch>| held.asked.is_some_and(|asked| asked.request == question);
         let Some(held) = leading.held.iter().find(asked).cloned() else { return };
         let Produced { request, acks, transaction: Some(transaction), .. } = held.produced else { return };
@@ -213,7 +215,7 @@ impl Acting<'_> {
         }
     }
 
-    /// A coordinator has the end of a transaction written into the partition that is shown.
+    /// A coordinator has the end of a transaction written into this partition.
     pub(in crate::world) fn marker_asked(
         &mut self,
         at: BrokerId,
@@ -239,7 +241,7 @@ impl Acting<'_> {
         marker: TxnMarker,
         coordinator_epoch: i32,
     ) -> Result<(Offset, Answer), MarkerRefused> {
-        let (leader, _) = self.world.leading(at).ok_or(MarkerRefused::NotNow)?;
+        let (leader, _) = self.view().leading(at).ok_or(MarkerRefused::NotNow)?;
         let entry = leader.producers.producers.get(&marker.producer.id);
         let (epoch, version) = (marker.producer.epoch, marker.version.level());
         match check_marker(entry, epoch, coordinator_epoch, version, Origin::Coordinator) {
@@ -258,7 +260,7 @@ impl Acting<'_> {
         request: MessageId,
         answer: Result<(), MarkerError>,
     ) {
-        if answer.is_ok() && self.world.shown().topic == TopicName::OFFSETS {
+        if answer.is_ok() && self.partition.topic == TopicName::OFFSETS {
             self.offsets_count(at);
         }
         let Some(id) = self.world.transaction_of_marker(request) else { return };

@@ -11,7 +11,7 @@ use crate::pairs::InOrder;
 use crate::records::TopicIds;
 use crate::rules::acknowledge::{Admission, Answer, may_append};
 use crate::state::TxnOffsets;
-use crate::world::{Acting, Body, ErrorCode, OFFSETS_COMMIT_TIMEOUT_MS, Wants, World};
+use crate::world::{Acting, Body, ErrorCode, OFFSETS_COMMIT_TIMEOUT_MS, PartitionView, Wants, World};
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -36,39 +36,14 @@ impl World {
         self.groups_of(id)?.iter().filter_map(|(group, coordinated)| Some((coordinated.due()?, *group))).min()
     }
 
-    /// A broker no longer leads the partition that is shown: it forgets the groups that it has coordinated there.
-    pub(in crate::world) fn forget_groups(&mut self, id: BrokerId) {
-        let gone = self.groups_at_shown(id);
+    /// A broker no longer leads this partition: it forgets the groups that it has coordinated there.
+    pub(in crate::world) fn forget_groups(&mut self, partition: PartitionId, id: BrokerId) {
+        let gone = self.partition(partition).coordinated_groups(id);
         self.at_broker(id, |at| {
             gone.iter().for_each(|group| {
                 at.groups.remove(group);
             });
         });
-    }
-
-    /// The groups that a broker coordinates since it leads the partition that is shown.
-    fn groups_at_shown(&self, id: BrokerId) -> Vec<GroupIndex> {
-        let Some(groups) = self.groups_of(id).filter(|_| self.shown().topic == TopicName::OFFSETS) else {
-            return Vec::new();
-        };
-        let is_here = |group: &&GroupIndex| self.partition_of_group(GroupId::Named(**group)) == Some(self.shown());
-        groups.keys().filter(is_here).copied().collect()
-    }
-
-    /// The groups in the log of the partition that is shown, each as its last coordinators wrote it.
-    fn groups_in_log(&self, id: BrokerId) -> LiteMap<GroupIndex, Vec<GroupRecord>> {
-        let Some(broker) = self.brokers.get(&id).filter(|_| self.shown().topic == TopicName::OFFSETS) else {
-            return LiteMap::new();
-        };
-        let (ids, mut groups) = (self.topic_ids(), LiteMap::<GroupIndex, Vec<GroupRecord>>::new());
-        for record in broker.log.batches().flat_map(|batch| &batch.batch.records) {
-            let read = record.key.as_deref().and_then(|key| GroupRecord::read(key, record.value.as_deref(), &ids));
-            let Some((name, read)) = read else { continue };
-            if let Some(group) = group_named(&name) {
-                groups.entry(group).or_default().push(read);
-            }
-        }
-        groups
     }
 
     pub(in crate::world) fn topic_ids(&self) -> TopicIds {
@@ -94,13 +69,13 @@ pub(in crate::world) fn group_named(name: &str) -> Option<GroupIndex> {
 }
 
 impl Acting<'_> {
-    /// A broker leads the partition that is shown from now on, and takes over its groups.
+    /// A broker leads this partition from now on, and takes over its groups.
     pub(in crate::world) fn load_groups(&mut self, id: BrokerId) {
-        let known = self.world.groups_at_shown(id);
-        if self.world.shown().topic == TopicName::OFFSETS {
+        let known = self.view().coordinated_groups(id);
+        if self.partition.topic == TopicName::OFFSETS {
             self.load_offsets(id, &known);
         }
-        for (group, records) in self.world.groups_in_log(id) {
+        for (group, records) in self.view().groups_in_log(id) {
             let (topics, ids, now) = (self.world.topics_known_to(id), self.world.topic_ids(), self.world.tick);
             let coordinated = Coordinated::of_records(records, &topics, &ids, now);
             if let Some(coordinated) = coordinated.filter(|_| !known.contains(&group)) {
@@ -111,7 +86,7 @@ impl Acting<'_> {
 
     /// It leads it no longer: whoever waits for an answer from these groups is told to look elsewhere.
     pub(in crate::world) fn turn_members_away(&mut self, id: BrokerId) {
-        for group in self.world.groups_at_shown(id) {
+        for group in self.view().coordinated_groups(id) {
             let coordinated = self.world.coordinated(id, group);
             let waiting: Vec<MessageId> = coordinated.map_or_else(Vec::new, |group| group.waiting().collect());
             waiting.into_iter().for_each(|request| self.answer_member(id, request, GroupAnswer::NotCoordinator));
@@ -286,5 +261,32 @@ fn code(error: CommitError) -> ErrorCode {
             ErrorCode::StaleMemberEpoch
         }
         CommitError::Classic(_) | CommitError::Consumer(_) => ErrorCode::UnknownMemberId,
+    }
+}
+
+impl PartitionView<'_> {
+    /// The groups that a broker coordinates since it leads this partition.
+    fn coordinated_groups(&self, id: BrokerId) -> Vec<GroupIndex> {
+        let Some(groups) = self.world.groups_of(id).filter(|_| self.id.topic == TopicName::OFFSETS) else {
+            return Vec::new();
+        };
+        let is_here = |group: &&GroupIndex| self.world.partition_of_group(GroupId::Named(**group)) == Some(self.id);
+        groups.keys().filter(is_here).copied().collect()
+    }
+
+    /// The groups in the log of this partition, each as its last coordinators wrote it.
+    fn groups_in_log(&self, id: BrokerId) -> LiteMap<GroupIndex, Vec<GroupRecord>> {
+        let Some(broker) = self.broker(id).filter(|_| self.id.topic == TopicName::OFFSETS) else {
+            return LiteMap::new();
+        };
+        let (ids, mut groups) = (self.world.topic_ids(), LiteMap::<GroupIndex, Vec<GroupRecord>>::new());
+        for record in broker.log.batches().flat_map(|batch| &batch.batch.records) {
+            let read = record.key.as_deref().and_then(|key| GroupRecord::read(key, record.value.as_deref(), &ids));
+            let Some((name, read)) = read else { continue };
+            if let Some(group) = group_named(&name) {
+                groups.entry(group).or_default().push(read);
+            }
+        }
+        groups
     }
 }

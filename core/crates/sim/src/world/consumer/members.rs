@@ -7,10 +7,9 @@ use crate::groups::classic::GroupError;
 use crate::groups::member::{Act, Member, MemberTurn, Step};
 use crate::groups::{GroupAnswer, GroupTopics, Who};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
-use crate::rules::election::Registration;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::state::{GroupMembership, LeaderKnown, Place};
-use crate::world::{Acting, Body, ErrorCode, Process, World};
+use crate::state::GroupMembership;
+use crate::world::{Acting, Body, ErrorCode, PartitionView, Process, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -19,12 +18,6 @@ impl World {
     #[must_use]
     pub fn group_of(&self, id: ConsumerIndex) -> GroupId {
         self.consumers.get(&id).map_or(GroupId::Alone(id), crate::world::Consumer::group)
-    }
-
-    /// What the group of this consumer has committed in the partition that is shown.
-    #[must_use]
-    pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
-        self.topic.committed.get(&self.group_of(id)).copied()
     }
 
     pub(in crate::world) fn membership(&self, id: ConsumerIndex) -> Option<&GroupMembership> {
@@ -39,17 +32,6 @@ impl World {
         });
     }
 
-    /// A member that has just started.
-    pub(in crate::world) fn first_membership(
-        &self,
-        id: ConsumerIndex,
-        of: ConsumerSettings,
-    ) -> Option<Arc<GroupMembership>> {
-        let mut member = Member::new(of.member?, self.shown().topic, id.to_string(), self.tick);
-        member.hear_of(&self.topic_sizes());
-        Some(Arc::new(GroupMembership { process: Process::Up, member, asked: None }))
-    }
-
     /// How many partitions each topic has.
     pub(in crate::world) fn topic_sizes(&self) -> GroupTopics {
         sizes(self.partitions().into_iter())
@@ -57,14 +39,10 @@ impl World {
 
     /// The same as a broker has heard of it.
     pub(in crate::world) fn topics_known_to(&self, id: BrokerId) -> GroupTopics {
-        let known = |partition: PartitionId| {
-            if partition == self.shown() {
-                return self.brokers.get(&id).map(|broker| &broker.image.partition);
-            }
-            self.others.get(&partition)?.known.get(&id.into()).map(|known| &known.partition)
+        let is_known = |partition: &PartitionView<'_>| {
+            partition.broker(id).is_some_and(|broker| broker.known.partition.is_known())
         };
-        let is_known = |partition: &PartitionId| known(*partition).is_some_and(Registration::is_known);
-        sizes(self.partitions().into_iter().filter(is_known))
+        sizes(self.partition_views().filter(is_known).map(|partition| partition.id))
     }
 
     /// When a member's program polls next: it works on records until then, or waits to be told.
@@ -91,13 +69,6 @@ fn sizes(partitions: impl Iterator<Item = PartitionId>) -> GroupTopics {
     let of_users = partitions.filter(|partition| !partition.topic.is_internal());
     of_users.for_each(|partition| *sizes.entry(partition.topic).or_default() += 1);
     sizes
-}
-
-impl Place {
-    /// Read from here on.
-    pub(in crate::world) fn assigned_at(&self, position: Offset, leader: LeaderKnown) -> Place {
-        Place { assigned: true, position, ..Place::new(leader) }
-    }
 }
 
 impl Acting<'_> {
@@ -217,14 +188,14 @@ impl Acting<'_> {
 
     /// The transaction that held it back is over.
     pub(in crate::world) fn begin_at_stable_offset(&mut self, id: ConsumerIndex) {
-        self.take_partitions(id, [self.world.shown()].into());
+        self.take_partitions(id, [self.partition].into());
     }
 
     fn take_partitions(&mut self, id: ConsumerIndex, partitions: BTreeSet<PartitionId>) {
         for partition in partitions {
             self.on(partition, |acting| {
-                let unstable = acting.world.is_unstable(id, acting.world.shown());
-                let position = acting.world.restart_offset(id);
+                let unstable = acting.world.is_unstable(id, acting.partition);
+                let position = acting.view().restart_offset(id);
                 let begins = position.unwrap_or(Offset::ZERO);
                 acting.emit(EventKind::PartitionAssigned { consumer: id, position: begins, unstable });
                 if position.is_none() {
@@ -282,20 +253,39 @@ impl World {
         let coordinated = coordinator.and_then(|id| self.coordinated(id, group)).map(|known| (**known).clone());
         coordinated.is_some_and(|mut known| known.check_commit(&membership.member.who(), partition).is_ok())
     }
+}
 
-    /// Whoever reads the partition that is shown, and would be let commit, is the only one of its group.
+impl PartitionView<'_> {
+    /// What the group of this consumer has committed in this partition.
+    #[must_use]
+    pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
+        self.state.committed.get(&self.world.group_of(id)).copied()
+    }
+
+    /// A member that has just started.
+    pub(in crate::world) fn first_membership(
+        &self,
+        id: ConsumerIndex,
+        of: ConsumerSettings,
+    ) -> Option<Arc<GroupMembership>> {
+        let mut member = Member::new(of.member?, self.id.topic, id.to_string(), self.world.tick);
+        member.hear_of(&self.world.topic_sizes());
+        Some(Arc::new(GroupMembership { process: Process::Up, member, asked: None }))
+    }
+
+    /// Whoever reads this partition, and would be let commit, is the only one of its group.
     pub(in crate::world) fn check_owners(&self) -> Option<crate::world::Violation> {
-        let partition = self.shown();
+        let partition = self.id;
         let mut owners: Vec<(GroupId, ConsumerIndex)> = Vec::new();
-        for consumer in self.consumers.values().filter(|consumer| consumer.assigned) {
-            if !self.may_commit(consumer.id, partition) {
+        for consumer in self.consumers().filter(|consumer| consumer.assigned) {
+            if !self.world.may_commit(consumer.id, partition) {
                 continue;
             }
-            match owners.iter().find(|(of, _)| *of == consumer.group()) {
+            match owners.iter().find(|(of, _)| *of == consumer.node.group()) {
                 Some((_, left)) => {
                     return Some(crate::world::Violation::TwoOwners { left: *left, right: consumer.id, partition });
                 }
-                None => owners.push((consumer.group(), consumer.id)),
+                None => owners.push((consumer.node.group(), consumer.id)),
             }
         }
         None

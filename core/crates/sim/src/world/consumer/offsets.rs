@@ -22,7 +22,7 @@ use crate::rules::producer_state::Content;
 use crate::rules::storage::{AfterCommit, after_commit};
 use crate::state::{InTransaction, Produced, TxnOffsets};
 use crate::transactions::{CommittedOffset, GroupOffsets};
-use crate::world::{Acting, Body, Broker, ErrorCode, Part, Process, StoredBatch, World};
+use crate::world::{Acting, Body, Broker, ErrorCode, Part, PartitionView, Process, StoredBatch, World};
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -49,13 +49,12 @@ impl World {
     }
 
     pub(in crate::world) fn has_offsets_topic(&self) -> bool {
-        self.partitions().iter().any(|partition| partition.topic == TopicName::OFFSETS)
+        self.has_topic(TopicName::OFFSETS)
     }
 
     /// Whom a consumer sends its commits to; none while nobody leads.
     pub(in crate::world) fn coordinator(&self, partition: PartitionId) -> Option<BrokerId> {
-        let leading = self.brokers.keys().filter_map(|id| Some((*id, self.leads(*id, partition)?.epoch)));
-        leading.max_by_key(|(_, epoch)| *epoch).map(|(id, _)| id)
+        self.leader_of(partition).map(|(id, _)| id)
     }
 
     /// The batch with a record for each partition.
@@ -85,12 +84,8 @@ impl World {
     /// Groups of a coordinator without a member, and without an offset but these.
     fn deserted(&self, id: BrokerId, expired: &[(GroupId, PartitionId)]) -> Vec<(GroupIndex, Arc<Coordinated>)> {
         let has_offset = |group: GroupId| {
-            self.partitions().into_iter().any(|partition| {
-                let committed = match self.others.get(&partition) {
-                    Some(other) => other.committed_at.contains_key(&group),
-                    None => self.topic.committed_at.contains_key(&group),
-                };
-                committed && !expired.contains(&(group, partition))
+            self.partitions.iter().any(|(partition, state)| {
+                state.committed_at.contains_key(&group) && !expired.contains(&(group, *partition))
             })
         };
         let is_left = |(group, coordinated): &(&GroupIndex, &Arc<Coordinated>)| {
@@ -170,12 +165,11 @@ impl Acting<'_> {
     /// forgotten.
     pub(in crate::world) fn expire_offsets(&mut self, id: BrokerId) {
         let mut expired: Vec<(PartitionId, GroupId, PartitionId, Offset)> = Vec::new();
-        for partition in self.world.partitions() {
-            let world = self.world.showing(partition);
-            for (group, committed) in &world.topic.committed_at {
+        for PartitionView { world, id: partition, state } in self.world.partition_views() {
+            for (group, committed) in &state.committed_at {
                 let is_due = world.offset_expires(*group, *committed) == Some((world.tick, id));
                 let home = world.partition_of_group(*group).filter(|_| is_due);
-                let offset = world.topic.committed.get(group).copied();
+                let offset = state.committed.get(group).copied();
                 expired.extend(home.zip(offset).map(|(home, offset)| (home, *group, partition, offset)));
             }
         }
@@ -213,7 +207,7 @@ impl Acting<'_> {
     ) {
         let Endpoint::Consumer(consumer) = request.from else { return };
         let offsets: Vec<(PartitionId, Offset)> = match written {
-            Ok(base) => self.world.offsets_at(id, base),
+            Ok(base) => self.view().offsets_at(id, base),
             Err(_) => Vec::new(),
         };
         let mut parts = Vec::new();
@@ -222,7 +216,7 @@ impl Acting<'_> {
             parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Ok(offset) } }, false));
         }
         if let Err(error) = written {
-            let partition = self.world.awaited_in(request).unwrap_or(PartitionId::FIRST);
+            let partition = self.view().awaited_in(request).unwrap_or(PartitionId::FIRST);
             parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Err(error) } }, false));
         }
         self.send_parts(Endpoint::Broker(id), request.from, parts);
@@ -236,11 +230,6 @@ fn group_called(name: &str) -> Option<GroupId> {
 }
 
 impl World {
-    /// What groups have committed, as the log of the partition that is shown has it.
-    fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
-        self.brokers.get(&id).map(|broker| World::offsets_in(broker, broker.log.log_end())).unwrap_or_default()
-    }
-
     /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
     fn offsets_in(replica: &crate::world::Replica, markers_end: Offset) -> GroupOffsets {
         let mut offsets = GroupOffsets::default();
@@ -287,13 +276,13 @@ impl World {
 }
 
 impl Acting<'_> {
-    /// A broker coordinates the groups of the partition that is shown, but for those that it `knows` already. From now
+    /// A broker coordinates the groups of this partition, but for those that it `knows` already. From now
     /// on its log says what they have committed.
     pub(in crate::world) fn load_offsets(&mut self, id: BrokerId, knows: &[GroupIndex]) {
-        let (home, in_log) = (self.world.shown(), self.world.offsets_in_log(id));
+        let (home, in_log) = (self.partition, self.view().offsets_in_log(id));
         self.on_each(|acting| {
-            let partition = acting.world.shown();
-            let committed = acting.world.topic.committed.keys().filter_map(|group| match group {
+            let partition = acting.partition;
+            let committed = acting.view().state.committed.keys().filter_map(|group| match group {
                 GroupId::Named(group) => Some(*group),
                 GroupId::Alone(_) => None,
             });
@@ -306,7 +295,7 @@ impl Acting<'_> {
             for group in groups {
                 let id_of = GroupId::Named(group);
                 let is = in_log.committed(id_of, partition).map(|is| (is.offset, is.time));
-                let was = acting.world.topic.committed.get(&id_of).copied();
+                let was = acting.view().state.committed.get(&id_of).copied();
                 let is_here = acting.world.partition_of_group(id_of) == Some(home);
                 if is_here && is.map(|(offset, _)| offset) != was {
                     acting.emit(EventKind::OffsetLoaded { broker: id, group: id_of, committed: is });
@@ -340,22 +329,22 @@ impl Acting<'_> {
         self.on(home, |acting| acting.produce(id, &produced));
     }
 
-    /// A transaction with offsets in the partition that is shown has committed: its offsets are its group's now.
+    /// A transaction with offsets in this partition has committed: its offsets are its group's now.
     pub(in crate::world) fn offsets_count(&mut self, id: BrokerId) {
-        let (home, in_log) = (self.world.shown(), self.world.offsets_in_log(id));
+        let (home, in_log) = (self.partition, self.view().offsets_in_log(id));
         for consumer in self.world.consumers.keys().copied().collect::<Vec<_>>() {
             let group = self.world.group_of(consumer);
             if self.world.partition_of_group(group) != Some(home) {
                 continue;
             }
             self.on_each(|acting| {
-                let is = in_log.committed(group, acting.world.shown()).map(|is| is.offset);
-                let was = acting.world.topic.committed.get(&group).copied();
+                let is = in_log.committed(group, acting.partition).map(|is| is.offset);
+                let was = acting.view().state.committed.get(&group).copied();
                 if let Some(offset) = is.filter(|_| is != was) {
                     // The log only names the group. The offset is told as that of the member who has the partition.
                     let world = &*acting.world;
                     let owns =
-                        |id: &ConsumerIndex| world.group_of(*id) == group && world.may_commit(*id, world.shown());
+                        |id: &ConsumerIndex| world.group_of(*id) == group && world.may_commit(*id, acting.partition);
                     let consumer = world.consumers.keys().copied().find(owns).unwrap_or(consumer);
                     acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset });
                 }
@@ -367,8 +356,7 @@ impl Acting<'_> {
 impl World {
     /// When the next committed offsets are forgotten, and by which coordinator.
     pub(in crate::world) fn offsets_expire(&self) -> Option<(Tick, BrokerId)> {
-        let aside = self.others.values().map(|other| &other.committed_at);
-        let committed = aside.chain([&self.topic.committed_at]).flat_map(LiteMap::iter);
+        let committed = self.partitions.values().flat_map(|state| &state.committed_at);
         let offsets = committed.filter_map(|(group, at)| self.offset_expires(*group, *at));
         offsets.chain(self.groups_expire()).min()
     }
@@ -425,19 +413,6 @@ impl World {
         let coordinated = self.coordinated(coordinator, group);
         Some(coordinated.map_or(OffsetOwner::EmptyGroup { since: committed }, |coordinated| coordinated.owner()))
     }
-
-    /// What the batch at this place of the partition that is shown says.
-    fn offsets_at(&self, id: BrokerId, base: Offset) -> Vec<(PartitionId, Offset)> {
-        let batch = self.brokers.get(&id).and_then(|broker| broker.log.batches_from(base).next());
-        let records = batch.into_iter().flat_map(|batch| &batch.batch.records);
-        let commits = records.filter_map(|record| OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?));
-        let offset = |commit: OffsetCommit| {
-            let topic = TopicName::read(&commit.topic)?;
-            let index = u16::try_from(commit.partition).ok()?;
-            Some((PartitionId { topic, index }, Offset(commit.offset)))
-        };
-        commits.filter_map(offset).collect()
-    }
 }
 
 impl Acting<'_> {
@@ -452,7 +427,7 @@ impl Acting<'_> {
 
     /// A queue forgets what was acknowledged; a log does not.
     fn maybe_delete(&mut self, id: BrokerId, committed: Offset) {
-        let Some((leader, _)) = self.world.leading(id) else { return };
+        let Some((leader, _)) = self.view().leading(id) else { return };
         let from = leader.log.log_start;
         match after_commit(self.world.topic.storage, committed, from, leader.high_watermark) {
             AfterCommit::Stay => {}
@@ -460,5 +435,25 @@ impl Acting<'_> {
                 self.emit(EventKind::LogStartMoved { broker: id, from, to: below });
             }
         }
+    }
+}
+
+impl PartitionView<'_> {
+    /// What groups have committed, as the log of this partition has it.
+    fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
+        self.broker(id).map(|broker| World::offsets_in(broker.replica, broker.log.log_end())).unwrap_or_default()
+    }
+
+    /// What the batch at this place of this partition says.
+    fn offsets_at(&self, id: BrokerId, base: Offset) -> Vec<(PartitionId, Offset)> {
+        let batch = self.broker(id).and_then(|broker| broker.replica.log.batches_from(base).next());
+        let records = batch.into_iter().flat_map(|batch| &batch.batch.records);
+        let commits = records.filter_map(|record| OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?));
+        let offset = |commit: OffsetCommit| {
+            let topic = TopicName::read(&commit.topic)?;
+            let index = u16::try_from(commit.partition).ok()?;
+            Some((PartitionId { topic, index }, Offset(commit.offset)))
+        };
+        commits.filter_map(offset).collect()
     }
 }

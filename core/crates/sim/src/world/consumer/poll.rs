@@ -5,7 +5,8 @@ use crate::format::readable;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId};
 use crate::rules::fold::{Fold, Program, fold};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
-use crate::world::{Acting, Body, Consumer, ErrorCode, Fetched, NoOffset, Part, StoredBatch, World};
+use crate::world::partition_view::ConsumerView;
+use crate::world::{Acting, Body, ErrorCode, Fetched, NoOffset, Part, PartitionView, StoredBatch};
 use std::sync::Arc;
 
 /// The most records that a fetch of a consumer asks for in one go: its limits in bytes, in effect.
@@ -15,40 +16,41 @@ impl Acting<'_> {
     /// Returns what is there, or asks the leader for more.
     pub(in crate::world) fn poll(&mut self, id: ConsumerIndex) {
         self.auto_commit(id);
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let Some(consumer) = self.view().consumer(id) else { return };
         if !consumer.next_records().is_empty() {
             return self.return_records(id);
         }
         let Some(leader) = self.connected_leader(Endpoint::Consumer(id)) else { return };
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let Some(consumer) = self.view().consumer(id) else { return };
         let (from, to) = (Endpoint::Consumer(id), Endpoint::Broker(leader));
         if let Some(asked) = consumer.position_epoch.filter(|_| consumer.validates) {
             let fences = self.world.topic.truncation_rule.fetch_names_epochs();
             let leader_epoch = fences.then_some(consumer.leader.epoch);
             return self.send(from, to, Body::OffsetForLeaderEpoch { leader_epoch, asked }, false);
         }
-        let parts = self.world.polls_of(id, leader);
+        let parts = self.view().polls_of(id, leader);
         self.send_parts(from, to, parts);
     }
 
     /// The same of a partition that has not been asked for yet.
     pub(in crate::world) fn fetch_if_idle(&mut self, id: ConsumerIndex) {
-        if self.world.consumers.get(&id).is_some_and(|consumer| consumer.fetch.is_none()) {
+        if self.view().consumer(id).is_some_and(|consumer| consumer.fetch.is_none()) {
             self.poll(id);
         }
     }
 
     /// `poll()` returns: the position moves behind the last record, whatever the program does with them.
     fn return_records(&mut self, id: ConsumerIndex) {
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let Some(consumer) = self.view().consumer(id) else { return };
         let records = consumer.next_records();
         let Some((last, _)) = records.last() else { return };
         let position = last.plus(1);
         let holds = |batch: &&Arc<StoredBatch>| batch.base_offset() <= *last && *last <= batch.last_offset();
         let epoch = consumer.buffer.iter().find(holds).map_or(LeaderEpoch(-1), |batch| batch.leader_epoch());
-        let work_ms = i64::from(consumer.settings.work_ms).saturating_mul(i64::try_from(records.len()).unwrap_or(0));
+        let work_ms =
+            i64::from(consumer.node.settings.work_ms).saturating_mul(i64::try_from(records.len()).unwrap_or(0));
         let busy_until = self.world.tick.plus_ms(work_ms);
-        let program = consumer.settings.program;
+        let program = consumer.node.settings.program;
         let texts = if program.is_some() { consumer.texts_of(&records) } else { Vec::new() };
         self.emit_then(EventKind::RecordsRead { consumer: id, records, position, epoch, busy_until });
         if let Some(program) = program {
@@ -60,7 +62,7 @@ impl Acting<'_> {
 
     /// The program takes one record into its table.
     fn fold_record(&mut self, id: ConsumerIndex, program: Program, offset: Offset, key: String, value: Option<&str>) {
-        let from = self.world.consumers.get(&id).and_then(|consumer| consumer.table.get(&key).copied());
+        let from = self.view().consumer(id).and_then(|consumer| consumer.node.table.get(&key).copied());
         let changed = |key, to| EventKind::RowChanged { consumer: id, offset, key, from, to };
         let kind = match fold(program, from, value) {
             Fold::Set(to) => changed(key, Some(to)),
@@ -79,7 +81,7 @@ impl Acting<'_> {
         answer: &Result<Fetched, ErrorCode>,
         is_free: bool,
     ) -> bool {
-        let Some(consumer) = self.world.consumers.get(&id) else { return false };
+        let Some(consumer) = self.view().consumer(id) else { return false };
         match answer {
             Ok(fetched) => {
                 let position = consumer.position;
@@ -95,7 +97,7 @@ impl Acting<'_> {
                     }
                 }
                 // What is left of it is not for the program.
-                if let (Some(to), Some(consumer)) = (end, self.world.consumers.get(&id))
+                if let (Some(to), Some(consumer)) = (end, self.view().consumer(id))
                     && !consumer.has_records()
                 {
                     self.emit(EventKind::RecordsSkipped { consumer: id, from: consumer.position, to });
@@ -117,7 +119,7 @@ impl Acting<'_> {
 
     /// The new leader has said where the epoch of the last record that was read ended (KIP-320).
     pub(in crate::world) fn position_judged(&mut self, id: ConsumerIndex, answer: Result<LeaderAnswer, ErrorCode>) {
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let Some(consumer) = self.view().consumer(id) else { return };
         let from = consumer.position;
         match answer {
             Ok(LeaderAnswer::Ends { end, .. } | LeaderAnswer::EndsAt(end)) if end < from => {
@@ -133,9 +135,9 @@ impl Acting<'_> {
 
     /// What the log doesn't have at its position, a consumer looks for elsewhere, or it stops.
     fn reset_position(&mut self, id: ConsumerIndex) {
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
-        let (from, reset) = (consumer.position, consumer.settings.auto_offset_reset);
-        self.emit(match self.world.reset_offset(reset) {
+        let Some(consumer) = self.view().consumer(id) else { return };
+        let (from, reset) = (consumer.position, consumer.node.settings.auto_offset_reset);
+        self.emit(match self.view().reset_offset(reset) {
             Some(to) => EventKind::PositionReset { consumer: id, from, to, reset },
             None => EventKind::ConsumerStopped { consumer: id, why: NoOffset::OutOfRange },
         });
@@ -143,8 +145,8 @@ impl Acting<'_> {
 
     /// What earlier polls have returned is committed before this one does anything (`maybeAutoCommitOffsetsAsync`).
     fn auto_commit(&mut self, id: ConsumerIndex) {
-        let Some(consumer) = self.world.consumers.get(&id) else { return };
-        let due = consumer.settings.auto_commit_ms.map(|ms| consumer.auto_committed.plus_ms(ms.into()));
+        let Some(consumer) = self.view().consumer(id) else { return };
+        let due = consumer.node.settings.auto_commit_ms.map(|ms| consumer.node.auto_committed.plus_ms(ms.into()));
         let may = consumer.commit.is_none() && self.world.refuses_to_commit(id).is_none();
         if due.is_some_and(|due| due <= self.world.tick) && may {
             let trigger = self.trigger;
@@ -171,34 +173,11 @@ impl Acting<'_> {
     }
 }
 
-impl World {
-    /// What a consumer asks a leader for: the records from its position on, in each partition that it reads there.
-    fn polls_of(&self, id: ConsumerIndex, leader: BrokerId) -> Vec<(Part, bool)> {
-        let fences = self.topic.truncation_rule.fetch_names_epochs();
-        let of_place = |partition: PartitionId| {
-            let place = self.place(id, partition)?;
-            let is_ready = place.assigned && place.fetch.is_none() && !place.validates && !place.has_records();
-            if place.leader.usable() != Some(leader) || !(is_ready || partition == self.shown()) {
-                return None;
-            }
-            let body = Body::Fetch {
-                offset: place.position,
-                leader_epoch: fences.then_some(place.leader.epoch),
-                last_fetched: None,
-                broker_epoch: -1,
-                most_records: FETCH_RECORDS_MOST,
-            };
-            Some((Part { partition, body }, place.last_asked == Some(place.position)))
-        };
-        self.partitions().into_iter().filter_map(of_place).collect()
-    }
-}
-
-impl Consumer {
+impl ConsumerView<'_> {
     /// What a poll would return now: fetched records from the position on, at most max.poll.records.
     #[must_use]
-    pub fn next_records(&self) -> Vec<(Offset, RecordId)> {
-        let most = usize::try_from(self.settings.max_poll_records).unwrap_or(usize::MAX);
+    pub(in crate::world) fn next_records(&self) -> Vec<(Offset, RecordId)> {
+        let most = usize::try_from(self.node.settings.max_poll_records).unwrap_or(usize::MAX);
         let records = self.buffer.iter().flat_map(|batch| batch.offsets_and_names());
         records.filter(|(offset, _)| *offset >= self.position).take(most).collect()
     }
@@ -215,5 +194,28 @@ impl Consumer {
                 (record.offset, key, record.value.as_ref().map(text))
             })
             .collect()
+    }
+}
+
+impl PartitionView<'_> {
+    /// What a consumer asks a leader for: the records from its position on, in each partition that it reads there.
+    fn polls_of(&self, id: ConsumerIndex, leader: BrokerId) -> Vec<(Part, bool)> {
+        let fences = self.world.topic.truncation_rule.fetch_names_epochs();
+        let of_place = |partition: PartitionId| {
+            let place = self.world.place(id, partition)?;
+            let is_ready = place.assigned && place.fetch.is_none() && !place.validates && !place.has_records();
+            if place.leader.usable() != Some(leader) || !(is_ready || partition == self.id) {
+                return None;
+            }
+            let body = Body::Fetch {
+                offset: place.position,
+                leader_epoch: fences.then_some(place.leader.epoch),
+                last_fetched: None,
+                broker_epoch: -1,
+                most_records: FETCH_RECORDS_MOST,
+            };
+            Some((Part { partition, body }, place.last_asked == Some(place.position)))
+        };
+        self.world.partitions().into_iter().filter_map(of_place).collect()
     }
 }

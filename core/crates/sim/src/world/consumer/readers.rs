@@ -92,10 +92,10 @@ impl World {
     }
 
     /// Notes what this event, which has just changed the world, means for who reads what.
-    pub(in crate::world) fn note_readers(&mut self, kind: &EventKind) {
+    pub(in crate::world) fn note_readers(&mut self, partition: PartitionId, kind: &EventKind) {
         match kind {
-            EventKind::PartitionAssigned { consumer, .. } => self.note_lane(*consumer, self.shown, true),
-            EventKind::PartitionRevoked { consumer, .. } => self.note_lane(*consumer, self.shown, false),
+            EventKind::PartitionAssigned { consumer, .. } => self.note_lane(*consumer, partition, true),
+            EventKind::PartitionRevoked { consumer, .. } => self.note_lane(*consumer, partition, false),
             EventKind::ConsumerAdded { consumer, .. } | EventKind::Started { at: Endpoint::Consumer(consumer) } => {
                 self.note_turn(*consumer, Turn::Starts);
             }

@@ -4,9 +4,10 @@
 mod quorum;
 mod topics;
 
+use super::partition_view::ControllerView;
 use super::{
-    Acting, Body, Controller, ControllerError, HeartbeatAnswer, Image, METADATA_FETCH_WAIT_MS, MetadataFetched,
-    MetadataWaiting, MetadataWants, Process, RegisteredBroker, Session, TopicSettings, World,
+    Acting, Body, Controller, ControllerError, HeartbeatAnswer, METADATA_FETCH_WAIT_MS, MetadataFetched,
+    MetadataWaiting, MetadataWants, PartitionView, Process, RegisteredBroker, Session, TopicSettings, World,
 };
 use crate::command::ElectionType;
 use crate::event::{EventKind, Refusal};
@@ -20,7 +21,7 @@ use crate::rules::election::{Change, Election, Registration};
 use crate::rules::partition_change::{Outcome, change_partition, elected};
 use crate::rules::reassignment::begin_reassignment;
 use crate::rules::unasked_election::unasked_election;
-use crate::state::MetadataRecord;
+use crate::state::{Known, MetadataRecord};
 use std::sync::Arc;
 
 impl World {
@@ -32,16 +33,9 @@ impl World {
         active.filter(|controller| controller.process == Process::Up).max_by_key(|controller| controller.voter.epoch)
     }
 
-    fn active(&self, id: ControllerId) -> Option<&Controller> {
-        self.leads_quorum(id).filter(|controller| controller.is_active())
-    }
-
     /// A partition as this controller has it.
     pub(super) fn registered(&self, id: ControllerId, partition: PartitionId) -> Option<&Registration> {
-        if partition == self.shown() {
-            return self.controllers.get(&id).map(|controller| &controller.image.partition);
-        }
-        self.others.get(&partition)?.known.get(&Endpoint::Controller(id)).map(|known| &known.partition)
+        Some(&self.partition(partition).controller(id)?.known.partition)
     }
 
     /// Whether a broker leads any partition, as this controller has it.
@@ -57,7 +51,7 @@ impl World {
     }
 }
 
-impl Controller {
+impl ControllerView<'_> {
     /// Brokers that may lead and be in sync.
     fn live(&self) -> BrokerSet {
         self.image.brokers.iter().filter(|(_, known)| known.is_active()).map(|(id, _)| *id).collect()
@@ -84,7 +78,7 @@ impl Controller {
 
     /// The record that takes a broker out of the ISR, and finds another leader if it led; none if it is not in it.
     fn removal(&self, broker: BrokerId, elr_enabled: bool) -> Option<MetadataRecord> {
-        let partition = &self.image.partition;
+        let partition = &self.known.partition;
         let mut change = self.change(without(&partition.isr, broker), elr_enabled);
         change.live = change.live.without(broker);
         let counts = partition.isr.contains(&broker) || partition.leader == Some(broker);
@@ -108,19 +102,15 @@ impl Controller {
     }
 
     /// What it elects by itself when it next looks at this partition.
-    pub(super) fn unasked_election(
-        &self,
-        partition: &Registration,
-        topic: TopicSettings,
-        elr_enabled: bool,
-    ) -> Option<MetadataRecord> {
+    pub(super) fn unasked_election(&self, elr_enabled: bool) -> Option<MetadataRecord> {
+        let (partition, topic) = (&self.known.partition, self.known.topic);
         let kind = unasked_election(partition, topic.unclean_elections)?;
         self.election(partition, topic, kind, elr_enabled)
     }
 
     /// The partition's change to this ISR, with the election that comes of it.
     fn change(&self, isr: Vec<BrokerId>, elr_enabled: bool) -> Change {
-        self.change_of(&self.image.partition, self.image.topic, isr, elr_enabled)
+        self.change_of(&self.known.partition, self.known.topic, isr, elr_enabled)
     }
 
     fn change_of(
@@ -162,10 +152,10 @@ fn without(list: &[BrokerId], gone: BrokerId) -> Vec<BrokerId> {
 }
 
 impl Acting<'_> {
-    /// Writes records about the partition that is shown.
+    /// Writes records about this partition.
     pub(super) fn write_metadata(&mut self, id: ControllerId, records: Vec<MetadataRecord>) {
-        let shown = self.world.shown();
-        self.write_records(id, records.into_iter().map(|record| (shown, record)).collect());
+        let current = self.partition;
+        self.write_records(id, records.into_iter().map(|record| (current, record)).collect());
     }
 
     /// Writes records at the end of the metadata log. Alone, a controller is a majority: that commits them.
@@ -183,16 +173,14 @@ impl Acting<'_> {
 
     /// The record that a controller has for each partition, if it has one.
     pub(super) fn of_partitions(
-        &mut self,
+        &self,
         id: ControllerId,
-        record: impl Fn(&World, &Controller) -> Option<MetadataRecord>,
+        record: impl Fn(PartitionId, ControllerView<'_>) -> Option<MetadataRecord>,
     ) -> Vec<(PartitionId, MetadataRecord)> {
-        let mut records = Vec::new();
-        self.on_each(|acting| {
-            let found = acting.world.active(id).and_then(|controller| record(acting.world, controller));
-            records.extend(found.map(|record| (acting.world.shown(), record)));
-        });
-        records
+        self.world
+            .partition_views()
+            .filter_map(|partition| Some((partition.id, record(partition.id, partition.active(id)?)?)))
+            .collect()
     }
 
     /// Controllers that follow get what there is: something new in the log, or with `all` a higher mark.
@@ -219,7 +207,7 @@ impl Acting<'_> {
             self.emit(EventKind::ControllerActivated { controller: id });
         }
         self.serve_voters(id, true);
-        let Some(controller) = self.world.active(id) else { return };
+        let Some(controller) = self.view().active(id) else { return };
         for MetadataWaiting { request, wants } in controller.waiting.clone() {
             match wants {
                 MetadataWants::Commit { committed, answer } if committed <= to => {
@@ -242,7 +230,7 @@ impl Acting<'_> {
 
     /// Answers now if everything written so far is committed, else when it is.
     fn answer_when_committed(&mut self, id: ControllerId, request: MessageId, answer: Body) {
-        let Some(controller) = self.world.active(id) else { return };
+        let Some(controller) = self.view().active(id) else { return };
         let end = controller.log_end();
         if controller.committed >= end {
             self.answer(id, request, answer);
@@ -268,7 +256,7 @@ impl Acting<'_> {
             Endpoint::Controller(other) => return self.arrived_from_controller(id, other, request, body),
             Endpoint::Producer(_) | Endpoint::Consumer(_) => return,
         };
-        if self.world.active(id).is_none() {
+        if self.view().active(id).is_none() {
             return self.turn_away_from_controller(id, request, body);
         }
         match body {
@@ -286,7 +274,7 @@ impl Acting<'_> {
 
     /// A start of a broker asks for its registration. While the former start's session lives, its id is taken.
     fn broker_registers(&mut self, id: ControllerId, request: MessageId, broker: BrokerId, start: u32, clean: bool) {
-        let Some(controller) = self.world.active(id) else { return };
+        let Some(controller) = self.view().active(id) else { return };
         let known = controller.image.brokers.get(&broker).copied();
         let heard = controller.sessions.get(&broker).map(|session| session.heard);
         let session = session(heard, self.world.tick, SESSION_TIMEOUT_MS);
@@ -306,14 +294,14 @@ impl Acting<'_> {
         // Unclean: what it had not flushed may be gone, and it counts for nothing any more (KIP-966). Else, and without
         // ELR, it counts as one that was fenced: its old start may never have been (`handleBrokerShutdown`).
         let unclean = !clean && self.world.topic.elr;
-        let mut records = self.of_partitions(id, |world, controller| {
-            let partition = &controller.image.partition;
+        let mut records = self.of_partitions(id, |_, controller| {
+            let partition = &controller.known.partition;
             let in_isr = partition.isr.contains(&broker) || partition.leader == Some(broker);
             let in_elr = unclean && partition.elr.contains(&broker);
             if !in_isr && !in_elr {
                 return None;
             }
-            let mut change = controller.change(without(&partition.isr, broker), world.topic.elr);
+            let mut change = controller.change(without(&partition.isr, broker), self.world.topic.elr);
             change.live = change.live.without(broker);
             if unclean {
                 change.unclean_shutdown = BrokerSet::default().with(broker);
@@ -340,14 +328,14 @@ impl Acting<'_> {
         metadata_end: Offset,
         wants_to_stop: bool,
     ) {
-        let (Some(controller), Endpoint::Broker(broker)) = (self.world.active(id), request.from) else { return };
+        let (Some(controller), Endpoint::Broker(broker)) = (self.view().active(id), request.from) else { return };
         let Some(known) = controller.image.brokers.get(&broker).copied().filter(|known| known.epoch == epoch) else {
             let answer = Err(ControllerError::StaleBrokerEpoch);
             return self.answer(id, request, Body::BrokerHeartbeatResponse { request, answer });
         };
         let session = controller.sessions.get(&broker).filter(|_| !known.fenced);
         let may_stop_at = session.and_then(|session| session.may_stop_at);
-        let facts = controller.facts_of(known, self.world.leads_any(controller, broker));
+        let facts = controller.facts_of(known, self.world.leads_any(controller.node, broker));
         let said =
             Heartbeat { metadata_offset: metadata_end.plus(-1), wants_fence: false, wants_shutdown: wants_to_stop };
         let next = next_broker_state(controller.state_of(known, may_stop_at), said, facts);
@@ -356,7 +344,7 @@ impl Acting<'_> {
             NextBrokerState::Unfence => self.unfence(id, broker),
             NextBrokerState::BeginShutdown => {
                 self.begin_shutdown(id, broker);
-                let end = self.world.active(id).map(Controller::log_end);
+                let end = self.view().active(id).map(|controller| controller.log_end());
                 self.hear_of(id, broker, metadata_end, end);
             }
             NextBrokerState::Fence => self.fence(id, broker),
@@ -368,7 +356,7 @@ impl Acting<'_> {
             | NextBrokerState::StillLeads
             | NextBrokerState::OthersAreBehind { .. } => {}
         }
-        let Some(controller) = self.world.active(id) else { return };
+        let Some(controller) = self.view().active(id) else { return };
         let fenced = controller.image.brokers.get(&broker).is_some_and(|known| known.fenced);
         let answer = Ok(HeartbeatAnswer { fenced, may_stop: next == NextBrokerState::ShutDownNow });
         self.answer_when_committed(id, request, Body::BrokerHeartbeatResponse { request, answer });
@@ -377,9 +365,9 @@ impl Acting<'_> {
     /// The broker has caught up with the metadata: it may lead, and partitions without a leader may want it.
     fn unfence(&mut self, id: ControllerId, broker: BrokerId) {
         let unfenced = MetadataRecord::BrokerRegistrationChange { broker, fenced: false, shutting_down: false };
-        let led = self.of_partitions(id, |world, controller| {
-            let partition = &controller.image.partition;
-            let mut change = controller.change(partition.isr.clone(), world.topic.elr);
+        let led = self.of_partitions(id, |_, controller| {
+            let partition = &controller.known.partition;
+            let mut change = controller.change(partition.isr.clone(), self.world.topic.elr);
             change.live = change.live.with(broker);
             record_of(partition, &change).filter(|_| partition.is_known() && partition.leader.is_none())
         });
@@ -388,19 +376,19 @@ impl Acting<'_> {
 
     fn begin_shutdown(&mut self, id: ControllerId, broker: BrokerId) {
         let stopping = MetadataRecord::BrokerRegistrationChange { broker, fenced: false, shutting_down: true };
-        let removals = self.of_partitions(id, |world, controller| controller.removal(broker, world.topic.elr));
+        let removals = self.of_partitions(id, |_, controller| controller.removal(broker, self.world.topic.elr));
         self.write_records(id, [(PartitionId::FIRST, stopping)].into_iter().chain(removals).collect());
     }
 
     /// The broker counts as dead: its session is over, or an operator says so. It leaves every ISR first.
     pub(super) fn fence(&mut self, id: ControllerId, broker: BrokerId) {
         let fenced = MetadataRecord::BrokerRegistrationChange { broker, fenced: true, shutting_down: false };
-        let removals = self.of_partitions(id, |world, controller| controller.removal(broker, world.topic.elr));
+        let removals = self.of_partitions(id, |_, controller| controller.removal(broker, self.world.topic.elr));
         self.write_records(id, removals.into_iter().chain([(PartitionId::FIRST, fenced)]).collect());
     }
 
     fn metadata_asked(&mut self, id: ControllerId, request: MessageId, offset: Offset) {
-        let Some(controller) = self.world.active(id) else { return };
+        let Some(controller) = self.view().active(id) else { return };
         if offset < controller.committed {
             return self.answer_metadata(id, request, offset);
         }
@@ -429,8 +417,8 @@ impl Acting<'_> {
         broker_epochs: &[(BrokerId, i64)],
         recovering: bool,
     ) {
-        let (Some(controller), Endpoint::Broker(sender)) = (self.world.active(id), request.from) else { return };
-        let partition = &controller.image.partition;
+        let (Some(controller), Endpoint::Broker(sender)) = (self.view().active(id), request.from) else { return };
+        let partition = &controller.known.partition;
         // A start of a broker that the leader has not heard of may have less than the one that it means.
         let mut eligible = controller.live();
         for (broker, meant) in broker_epochs {
@@ -459,12 +447,12 @@ impl Acting<'_> {
 
     /// `kafka-leader-election`.
     pub(super) fn elect(&mut self, kind: ElectionType) -> Result<(), Refusal> {
-        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
+        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
         let id = controller.id;
-        if kind == ElectionType::Unclean && controller.image.partition.leader.is_some() {
+        if kind == ElectionType::Unclean && controller.known.partition.leader.is_some() {
             return Err(Refusal::NothingToElect);
         }
-        let Image { partition, topic, .. } = &controller.image;
+        let Known { partition, topic, .. } = controller.known;
         let record = controller.election(partition, *topic, kind, self.world.topic.elr);
         let record = record.ok_or(Refusal::NothingToElect)?;
         self.write_metadata(id, vec![record]);
@@ -473,17 +461,14 @@ impl Acting<'_> {
 
     /// The controller looks at who leads, and elects who should.
     pub(super) fn elect_unasked(&mut self, id: ControllerId) {
-        let record = self
-            .world
-            .active(id)
-            .and_then(|at| at.unasked_election(&at.image.partition, at.image.topic, self.world.topic.elr));
+        let record = self.view().active(id).and_then(|at| at.unasked_election(self.world.topic.elr));
         self.write_metadata(id, record.into_iter().collect());
     }
 
     /// `kafka-reassign-partitions`: adds who comes. Who goes stays until everybody who is to stay is in sync.
     pub(super) fn reassign(&mut self, target: &[BrokerId]) -> Result<(), Refusal> {
-        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
-        let (id, partition) = (controller.id, &controller.image.partition);
+        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
+        let (id, partition) = (controller.id, &controller.known.partition);
         let unknown = target.iter().copied().find(|broker| !controller.image.brokers.contains_key(broker));
         if let Some(unknown) = unknown {
             return Err(Refusal::NoSuchBroker(unknown));
@@ -493,5 +478,11 @@ impl Acting<'_> {
         let record = record_of(partition, &change).ok_or(Refusal::NothingToReassign)?;
         self.write_metadata(id, vec![record]);
         Ok(())
+    }
+}
+
+impl<'a> PartitionView<'a> {
+    fn active(&self, id: ControllerId) -> Option<ControllerView<'a>> {
+        self.controller(id).filter(|controller| controller.process == Process::Up && controller.is_active())
     }
 }

@@ -17,7 +17,7 @@ impl Acting<'_> {
         replication_factor: Option<u8>,
         settings: TopicChange,
     ) -> Result<(), Refusal> {
-        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
+        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
         let id = controller.id;
         let usable = |(id, known): (&BrokerId, &RegisteredBroker)| UsableBroker {
             id: *id,
@@ -59,14 +59,14 @@ impl Acting<'_> {
 
     /// `kafka-configs --alter`. Another `min.insync.replicas` makes the ELR void, be it lower or higher.
     pub(in crate::world) fn configure(&mut self, change: TopicChange) -> Result<(), Refusal> {
-        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
-        let (id, topic, shown) = (controller.id, change.of(controller.image.topic), self.world.shown());
-        let aging = change.log.of(controller.image.log).filter(|_| change.log != LogChange::default());
-        let changes_min = controller.image.topic.min_in_sync != topic.min_in_sync;
-        let voids = self.of_partitions(id, |world, controller| {
-            let partition = &controller.image.partition;
+        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
+        let (id, topic, current) = (controller.id, change.of(controller.known.topic), self.partition);
+        let aging = change.log.of(controller.known.log).filter(|_| change.log != LogChange::default());
+        let changes_min = controller.known.topic.min_in_sync != topic.min_in_sync;
+        let voids = self.of_partitions(id, |other, controller| {
+            let partition = &controller.known.partition;
             let is_void = partition.elr.is_empty() && partition.last_known_elr.is_empty();
-            (changes_min && !is_void && world.shown().topic == shown.topic).then(|| {
+            (changes_min && !is_void && other.topic == current.topic).then(|| {
                 let partition_epoch = partition.partition_epoch.saturating_add(1);
                 let (elr, last_known_elr) = (Vec::new(), Vec::new());
                 let partition = Registration { elr, last_known_elr, partition_epoch, ..partition.clone() };
@@ -76,7 +76,7 @@ impl Acting<'_> {
         // Who changes how logs age alone leaves the rest as it is.
         let is_of_log_alone = change == TopicChange { log: change.log, ..TopicChange::default() };
         let settings = (!is_of_log_alone).then_some(MetadataRecord::Config(topic));
-        let settings = settings.into_iter().chain(aging.map(MetadataRecord::LogConfig)).map(|record| (shown, record));
+        let settings = settings.into_iter().chain(aging.map(MetadataRecord::LogConfig)).map(|record| (current, record));
         self.write_records(id, settings.chain(voids).collect());
         Ok(())
     }

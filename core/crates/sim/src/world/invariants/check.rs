@@ -3,7 +3,7 @@
 
 use crate::command::Acks;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupId, LeaderEpoch, Offset, PartitionId, RecordId, Tick};
-use crate::world::{Broker, Leading, Premise, Premises, Process, Role, StoredBatch, World};
+use crate::world::{BrokerView, Leading, PartitionView, Premise, Premises, Process, Role, StoredBatch, World};
 use std::sync::Arc;
 
 /// Something that should hold and does not.
@@ -144,82 +144,22 @@ impl World {
     /// The first thing that does not hold although nothing was given up that it rests on.
     #[must_use]
     pub fn broken_promise(&self) -> Option<Violation> {
-        let broken = |world: &World| {
-            let given_up = world.ledger.given_up;
-            world.violations_shown().find(|violation| violation.because(given_up).is_empty())
-        };
-        broken(self).or_else(|| self.others().find_map(|world| broken(&world)))
+        self.checked_partitions().find_map(|partition| {
+            let given_up = partition.state.ledger.given_up;
+            partition.violations().find(|violation| violation.because(given_up).is_empty())
+        })
     }
 
     /// What does not hold, of each partition one of a kind.
     pub fn violations(&self) -> impl Iterator<Item = Violation> {
-        let others = self.others().flat_map(|world| world.violations_shown().collect::<Vec<_>>());
-        self.violations_shown().chain(others)
+        self.checked_partitions().flat_map(PartitionView::violations)
     }
 
-    /// The same moment, showing each of the partitions that are not shown now.
-    fn others(&self) -> impl Iterator<Item = World> {
-        let others = self.partitions().into_iter().filter(|partition| *partition != self.shown());
-        others.map(|partition| self.showing(partition))
-    }
-
-    /// Of the partition that is shown.
-    fn violations_shown(&self) -> impl Iterator<Item = Violation> {
-        let kinds: [fn(&World) -> Option<Violation>; 11] = [
-            World::check_marks,
-            World::check_holes,
-            World::check_leaders,
-            World::check_noted,
-            World::check_mark_held,
-            World::check_agreement,
-            World::check_acknowledged,
-            World::check_read,
-            World::check_leader_acknowledged,
-            World::check_quorum,
-            World::check_owners,
-        ];
-        kinds.into_iter().filter_map(|check| check(self))
-    }
-
-    pub(in crate::world) fn check_marks(&self) -> Option<Violation> {
-        for broker in self.brokers.values() {
-            let (high_watermark, log_end) = (broker.high_watermark, broker.log.log_end());
-            if high_watermark < broker.log.log_start || high_watermark > log_end {
-                return Some(Violation::MarkOutsideLog { broker: broker.id, high_watermark, log_end });
-            }
-        }
-        None
-    }
-
-    fn check_holes(&self) -> Option<Violation> {
-        for broker in self.brokers.values() {
-            let first = broker.log.batches().next().map_or(broker.log.log_start, |batch| batch.base_offset());
-            let mut expected = first.min(broker.log.log_start);
-            for batch in broker.log.batches() {
-                let found = batch.base_offset();
-                if found != expected && !(found > expected && self.has_gaps()) {
-                    return Some(Violation::Hole { broker: broker.id, expected, found });
-                }
-                expected = batch.next_offset();
-            }
-        }
-        None
-    }
-
-    /// Whether a cleaning has taken records, so that offsets may be missing.
-    pub(in crate::world) fn has_gaps(&self) -> bool {
-        !self.ledger.cleaned.is_empty()
-    }
-
-    fn check_leaders(&self) -> Option<Violation> {
-        let leading = || self.brokers.keys().filter_map(|id| self.leading(*id));
-        for (left, one) in leading() {
-            let same = leading().find(|(right, other)| right.id > left.id && other.epoch == one.epoch);
-            if let Some((right, _)) = same {
-                return Some(Violation::TwoLeaders { left: left.id, right: right.id, epoch: one.epoch });
-            }
-        }
-        None
+    /// Every partition, starting with the shown one.
+    #[cfg_attr(test, expect(deprecated, reason = "its violations are reported first"))]
+    fn checked_partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
+        let first = self.partition(self.shown());
+        std::iter::once(first).chain(first.others())
     }
 
     /// One controller leads in an epoch, and what is committed is the same everywhere. Of what both have committed the
@@ -241,11 +181,83 @@ impl World {
         }
         None
     }
+}
+
+fn differing_batch(left: BrokerView<'_>, right: BrokerView<'_>, from: Offset, to: Offset) -> Option<Offset> {
+    let below = |batch: &&Arc<StoredBatch>| batch.base_offset() < to;
+    let ours = left.log.batches_from(from).take_while(below);
+    let theirs = right.log.batches_from(from).take_while(below);
+    ours.zip(theirs).find(|(ours, theirs)| !same(ours, theirs)).map(|(ours, _)| ours.base_offset())
+}
+
+/// The same batch: mostly the very same one, shared.
+fn same(left: &Arc<StoredBatch>, right: &Arc<StoredBatch>) -> bool {
+    Arc::ptr_eq(left, right) || left == right
+}
+
+impl<'a> PartitionView<'a> {
+    fn violations(self) -> impl Iterator<Item = Violation> {
+        let kinds: [fn(&Self) -> Option<Violation>; 11] = [
+            Self::check_marks,
+            Self::check_holes,
+            Self::check_leaders,
+            Self::check_noted,
+            Self::check_mark_held,
+            Self::check_agreement,
+            Self::check_acknowledged,
+            Self::check_read,
+            Self::check_leader_acknowledged,
+            |partition| partition.world.check_quorum(),
+            Self::check_owners,
+        ];
+        kinds.into_iter().filter_map(move |check| check(&self))
+    }
+
+    pub(in crate::world) fn check_marks(&self) -> Option<Violation> {
+        for broker in self.brokers() {
+            let (high_watermark, log_end) = (broker.high_watermark, broker.log.log_end());
+            if high_watermark < broker.log.log_start || high_watermark > log_end {
+                return Some(Violation::MarkOutsideLog { broker: broker.id, high_watermark, log_end });
+            }
+        }
+        None
+    }
+
+    fn check_holes(&self) -> Option<Violation> {
+        for broker in self.brokers() {
+            let first = broker.log.batches().next().map_or(broker.log.log_start, |batch| batch.base_offset());
+            let mut expected = first.min(broker.log.log_start);
+            for batch in broker.log.batches() {
+                let found = batch.base_offset();
+                if found != expected && !(found > expected && self.has_gaps()) {
+                    return Some(Violation::Hole { broker: broker.id, expected, found });
+                }
+                expected = batch.next_offset();
+            }
+        }
+        None
+    }
+
+    /// Whether a cleaning has taken records, so that offsets may be missing.
+    pub(in crate::world) fn has_gaps(&self) -> bool {
+        !self.state.ledger.cleaned.is_empty()
+    }
+
+    fn check_leaders(&self) -> Option<Violation> {
+        let leading = || self.world.brokers.keys().filter_map(|id| self.leading(*id));
+        for (left, one) in leading() {
+            let same = leading().find(|(right, other)| right.id > left.id && other.epoch == one.epoch);
+            if let Some((right, _)) = same {
+                return Some(Violation::TwoLeaders { left: left.id, right: right.id, epoch: one.epoch });
+            }
+        }
+        None
+    }
 
     /// Of two replicas both marks are behind what they share.
     fn check_agreement(&self) -> Option<Violation> {
-        for left in self.brokers.values() {
-            for right in self.brokers.values().filter(|right| right.id > left.id) {
+        for left in self.brokers() {
+            for right in self.brokers().filter(|right| right.id > left.id) {
                 if let Some(at) = self.first_disagreement(left, right, Offset::ZERO) {
                     return Some(Violation::LogsDisagree { left: left.id, right: right.id, at });
                 }
@@ -255,9 +267,9 @@ impl World {
     }
 
     /// The followers that are of the leader's epoch, and what it has noted of them.
-    fn of_the_leaders_epoch(&self) -> impl Iterator<Item = (&Broker, &Leading, &Broker, Offset)> {
+    fn of_the_leaders_epoch(&self) -> impl Iterator<Item = (BrokerView<'a>, &'a Leading, BrokerView<'a>, Offset)> {
         self.leader().into_iter().flat_map(move |(leader, leading)| {
-            self.brokers.values().filter_map(move |follower| {
+            self.brokers().filter_map(move |follower| {
                 let noted = leading.followers.get(&follower.id)?.log_end?;
                 let of_this_epoch = matches!(&follower.role, Role::Follower(at) if at.epoch == leading.epoch);
                 of_this_epoch.then_some((leader, leading, follower, noted))
@@ -283,32 +295,37 @@ impl World {
 
     /// The leader, if there is one that all agree on and that works: what was promised is held against it.
     #[must_use]
-    pub fn settled_leader(&self) -> Option<(&Broker, &Leading)> {
+    pub fn settled_leader(&self) -> Option<(BrokerView<'a>, &'a Leading)> {
         let (leader, leading) = self.leader()?;
         // A controller that is down remembers: a stale leader does not become the leader by its death.
-        let newest = self.controllers.values().map(|at| at.image.partition.leader_epoch).max();
+        let newest = self.controllers().map(|at| at.known.partition.leader_epoch).max();
         let newest = newest.unwrap_or(leading.epoch);
-        (leading.epoch >= newest && leader.process == Process::Up).then_some((leader, leading))
+        (leading.epoch >= newest && leader.node.process == Process::Up).then_some((leader, leading))
     }
 
     /// Whether the log has the record there, or had to delete it.
-    fn holds(&self, leader: &Broker, record: RecordId, offset: Offset) -> bool {
-        if self.ledger.cleaned.contains_key(&record) {
+    fn holds(&self, leader: BrokerView<'_>, record: RecordId, offset: Offset) -> bool {
+        if self.state.ledger.cleaned.contains_key(&record) {
             return true;
         }
         if offset < leader.log.log_start {
-            return offset < self.topic.deleted_below;
+            return offset < self.state.deleted_below;
         }
         let batch = leader.log.batches_from(offset).next();
         batch.is_some_and(|batch| batch.offsets_and_names().any(|pair| pair == (offset, record)))
     }
 
     fn acks_of(&self, record: RecordId) -> Option<Acks> {
-        self.producers.get(&record.producer).map(|producer| producer.settings.acks)
+        self.queue(record.producer).map(|queue| queue.settings.acks)
     }
 
     /// A promise about an acknowledged record, held against the leader.
-    pub(in crate::world) fn missing(&self, leader: &Broker, record: RecordId, offset: Offset) -> Option<Violation> {
+    pub(in crate::world) fn missing(
+        &self,
+        leader: BrokerView<'_>,
+        record: RecordId,
+        offset: Offset,
+    ) -> Option<Violation> {
         if self.holds(leader, record, offset) {
             return None;
         }
@@ -321,7 +338,7 @@ impl World {
 
     fn check_promised(&self, acks: Acks) -> Option<Violation> {
         let (leader, _) = self.settled_leader()?;
-        let promised = self.ledger.acknowledged.iter().filter(|(record, _)| self.acks_of(**record) == Some(acks));
+        let promised = self.state.ledger.acknowledged.iter().filter(|(record, _)| self.acks_of(**record) == Some(acks));
         promised.into_iter().find_map(|(record, offset)| self.missing(leader, *record, *offset))
     }
 
@@ -339,7 +356,7 @@ impl World {
 
     fn lost_of(&self, counts: impl Fn(RecordId) -> bool) -> Option<usize> {
         let (leader, _) = self.settled_leader()?;
-        let promised = self.ledger.acknowledged.iter().filter(|(record, _)| counts(**record));
+        let promised = self.state.ledger.acknowledged.iter().filter(|(record, _)| counts(**record));
         Some(promised.filter(|(record, offset)| !self.holds(leader, **record, **offset)).count())
     }
 
@@ -353,20 +370,23 @@ impl World {
 
     pub(in crate::world) fn check_read(&self) -> Option<Violation> {
         let (leader, _) = self.settled_leader()?;
-        self.ledger.read.keys().find_map(|offset| self.no_longer_read(leader, *offset))
+        self.state.ledger.read.keys().find_map(|offset| self.no_longer_read(leader, *offset))
     }
 
     /// What was read there, if the leader has it no more.
-    pub(in crate::world) fn no_longer_read(&self, leader: &Broker, offset: Offset) -> Option<Violation> {
-        let record = *self.ledger.read.get(&offset)?;
+    pub(in crate::world) fn no_longer_read(&self, leader: BrokerView<'_>, offset: Offset) -> Option<Violation> {
+        let record = *self.state.ledger.read.get(&offset)?;
         (!self.holds(leader, record, offset)).then_some(Violation::ReadMissing { record, offset })
     }
-}
 
-impl World {
     /// Where two replicas hold different batches from `from` on, below both marks. Each is cleaned by its own broker at
     /// its own time, so of compacted logs only the records count that both have.
-    pub(in crate::world) fn first_disagreement(&self, left: &Broker, right: &Broker, from: Offset) -> Option<Offset> {
+    pub(in crate::world) fn first_disagreement(
+        &self,
+        left: BrokerView<'_>,
+        right: BrokerView<'_>,
+        from: Offset,
+    ) -> Option<Offset> {
         let from = from.max(left.log.log_start).max(right.log.log_start);
         let to = left.high_watermark.min(right.high_watermark);
         if self.has_gaps() {
@@ -374,16 +394,4 @@ impl World {
         }
         differing_batch(left, right, from, to)
     }
-}
-
-fn differing_batch(left: &Broker, right: &Broker, from: Offset, to: Offset) -> Option<Offset> {
-    let below = |batch: &&Arc<StoredBatch>| batch.base_offset() < to;
-    let ours = left.log.batches_from(from).take_while(below);
-    let theirs = right.log.batches_from(from).take_while(below);
-    ours.zip(theirs).find(|(ours, theirs)| !same(ours, theirs)).map(|(ours, _)| ours.base_offset())
-}
-
-/// The same batch: mostly the very same one, shared.
-fn same(left: &Arc<StoredBatch>, right: &Arc<StoredBatch>) -> bool {
-    Arc::ptr_eq(left, right) || left == right
 }

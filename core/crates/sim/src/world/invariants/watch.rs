@@ -4,7 +4,7 @@
 use super::watch_groups::GroupsWatched;
 use crate::event::{Event, EventKind};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId};
-use crate::world::{Premises, Violation, World, Written};
+use crate::world::{PartitionView, Premises, Violation, World, Written};
 use litemap::LiteMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -47,45 +47,46 @@ impl Watch {
     /// What does not hold any more after a step: its events, and the world that they led to.
     #[must_use]
     pub fn after_step(&mut self, world: &World, events: &[Arc<Event>]) -> Vec<Violation> {
-        self.judge_step(&mut world.clone(), events).into_iter().map(|(violation, _)| violation).collect()
+        self.judge(world, events).into_iter().map(|(violation, _)| violation).collect()
     }
 
-    /// The same, and with each violation what its partition has given up. The world is turned to each partition
-    /// and back, which is much cheaper than a copy.
+    /// The same, and with each violation what its partition has given up.
     #[must_use]
     pub fn judge_step(&mut self, world: &mut World, events: &[Arc<Event>]) -> Vec<(Violation, Premises)> {
+        self.judge(world, events)
+    }
+
+    fn judge(&mut self, world: &World, events: &[Arc<Event>]) -> Vec<(Violation, Premises)> {
         let mut found = Vec::new();
         if events.iter().all(|event| matches!(event.kind, EventKind::Commanded(_) | EventKind::Refused(_))) {
             return found;
         }
-        let shown = world.shown();
         let mut meant: Vec<&Event> = Vec::with_capacity(events.len());
-        for partition in world.partitions() {
-            let is_meant = |event: &&Event| event.partition.is_none_or(|of| of == partition) || is_of_all(&event.kind);
+        for partition in world.partition_views() {
+            let is_meant =
+                |event: &&Event| event.partition.is_none_or(|of| of == partition.id) || is_of_all(&event.kind);
             meant.clear();
             meant.extend(events.iter().map(Arc::as_ref).filter(is_meant));
-            if partition == shown || !meant.is_empty() {
+            if partition.id == PartitionId::FIRST || !meant.is_empty() {
                 let mut step = Step::default();
-                world.turn_to(partition);
-                self.partitions.entry(partition).or_default().after_step(world, &meant, &mut step);
-                found.extend(step.found.into_iter().map(|violation| (violation, world.ledger.given_up)));
+                self.partitions.entry(partition.id).or_default().after_step(partition, &meant, &mut step);
+                found.extend(step.found.into_iter().map(|violation| (violation, partition.state.ledger.given_up)));
             }
         }
         if events.iter().any(|event| changes_owners(&event.kind)) {
-            for partition in world.partitions_of_users() {
-                world.turn_to(partition);
-                found.extend(world.check_owners().map(|violation| (violation, world.ledger.given_up)));
+            for partition in world.partition_views().filter(|partition| !partition.id.topic.is_internal()) {
+                found.extend(partition.check_owners().map(|violation| (violation, partition.state.ledger.given_up)));
             }
         }
-        world.turn_to(shown);
+        let given_up = world.partition(PartitionId::FIRST).state.ledger.given_up;
         let of_groups = self.groups.after_step(world, events);
-        found.extend(of_groups.into_iter().map(|violation| (violation, world.ledger.given_up)));
+        found.extend(of_groups.into_iter().map(|violation| (violation, given_up)));
         let mut step = Step::default();
         for event in events {
             self.note_quorum(world, &event.kind, &mut step);
         }
         step.found.extend(world.check_quorum());
-        found.extend(step.found.into_iter().map(|violation| (violation, world.ledger.given_up)));
+        found.extend(step.found.into_iter().map(|violation| (violation, given_up)));
         found
     }
 }
@@ -109,21 +110,21 @@ fn is_of_all(kind: &EventKind) -> bool {
 }
 
 impl OfPartition {
-    fn after_step(&mut self, world: &World, events: &[&Event], step: &mut Step) {
+    fn after_step(&mut self, partition: PartitionView<'_>, events: &[&Event], step: &mut Step) {
         for event in events {
             self.note_leader(&event.kind, step);
-            self.note_write(world, &event.kind, step);
+            self.note_write(partition, &event.kind, step);
             note_shrink(&event.kind, step);
         }
-        for (id, broker) in &world.brokers {
-            self.ends.insert(*id, broker.log.log_end());
+        for broker in partition.brokers() {
+            self.ends.insert(broker.id, broker.log.log_end());
         }
         for event in events {
-            check_agreement(world, &event.kind, step);
+            check_agreement(partition, &event.kind, step);
         }
-        self.check_kept(world, events, step);
-        self.check_marks(world, step);
-        let each_step = [world.check_marks(), world.check_noted(), world.check_mark_held()];
+        self.check_kept(partition, events, step);
+        self.check_marks(partition, step);
+        let each_step = [partition.check_marks(), partition.check_noted(), partition.check_mark_held()];
         step.found.extend(each_step.into_iter().flatten());
     }
 
@@ -181,22 +182,22 @@ impl Watch {
 
 impl OfPartition {
     /// A batch begins where the log ended. A log that was cut in this step ends where the batch shows.
-    fn note_write(&mut self, world: &World, kind: &EventKind, step: &mut Step) {
+    fn note_write(&mut self, partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
         let (EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch }) = kind else {
             return;
         };
         let (broker, found) = (*broker, batch.base_offset());
         let expected = self.ends.insert(broker, batch.next_offset()).unwrap_or(Offset::ZERO);
-        let skips = found > expected && world.has_gaps();
+        let skips = found > expected && partition.has_gaps();
         if found != expected && !skips && !step.shrunk.contains(&broker) {
             step.found.push(Violation::Hole { broker, expected, found });
         }
     }
 
     /// While a broker leads in one epoch its mark does not go back.
-    fn check_marks(&mut self, world: &World, step: &mut Step) {
-        for id in world.brokers.keys() {
-            let Some((broker, leading)) = world.leading(*id) else { continue };
+    fn check_marks(&mut self, partition: PartitionView<'_>, step: &mut Step) {
+        for id in partition.state.replicas.keys() {
+            let Some((broker, leading)) = partition.leading(*id) else { continue };
             let (epoch, to) = (leading.epoch, broker.high_watermark);
             let before = self.marks.insert(*id, (epoch, to));
             if let Some((_, from)) = before.filter(|(of, from)| *of == epoch && *from > to) {
@@ -206,12 +207,12 @@ impl OfPartition {
     }
 
     /// What was promised: all of it once another leads or the leader's log lost something, else what is new.
-    fn check_kept(&mut self, world: &World, events: &[&Event], step: &mut Step) {
-        let settled = world.settled_leader();
+    fn check_kept(&mut self, partition: PartitionView<'_>, events: &[&Event], step: &mut Step) {
+        let settled = partition.settled_leader();
         let before = std::mem::replace(&mut self.settled, settled.map(|(leader, leading)| (leader.id, leading.epoch)));
         let Some((leader, _)) = settled else { return };
         if before != self.settled || step.shrunk.contains(&leader.id) {
-            let all = [world.check_acknowledged(), world.check_read(), world.check_leader_acknowledged()];
+            let all = [partition.check_acknowledged(), partition.check_read(), partition.check_leader_acknowledged()];
             step.found.extend(all.into_iter().flatten());
             return;
         }
@@ -219,11 +220,11 @@ impl OfPartition {
             match &event.kind {
                 EventKind::Acknowledged { records, base, .. } => {
                     let promised = (base.0..).zip(records);
-                    let missing = promised.filter_map(|(at, record)| world.missing(leader, *record, Offset(at)));
+                    let missing = promised.filter_map(|(at, record)| partition.missing(leader, *record, Offset(at)));
                     step.found.extend(missing);
                 }
                 EventKind::RecordsRead { records, .. } => {
-                    let gone = records.iter().filter_map(|(offset, _)| world.no_longer_read(leader, *offset));
+                    let gone = records.iter().filter_map(|(offset, _)| partition.no_longer_read(leader, *offset));
                     step.found.extend(gone);
                 }
                 _ => {}
@@ -245,7 +246,7 @@ fn note_shrink(kind: &EventKind, step: &mut Step) {
 }
 
 /// What a mark has passed since the step before is held against the other replicas.
-fn check_agreement(world: &World, kind: &EventKind, step: &mut Step) {
+fn check_agreement(partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
     let (id, from) = match kind {
         EventKind::HighWatermarkAdvanced { broker, from, .. }
         | EventKind::HighWatermarkLearned { broker, from, .. } => (broker, *from),
@@ -255,9 +256,9 @@ fn check_agreement(world: &World, kind: &EventKind, step: &mut Step) {
         }
         _ => return,
     };
-    let Some(broker) = world.brokers.get(id) else { return };
-    for other in world.brokers.values().filter(|other| other.id != *id) {
-        if let Some(at) = world.first_disagreement(broker, other, from) {
+    let Some(broker) = partition.broker(*id) else { return };
+    for other in partition.brokers().filter(|other| other.id != *id) {
+        if let Some(at) = partition.first_disagreement(broker, other, from) {
             let (left, right) = (broker.id.min(other.id), broker.id.max(other.id));
             step.found.push(Violation::LogsDisagree { left, right, at });
         }

@@ -29,7 +29,7 @@ impl Acting<'_> {
             return;
         }
         let request = message.body.request();
-        let awaited = request.map_or_else(Vec::new, |request| self.world.awaiting(request));
+        let awaited = request.map_or_else(Vec::new, |request| self.view().awaiting(request));
         let in_vain = request.is_some() && awaited.is_empty();
         let waits_for_room = self.world.waits_for_room(id);
         self.emit_then(EventKind::MessageDelivered { message: Arc::clone(&message) });
@@ -92,7 +92,8 @@ impl Acting<'_> {
                 let mut is_free = true;
                 for Part { partition, body } in parts {
                     if let Body::FetchResponse { request, answer } = body {
-                        let act = |acting: &mut Self| acting.fetched_by_consumer(consumer, *request, answer, is_free);
+                        let act =
+                            |acting: &mut Acting<'_>| acting.fetched_by_consumer(consumer, *request, answer, is_free);
                         is_free &= !self.on(*partition, act);
                     }
                 }
@@ -112,7 +113,7 @@ impl Acting<'_> {
             Body::TransactionResponse { answer, .. } => self.transaction_answered(producer, *answer),
             Body::TxnOffsetCommitResponse { answer, .. } => self.txn_offsets_answered(producer, *answer),
             Body::MetadataResponse { request, leader, leader_epoch } => {
-                self.leaders_told(*request, &[(self.world.shown(), *leader, *leader_epoch)]);
+                self.leaders_told(*request, &[(self.partition, *leader, *leader_epoch)]);
             }
             _ => {}
         }
@@ -132,7 +133,7 @@ impl Acting<'_> {
             Body::GroupResponse { answer, .. } => self.member_told(consumer, answer),
             Body::OffsetForLeaderEpochResponse { answer, .. } => self.position_judged(consumer, *answer),
             Body::MetadataResponse { request, leader, leader_epoch } => {
-                self.leaders_told(*request, &[(self.world.shown(), *leader, *leader_epoch)]);
+                self.leaders_told(*request, &[(self.partition, *leader, *leader_epoch)]);
             }
             _ => {}
         }
@@ -152,7 +153,7 @@ impl Acting<'_> {
             }
             Body::OffsetCommit { offset, who } => match id.from {
                 Endpoint::Consumer(consumer) if self.world.group_partition(consumer).is_some() => {
-                    self.commit_offsets(broker, id, who.as_deref(), &[(self.world.shown(), *offset)]);
+                    self.commit_offsets(broker, id, who.as_deref(), &[(self.partition, *offset)]);
                 }
                 _ => self.offset_commit(broker, id, *offset),
             },

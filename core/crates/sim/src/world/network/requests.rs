@@ -10,33 +10,19 @@ use crate::rules::reconnect::{RECONNECT_BACKOFF_MAX_MS, reconnect_backoff_ms};
 use crate::state::Asked;
 use crate::world::{
     Acting, Asking, Body, Broker, CONTROLLER_SOCKET_TIMEOUT_MS, ErrorCode, FETCH_BACKOFF_MS, HEARTBEAT_INTERVAL_MS,
-    REQUEST_TIMEOUT_MS, Role, World,
+    PartitionView, REQUEST_TIMEOUT_MS, World,
 };
 
 /// `JOIN_GROUP_TIMEOUT_LAPSE`.
 const JOIN_GRACE_MS: i64 = 5_000;
 
 impl Broker {
-    /// Where the broker keeps what it has asked with a request of this kind.
-    #[doc(hidden)]
-    pub fn asking(&self, kind: MessageKind) -> Option<&Asking> {
+    /// The state of its request of this kind to the controller, unless that kind is about a partition.
+    pub(in crate::world) fn duty(&self, kind: MessageKind) -> Option<&Asking> {
         match kind {
             MessageKind::BrokerRegistration => Some(&self.duties.registration),
             MessageKind::BrokerHeartbeat => Some(&self.duties.heartbeat),
             MessageKind::FetchMetadata => Some(&self.duties.metadata),
-            _ => self.replica.asking(kind),
-        }
-    }
-
-    pub(in crate::world) fn asking_mut(&mut self, kind: MessageKind) -> Option<&mut Asking> {
-        match (kind, &mut self.replica.role) {
-            (MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch, Role::Follower(following)) => {
-                Some(&mut following.fetch)
-            }
-            (MessageKind::AlterPartition, _) => Some(&mut self.replica.alter_partition),
-            (MessageKind::BrokerRegistration, _) => Some(&mut self.duties.registration),
-            (MessageKind::BrokerHeartbeat, _) => Some(&mut self.duties.heartbeat),
-            (MessageKind::FetchMetadata, _) => Some(&mut self.duties.metadata),
             _ => None,
         }
     }
@@ -57,7 +43,7 @@ impl Broker {
 
     /// Its requests to the controller that wait for an answer.
     pub(in crate::world) fn asked_of_duty(&self) -> impl Iterator<Item = Asked> {
-        Broker::DUTIES.into_iter().filter_map(|kind| self.asking(kind)?.asked())
+        Broker::DUTIES.into_iter().filter_map(|kind| self.duty(kind)?.asked())
     }
 }
 
@@ -124,7 +110,7 @@ impl World {
         match (request.from, request.kind) {
             (Endpoint::Controller(_), _) => quorum_timer::REQUEST_TIMEOUT_MS,
             (Endpoint::Producer(id), _) => {
-                let settings = self.producers.get(&id).map(|producer| producer.settings);
+                let settings = self.producer_settings(id);
                 settings.map_or(REQUEST_TIMEOUT_MS, |settings| i64::from(settings.request_timeout_ms))
             }
             (_, MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat) => HEARTBEAT_INTERVAL_MS,
@@ -151,82 +137,6 @@ impl World {
             _ => next_contact_ms(ControllerContact::NoController),
         }
     }
-
-    /// The partitions about which the sender of a request waits for its answer, ascending.
-    pub(in crate::world) fn awaiting(&self, request: MessageId) -> Vec<PartitionId> {
-        let others = self.others.iter().filter(|(_, other)| other.awaits(request)).map(|(id, _)| *id);
-        let mut all: Vec<PartitionId> = others.collect();
-        if self.awaits_here(request) {
-            all.insert(all.partition_point(|other| *other < self.shown), self.shown);
-        }
-        all
-    }
-
-    /// The partition that the request is about, if its sender still waits for the answer: a time-out or a
-    /// restart may have come first.
-    pub(in crate::world) fn awaited_in(&self, request: MessageId) -> Option<PartitionId> {
-        if self.awaits_here(request) {
-            return Some(self.shown);
-        }
-        self.others.iter().find(|(_, other)| other.awaits(request)).map(|(id, _)| *id)
-    }
-
-    fn awaits_here(&self, request: MessageId) -> bool {
-        match request.from {
-            Endpoint::Broker(id) => {
-                let asking = self.brokers.get(&id).and_then(|broker| broker.asking(request.kind));
-                let holds = |broker: &Broker| broker.replica.awaits(request) || broker.awaits_marker(request);
-                asking.is_some_and(|asking| asking.waits_for(request)) || self.brokers.get(&id).is_some_and(holds)
-            }
-            Endpoint::Producer(id) => self.producers.get(&id).is_some_and(|producer| {
-                let of_transaction = producer.transacting.as_ref().is_some_and(|at| at.asking.waits_for(request));
-                producer.asked.contains_key(&request) || producer.leader.asks.waits_for(request) || of_transaction
-            }),
-            Endpoint::Consumer(id) => self.consumers.get(&id).is_some_and(|consumer| {
-                let of_group = consumer.membership.as_ref().and_then(|at| at.asked);
-                let is_of_group = of_group.is_some_and(|asked| asked.request == request);
-                is_of_group || consumer.leader.asks.waits_for(request) || consumer.place.awaits(request)
-            }),
-            Endpoint::Controller(id) => {
-                self.controllers.get(&id).is_some_and(|controller| controller.fetch.waits_for(request))
-            }
-        }
-    }
-
-    /// Requests whose answers somebody waits for on this link.
-    pub(in crate::world) fn requests_on(&self, link: Link) -> Vec<MessageId> {
-        let mut asked = self.requests_to(link.to);
-        asked.retain(|request| request.from == link.from);
-        asked.dedup();
-        asked
-    }
-
-    /// Requests whose answers others wait for from here.
-    pub(in crate::world) fn requests_to(&self, at: Endpoint) -> Vec<MessageId> {
-        let of_brokers = self
-            .brokers
-            .values()
-            .flat_map(|broker| broker.replica.asked().chain(broker.asked_of_duty()).chain(broker.asked_of_markers()));
-        let of_producers = self.producers.values().flat_map(|producer| {
-            let sent = producer.asked.keys().copied();
-            let of_transaction = producer.transacting.as_ref().and_then(|at| at.asking.request());
-            sent.chain(producer.leader.asks.request()).chain(of_transaction)
-        });
-        let of_consumers = self.consumers.values().flat_map(|consumer| {
-            let of_group = consumer.membership.as_ref().and_then(|at| at.asked);
-            let asked = consumer.place.asked().chain(of_group).map(|asked| asked.request);
-            asked.chain(consumer.leader.asks.request())
-        });
-        let of_controllers = self.controllers.values().filter_map(|controller| controller.fetch.request());
-        of_brokers
-            .map(|asked| asked.request)
-            .chain(of_producers)
-            .chain(of_consumers)
-            .chain(of_controllers)
-            .chain(self.others.values().flat_map(|other| other.asked()))
-            .filter(|request| request.to == at)
-            .collect()
-    }
 }
 
 impl Asking {
@@ -243,7 +153,7 @@ impl Acting<'_> {
 
     /// The connection that a request was sent on is gone.
     pub(in crate::world) fn connection_lost(&mut self, request: MessageId) {
-        if let Some(partition) = self.world.awaited_in(request) {
+        if let Some(partition) = self.view().awaited_in(request) {
             self.on(partition, |acting| acting.give_up(request, ErrorCode::NetworkException));
         }
     }
@@ -254,12 +164,12 @@ impl Acting<'_> {
             (Endpoint::Broker(broker), _) => self.world.pause_of_broker_ms(broker, request.kind, error),
             (Endpoint::Controller(_), _) => quorum_timer::RETRY_BACKOFF_MS,
             (client, ErrorCode::NetworkException) => {
-                reconnect_backoff_ms(self.world.leader_known(client).map_or(0, |known| known.in_vain))
+                reconnect_backoff_ms(self.view().leader_known(client).map_or(0, |known| known.in_vain))
             }
             _ => 0,
         };
         let retry_at = self.world.tick.plus_ms(pause_ms);
-        let partitions = self.world.awaiting(request);
+        let partitions = self.view().awaiting(request);
         self.emit_then(EventKind::RequestGivenUp { request, error, retry_at });
         if request.kind.is_of_transaction() || request.kind == MessageKind::TxnOffsetCommit {
             self.transaction_not_heard(request);
@@ -296,5 +206,79 @@ impl Acting<'_> {
         if let Some(controller) = next {
             self.emit(EventKind::ControllerKnown { broker: id, controller });
         }
+    }
+}
+
+impl PartitionView<'_> {
+    /// The partitions about which the sender of a request waits for its answer, ascending.
+    pub(in crate::world) fn awaiting(&self, request: MessageId) -> Vec<PartitionId> {
+        let others = self.others().filter(|other| other.state.awaits(request)).map(|other| other.id);
+        let mut all: Vec<PartitionId> = others.collect();
+        if self.awaits_here(request) {
+            all.insert(all.partition_point(|other| *other < self.id), self.id);
+        }
+        all
+    }
+
+    /// The partition that the request is about, if its sender still waits for the answer: a time-out or a
+    /// restart may have come first.
+    pub(in crate::world) fn awaited_in(&self, request: MessageId) -> Option<PartitionId> {
+        if self.awaits_here(request) {
+            return Some(self.id);
+        }
+        self.others().find(|other| other.state.awaits(request)).map(|other| other.id)
+    }
+
+    fn awaits_here(&self, request: MessageId) -> bool {
+        let awaited_by_node = match request.from {
+            Endpoint::Broker(id) => self.world.brokers.get(&id).is_some_and(|broker| {
+                broker.duty(request.kind).is_some_and(|asking| asking.waits_for(request))
+                    || broker.awaits_marker(request)
+            }),
+            Endpoint::Producer(id) => self.world.transacting(id).is_some_and(|at| at.asking.waits_for(request)),
+            Endpoint::Consumer(id) => {
+                self.world.membership(id).and_then(|at| at.asked).is_some_and(|asked| asked.request == request)
+            }
+            Endpoint::Controller(id) => {
+                self.world.controllers.get(&id).is_some_and(|controller| controller.fetch.waits_for(request))
+            }
+        };
+        awaited_by_node
+            || self.world.metadata_refresh(request.from).request.waits_for(request)
+            || self.state.awaits(request)
+    }
+
+    /// Requests whose answers somebody waits for on this link.
+    pub(in crate::world) fn requests_on(&self, link: Link) -> Vec<MessageId> {
+        let mut asked = self.requests_to(link.to);
+        asked.retain(|request| request.from == link.from);
+        asked.dedup();
+        asked
+    }
+
+    /// Requests whose answers others wait for from here.
+    pub(in crate::world) fn requests_to(&self, at: Endpoint) -> Vec<MessageId> {
+        let of_brokers = self.brokers().flat_map(|broker| {
+            broker.replica.asked().chain(broker.node.asked_of_duty()).chain(broker.node.asked_of_markers())
+        });
+        let of_producers = self.world.producers.values().flat_map(|producer| {
+            let sent = self.queue(producer.id).into_iter().flat_map(|queue| queue.asked.keys().copied());
+            let of_transaction = producer.transacting.as_ref().and_then(|at| at.asking.request());
+            sent.chain(self.world.metadata_refresh(producer.id.into()).request.request()).chain(of_transaction)
+        });
+        let of_consumers = self.consumers().flat_map(|consumer| {
+            let of_group = consumer.node.membership.as_ref().and_then(|at| at.asked);
+            let asked = consumer.place.asked().chain(of_group).map(|asked| asked.request);
+            asked.chain(self.world.metadata_refresh(consumer.id.into()).request.request())
+        });
+        let of_controllers = self.world.controllers.values().filter_map(|controller| controller.fetch.request());
+        of_brokers
+            .map(|asked| asked.request)
+            .chain(of_producers)
+            .chain(of_consumers)
+            .chain(of_controllers)
+            .chain(self.others().flat_map(|other| other.state.asked()))
+            .filter(|request| request.to == at)
+            .collect()
     }
 }

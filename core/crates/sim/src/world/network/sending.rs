@@ -17,9 +17,9 @@ impl Acting<'_> {
         let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0) + 1;
         let id = MessageId { kind, from, to, count };
         let due = self.due(Link { from, to }, id);
-        // An answer is about what was asked, whatever the world shows just now.
-        let asked = body.request().and_then(|request| self.world.awaited_in(request));
-        let partition = asked.unwrap_or(self.world.shown());
+        // An answer is about what was asked, whichever partition the handler works on.
+        let asked = body.request().and_then(|request| self.view().awaited_in(request));
+        let partition = asked.unwrap_or(self.partition);
         let message = Arc::new(Message { id, partition, body, routine });
         let is_lost = self.world.network.drop_next.contains_key(&(kind, from, to));
         self.emit(EventKind::MessageSent { message: Arc::clone(&message), due });
@@ -53,7 +53,7 @@ impl Acting<'_> {
         let disk_ms = match (id.kind, id.to) {
             // What is to be written waits for the disk.
             (MessageKind::Produce, Endpoint::Broker(broker)) => {
-                self.world.brokers.get(&broker).map_or(0, |broker| broker.disk.slow_ms)
+                self.view().broker(broker).map_or(0, |broker| broker.disk.slow_ms)
             }
             _ => 0,
         };

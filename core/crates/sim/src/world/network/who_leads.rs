@@ -3,12 +3,13 @@
 use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, PartitionId};
 use crate::rules::produce_retry::retry_backoff_ms;
-use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, World};
+use crate::state::MetadataRefresh;
+use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, PartitionView, World};
 
 impl Acting<'_> {
     /// Something went wrong at the one who should lead: the client asks anew.
     pub(in crate::world) fn doubt_leader(&mut self, client: Endpoint) {
-        let Some(known) = self.world.leader_known(client) else { return };
+        let Some(known) = self.view().leader_known(client) else { return };
         if !known.stale {
             self.emit(EventKind::LeaderDoubted { client });
         }
@@ -17,16 +18,16 @@ impl Acting<'_> {
 
     /// Asks one broker after the other who leads.
     pub(in crate::world) fn ask_who_leads(&mut self, client: Endpoint) {
-        let Some(known) = self.world.leader_known(client) else { return };
+        let Some(known) = self.view().leader_known(client) else { return };
         if known.asks.may_ask_at(self.world.tick).is_some_and(|at| at <= self.world.tick) {
-            self.send(client, Endpoint::Broker(self.world.next_to_ask(known)), Body::Metadata, true);
+            self.send(client, Endpoint::Broker(self.world.next_to_ask(&known)), Body::Metadata, true);
         }
     }
 
     /// Whom the client can send to. It has no connection to a leader that is gone: then what it would send stays with
     /// it, no attempt is spent, and it asks who leads (Kafka: `Sender.sendProducerData`, `NetworkClient.ready`).
     pub(in crate::world) fn connected_leader(&mut self, client: Endpoint) -> Option<BrokerId> {
-        match self.world.leader_known(client)?.usable() {
+        match self.view().leader_known(client)?.usable() {
             Some(leader) if self.world.accepts_connections(leader) => return Some(leader),
             Some(_) => self.doubt_leader(client),
             None => self.ask_who_leads(client),
@@ -38,9 +39,9 @@ impl Acting<'_> {
     pub(in crate::world) fn metadata_for_client(&mut self, id: BrokerId, request: MessageId) {
         let mut parts = Vec::new();
         self.on_each(|acting| {
-            let partition = acting.world.shown();
-            let Some(broker) = acting.world.brokers.get(&id) else { return };
-            let known = &broker.image.partition;
+            let partition = acting.partition;
+            let Some(broker) = acting.view().broker(id) else { return };
+            let known = &broker.known.partition;
             if known.is_known() || partition == PartitionId::FIRST {
                 let body = Body::MetadataResponse { request, leader: known.leader, leader_epoch: known.leader_epoch };
                 parts.push((Part { partition, body }, true));
@@ -53,7 +54,7 @@ impl Acting<'_> {
     /// broker a little later.
     pub(in crate::world) fn leaders_told(&mut self, request: MessageId, told: &[LeaderTold]) {
         let client = request.from;
-        let in_vain = self.world.leader_known(client).map_or(0, |known| known.in_vain);
+        let in_vain = self.view().leader_known(client).map_or(0, |known| known.in_vain);
         let mut helps = false;
         for (partition, leader, epoch) in told {
             helps |= self.on(*partition, |acting| acting.leader_told(client, *leader, *epoch));
@@ -73,7 +74,7 @@ impl Acting<'_> {
 
     /// Says whether that helps the client.
     fn leader_told(&mut self, client: Endpoint, leader: Option<BrokerId>, epoch: LeaderEpoch) -> bool {
-        let Some(known) = self.world.leader_known(client) else { return false };
+        let Some(known) = self.view().leader_known(client) else { return false };
         let (is_news, is_new) = ((leader, epoch) != (known.leader, known.epoch), known.epoch.0 < 0);
         let helps = is_news || known.stale && leader.is_some_and(|leader| self.world.accepts_connections(leader));
         let learns = leader.is_some() && epoch >= known.epoch && helps;
@@ -88,11 +89,11 @@ impl Acting<'_> {
 
     /// A consumer that reads a topic has heard of a partition that is new to it.
     fn find_partition(&mut self, id: ConsumerIndex) {
-        let (topic, settings) = (self.world.shown().topic, self.world.consumers.get(&id).map(|at| at.settings));
+        let (topic, settings) = (self.partition.topic, self.world.consumers.get(&id).map(|at| at.settings));
         let reads = |partition: PartitionId| {
             partition.topic == topic && self.world.place(id, partition).is_some_and(|place| place.assigned)
         };
-        let is_found = self.world.partitions().into_iter().any(reads) && !reads(self.world.shown());
+        let is_found = self.world.partitions().into_iter().any(reads) && !reads(self.partition);
         if let Some(settings) = settings.filter(|settings| is_found && !settings.assigned && settings.member.is_none())
         {
             self.begin_to_read(id, settings);
@@ -129,39 +130,33 @@ impl World {
         other.or_else(|| fit.first().copied()).unwrap_or(known.next)
     }
 
-    /// Clients that have been sending to this broker and wait for nothing: they too notice that it is gone. While they
-    /// can connect to no other broker, there is nobody to ask.
-    pub(in crate::world) fn idle_clients_of(&self, leader: BrokerId) -> Vec<Endpoint> {
-        if !self.brokers.keys().any(|id| self.accepts_connections(*id)) {
-            return Vec::new();
-        }
-        let producers = self.producers.keys().map(|id| Endpoint::Producer(*id));
-        let clients = producers.chain(self.consumers.keys().map(|id| Endpoint::Consumer(*id)));
-        let knows = |client: &Endpoint| self.leader_known(*client).is_some_and(|known| known.usable() == Some(leader));
-        clients.filter(knows).collect()
-    }
-
     /// How old a client lets its metadata grow.
     pub(in crate::world) fn metadata_max_age_ms(&self, client: Endpoint) -> i64 {
         match client {
-            Endpoint::Producer(id) => self.producers.get(&id).map(|producer| producer.settings.metadata_max_age_ms),
+            Endpoint::Producer(id) => self.producer_settings(id).map(|settings| settings.metadata_max_age_ms),
             _ => None,
         }
         .map_or(METADATA_MAX_AGE_MS, i64::from)
     }
 
-    /// What a client knows of who leads.
-    #[must_use]
-    pub fn leader_known(&self, client: Endpoint) -> Option<&LeaderKnown> {
-        match client {
-            Endpoint::Producer(id) => self.producers.get(&id).map(|producer| &producer.leader),
-            Endpoint::Consumer(id) => self.consumers.get(&id).map(|consumer| &consumer.leader),
-            Endpoint::Broker(_) | Endpoint::Controller(_) => None,
-        }
+    pub(in crate::world) fn metadata_refresh(&self, client: Endpoint) -> MetadataRefresh {
+        self.metadata_refresh.get(&client).copied().unwrap_or(MetadataRefresh::IDLE)
     }
 }
 
-impl World {
+impl PartitionView<'_> {
+    /// Clients that have been sending to this broker and wait for nothing: they too notice that it is gone. While they
+    /// can connect to no other broker, there is nobody to ask.
+    pub(in crate::world) fn idle_clients_of(&self, leader: BrokerId) -> Vec<Endpoint> {
+        if !self.world.brokers.keys().any(|id| self.world.accepts_connections(*id)) {
+            return Vec::new();
+        }
+        let producers = self.world.producers.keys().map(|id| Endpoint::Producer(*id));
+        let clients = producers.chain(self.world.consumers.keys().map(|id| Endpoint::Consumer(*id)));
+        let knows = |client: &Endpoint| self.leader_known(*client).is_some_and(|known| known.usable() == Some(leader));
+        clients.filter(knows).collect()
+    }
+
     /// What a client that has just come knows: who leads now, without a message.
     pub(in crate::world) fn first_known(&self) -> LeaderKnown {
         let leader = self.leader().map(|(broker, leading)| (broker.id, leading.epoch));
@@ -172,7 +167,7 @@ impl World {
             stale: leader.is_none(),
             next: BrokerId(1),
             in_vain: 0,
-            answered: self.tick,
+            answered: self.world.tick,
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::random::{Purpose, draw};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::rules::sticky_partition::{Stick, draw_partition, odds, stick};
 use crate::state::Sticky;
-use crate::world::{Acting, Producer, Queue, World};
+use crate::world::{Acting, PartitionView, Producer, Queue, World};
 
 impl World {
     /// The partitions of a topic that a client has heard of.
@@ -41,7 +41,7 @@ impl Acting<'_> {
     /// `send()` without a partition: the key decides, or the producer sticks to one for a batch's worth of bytes. A
     /// topic with one partition leaves no choice.
     pub(in crate::world) fn send_to_topic(&mut self, id: ProducerIndex, key: Option<String>, value: Option<String>) {
-        let topic = self.world.shown().topic;
+        let topic = self.partition.topic;
         if self.world.partitions().iter().filter(|partition| partition.topic == topic).count() < 2 {
             return self.send_here(id, key, value);
         }
@@ -57,7 +57,7 @@ impl Acting<'_> {
         }
     }
 
-    /// Into the open batch of the partition that is shown.
+    /// Into the open batch of this partition.
     pub(in crate::world) fn send_here(&mut self, id: ProducerIndex, key: Option<String>, value: Option<String>) {
         self.accumulate(id, key, value);
         self.send_if_ready(id);
@@ -67,7 +67,7 @@ impl Acting<'_> {
         self.start_again(id);
         if let Some(record) = self.world.next_record(id, key, value) {
             self.emit_then(EventKind::RecordAccumulated { producer: id, record });
-            self.add_to_transaction(id, self.world.shown());
+            self.add_to_transaction(id, self.partition);
         }
     }
 
@@ -81,22 +81,22 @@ impl Acting<'_> {
 
     fn send_sticking(&mut self, id: ProducerIndex, partitions: &[PartitionId], value: Option<String>) {
         self.start_again(id);
-        let topic = self.world.shown().topic;
+        let topic = self.partition.topic;
         let Some(producer) = self.world.producers.get(&id) else { return };
         let Some(record) = self.world.next_record(id, None, value) else { return };
         let known = producer.sticky.get(&topic).copied();
         let sticky = known.unwrap_or_else(|| self.world.next_sticky(producer, partitions, 0));
         // While there was room in the last batch, the producer could not leave.
-        let sticky = self.world.stick(id, partitions, sticky, Some(&record));
+        let sticky = self.view().stick(id, partitions, sticky, Some(&record));
         self.on(PartitionId { topic, index: sticky.index }, |acting| {
-            let before = acting.world.last_batch(id);
+            let before = acting.view().last_batch(id);
             acting.emit_then(EventKind::RecordAccumulated { producer: id, record });
-            acting.add_to_transaction(id, acting.world.shown());
-            let Some(after) = acting.world.last_batch(id) else { return };
+            acting.add_to_transaction(id, acting.partition);
+            let Some(after) = acting.view().last_batch(id) else { return };
             let same = before.filter(|before| before.first == after.first);
             let more = after.size_bytes - same.map_or(0, |before| before.size_bytes);
             let sticky = Sticky { produced_bytes: sticky.produced_bytes + u64::from(more), ..sticky };
-            let sticky = acting.world.stick(id, partitions, sticky, None);
+            let sticky = acting.view().stick(id, partitions, sticky, None);
             acting.emit(EventKind::StuckTo { producer: id, sticky });
             acting.send_if_ready(id);
         });
@@ -104,11 +104,11 @@ impl Acting<'_> {
 
     /// The first `send()` to a topic waits until its metadata is there. Here it is looked up without a message.
     pub(in crate::world) fn hear_of_topic(&mut self, id: ProducerIndex) {
-        let topic = self.world.shown().topic;
+        let topic = self.partition.topic;
         if self.world.known_partitions(id, topic).is_empty() {
             self.on_each(|acting| {
-                let leader = acting.world.leader().map(|(leader, leading)| (leader.id, leading.epoch));
-                if let Some((leader, epoch)) = leader.filter(|_| acting.world.shown().topic == topic) {
+                let leader = acting.view().leader().map(|(leader, leading)| (leader.id, leading.epoch));
+                if let Some((leader, epoch)) = leader.filter(|_| acting.partition.topic == topic) {
                     acting.emit(EventKind::LeaderLearnt {
                         client: Endpoint::Producer(id),
                         leader: Some(leader),
@@ -121,6 +121,14 @@ impl Acting<'_> {
 }
 
 impl World {
+    /// What the next `send()` hands over.
+    fn next_record(&self, id: ProducerIndex, key: Option<String>, value: Option<String>) -> Option<PendingSend> {
+        let name = RecordId { producer: id, count: self.producers.get(&id)?.given + 1 };
+        Some(PendingSend { name, key, value, timestamp: self.tick })
+    }
+}
+
+impl PartitionView<'_> {
     /// Whether a producer stays with its partition, or draws another one. `next`: the record that would go there, which
     /// closes the last batch if it does not fit.
     fn stick(
@@ -130,26 +138,22 @@ impl World {
         sticky: Sticky,
         next: Option<&PendingSend>,
     ) -> Sticky {
-        let Some(producer) = self.producers.get(&id) else { return sticky };
-        let queue = self.queue(id, PartitionId { index: sticky.index, ..self.shown() });
+        let Some((producer, settings)) = self.world.producers.get(&id).zip(self.world.producer_settings(id)) else {
+            return sticky;
+        };
+        let queue = self.world.queue(id, PartitionId { index: sticky.index, ..self.id });
         let has_room = |queue: &Queue| {
             let last = queue.last_batch();
             last.is_some_and(|last| !last.is_full) && next.is_none_or(|next| queue.has_room_for(next))
         };
         let may_switch = !queue.is_some_and(has_room);
-        match stick(sticky.produced_bytes, producer.settings.batch_size_bytes.into(), may_switch) {
+        match stick(sticky.produced_bytes, settings.batch_size_bytes.into(), may_switch) {
             Stick::Stay => sticky,
-            Stick::Switch | Stick::SwitchAtLast => self.next_sticky(producer, partitions, sticky.draws),
+            Stick::Switch | Stick::SwitchAtLast => self.world.next_sticky(producer, partitions, sticky.draws),
         }
     }
 
-    /// What the next `send()` hands over.
-    fn next_record(&self, id: ProducerIndex, key: Option<String>, value: Option<String>) -> Option<PendingSend> {
-        let name = RecordId { producer: id, count: self.producers.get(&id)?.given + 1 };
-        Some(PendingSend { name, key, value, timestamp: self.tick })
-    }
-
     fn last_batch(&self, id: ProducerIndex) -> Option<LastBatch> {
-        self.producers.get(&id)?.last_batch()
+        self.queue(id)?.last_batch()
     }
 }

@@ -3,14 +3,14 @@
 
 use crate::bytes::sequence_after;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Offset, ProducerEpoch, ProducerId, ProducerIdAndEpoch, ProducerIndex, Tick};
+use crate::ids::{BrokerId, Offset, PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, ProducerIndex, Tick};
 use crate::log::logged_batch;
 use crate::pairs::insertion_sort_by_key;
 use crate::rules::producer_append::{Origin, Verdict, check_batch};
 use crate::rules::producer_sequences::{OutOfOrder, Sequences};
 use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
 use crate::rules::regular_check::next_check;
-use crate::world::{Acting, Broker, ErrorCode, Queue, Replica, StoredBatch, World};
+use crate::world::{Acting, Broker, BrokerView, ErrorCode, Queue, Replica, StoredBatch, World};
 use std::sync::Arc;
 
 /// `producer.id.expiration.ms`.
@@ -125,7 +125,12 @@ impl World {
     }
 
     /// May this leader append the batch, as far as its producer goes?
-    pub(in crate::world) fn judge_producer(&self, leader: &Broker, sent: &StoredBatch, is_guarded: bool) -> Verdict {
+    pub(in crate::world) fn judge_producer(
+        &self,
+        leader: BrokerView<'_>,
+        sent: &StoredBatch,
+        is_guarded: bool,
+    ) -> Verdict {
         let Some(LoggedBatch { producer, content: Content::Data(batch), .. }) = sent.logged() else {
             return Verdict::Append;
         };
@@ -138,7 +143,11 @@ impl World {
     }
 
     /// As a leader that does not look at epochs takes a batch from the past: as the current producer's.
-    pub(in crate::world) fn in_current_epoch(&self, leader: &Broker, sent: &StoredBatch) -> Option<Arc<StoredBatch>> {
+    pub(in crate::world) fn in_current_epoch(
+        &self,
+        leader: BrokerView<'_>,
+        sent: &StoredBatch,
+    ) -> Option<Arc<StoredBatch>> {
         if self.topic.fences.producer_epoch || sent.batch.attributes.is_control() {
             return None;
         }
@@ -153,46 +162,49 @@ impl World {
         ProducerIdAndEpoch { id: self.next_producer_id, epoch: ProducerEpoch(0) }
     }
 
-    /// The next batches of the producer are of this epoch, and what is under way in the partition that is shown is sent
+    /// The next batches of the producer are of this epoch, and what is under way in this partition is sent
     /// again in it.
-    pub(in crate::world) fn assign_producer_id(&mut self, id: ProducerIndex, identity: ProducerIdAndEpoch) {
+    pub(in crate::world) fn assign_producer_id(
+        &mut self,
+        partition: PartitionId,
+        id: ProducerIndex,
+        identity: ProducerIdAndEpoch,
+    ) {
         self.next_producer_id = self.next_producer_id.max(ProducerId(identity.id.0 + 1));
-        self.on_each(|world| {
-            world.at_producer(id, |at| {
-                let sequences = &mut at.queue.sequences;
+        self.for_each_partition(|world, partition| {
+            world.at_queue(partition, id, |at| {
+                let sequences = &mut at.sequences;
                 // One that has numbered nothing is as if it had never had another id.
                 let is_new = *sequences == Sequences::of(sequences.producer);
                 *sequences =
                     if is_new { Sequences::of(identity) } else { Sequences { producer: identity, ..*sequences } };
             });
         });
-        self.at_producer(id, |at| {
-            at.had = identity;
-            at.queue.number_anew();
-        });
+        self.at_producer(id, |at| at.had = identity);
+        self.at_queue(partition, id, Queue::number_anew);
     }
 }
 
 impl Acting<'_> {
     /// A broker's regular check for producers that have been silent for too long.
     pub(in crate::world) fn expire_producers(&mut self, id: BrokerId) {
-        let Some(broker) = self.world.brokers.get(&id) else { return };
+        let Some(broker) = self.view().broker(id) else { return };
         let expires = broker.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS);
-        if expires.is_some_and(|at_ms| at_ms <= self.world.now_at(broker)) {
+        if expires.is_some_and(|at_ms| at_ms <= self.world.now_at(broker.node)) {
             self.emit(EventKind::ProducersExpired { broker: id });
         }
     }
 
     /// A program that begins gets a new producer id: nobody can tell what it sends from what was never sent.
     pub(in crate::world) fn ask_for_producer_id(&mut self, id: ProducerIndex) {
-        let Some(settings) = self.world.producers.get(&id).map(|producer| producer.settings) else {
+        let Some(settings) = self.view().queue(id).map(|queue| queue.settings) else {
             return;
         };
         if settings.transactional_id.is_some() {
             return self.initialize_transactions(id);
         }
         let lacks_one = |queue: &Queue| queue.settings.idempotence && !queue.sequences.is_idempotent();
-        if self.world.producers.get(&id).is_some_and(|producer| lacks_one(producer)) {
+        if self.view().queue(id).is_some_and(lacks_one) {
             let identity = self.world.fresh_producer_id();
             self.emit(EventKind::ProducerIdAssigned { producer: id, identity });
         }
@@ -200,7 +212,7 @@ impl Acting<'_> {
 
     /// The producer counts from 0 again, in a new epoch of its own making.
     pub(in crate::world) fn begin_producer_epoch(&mut self, id: ProducerIndex) {
-        let Some(known) = self.world.producers.get(&id).map(|producer| producer.sequences.producer) else { return };
+        let Some(known) = self.view().queue(id).map(|queue| queue.sequences.producer) else { return };
         if known == ProducerIdAndEpoch::NONE || self.transaction_failed(id, ErrorCode::TransactionAbortable) {
             return;
         }
@@ -215,14 +227,14 @@ impl Acting<'_> {
     pub(in crate::world) fn resolve_sequences(&mut self, id: ProducerIndex) {
         let is_gap =
             |queue: &Queue| queue.sequences.is_unresolved() && queue.asked.is_empty() && queue.again.is_empty();
-        if self.world.producers.get(&id).is_some_and(|producer| is_gap(producer)) {
+        if self.view().queue(id).is_some_and(is_gap) {
             self.begin_producer_epoch(id);
         }
     }
 
     /// The leader lacks something before this batch. Is it on its way, or lost?
     pub(in crate::world) fn out_of_order(&mut self, id: ProducerIndex, first: i32) {
-        let sequences = self.world.producers.get(&id).map(|producer| producer.sequences);
+        let sequences = self.view().queue(id).map(|queue| queue.sequences);
         if sequences.is_some_and(|sequences| sequences.out_of_order(first) == OutOfOrder::BeginEpoch) {
             self.begin_producer_epoch(id);
         }

@@ -1,7 +1,7 @@
 //! A transactional producer: what its program wants, and what it makes of the coordinator's answers (Kafka:
 //! `KafkaProducer`, `TransactionManager`). What it decides is said in [`crate::transactions::TransactionalProducer`].
 
-use crate::command::TransactionStep;
+use crate::command::{ProducerSettings, TransactionStep};
 use crate::event::{EventKind, Refusal};
 use crate::ids::{ConsumerIndex, Endpoint, MessageId, PartitionId, ProducerIndex, RecordId, Tick, TransactionalId};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
@@ -23,9 +23,9 @@ impl World {
 
     /// Whether `send()` takes a record now.
     pub(in crate::world) fn may_send(&self, id: ProducerIndex) -> Result<(), Refusal> {
-        let is_transactional = |at: &crate::world::Producer| at.settings.transactional_id.is_some();
+        let is_transactional = |settings: ProducerSettings| settings.transactional_id.is_some();
         match self.transacting(id).map(Transacting::step) {
-            None if self.producers.get(&id).is_some_and(is_transactional) => {
+            None if self.producer_settings(id).is_some_and(is_transactional) => {
                 Err(Refusal::NotNow(id, ProducerStep::Uninitialized))
             }
             None | Some(ProducerStep::InTransaction) => Ok(()),
@@ -35,7 +35,7 @@ impl World {
 
     /// Who is asked next, if anybody can be: the coordinator of the transactional id, or that of a group.
     fn asks_whom(&self, id: ProducerIndex) -> Option<(PartitionId, TransactionalId)> {
-        let transactional_id = self.producers.get(&id)?.settings.transactional_id?;
+        let transactional_id = self.producer_settings(id)?.transactional_id?;
         let home = match self.transacting(id)?.requests.first()? {
             TransactionAsk::Transaction(_) => self.partition_of_transaction(transactional_id),
             TransactionAsk::Offsets(said) => self.group_partition(said.consumer),
@@ -66,7 +66,7 @@ impl World {
 impl Acting<'_> {
     /// A program that begins fences its predecessors, and gets a producer id and an epoch (`initTransactions()`).
     pub(in crate::world) fn initialize_transactions(&mut self, id: ProducerIndex) {
-        let Some(settings) = self.world.producers.get(&id).map(|producer| producer.settings) else { return };
+        let Some(settings) = self.world.producer_settings(id) else { return };
         let timeout_ms = i32::try_from(settings.transaction_timeout_ms).unwrap_or(i32::MAX);
         let mut client = TransactionalProducer::new(self.world.topic.transaction_version, timeout_ms);
         let requests = vec![TransactionAsk::Transaction(Arc::new(client.initialize()))];
@@ -151,7 +151,7 @@ impl Acting<'_> {
     /// `RecordAccumulator.abortUndrainedBatches`).
     fn drop_unsent(&mut self, id: ProducerIndex) {
         self.on_each(|acting| {
-            let queue = acting.world.producers.get(&id).map(|producer| &producer.queue);
+            let queue = acting.view().queue(id);
             let records: Vec<RecordId> =
                 queue.into_iter().flat_map(|queue: &Queue| &queue.open).map(|send| send.name).collect();
             if !records.is_empty() {
@@ -160,7 +160,7 @@ impl Acting<'_> {
         });
     }
 
-    /// A record goes to the partition that is shown: the transaction has to know.
+    /// A record goes to this partition: the transaction has to know.
     pub(in crate::world) fn add_to_transaction(&mut self, id: ProducerIndex, partition: PartitionId) {
         let Some(mut at) = self.world.transacting(id).cloned() else { return };
         if let Ok(asks) = at.client.send_to(partition) {

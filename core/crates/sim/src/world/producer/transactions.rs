@@ -14,7 +14,7 @@ use crate::transactions::{
     Act, MarkerError, ProducerIds, Transaction, TransactionAnswer, TransactionCoordinator, TransactionError,
     TransactionMetadata, TransactionRequest,
 };
-use crate::world::{Acting, Asking, Body, ErrorCode, World};
+use crate::world::{Acting, Asking, Body, ErrorCode, PartitionView, World};
 use litemap::LiteMap;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ impl World {
 
     /// Whether the coordinator of a producer's transactional id has its hands full with it.
     pub(in crate::world) fn transaction_is_busy(&self, id: ProducerIndex) -> bool {
-        let id = self.producers.get(&id).and_then(|producer| producer.settings.transactional_id);
+        let id = self.producer_settings(id).and_then(|settings| settings.transactional_id);
         let home = id.and_then(|id| self.partition_of_transaction(id));
         let coordinator = home.and_then(|home| self.coordinator(home));
         let known = coordinator.zip(id).and_then(|(at, id)| self.coordinated_transaction(at, id));
@@ -52,31 +52,10 @@ impl World {
         TransactionCoordinator { version: self.topic.transaction_version, ids }
     }
 
-    /// Those that a broker coordinates since it leads the partition that is shown.
-    fn transactions_at_shown(&self, at: BrokerId) -> Vec<TransactionalId> {
-        let known = self.transactions_of(at).filter(|_| self.shown().topic == TopicName::TRANSACTIONS);
-        let is_here = |id: &&TransactionalId| self.partition_of_transaction(**id) == Some(self.shown());
-        known.map_or_else(Vec::new, |known| known.keys().filter(is_here).copied().collect())
-    }
-
-    /// A broker no longer leads the partition that is shown.
-    pub(in crate::world) fn forget_transactions(&mut self, at: BrokerId) {
-        let gone = self.transactions_at_shown(at);
+    /// A broker no longer leads this partition.
+    pub(in crate::world) fn forget_transactions(&mut self, partition: PartitionId, at: BrokerId) {
+        let gone = self.partition(partition).coordinated_transactions(at);
         self.at_broker(at, |at| gone.iter().for_each(|id| _ = at.transactions.remove(id)));
-    }
-
-    /// The transactional ids in the log of the partition that is shown, each as it was written last.
-    fn transactions_in_log(&self, at: BrokerId) -> LiteMap<TransactionalId, TransactionMetadata> {
-        let mut known = LiteMap::new();
-        let batches = self.brokers.get(&at).into_iter().flat_map(|broker| broker.log.batches());
-        for record in batches.flat_map(|batch| &batch.batch.records) {
-            let name = record.key.as_deref().and_then(TransactionMetadata::read_key);
-            let id = name.and_then(|name| name.strip_prefix('x')?.parse().ok().map(TransactionalId));
-            if let Some((id, metadata)) = id.zip(record.value.as_deref().and_then(TransactionMetadata::read)) {
-                known.insert(id, metadata);
-            }
-        }
-        known
     }
 
     /// When this broker next does something for a transactional id by itself.
@@ -210,9 +189,9 @@ impl Acting<'_> {
         })
     }
 
-    /// The mark of the partition that is shown has moved: what was written below it counts.
+    /// The mark of this partition has moved: what was written below it counts.
     pub(in crate::world) fn transactions_committed(&mut self, at: BrokerId, mark: Offset) {
-        for id in self.world.transactions_at_shown(at) {
+        for id in self.view().coordinated_transactions(at) {
             let known = self.world.coordinated_transaction(at, id);
             let is_there = |known: &&CoordinatedTransaction| known.awaits.is_some_and(|awaits| awaits <= mark);
             let Some(mut known) = known.filter(is_there).cloned() else { continue };
@@ -238,14 +217,14 @@ impl Acting<'_> {
         }
     }
 
-    /// A broker leads the partition that is shown, and takes over its transactional ids. What was decided, it carries
+    /// A broker leads this partition, and takes over its transactional ids. What was decided, it carries
     /// out.
     pub(in crate::world) fn load_transactions(&mut self, at: BrokerId) {
-        if self.world.shown().topic != TopicName::TRANSACTIONS {
+        if self.partition.topic != TopicName::TRANSACTIONS {
             return;
         }
-        let known = self.world.transactions_at_shown(at);
-        for (id, metadata) in self.world.transactions_in_log(at) {
+        let known = self.view().coordinated_transactions(at);
+        for (id, metadata) in self.view().transactions_in_log(at) {
             if !known.contains(&id) {
                 let (transaction, acts) = Transaction::of_record(metadata, self.world.tick);
                 self.transaction_turned(at, id, transaction, acts);
@@ -255,7 +234,7 @@ impl Acting<'_> {
 
     /// It leads it no longer: whoever waits for an answer is told to look elsewhere.
     pub(in crate::world) fn turn_producers_away(&mut self, at: BrokerId) {
-        for id in self.world.transactions_at_shown(at) {
+        for id in self.view().coordinated_transactions(at) {
             let waits = self.world.coordinated_transaction(at, id).and_then(|known| known.transaction.waiting());
             if let Some(request) = waits {
                 self.answer_transaction(at, request, Err(TransactionError::NotCoordinator));
@@ -280,7 +259,7 @@ impl Acting<'_> {
         }
     }
 
-    /// The leader of the partition that is shown has written the marker, or not.
+    /// The leader of this partition has written the marker, or not.
     pub(in crate::world) fn marker_answered(
         &mut self,
         at: BrokerId,
@@ -294,9 +273,32 @@ impl Acting<'_> {
             return;
         }
         let Some(mut known) = self.world.coordinated_transaction(at, id).cloned() else { return };
-        let partition = self.world.shown();
+        let partition = self.partition;
         known.markers.remove(&partition);
         let acts = known.transaction.marker_written(partition, answer);
         self.settle_transaction(at, id, known, acts);
+    }
+}
+
+impl PartitionView<'_> {
+    /// Those that a broker coordinates since it leads this partition.
+    fn coordinated_transactions(&self, at: BrokerId) -> Vec<TransactionalId> {
+        let known = self.world.transactions_of(at).filter(|_| self.id.topic == TopicName::TRANSACTIONS);
+        let is_here = |id: &&TransactionalId| self.world.partition_of_transaction(**id) == Some(self.id);
+        known.map_or_else(Vec::new, |known| known.keys().filter(is_here).copied().collect())
+    }
+
+    /// The transactional ids in the log of this partition, each as it was written last.
+    fn transactions_in_log(&self, at: BrokerId) -> LiteMap<TransactionalId, TransactionMetadata> {
+        let mut known = LiteMap::new();
+        let batches = self.broker(at).into_iter().flat_map(|broker| broker.replica.log.batches());
+        for record in batches.flat_map(|batch| &batch.batch.records) {
+            let name = record.key.as_deref().and_then(TransactionMetadata::read_key);
+            let id = name.and_then(|name| name.strip_prefix('x')?.parse().ok().map(TransactionalId));
+            if let Some((id, metadata)) = id.zip(record.value.as_deref().and_then(TransactionMetadata::read)) {
+                known.insert(id, metadata);
+            }
+        }
+        known
     }
 }

@@ -1,0 +1,70 @@
+//! Creating and changing partitions. Every change goes through [`World::partition_mut`].
+
+use crate::ids::{BrokerId, Endpoint, PartitionId};
+use crate::pairs::map_of;
+use crate::rules::producer_sequences::Sequences;
+use crate::state::{Disk, Known, LeaderKnown, Ledger, MetadataRecord, PartitionState, Place, Queue, Replica};
+use crate::world::World;
+
+impl World {
+    /// Creates the partition if it is new, and copies it if a snapshot shares it.
+    pub(in crate::world) fn partition_mut(&mut self, id: PartitionId) -> &mut PartitionState {
+        if !self.partitions.contains_key(&id) {
+            self.partitions.insert_mut(id, self.new_partition(&Known::nothing()));
+        }
+        self.shown.invalidate(id);
+        self.partitions.get_mut(&id).expect("inserted above")
+    }
+
+    pub(in crate::world) fn for_each_partition(&mut self, mut change: impl FnMut(&mut World, PartitionId)) {
+        for partition in self.partitions() {
+            change(self, partition);
+        }
+    }
+
+    /// An empty partition. Disk speeds, producer settings and ids, and broken premises come from the first partition.
+    pub(super) fn new_partition(&self, known: &Known) -> PartitionState {
+        let first = self.partition(PartitionId::FIRST).state;
+        let nodes = self.brokers.keys().copied().map(Endpoint::Broker);
+        let nodes = nodes.chain(self.controllers.keys().copied().map(Endpoint::Controller));
+        let replica = |id: &BrokerId| {
+            let slow_ms = first.replicas.get(id).map_or(0, |replica| replica.disk.slow_ms);
+            Replica { disk: Disk { slow_ms, ..Disk::default() }, ..Replica::default() }
+        };
+        let queue = |like: &Queue| Queue {
+            sequences: Sequences::of(like.sequences.producer),
+            ..Queue::new(like.settings, LeaderKnown::UNKNOWN)
+        };
+        PartitionState {
+            replicas: map_of(self.brokers.keys().map(|id| (*id, replica(id)))),
+            known: map_of(nodes.map(|node| (node, known.clone()))),
+            queues: map_of(first.queues.iter().map(|(id, like)| (*id, queue(like)))),
+            places: map_of(self.consumers.keys().map(|id| (*id, Place::new(LeaderKnown::UNKNOWN)))),
+            ledger: Ledger { given_up: first.ledger.given_up, ..Ledger::default() },
+            ..PartitionState::default()
+        }
+    }
+
+    /// Replays a record at a broker or controller. A topic's settings apply to all its partitions, including new ones.
+    pub(super) fn replay_metadata(&mut self, partition: PartitionId, node: Endpoint, record: &MetadataRecord) {
+        self.at_known(partition, node, |known| known.replay(record));
+        let siblings = || self.partitions_of(partition.topic).filter(|id| *id != partition);
+        match record {
+            MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => {
+                let siblings: Vec<_> = siblings().collect();
+                for sibling in siblings {
+                    self.at_known(sibling, node, |known| known.replay(record));
+                }
+            }
+            MetadataRecord::Partition(_) => {
+                let sibling = siblings()
+                    .filter_map(|id| self.partition(id).state.known.get(&node))
+                    .find(|known| known.partition.is_known());
+                if let Some(&Known { topic, log, .. }) = sibling {
+                    self.at_known(partition, node, |known| (known.topic, known.log) = (topic, log));
+                }
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! Borrowed views of one partition, and of each broker, controller and consumer in it.
+
+use super::{History, World};
+use crate::event::Subject;
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, PartitionId, ProducerIndex};
+use crate::state::{Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Queue, Replica};
+use std::ops::Deref;
+
+/// One partition of a world, from [`World::partition`].
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct PartitionView<'a> {
+    pub world: &'a World,
+    pub id: PartitionId,
+    pub state: &'a PartitionState,
+}
+
+/// A broker with its replica of one partition, to which it dereferences.
+#[derive(Clone, Copy, Debug)]
+pub struct BrokerView<'a> {
+    pub id: BrokerId,
+    pub(super) node: &'a Broker,
+    pub replica: &'a Replica,
+    /// The partition's metadata, as far as this broker has replayed it.
+    pub known: &'a Known,
+}
+
+/// A consumer with its place in one partition, to which it dereferences.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ConsumerView<'a> {
+    pub id: ConsumerIndex,
+    pub node: &'a Consumer,
+    pub place: &'a Place,
+}
+
+/// A controller with its metadata for one partition.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ControllerView<'a> {
+    pub node: &'a Controller,
+    pub known: &'a Known,
+}
+
+impl<'a> PartitionView<'a> {
+    /// A broker that isn't a replica has an empty log.
+    #[must_use]
+    pub fn broker(self, id: BrokerId) -> Option<BrokerView<'a>> {
+        let (replica, known) = (self.state.replicas.get(&id)?, self.state.known.get(&id.into())?);
+        Some(BrokerView { id, node: self.world.brokers.get(&id)?, replica, known })
+    }
+
+    pub fn brokers(self) -> impl Iterator<Item = BrokerView<'a>> {
+        self.state.replicas.keys().filter_map(move |id| self.broker(*id))
+    }
+
+    /// Of the brokers that believe they lead, the one with the latest epoch.
+    #[must_use]
+    pub fn leader(self) -> Option<(BrokerView<'a>, &'a Leading)> {
+        self.state.replicas.keys().filter_map(|id| self.leading(*id)).max_by_key(|(_, leading)| leading.epoch)
+    }
+
+    /// A producer's batches for this partition.
+    #[must_use]
+    pub fn queue(self, id: ProducerIndex) -> Option<&'a Queue> {
+        self.state.queues.get(&id)
+    }
+
+    /// A consumer's position and buffer, whether or not it is assigned this partition.
+    #[must_use]
+    pub fn place(self, id: ConsumerIndex) -> Option<&'a Place> {
+        self.state.places.get(&id)
+    }
+
+    pub(super) fn consumer(self, id: ConsumerIndex) -> Option<ConsumerView<'a>> {
+        Some(ConsumerView { id, node: self.world.consumers.get(&id)?, place: self.place(id)? })
+    }
+
+    pub(super) fn consumers(self) -> impl Iterator<Item = ConsumerView<'a>> {
+        self.state.places.keys().filter_map(move |id| self.consumer(*id))
+    }
+
+    pub(super) fn controller(self, id: ControllerId) -> Option<ControllerView<'a>> {
+        Some(ControllerView { node: self.world.controllers.get(&id)?, known: self.state.known.get(&id.into())? })
+    }
+
+    pub(super) fn controllers(self) -> impl Iterator<Item = ControllerView<'a>> {
+        self.world.controllers.keys().filter_map(move |id| self.controller(*id))
+    }
+
+    pub(super) fn active_controller(self) -> Option<ControllerView<'a>> {
+        self.controller(self.world.active_controller()?.id)
+    }
+
+    /// What a client knows of the leader. Unlike the `leader` of its queue or place, this has its metadata request.
+    #[must_use]
+    pub fn leader_known(self, client: Endpoint) -> Option<LeaderKnown> {
+        let known = match client {
+            Endpoint::Producer(id) => self.queue(id)?.leader,
+            Endpoint::Consumer(id) => self.place(id)?.leader,
+            Endpoint::Broker(_) | Endpoint::Controller(_) => return None,
+        };
+        Some(known.with_refresh(self.world.metadata_refresh(client)))
+    }
+
+    /// The event that last changed this, if any did.
+    #[must_use]
+    pub fn last_touch(self, subject: Subject) -> Option<EventId> {
+        self.world.history.touched.get(&History::key(subject, self.id)).copied()
+    }
+
+    /// All other partitions, in ascending order.
+    pub(super) fn others(self) -> impl Iterator<Item = PartitionView<'a>> {
+        self.world.partition_views().filter(move |other| other.id != self.id)
+    }
+}
+
+impl Deref for BrokerView<'_> {
+    type Target = Replica;
+
+    fn deref(&self) -> &Replica {
+        self.replica
+    }
+}
+
+impl Deref for ConsumerView<'_> {
+    type Target = Place;
+
+    fn deref(&self) -> &Place {
+        self.place
+    }
+}
+
+impl Deref for ControllerView<'_> {
+    type Target = Controller;
+
+    fn deref(&self) -> &Controller {
+        self.node
+    }
+}

@@ -1,0 +1,114 @@
+//! Reading a world's partitions, all of which are in one map.
+
+use super::{Leading, PartitionView, Queue, Replica, Role, World};
+use crate::command::ProducerSettings;
+use crate::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, TopicName};
+use crate::rules::partition_for_group::partition_for_group;
+use crate::state::{PartitionState, Place};
+use std::fmt::Display;
+use std::sync::LazyLock;
+
+impl World {
+    /// Borrows one partition. If it doesn't exist, the view has no replicas and no clients.
+    #[must_use]
+    pub fn partition(&self, id: PartitionId) -> PartitionView<'_> {
+        static MISSING: LazyLock<PartitionState> = LazyLock::new(PartitionState::default);
+        PartitionView { world: self, id, state: self.partitions.get(&id).unwrap_or_else(|| &MISSING) }
+    }
+
+    /// Borrows every partition, in ascending order.
+    pub fn partition_views(&self) -> impl Iterator<Item = PartitionView<'_>> {
+        self.partitions.iter().map(|(id, state)| PartitionView { world: self, id: *id, state })
+    }
+
+    pub(super) fn has_topic(&self, topic: TopicName) -> bool {
+        self.partitions.contains_key(&PartitionId { topic, index: 0 })
+    }
+
+    /// The partitions of a topic, in ascending order.
+    pub(super) fn partitions_of(&self, topic: TopicName) -> impl DoubleEndedIterator<Item = PartitionId> {
+        self.partitions
+            .range(PartitionId { topic, index: 0 }..=PartitionId { topic, index: u16::MAX })
+            .map(|(id, _)| *id)
+    }
+
+    /// Each of a producer's queues has the same settings.
+    pub(super) fn producer_settings(&self, id: ProducerIndex) -> Option<ProducerSettings> {
+        self.queue(id, PartitionId::FIRST).map(|queue| queue.settings)
+    }
+
+    /// All partitions, ascending.
+    #[must_use]
+    pub fn partitions(&self) -> Vec<PartitionId> {
+        self.partitions.keys().copied().collect()
+    }
+
+    /// The partition of an internal topic that keeps this group or transactional id, if there is such a topic.
+    pub(super) fn home_in(&self, topic: TopicName, name: &dyn Display) -> Option<PartitionId> {
+        let index = match self.partitions_of(topic).next_back()?.index {
+            0 => 0,
+            last => partition_for_group(&name.to_string(), u32::from(last) + 1)?,
+        };
+        Some(PartitionId { topic, index: u16::try_from(index).ok()? })
+    }
+
+    /// Those that producers write to, without Kafka's own.
+    #[must_use]
+    pub fn partitions_of_users(&self) -> Vec<PartitionId> {
+        self.partitions().into_iter().filter(|partition| !partition.topic.is_internal()).collect()
+    }
+
+    /// What a broker has of a partition.
+    pub(super) fn replica(&self, id: BrokerId, partition: PartitionId) -> Option<&Replica> {
+        self.partitions.get(&partition)?.replicas.get(&id)
+    }
+
+    /// The log of a partition as its leader has it: of those that think they lead, the one with the latest epoch.
+    #[doc(hidden)]
+    pub fn leader_of(&self, partition: PartitionId) -> Option<(BrokerId, &Replica)> {
+        self.partition(partition).leader().map(|(leader, _)| (leader.id, leader.replica))
+    }
+
+    /// Whether somebody has ever asked for a transaction here.
+    #[must_use]
+    pub fn has_transactions(&self) -> bool {
+        self.has_topic(TopicName::TRANSACTIONS)
+    }
+
+    /// How a broker leads a partition, if it does.
+    #[doc(hidden)]
+    pub fn leads(&self, id: BrokerId, partition: PartitionId) -> Option<&Leading> {
+        match &self.replica(id, partition)?.role {
+            Role::Leader(leading) => Some(leading),
+            Role::Follower(_) | Role::None => None,
+        }
+    }
+
+    /// How many replicas of a partition must be in sync, as far as a broker knows.
+    pub(super) fn min_in_sync(&self, id: BrokerId, partition: PartitionId) -> Option<usize> {
+        Some(self.partition(partition).broker(id)?.known.min_in_sync())
+    }
+
+    /// What a producer has for a partition.
+    pub(super) fn queue(&self, id: ProducerIndex, partition: PartitionId) -> Option<&Queue> {
+        self.partitions.get(&partition)?.queues.get(&id)
+    }
+
+    /// What a producer has for each partition.
+    #[doc(hidden)]
+    pub fn queues(&self, id: ProducerIndex) -> impl Iterator<Item = &Queue> {
+        self.partitions.values().filter_map(move |state| state.queues.get(&id))
+    }
+
+    /// Where a consumer is in each partition that it reads.
+    #[doc(hidden)]
+    pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
+        self.partition_views()
+            .filter_map(move |partition| Some((partition.id, partition.place(id).filter(|place| place.assigned)?)))
+    }
+
+    /// Where a consumer is in a partition.
+    pub(super) fn place(&self, id: ConsumerIndex, partition: PartitionId) -> Option<&Place> {
+        self.partitions.get(&partition)?.places.get(&id)
+    }
+}

@@ -1,0 +1,226 @@
+//! The accessors that name no partition, such as `broker.log`, `world.ledger` and `world.leader()`.
+//!
+//! They read the *shown* partition. Those that are fields hold a copy, which is refreshed whenever the engine returns
+//! to its caller, so inside the engine they are stale. To keep the engine off them, this crate's test build deprecates
+//! them, which `world` denies, and leaves out the `Deref` implementations.
+
+#![cfg_attr(test, expect(deprecated, reason = "this module implements them"))]
+
+use super::partition_view::ConsumerView;
+use super::{BrokerView, PartitionView, World};
+use crate::event::Subject;
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, EventId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId, Tick,
+};
+use crate::rules::high_watermark::Advance;
+use crate::rules::in_flight::Room;
+use crate::rules::partition::Partition;
+use crate::state::{Asking, Broker, Consumer, Following, Known, LeaderKnown, Leading};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Shown {
+    id: PartitionId,
+    /// The partition has changed since it was copied. Never true outside the engine.
+    is_stale: bool,
+}
+
+impl Shown {
+    pub(super) const FIRST: Shown = Shown { id: PartitionId::FIRST, is_stale: false };
+
+    pub(super) fn invalidate(&mut self, changed: PartitionId) {
+        self.is_stale |= changed == self.id;
+    }
+}
+
+impl World {
+    /// A copy of the world that shows another partition. [`World::partition`] reads one without copying.
+    #[must_use]
+    pub fn showing(&self, partition: PartitionId) -> World {
+        let mut world = self.clone();
+        if partition != world.shown.id {
+            world.shown = Shown { id: partition, is_stale: true };
+        }
+        if !world.partitions.contains_key(&partition) {
+            world.partition_mut(partition);
+        }
+        world.copy_shown();
+        world
+    }
+
+    /// Copies the shown partition into the public fields.
+    pub(super) fn copy_shown(&mut self) {
+        if std::mem::take(&mut self.shown.is_stale)
+            && let Some(state) = self.partitions.get(&self.shown.id)
+        {
+            // Every partition has an entry for every node, so the maps line up.
+            for ((_, broker), replica) in self.brokers.iter_mut().zip(state.replicas.values()) {
+                broker.replica.clone_from(replica);
+            }
+            for ((_, producer), queue) in self.producers.iter_mut().zip(state.queues.values()) {
+                producer.queue.clone_from(queue);
+            }
+            for ((_, consumer), place) in self.consumers.iter_mut().zip(state.places.values()) {
+                consumer.place.clone_from(place);
+            }
+            let images = self.brokers.iter_mut().map(|(_, broker)| &mut broker.image);
+            let images = images.chain(self.controllers.iter_mut().map(|(_, controller)| &mut controller.image));
+            images.zip(state.known.values()).for_each(|(image, known)| image.set_known(known.clone()));
+            self.topic.committed.clone_from(&state.committed);
+            self.topic.committed_at.clone_from(&state.committed_at);
+            self.topic.deleted_below = state.deleted_below;
+            self.ledger.clone_from(&state.ledger);
+        }
+        let producers = self.producers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.queue.leader));
+        let consumers = self.consumers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.place.leader));
+        for (client, leader) in producers.chain(consumers) {
+            if let Some(refresh) = self.metadata_refresh.get(&client) {
+                *leader = leader.with_refresh(*refresh);
+            }
+        }
+    }
+
+    fn shown_view(&self) -> PartitionView<'_> {
+        self.partition(self.shown.id)
+    }
+}
+
+#[cfg_attr(test, deprecated = "use `World::partition`")]
+impl World {
+    /// The partition that brokers, clients and images show: the first, unless this came from [`World::showing`].
+    #[must_use]
+    pub fn shown(&self) -> PartitionId {
+        self.shown.id
+    }
+
+    /// [`PartitionView::leader`] of the shown partition.
+    #[must_use]
+    pub fn leader(&self) -> Option<(&Broker, &Leading)> {
+        self.shown_view().leader().map(|(broker, role)| (broker.node, role))
+    }
+
+    /// [`PartitionView::settled_leader`] of the shown partition.
+    #[must_use]
+    pub fn settled_leader(&self) -> Option<(&Broker, &Leading)> {
+        self.shown_view().settled_leader().map(|(broker, role)| (broker.node, role))
+    }
+
+    /// [`PartitionView::leading`] of the shown partition.
+    #[must_use]
+    pub fn leading(&self, id: BrokerId) -> Option<(&Broker, &Leading)> {
+        self.shown_view().leading(id).map(|(broker, role)| (broker.node, role))
+    }
+
+    /// [`PartitionView::following`] of the shown partition.
+    #[must_use]
+    pub fn following(&self, id: BrokerId) -> Option<(&Broker, &Following)> {
+        self.shown_view().following(id).map(|(broker, role)| (broker.node, role))
+    }
+
+    /// [`PartitionView::last_touch`] of the shown partition.
+    #[must_use]
+    pub fn last_touch(&self, subject: Subject) -> Option<EventId> {
+        self.shown_view().last_touch(subject)
+    }
+
+    /// [`PartitionView::committed`] of the shown partition.
+    #[must_use]
+    pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
+        self.shown_view().committed(id)
+    }
+
+    /// [`PartitionView::lost_records`] of the shown partition.
+    #[must_use]
+    pub fn lost_records(&self) -> Option<usize> {
+        self.shown_view().lost_records()
+    }
+
+    /// [`PartitionView::lost_under_all`] of the shown partition.
+    #[must_use]
+    pub fn lost_under_all(&self) -> Option<usize> {
+        self.shown_view().lost_under_all()
+    }
+
+    #[doc(hidden)]
+    pub fn room_in_flight(&self, id: ProducerIndex, to: BrokerId) -> Room {
+        self.shown_view().room_in_flight(id, to)
+    }
+
+    /// [`PartitionView::partition_at`] of the shown partition.
+    #[must_use]
+    pub fn partition_at(&self, leader: &Broker, leading: &Leading) -> Partition {
+        self.shown_view().partition_at(leader.view(&leader.image.known()), leading)
+    }
+
+    /// [`PartitionView::decide_high_watermark`] of the shown partition.
+    #[must_use]
+    pub fn decide_high_watermark(&self, leader: &Broker, leading: &Leading) -> Advance {
+        self.shown_view().decide_high_watermark(leader.view(&leader.image.known()), leading)
+    }
+
+    /// What a client knows of the shown partition's leader.
+    #[must_use]
+    pub fn leader_known(&self, client: Endpoint) -> Option<&LeaderKnown> {
+        match client {
+            Endpoint::Producer(id) => self.producers.get(&id).map(|producer| &producer.queue.leader),
+            Endpoint::Consumer(id) => self.consumers.get(&id).map(|consumer| &consumer.place.leader),
+            Endpoint::Broker(_) | Endpoint::Controller(_) => None,
+        }
+    }
+
+    /// When the next thing will happen by itself, if the world is left alone.
+    #[must_use]
+    pub fn next_due_at(&self) -> Option<Tick> {
+        self.next_due(self.shown.id).map(|(tick, ..)| tick)
+    }
+}
+
+#[cfg_attr(test, deprecated = "use `World::partition`")]
+impl Broker {
+    #[doc(hidden)]
+    pub fn asking(&self, kind: MessageKind) -> Option<&Asking> {
+        self.duty(kind).or_else(|| self.replica.asking(kind))
+    }
+
+    fn view<'a>(&'a self, known: &'a Known) -> BrokerView<'a> {
+        BrokerView { id: self.id, node: self, replica: &self.replica, known }
+    }
+}
+
+#[cfg_attr(test, deprecated = "use `World::partition`")]
+impl Consumer {
+    /// What a poll would return now from the shown partition.
+    #[must_use]
+    pub fn next_records(&self) -> Vec<(Offset, RecordId)> {
+        ConsumerView { id: self.id, node: self, place: &self.place }.next_records()
+    }
+}
+
+#[cfg(not(test))]
+mod deref {
+    use crate::state::{Broker, Consumer, Place, Producer, Queue, Replica};
+    use std::ops::Deref;
+
+    impl Deref for Broker {
+        type Target = Replica;
+
+        fn deref(&self) -> &Replica {
+            &self.replica
+        }
+    }
+
+    impl Deref for Producer {
+        type Target = Queue;
+
+        fn deref(&self) -> &Queue {
+            &self.queue
+        }
+    }
+
+    impl Deref for Consumer {
+        type Target = Place;
+
+        fn deref(&self) -> &Place {
+            &self.place
+        }
+    }
+}
