@@ -209,7 +209,7 @@ fn variants(path: &str, name: &str) -> BTreeSet<String> {
 #[test]
 fn whatever_becomes_due_has_its_line() {
     let listed: BTreeSet<String> = DUE.iter().map(|(name, _)| (*name).to_owned()).collect();
-    assert_eq!(variants("sim/src/world/due.rs", "Due"), listed);
+    assert_eq!(variants("sim/src/world/due/mod.rs", "Due"), listed);
 }
 
 #[test]

@@ -33,6 +33,7 @@ impl World {
     ) -> T {
         let result = handler(&mut Acting::new(self, partition, recording));
         self.copy_shown();
+        self.due_queue.update(&self.partitions);
         result
     }
 

@@ -19,7 +19,7 @@ impl World {
         self.fingerprint()
     }
 
-    /// Every field except the history. The pattern is exhaustive, so a new field can't be forgotten.
+    /// Every field except the history and the queue. The pattern is exhaustive, so a new field can't be forgotten.
     #[cfg_attr(test, expect(deprecated, reason = "the pattern names every field"))]
     fn state(&self) -> impl Eq + Hash {
         let World {
@@ -37,6 +37,7 @@ impl World {
             shown,
             partitions,
             metadata_refresh,
+            due_queue: _,
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers);

@@ -95,6 +95,7 @@ pub struct World {
     partitions: RedBlackTreeMapSync<PartitionId, PartitionState>,
     metadata_refresh: LiteMap<Endpoint, MetadataRefresh>,
     shown: shown::Shown,
+    due_queue: due::QueueCache,
     history: History,
 }
 
@@ -145,6 +146,7 @@ impl World {
             partitions: RedBlackTreeMapSync::new_sync().insert(PartitionId::FIRST, PartitionState::default()),
             metadata_refresh: LiteMap::new(),
             shown: shown::Shown::FIRST,
+            due_queue: due::QueueCache::default(),
             history: History::default(),
         }
     }

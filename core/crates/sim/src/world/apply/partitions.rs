@@ -13,6 +13,7 @@ impl World {
             self.partitions.insert_mut(id, self.new_partition(&Known::nothing()));
         }
         self.shown.invalidate(id);
+        self.due_queue.invalidate(id);
         self.partitions.get_mut(&id).expect("inserted above")
     }
 

@@ -42,8 +42,11 @@ impl Acting<'_> {
             }
             // Who has taken up another part in a partition meanwhile waits for nothing there.
             Body::Parts(parts) => {
-                let awaited =
-                    parts.iter().filter(|part| awaited.contains(&part.partition)).cloned().collect::<Vec<_>>();
+                let awaited = parts
+                    .iter()
+                    .filter(|part| awaited.binary_search(&part.partition).is_ok())
+                    .cloned()
+                    .collect::<Vec<_>>();
                 self.parts_arrived(id, &awaited);
             }
             body => self.arrived(id, body),

@@ -1,11 +1,17 @@
 //! What happens next by itself, and time passing.
 
-use super::partition_view::ControllerView;
+#[cfg(test)]
+mod oracle;
+mod queue;
+mod timers;
+
+pub(super) use queue::QueueCache;
+
 use super::{
-    Acting, Asked, Asking, Body, Broker, Consumer, Controller, LeaderKnown, Message, MetadataWants,
-    PRODUCER_ID_CHECK_MS, PartitionState, PartitionView, Process, Queue, Replica, Role, SESSION_TIMEOUT_MS, World,
+    Acting, Asked, Asking, Body, Broker, Controller, LeaderKnown, Message, MetadataWants, PartitionView, Process,
+    SESSION_TIMEOUT_MS, World,
 };
-use crate::command::{LogSettings, Polls, Schedule};
+use crate::command::Schedule;
 use crate::event::{EventKind, Subject};
 use crate::groups::GroupAnswer;
 use crate::ids::{
@@ -15,8 +21,6 @@ use crate::ids::{
 use crate::rules::broker_session::expiry_seen_at;
 use crate::rules::offset_expiry::next_expiry_check;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::rules::unasked_election::next_election_check;
-use crate::state::Place;
 
 /// Something that will happen at a tick unless the world changes before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,23 +155,34 @@ impl World {
     /// partition happens in `default`.
     pub(super) fn next_due(&self, default: PartitionId) -> Option<(Tick, Due, PartitionId)> {
         let mut soonest = Soonest { now: self.tick, partition: default, next: None };
-        self.due_messages(&mut soonest);
+        self.due_at_nodes(&mut soonest);
+        self.due_queue.read(self, |queue| queue.offer(self, &mut soonest));
+        soonest.partition = default;
+        self.due_offset_expiry(&mut soonest);
+        #[cfg(test)]
+        assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
+        soonest.next
+    }
+
+    /// Messages, and the timers that don't belong to a partition.
+    fn due_at_nodes(&self, soonest: &mut Soonest) {
+        self.due_messages(soonest);
         for producer in self.producers.values() {
-            self.due_of_looking(Endpoint::Producer(producer.id), &mut soonest);
+            self.due_of_looking(Endpoint::Producer(producer.id), soonest);
             if let Some(transacting) = producer.transacting.as_ref() {
                 soonest.offer_time_out(transacting.asking.asked());
                 soonest.offer_if(self.transacting_due(producer.id), Due::Transacting(producer.id));
             }
         }
         for consumer in self.consumers.values() {
-            self.due_of_looking(Endpoint::Consumer(consumer.id), &mut soonest);
+            self.due_of_looking(Endpoint::Consumer(consumer.id), soonest);
             if let Some(membership) = consumer.membership.as_ref().filter(|_| self.runs_by_itself()) {
                 soonest.offer_if(self.member_due(consumer.id), Due::Member(consumer.id));
                 soonest.offer_time_out(membership.asked);
             }
         }
         for broker in self.brokers.values().filter(|broker| broker.process == Process::Up) {
-            self.due_to_controller(broker, &mut soonest);
+            self.due_to_controller(broker, soonest);
             if let Some((at, group)) = self.group_due(broker.id).filter(|_| self.runs_by_itself()) {
                 soonest.offer(at, Due::GroupTime { broker: broker.id, group });
             }
@@ -177,19 +192,17 @@ impl World {
             }
         }
         for controller in self.controllers.values().filter(|controller| controller.process == Process::Up) {
-            self.due_at_controller(controller, &mut soonest);
+            self.due_at_controller(controller, soonest);
         }
+    }
+
+    fn due_offset_expiry(&self, soonest: &mut Soonest) {
         let looks_soon = |broker: &Broker| soonest.could_be(next_expiry_check(broker.duties.up_since, self.tick));
         if self.brokers.values().any(looks_soon)
             && let Some((at, coordinator)) = self.offsets_expire()
         {
             soonest.offer(at, Due::OffsetExpiry(coordinator));
         }
-        for (partition, state) in &self.partitions {
-            soonest.partition = *partition;
-            self.due_in_partition(state, &mut soonest);
-        }
-        soonest.next
     }
 
     /// Whether a producer has to wait before it sends more to this broker.
@@ -197,31 +210,6 @@ impl World {
         let Some(settings) = self.producer_settings(id) else { return false };
         let most = usize::try_from(settings.max_in_flight).unwrap_or(usize::MAX);
         !self.may_send_batches(id) || self.in_flight(id).get(&to).is_some_and(|waiting| *waiting >= most)
-    }
-
-    /// What is due in a partition.
-    fn due_in_partition(&self, state: &PartitionState, soonest: &mut Soonest) {
-        for (id, queue) in &state.queues {
-            due_at_queue(self, *id, queue, soonest);
-            self.due_of_doubt(&queue.leader, (*id).into(), soonest);
-        }
-        for (id, place) in &state.places {
-            if let Some(consumer) = self.consumers.get(id) {
-                self.due_at_place(consumer, place, soonest);
-                self.due_of_doubt(&place.leader, (*id).into(), soonest);
-            }
-        }
-        for (id, replica) in &state.replicas {
-            if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
-                let log = state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
-                self.due_at_replica(broker, replica, log, soonest);
-            }
-        }
-        for controller in self.controllers.values().filter(|at| at.process == Process::Up && at.is_active()) {
-            if let Some(known) = state.known.get(&Endpoint::Controller(controller.id)) {
-                self.due_election(ControllerView { node: controller, known }, soonest);
-            }
-        }
     }
 
     fn due_messages(&self, soonest: &mut Soonest) {
@@ -243,29 +231,6 @@ impl World {
         consumer.map_or(Tick::ZERO, |consumer| consumer.busy_until)
     }
 
-    fn due_at_place(&self, consumer: &Consumer, place: &Place, soonest: &mut Soonest) {
-        let able = place.assigned && !place.unstable && (place.leader.usable().is_some() || place.has_records());
-        let prepares = || consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
-        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares();
-        let polls = consumer.settings.polls == Polls::InALoop && place.fetch.is_none() && able;
-        if polls && self.runs_by_itself() {
-            soonest.offer(consumer.busy_until, Due::Poll(consumer.id));
-        }
-        if place.unstable && self.runs_by_itself() && !self.is_unstable(consumer.id, soonest.partition) {
-            soonest.offer(self.tick, Due::OffsetStable(consumer.id));
-        }
-        place.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
-    }
-
-    /// A client that doubts who leads this partition asks again after a while.
-    fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
-        if known.stale
-            && let Some(at) = known.with_refresh(self.metadata_refresh(client)).asks_again_at()
-        {
-            soonest.offer(at, Due::AskLeader(client));
-        }
-    }
-
     /// A client that looks for the leader, or makes sure that it is still the same.
     fn due_of_looking(&self, client: Endpoint, soonest: &mut Soonest) {
         let Some(known) = self.partition(soonest.partition).leader_known(client) else { return };
@@ -278,42 +243,6 @@ impl World {
                 soonest.offer_if(at, Due::RefreshMetadata(client));
             }
         }
-    }
-
-    fn due_at_replica(&self, broker: &Broker, replica: &Replica, log: Option<LogSettings>, soonest: &mut Soonest) {
-        let id = broker.id;
-        if let Some(log) = log.filter(|_| self.runs_by_itself()) {
-            match &replica.compaction.running {
-                Some(running) => soonest.offer(running.until, Due::Cleaned(id)),
-                None if !soonest.could_be(broker.next_look_at_log(log, self.tick)) => {}
-                None => {
-                    soonest.offer_if(self.retention_due(broker, replica, log), Due::Retention(id));
-                    soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));
-                }
-            }
-        }
-        if self.runs_by_itself() && soonest.could_be(broker.duties.up_since.plus_ms(PRODUCER_ID_CHECK_MS)) {
-            soonest.offer_if(self.producers_expire(broker, replica), Due::ProducerExpiry(id));
-        }
-        match &replica.role {
-            Role::Leader(leading) => {
-                for waiting in &leading.waiting {
-                    soonest.offer(waiting.until, Due::WaitOver { broker: id, request: waiting.request });
-                }
-                if leading.isr.in_flight.is_some() && self.has_controllers() {
-                    soonest.offer_if(replica.alter_partition.may_ask_at(self.tick), Due::AskIsr(id));
-                }
-            }
-            Role::Follower(following) => match following.fetch {
-                Asking::Idle if self.runs_by_itself() && self.fetches_from(id, following.leader).is_none() => {
-                    soonest.offer(self.tick, Due::FollowerFetch(id));
-                }
-                Asking::BackOff { until } => soonest.offer(until, Due::BackOff(id)),
-                Asking::Idle | Asking::Asked(_) | Asking::AwaitsMetadata => {}
-            },
-            Role::None => {}
-        }
-        replica.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
     }
 
     /// What a broker owes the controller. Without one, or by hand, it owes nothing unless told to.
@@ -364,38 +293,6 @@ impl World {
     }
 }
 
-impl World {
-    /// The controller's next look at who leads, if it would change something in this partition.
-    fn due_election(&self, controller: ControllerView<'_>, soonest: &mut Soonest) {
-        let acts = self.runs_by_itself() && controller.is_active();
-        let at = next_election_check(controller.active_since, self.tick);
-        if acts && soonest.could_be(at) && controller.unasked_election(self.topic.elr).is_some() {
-            soonest.offer(at, Due::Elect(controller.id));
-        }
-    }
-}
-
-fn due_at_queue(world: &World, id: ProducerIndex, queue: &Queue, soonest: &mut Soonest) {
-    if queue.open.is_empty() && queue.again.is_empty() && queue.asked.is_empty() {
-        return;
-    }
-    let has_room = |leader: BrokerId| queue.has_room() && !world.is_crowded(id, leader);
-    if queue.leader.usable().is_some_and(has_room) {
-        match (queue.again.first(), queue.open.first()) {
-            (Some(again), _) => soonest.offer(queue.may_send_again_at(again), Due::SendAgain(id)),
-            (None, Some(first)) => {
-                let linger_ms = i64::from(queue.settings.linger_ms);
-                soonest.offer(first.timestamp.plus_ms(linger_ms), Due::Linger(id));
-            }
-            (None, None) => {}
-        }
-    }
-    soonest.offer_if(queue.delivery_over_at(), Due::DeliveryOver(id));
-    for (request, sent) in queue.asked.iter() {
-        soonest.offer(sent.give_up, Due::TimeOut(*request));
-    }
-}
-
 impl LeaderKnown {
     /// When a client asks again that doubts something. The last answer may have helped with other partitions only.
     fn asks_again_at(&self) -> Option<Tick> {
@@ -408,11 +305,16 @@ impl LeaderKnown {
 }
 
 impl Acting<'_> {
+    fn next_due(&mut self) -> Option<(Tick, Due, PartitionId)> {
+        self.world.due_queue.update(&self.world.partitions);
+        self.world.next_due(self.partition)
+    }
+
     /// What is due up to then happens; then it is then.
     pub(super) fn wait(&mut self, ms: u32) {
         let asked = self.trigger;
         let until = self.world.tick.plus_ms(i64::from(ms));
-        while let Some((tick, due, partition)) = self.world.next_due(self.partition)
+        while let Some((tick, due, partition)) = self.next_due()
             && tick <= until
         {
             if self.is_full() {
@@ -431,7 +333,7 @@ impl Acting<'_> {
     /// The next `count` due things happen. Says whether there were so many.
     pub(super) fn step(&mut self, count: u32) -> bool {
         for _ in 0..count {
-            let Some((tick, due, partition)) = self.world.next_due(self.partition) else { return false };
+            let Some((tick, due, partition)) = self.next_due() else { return false };
             if self.is_full() {
                 return true;
             }

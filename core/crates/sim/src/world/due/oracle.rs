@@ -1,0 +1,180 @@
+//! Finds what is due by scanning every partition. This crate's tests check each answer of the queue against it.
+
+use super::{Due, Soonest};
+use crate::command::{LogSettings, Polls, Script};
+use crate::event::EventKind;
+use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
+use crate::rules::unasked_election::next_election_check;
+use crate::state::{Asking, Broker, Consumer, LeaderKnown, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::timeline::Run;
+use crate::world::partition_view::ControllerView;
+use crate::world::{PRODUCER_ID_CHECK_MS, World};
+
+impl World {
+    pub(super) fn scan_next_due(&self, default: PartitionId) -> Option<(Tick, Due, PartitionId)> {
+        let mut soonest = Soonest { now: self.tick, partition: default, next: None };
+        self.due_at_nodes(&mut soonest);
+        self.due_offset_expiry(&mut soonest);
+        for (partition, state) in &self.partitions {
+            soonest.partition = *partition;
+            self.due_in_partition(state, &mut soonest);
+        }
+        soonest.next
+    }
+
+    /// What is due in a partition.
+    fn due_in_partition(&self, state: &PartitionState, soonest: &mut Soonest) {
+        for (id, queue) in &state.queues {
+            due_at_queue(self, *id, queue, soonest);
+            self.due_of_doubt(&queue.leader, (*id).into(), soonest);
+        }
+        for (id, place) in &state.places {
+            if let Some(consumer) = self.consumers.get(id) {
+                self.due_at_place(consumer, place, soonest);
+                self.due_of_doubt(&place.leader, (*id).into(), soonest);
+            }
+        }
+        for (id, replica) in &state.replicas {
+            if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
+                let log = state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
+                self.due_at_replica(broker, replica, log, soonest);
+            }
+        }
+        for controller in self.controllers.values().filter(|at| at.process == Process::Up && at.is_active()) {
+            if let Some(known) = state.known.get(&Endpoint::Controller(controller.id)) {
+                self.due_election(ControllerView { node: controller, known }, soonest);
+            }
+        }
+    }
+
+    fn due_at_place(&self, consumer: &Consumer, place: &Place, soonest: &mut Soonest) {
+        let able = place.assigned && !place.unstable && (place.leader.usable().is_some() || place.has_records());
+        let prepares = || consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
+        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares();
+        let polls = consumer.settings.polls == Polls::InALoop && place.fetch.is_none() && able;
+        if polls && self.runs_by_itself() {
+            soonest.offer(consumer.busy_until, Due::Poll(consumer.id));
+        }
+        if place.unstable && self.runs_by_itself() && !self.is_unstable(consumer.id, soonest.partition) {
+            soonest.offer(self.tick, Due::OffsetStable(consumer.id));
+        }
+        place.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
+    }
+
+    /// A client that doubts who leads this partition asks again after a while.
+    fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
+        if known.stale
+            && let Some(at) = known.with_refresh(self.metadata_refresh(client)).asks_again_at()
+        {
+            soonest.offer(at, Due::AskLeader(client));
+        }
+    }
+
+    fn due_at_replica(&self, broker: &Broker, replica: &Replica, log: Option<LogSettings>, soonest: &mut Soonest) {
+        let id = broker.id;
+        if let Some(log) = log.filter(|_| self.runs_by_itself()) {
+            match &replica.compaction.running {
+                Some(running) => soonest.offer(running.until, Due::Cleaned(id)),
+                None if !soonest.could_be(broker.next_look_at_log(log, self.tick)) => {}
+                None => {
+                    soonest.offer_if(self.retention_due(broker, replica, log), Due::Retention(id));
+                    soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));
+                }
+            }
+        }
+        if self.runs_by_itself() && soonest.could_be(broker.duties.up_since.plus_ms(PRODUCER_ID_CHECK_MS)) {
+            soonest.offer_if(self.producers_expire(broker, replica), Due::ProducerExpiry(id));
+        }
+        match &replica.role {
+            Role::Leader(leading) => {
+                for waiting in &leading.waiting {
+                    soonest.offer(waiting.until, Due::WaitOver { broker: id, request: waiting.request });
+                }
+                if leading.isr.in_flight.is_some() && self.has_controllers() {
+                    soonest.offer_if(replica.alter_partition.may_ask_at(self.tick), Due::AskIsr(id));
+                }
+            }
+            Role::Follower(following) => match following.fetch {
+                Asking::Idle if self.runs_by_itself() && self.fetches_from(id, following.leader).is_none() => {
+                    soonest.offer(self.tick, Due::FollowerFetch(id));
+                }
+                Asking::BackOff { until } => soonest.offer(until, Due::BackOff(id)),
+                Asking::Idle | Asking::Asked(_) | Asking::AwaitsMetadata => {}
+            },
+            Role::None => {}
+        }
+        replica.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
+    }
+
+    /// The controller's next look at who leads, if it would change something in this partition.
+    fn due_election(&self, controller: ControllerView<'_>, soonest: &mut Soonest) {
+        let acts = self.runs_by_itself() && controller.is_active();
+        let at = next_election_check(controller.active_since, self.tick);
+        if acts && soonest.could_be(at) && controller.unasked_election(self.topic.elr).is_some() {
+            soonest.offer(at, Due::Elect(controller.id));
+        }
+    }
+}
+
+fn due_at_queue(world: &World, id: ProducerIndex, queue: &Queue, soonest: &mut Soonest) {
+    if queue.open.is_empty() && queue.again.is_empty() && queue.asked.is_empty() {
+        return;
+    }
+    let has_room = |leader: BrokerId| queue.has_room() && !world.is_crowded(id, leader);
+    if queue.leader.usable().is_some_and(has_room) {
+        match (queue.again.first(), queue.open.first()) {
+            (Some(again), _) => soonest.offer(queue.may_send_again_at(again), Due::SendAgain(id)),
+            (None, Some(first)) => {
+                let linger_ms = i64::from(queue.settings.linger_ms);
+                soonest.offer(first.timestamp.plus_ms(linger_ms), Due::Linger(id));
+            }
+            (None, None) => {}
+        }
+    }
+    soonest.offer_if(queue.delivery_over_at(), Due::DeliveryOver(id));
+    for (request, sent) in queue.asked.iter() {
+        soonest.offer(sent.give_up, Due::TimeOut(*request));
+    }
+}
+
+/// Plays the script, then checks a queue that is built from a snapshot and updated by replayed events.
+fn check(script: &Script) -> Run {
+    let run = Run::play(script);
+    let middle = run.len() / 2;
+    let mut world = run.world_at(middle);
+    for event in run.events().iter().skip(middle).take(100) {
+        world.due_queue.update(&world.partitions);
+        world.apply_event(event);
+        assert_eq!(world.next_due(PartitionId::FIRST), world.scan_next_due(PartitionId::FIRST));
+    }
+    run
+}
+
+#[test]
+fn the_queue_agrees_with_a_scan_in_random_runs() {
+    for seed in 0..100 {
+        check(&crate::sample::script(seed, 60));
+        check(&crate::soak::soak(seed, 300).script);
+    }
+}
+
+#[test]
+fn the_queue_agrees_with_a_scan_on_periodic_checks() {
+    let happens = |script: &str, is_expected: fn(&EventKind) -> bool| {
+        let parsed = Script::parse(script);
+        assert_eq!(parsed.problems, []);
+        let run = check(&parsed.script);
+        let mut in_second = run.events().iter().filter(|event| event.partition.is_some_and(|id| id.index == 1));
+        assert!(in_second.any(|event| is_expected(&event.kind)), "{script}");
+    };
+    let sends = "send p1 partition=0 key=a value=1\nsend p1 partition=1 key=b value=1\nwait 2000\n".repeat(3);
+    let aged = |setting: &str| {
+        let cluster = format!("version 2\ncluster brokers=1 partitions=2 segment.ms=1000 {setting}");
+        format!("{cluster}\nproducer p1\n{sends}wait 90000000")
+    };
+    happens(&aged("retention.ms=60000"), |kind| matches!(kind, EventKind::SegmentsDeleted { .. }));
+    happens(&aged("cleanup.policy=compact"), |kind| matches!(kind, EventKind::LogCleaned { .. }));
+    happens(&aged(""), |kind| matches!(kind, EventKind::ProducersExpired { .. }));
+    let restart = "version 2\ncluster brokers=2 controllers=1 partitions=4\ncrash 2\nwait 15000\nstart 2\nwait 290000";
+    happens(restart, |kind| matches!(kind, EventKind::BecameLeader { broker: BrokerId(2), .. }));
+}

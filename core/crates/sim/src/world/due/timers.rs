@@ -1,0 +1,230 @@
+//! The timers of a partition.
+//!
+//! A timer is computed from its partition's state alone, so it stays valid until that changes. Whatever else it depends
+//! on, such as a process or the clock, is its [`Gate`], which is evaluated once for all partitions.
+
+use super::Due;
+use super::queue::DueQueue;
+use crate::command::{LogSettings, Polls};
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, ProducerIndex, Tick};
+use crate::rules::dirtiest_log::next_cleaner_look;
+use crate::rules::regular_check::next_check;
+use crate::rules::retention::next_retention_check;
+use crate::rules::unasked_election::{next_election_check, unasked_election};
+use crate::state::{Asking, LeaderKnown, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::world::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS, PartitionView, World};
+
+/// The deadline of a timer that waits only for its gate.
+const AT_ONCE: Tick = Tick::ZERO;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Timer {
+    pub gate: Gate,
+    pub at: Tick,
+    pub due: Due,
+}
+
+/// What must hold outside a partition before one of its timers can fire.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gate {
+    Open,
+    BrokerUp(BrokerId),
+    /// The broker is up, and the schedule is automatic.
+    BrokerWorking(BrokerId),
+    /// The broker is working, and the cluster has a controller.
+    ControllerLink(BrokerId),
+    /// The follower is up. The timeouts of its fetches are kept apart, to tell whether one is in flight.
+    FetchInFlight {
+        follower: BrokerId,
+        leader: BrokerId,
+    },
+    /// The follower is working, and has no fetch in flight to this leader.
+    FetcherIdle {
+        follower: BrokerId,
+        leader: BrokerId,
+    },
+    /// The producer may send this broker another request.
+    Connection(ProducerIndex, BrokerId),
+    /// The consumer's loop is ready for its next poll.
+    PollLoop(ConsumerIndex),
+    /// The client may request metadata again.
+    MetadataBackoff(Endpoint),
+    Check(Check),
+}
+
+/// A recurring check. Its timers are only candidates: [`PartitionView::check_due`] says when it finds work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Check {
+    Retention(BrokerId),
+    Cleaner(BrokerId),
+    ProducerExpiry(BrokerId),
+    Election(ControllerId),
+    StableOffset,
+}
+
+impl Gate {
+    /// The earliest tick at which its timers can fire, or `None` while it is closed.
+    pub(super) fn opens_at(self, world: &World, queue: &DueQueue) -> Option<Tick> {
+        let (now, automatic) = (world.tick, world.runs_by_itself());
+        let up = |id| world.brokers.get(&id).filter(|broker| broker.process == Process::Up);
+        let working = |id| up(id).filter(|_| automatic);
+        match self {
+            Gate::Open => Some(now),
+            Gate::BrokerUp(id) | Gate::FetchInFlight { follower: id, .. } => up(id).map(|_| now),
+            Gate::BrokerWorking(id) => working(id).map(|_| now),
+            Gate::ControllerLink(id) => (up(id).is_some() && world.has_controllers()).then_some(now),
+            Gate::FetcherIdle { follower, leader } => (working(follower).is_some()
+                && !queue.has_timers(Gate::FetchInFlight { follower, leader }))
+            .then_some(now),
+            Gate::Connection(producer, broker) => (!world.is_crowded(producer, broker)).then_some(now),
+            Gate::PollLoop(id) => {
+                let consumer = world.consumers.get(&id).filter(|consumer| consumer.settings.polls == Polls::InALoop)?;
+                let is_running = consumer.stopped.is_none() && consumer.process() == Process::Up;
+                let is_rejoining = consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
+                (automatic && is_running && !is_rejoining).then_some(consumer.busy_until)
+            }
+            Gate::MetadataBackoff(client) => {
+                LeaderKnown::UNKNOWN.with_refresh(world.metadata_refresh(client)).asks_again_at()
+            }
+            Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
+            Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
+            Gate::Check(Check::ProducerExpiry(id)) => {
+                Some(next_check(working(id)?.duties.up_since, PRODUCER_ID_CHECK_MS, now))
+            }
+            Gate::Check(Check::Election(id)) => {
+                let controller = world.controllers.get(&id).filter(|at| at.process == Process::Up && at.is_active())?;
+                automatic.then(|| next_election_check(controller.active_since, now))
+            }
+            Gate::Check(Check::StableOffset) => automatic.then_some(now),
+        }
+    }
+}
+
+impl PartitionView<'_> {
+    /// When a [`Check`] will first find this work to do here, if nothing changes.
+    pub(super) fn check_due(self, due: Due, next_check: Tick) -> Option<Tick> {
+        let world = self.world;
+        match due {
+            Due::Retention(id) => {
+                self.broker(id).and_then(|at| world.retention_due(at.node, at.replica, at.known.log?))
+            }
+            Due::Cleaner(id) => self.broker(id).and_then(|at| world.cleaning_due(at.node, at.replica, at.known.log?)),
+            Due::ProducerExpiry(id) => self.broker(id).and_then(|at| world.producers_expire(at.node, at.replica)),
+            Due::Elect(id) => self.controller(id)?.unasked_election(world.topic.elr).map(|_| next_check),
+            Due::OffsetStable(id) => (!world.is_unstable(id, self.id)).then_some(next_check),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn timers_of(state: &PartitionState) -> Vec<Timer> {
+    let mut timers = Timers(Vec::with_capacity(16));
+    for (id, queue) in &state.queues {
+        timers.add_producer(*id, queue);
+    }
+    for (id, place) in &state.places {
+        timers.add_consumer(*id, place);
+    }
+    for (id, replica) in &state.replicas {
+        timers.add_replication(*id, replica);
+        timers.add_cleanup(*id, replica, state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log));
+    }
+    for (node, known) in &state.known {
+        if let Endpoint::Controller(id) = *node
+            && unasked_election(&known.partition, known.topic.unclean_elections).is_some()
+        {
+            timers.add(Gate::Check(Check::Election(id)), AT_ONCE, Due::Elect(id));
+        }
+    }
+    timers.0
+}
+
+struct Timers(Vec<Timer>);
+
+impl Timers {
+    fn add(&mut self, gate: Gate, at: Tick, due: Due) {
+        self.0.push(Timer { gate, at, due });
+    }
+
+    fn add_metadata(&mut self, client: Endpoint, known: &LeaderKnown) {
+        if known.stale {
+            self.add(Gate::MetadataBackoff(client), AT_ONCE, Due::AskLeader(client));
+        }
+    }
+
+    fn add_producer(&mut self, id: ProducerIndex, queue: &Queue) {
+        self.add_metadata(id.into(), &queue.leader);
+        if let Some(leader) = queue.leader.usable().filter(|_| queue.has_room()) {
+            let gate = Gate::Connection(id, leader);
+            if let Some(retry) = queue.again.first() {
+                self.add(gate, queue.may_send_again_at(retry), Due::SendAgain(id));
+            } else if let Some(first) = queue.open.first() {
+                self.add(gate, first.timestamp.plus_ms(queue.settings.linger_ms.into()), Due::Linger(id));
+            }
+        }
+        if let Some(at) = queue.delivery_over_at() {
+            self.add(Gate::Open, at, Due::DeliveryOver(id));
+        }
+        for (request, sent) in &queue.asked {
+            self.add(Gate::Open, sent.give_up, Due::TimeOut(*request));
+        }
+    }
+
+    fn add_consumer(&mut self, id: ConsumerIndex, place: &Place) {
+        self.add_metadata(id.into(), &place.leader);
+        if place.unstable {
+            self.add(Gate::Check(Check::StableOffset), AT_ONCE, Due::OffsetStable(id));
+        } else if place.assigned && place.fetch.is_none() && (place.leader.usable().is_some() || place.has_records()) {
+            self.add(Gate::PollLoop(id), AT_ONCE, Due::Poll(id));
+        }
+        for asked in place.asked() {
+            self.add(Gate::Open, asked.give_up, Due::TimeOut(asked.request));
+        }
+    }
+
+    fn add_replication(&mut self, id: BrokerId, replica: &Replica) {
+        match &replica.role {
+            Role::Leader(leading) => {
+                for waiting in &leading.waiting {
+                    self.add(Gate::BrokerUp(id), waiting.until, Due::WaitOver { broker: id, request: waiting.request });
+                }
+                if let Some(at) = leading.isr.in_flight.and(replica.alter_partition.may_ask_at(AT_ONCE)) {
+                    self.add(Gate::ControllerLink(id), at, Due::AskIsr(id));
+                }
+            }
+            Role::Follower(following) => match following.fetch {
+                Asking::Idle => {
+                    let gate = Gate::FetcherIdle { follower: id, leader: following.leader };
+                    self.add(gate, AT_ONCE, Due::FollowerFetch(id));
+                }
+                Asking::BackOff { until } => self.add(Gate::BrokerUp(id), until, Due::BackOff(id)),
+                Asking::Asked(_) | Asking::AwaitsMetadata => {}
+            },
+            Role::None => {}
+        }
+        for asked in replica.asked() {
+            let gate = match &replica.role {
+                Role::Follower(following) if following.fetch.waits_for(asked.request) => {
+                    Gate::FetchInFlight { follower: id, leader: following.leader }
+                }
+                _ => Gate::BrokerUp(id),
+            };
+            self.add(gate, asked.give_up, Due::TimeOut(asked.request));
+        }
+    }
+
+    fn add_cleanup(&mut self, id: BrokerId, replica: &Replica, log: Option<LogSettings>) {
+        match (log, &replica.compaction.running) {
+            (None, _) => {}
+            (Some(_), Some(running)) => self.add(Gate::BrokerWorking(id), running.until, Due::Cleaned(id)),
+            (Some(log), None) if log.cleanup.compacts() => {
+                self.add(Gate::Check(Check::Cleaner(id)), AT_ONCE, Due::Cleaner(id));
+                self.add(Gate::Check(Check::Cleaner(id)), AT_ONCE, Due::Retention(id));
+            }
+            (Some(_), None) => self.add(Gate::Check(Check::Retention(id)), AT_ONCE, Due::Retention(id)),
+        }
+        if replica.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS).is_some() {
+            self.add(Gate::Check(Check::ProducerExpiry(id)), AT_ONCE, Due::ProducerExpiry(id));
+        }
+    }
+}
