@@ -125,7 +125,6 @@ try thorough "$model/" "${all[@]}" -- -- "${filters[@]}"
 
 # What came of them, held against the list.
 # shellcheck disable=SC2016 # The backticks are Markdown.
-# shellcheck disable=SC2016 # Markdown's backticks
 sed -n 's/^- `\([^`]*\)`:.*/\1/p' "$listed" >"$home/listed"
 awk -F '\t' 'FILENAME == ARGV[1] { outcome[$2] = $1; next } { print outcome[$1] "\t" $1 }' \
   "$home/judged" "$home/wanted" \

@@ -1,9 +1,11 @@
 // Which steps of the development build a change runs.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 
 import { Builder } from "../../../tools/dev/builder.mjs";
 import { createSteps } from "../../../tools/dev/steps.mjs";
+
+for (const method of ["log", "error"]) mock.method(console, method, () => {});
 
 /** A builder with the real steps' inputs, which calls `run` with a step's name instead of building. */
 function dryBuilder(run) {
