@@ -49,6 +49,10 @@ impl TopicName {
 /// The order of the texts, eight letters at a time.
 impl Ord for TopicName {
     fn cmp(&self, other: &Self) -> Ordering {
+        // Most comparisons are between partitions of one topic.
+        if self == other {
+            return Ordering::Equal;
+        }
         for (ours, theirs) in self.0.as_chunks().0.iter().zip(other.0.as_chunks().0) {
             let (ours, theirs) = (u64::from_be_bytes(*ours), u64::from_be_bytes(*theirs));
             if ours != theirs {
