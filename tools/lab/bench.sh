@@ -2,7 +2,7 @@
 # usage: ./lab bench [NAME [FILTER]]
 #
 #   NAME     one file of core/benches or tests/benches; or 'browser': loading, seeks, frames, searches in Chromium.
-#            Without it, all
+#            Without it, all of those. 'loop' times ./lab serve in a fresh clone, and edits from saving to seeing
 #   FILTER   only benchmarks whose name has this in it
 # Two noisy runs can't be compared; figures of one run can. What stands beside each other is measured side by side.
 source tools/lib/common.sh
@@ -12,9 +12,14 @@ source tools/lib/build.sh
 asked_for_help "$@" && { usage; exit; }
 name=${1:-}
 [[ $# -gt 0 ]] && shift
+if [[ $name == loop ]]; then
+  need_browser_packages
+  need_chromium
+  exec node tests/browser/bench/loop.mjs
+fi
 if [[ -n $name && $name != browser ]]; then
   compgen -G "*/benches/$name.rs" >/dev/null ||
-    wrong "there is no benchmark '$name'; there are: $(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')browser"
+    wrong "there is no benchmark '$name'; there are: $(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')browser loop"
 fi
 
 need_rust
