@@ -43,8 +43,8 @@ need_node() {
     apt_install "Node.js" nodejs npm
   fi
   have=$(node --version)
-  [[ ${have#v} =~ ^([0-9]+) ]] || fail "node says its version is '$have'"
-  ((BASH_REMATCH[1] >= node_major_min)) ||
+  [[ ${have#v} =~ ^[0-9]+ ]] || fail "node says its version is '$have'"
+  ((BASH_REMATCH[0] >= node_major_min)) ||
     fail "Node $node_major_min or newer is needed, found $have. Install it from https://nodejs.org or with nvm."
 }
 
@@ -211,12 +211,12 @@ lacks() {
 jdk_major_min=17
 
 need_jdk() {
-  local program have
+  local program have version='(javac|version) "?([0-9]+)'
   for program in javac java; do
     have=$($program -version 2>&1) ||
       lacks "A JDK $jdk_major_min or newer is missing. On Debian or Ubuntu install it with:" \
         "  sudo apt-get install openjdk-17-jdk-headless"
-    if [[ ! $have =~ (javac|version)\ \"?([0-9]+) ]] || ((BASH_REMATCH[2] < jdk_major_min)); then
+    if [[ ! $have =~ $version ]] || ((BASH_REMATCH[2] < jdk_major_min)); then
       lacks "A JDK $jdk_major_min or newer is needed; $program -version says: $have"
     fi
   done
