@@ -8,6 +8,7 @@
 # 'release' stands for:
 #   site       builds dist/ and prints the sizes of its parts
 #   browser    the hosted site in Chromium, Firefox and WebKit
+#   trunk      the lab as a stock Trunk builds it, in Chromium
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 # Also:
 #   all        the everyday checks, then 'release'
@@ -24,14 +25,14 @@ source tools/lib/build.sh
 source tools/lib/report.sh
 
 asked_for_help "$@" && { usage; exit; }
-everyday=(lint rust scenes) release=(site browser interop) parts=()
+everyday=(lint rust scenes) release=(site browser trunk interop) parts=()
 (($#)) || set -- "${everyday[@]}"
 for word in "$@"; do
   case $word in
     all) parts+=("${everyday[@]}" "${release[@]}") ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(lint rust) ;;
-    lint | rust | scenes | features | site | browser | interop | fuzz) parts+=("$word") ;;
+    lint | rust | scenes | features | site | browser | trunk | interop | fuzz) parts+=("$word") ;;
     *.test.mjs)
       [[ $word == /* ]] || word=$came_from/$word
       [[ -f $word ]] || wrong "there is no file '$word'"
@@ -92,6 +93,8 @@ test_browser() {
   check "the bare core, natively and as wasm" build_test_measures
   check "the hosted site in browsers" browser_tests "$PWD/dist" tests/browser/{features,release}/*.test.mjs
 }
+
+test_trunk() { check "a stock Trunk" bash tools/lab/trunk.sh; }
 
 test_interop() {
   optional_test "a real Kafka's files" bash tools/lab/interop.sh segments

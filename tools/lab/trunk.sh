@@ -20,4 +20,4 @@ need_browser_packages
 need_chromium
 # Trunk takes colours from an environment variable that others set to a number.
 step "trunk build ${release[*]} (6 minutes the first time)" env -u NO_COLOR trunk build --offline "${release[@]}"
-exec env LAB_TRUNK="$PWD/target/trunk" node --test tests/browser/trunk.check.mjs
+exec env LAB_TRUNK="$PWD/target/trunk" node --test --test-reporter=spec tests/browser/trunk.check.mjs
