@@ -1,0 +1,81 @@
+//! End-to-end tests of the engine: scripts, and what must be true of their runs.
+//!
+//! Every file in `scripts/*/` is played, and these comments are checked after the command that they follow:
+//!
+//! - `# goal: CONDITION, …` holds.
+//! - `# story: TEXT` is in the story so far, and `# never: TEXT` isn't.
+//!
+//! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
+
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::timeline::{Moment, Run};
+use kafka_lab_view::goal::{Goal, Sight};
+use kafka_lab_view::words::story;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Plays a script that must parse and run to its end.
+fn play(script: &str) -> Arc<Run> {
+    let parsed = Script::parse(script);
+    assert_eq!(parsed.problems, [], "{script}");
+    let run = Run::play(&parsed.script);
+    assert!(!run.is_cut(), "{script}");
+    Arc::new(run)
+}
+
+fn story_until(run: &Run, moment: Moment) -> String {
+    let events = run.events()[..moment].iter().filter(|event| !event.kind.is_bookkeeping());
+    events.map(|event| format!("{:>10}  {}\n", event.tick.to_string(), story(event))).collect()
+}
+
+/// The lines whose expectation fails, and those that are refused without a `# story:` comment.
+fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
+    let mut failures = Vec::new();
+    for (number, line) in (1..).zip(script.lines()) {
+        let Some(last) = run.performed().iter().rfind(|performed| performed.line.number <= number) else { continue };
+        let after = |marker| line.split_once(marker).map(|(_, text)| text);
+        let failure = if let Some(text) = after("# story: ") {
+            (!story_until(run, last.to).contains(text)).then(|| "not in the story".to_owned())
+        } else if last.line.number == number && matches!(run.events()[last.to - 1].kind, EventKind::Refused(_)) {
+            Some(story(&run.events()[last.to - 1]).to_string())
+        } else if let Some(text) = after("# never: ") {
+            story_until(run, last.to).contains(text).then(|| "in the story".to_owned())
+        } else if let Some(conditions) = after("# goal: ") {
+            let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect(line);
+            let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
+            (!goal.is_reached(&start, &now)).then(|| format!("{:?}", goal.outcomes(&start, &now)))
+        } else {
+            None
+        };
+        failures.extend(failure.map(|failure| format!("{number}: {line}\n    {failure}")));
+    }
+    failures
+}
+
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let mut paths: Vec<_> = folder.read_dir().expect("a folder").map(|entry| entry.expect("readable").path()).collect();
+    paths.sort();
+    paths
+}
+
+#[test]
+fn every_script_meets_its_expectations() {
+    let filter = std::env::var("SCENARIO").unwrap_or_default();
+    let folders = entries(Path::new("tests/scenarios/scripts"));
+    let mut paths: Vec<_> = folders.iter().flat_map(|folder| entries(folder)).collect();
+    paths.retain(|path| path.to_string_lossy().contains(&filter));
+    assert!(!paths.is_empty(), "no script matches `{filter}`");
+
+    let mut failed = Vec::new();
+    for path in paths {
+        let (script, path) = (std::fs::read_to_string(&path).expect("a script"), path.display());
+        let run = play(&script);
+        if !filter.is_empty() {
+            println!("{path}\n{}", story_until(&run, run.len()));
+        }
+        assert!(script.contains("# goal: ") || script.contains("# story: "), "{path} expects nothing");
+        failed.extend(failures(&script, &run).into_iter().map(|failure| format!("{path}:{failure}")));
+    }
+    assert!(failed.is_empty(), "{}", failed.join("\n"));
+}
