@@ -2,37 +2,36 @@
 //!
 //! One command a line. [`Display`](std::fmt::Display) prints a command as [`parse`] reads it.
 
-mod aging;
-mod clients;
+mod cluster;
 mod complete;
-mod membership;
+mod consumer;
 mod parse;
 mod print;
+mod producer;
 #[doc(hidden)]
 pub mod reference;
+mod topic;
 mod words;
 
 pub use crate::rules::acknowledge::Acks;
 pub use crate::rules::unasked_election::ElectionType;
-pub use aging::{CleanupPolicy, LogChange, LogSettings};
-pub use clients::{
-    AUTO_COMMIT_MS, ConsumerSettings, MAX_IN_FLIGHT, METADATA_MAX_AGE_MS, OffsetReset, Polls, ProducerSettings,
-};
+pub use cluster::*;
 pub use complete::{Known, complete};
-pub use membership::{GroupProtocol, Membership, RemoteAssignor, Strategies};
+pub use consumer::*;
 #[doc(hidden)]
 pub use parse::read_partition;
 pub use parse::{Expected, Parsed, Problem};
+pub use producer::*;
+pub use topic::*;
 pub use words::{COMMANDS, CommandHelp};
 
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Rack, TopicName,
+    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::fold::Program;
 use crate::rules::storage::StorageRule;
-use crate::rules::transaction_checks::TransactionChecks;
 use crate::rules::truncation_rule::TruncationRule;
 pub use crate::transactions::TransactionVersion;
 
@@ -317,114 +316,6 @@ pub enum Command {
     },
 }
 
-/// What a cluster is made of.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ClusterSettings {
-    pub brokers: u8,
-    /// None: nobody changes the metadata, so the leader stays and all replicas are in sync for good.
-    pub controllers: u8,
-    /// How many of the brokers have a replica of each partition: of the first, the first ones.
-    pub replication_factor: u8,
-    /// Of topic t1.
-    pub partitions: u16,
-    pub storage: StorageRule,
-    pub topic: TopicSettings,
-    /// `eligible.leader.replicas.version` is 1.
-    pub elr: bool,
-    /// `replica.lag.time.max.ms`.
-    pub lag_max_ms: u32,
-    /// None: logs keep everything in one file.
-    pub log: Option<LogSettings>,
-    /// `offsets.topic.num.partitions`; 0: committed offsets are kept without a log.
-    pub offsets_partitions: u16,
-    /// `transaction.state.log.num.partitions`; 0: there are no transactions.
-    pub transaction_partitions: u16,
-    /// `transaction.version`.
-    pub transaction_version: TransactionVersion,
-    pub transaction_checks: TransactionChecks,
-    /// `broker.rack` of each broker, if they have racks. Replicas of a partition are spread over them.
-    pub racks: Racks,
-}
-
-/// The racks of brokers 1 and up.
-pub type Racks = [Option<Rack>; BROKERS_MOST];
-
-/// A cluster has this many brokers at most.
-pub const BROKERS_MOST: usize = 5;
-
-impl ClusterSettings {
-    /// So many brokers and no controller, everything else by default.
-    #[must_use]
-    pub fn of_brokers(brokers: u8) -> Self {
-        ClusterSettings {
-            brokers,
-            controllers: 0,
-            replication_factor: brokers,
-            partitions: 1,
-            storage: StorageRule::Keep,
-            topic: TopicSettings::default(),
-            elr: true,
-            lag_max_ms: LAG_MAX_MS,
-            log: None,
-            offsets_partitions: 0,
-            transaction_partitions: 0,
-            transaction_version: TransactionVersion::V2,
-            transaction_checks: TransactionChecks::default(),
-            racks: [None; BROKERS_MOST],
-        }
-    }
-
-    /// The rack of this broker.
-    #[must_use]
-    pub fn rack_of(&self, broker: BrokerId) -> Option<Rack> {
-        let place = usize::from(broker.0).checked_sub(1)?;
-        self.racks.get(place).copied().flatten()
-    }
-}
-
-/// The default of `replica.lag.time.max.ms`.
-pub const LAG_MAX_MS: u32 = 30_000;
-
-/// Settings of the topic that are set; the others stay as they are.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct TopicChange {
-    /// `min.insync.replicas`.
-    pub min_in_sync: Option<u8>,
-    /// `unclean.leader.election.enable`.
-    pub unclean_elections: Option<bool>,
-    pub log: LogChange,
-}
-
-impl TopicChange {
-    /// Sets this one.
-    #[must_use]
-    pub fn min_in_sync(to: u8) -> Self {
-        TopicChange { min_in_sync: Some(to), ..TopicChange::default() }
-    }
-
-    /// Sets this one.
-    #[must_use]
-    pub fn unclean_elections(to: bool) -> Self {
-        TopicChange { unclean_elections: Some(to), ..TopicChange::default() }
-    }
-
-    /// The settings afterwards.
-    #[must_use]
-    pub fn of(self, before: TopicSettings) -> TopicSettings {
-        TopicSettings {
-            min_in_sync: self.min_in_sync.unwrap_or(before.min_in_sync),
-            unclean_elections: self.unclean_elections.unwrap_or(before.unclean_elections),
-        }
-    }
-}
-
-impl From<TopicSettings> for TopicChange {
-    fn from(all: TopicSettings) -> Self {
-        let (min_in_sync, unclean_elections) = (Some(all.min_in_sync), Some(all.unclean_elections));
-        TopicChange { min_in_sync, unclean_elections, log: LogChange::default() }
-    }
-}
-
 /// One direction between two ends, written `2-1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
@@ -440,33 +331,6 @@ impl Link {
     }
 }
 
-/// What a program tells its transactional producer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TransactionStep {
-    Begin,
-    Commit,
-    Abort,
-}
-
-impl TransactionStep {
-    pub const WORDS: [&str; 3] = ["begin", "commit", "abort"];
-
-    #[must_use]
-    pub fn read(word: &str) -> Option<TransactionStep> {
-        let all = [TransactionStep::Begin, TransactionStep::Commit, TransactionStep::Abort];
-        all.into_iter().find(|step| step.word() == word)
-    }
-
-    #[must_use]
-    pub fn word(self) -> &'static str {
-        match self {
-            TransactionStep::Begin => "begin",
-            TransactionStep::Commit => "commit",
-            TransactionStep::Abort => "abort",
-        }
-    }
-}
-
 /// Who moves the messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Schedule {
@@ -474,24 +338,4 @@ pub enum Schedule {
     Automatic,
     /// Nothing arrives and nobody fetches unless a command says so.
     ByHand,
-}
-
-// Long names of settings, which scripts spell as Kafka does.
-const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
-const VERIFIES_PARTITIONS: &str = "transaction.partition.verification.enable";
-const TIMED_OUT_CHECK: &str = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
-
-/// The settings of the topic that replication goes by. Defaults are Kafka's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct TopicSettings {
-    /// `min.insync.replicas`.
-    pub min_in_sync: u8,
-    /// `unclean.leader.election.enable`.
-    pub unclean_elections: bool,
-}
-
-impl Default for TopicSettings {
-    fn default() -> Self {
-        TopicSettings { min_in_sync: 1, unclean_elections: false }
-    }
 }

@@ -1,28 +1,22 @@
 //! Text to commands. Total: every line is either understood or a problem with its place; nothing is lost.
 
-mod clients;
+mod duration;
 mod line;
 mod problem;
 
-use super::aging::Millionths;
 use super::reference::Parameter;
 use super::words::WORDS;
-use super::{BROKERS_MOST, ClusterSettings, Command, ElectionType, Link};
-use super::{CleanupPolicy, LogChange};
-use super::{Racks, Schedule, Script, ScriptLine, TopicChange, TopicSettings};
-use super::{TIMED_OUT_CHECK, TransactionChecks, TransactionStep, TransactionVersion, VERIFIES_PARTITIONS};
-use super::{VERSION, VERSION_WITH_IDEMPOTENCE};
+use super::{Command, ElectionType, Link, Schedule, Script, ScriptLine, VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Rack,
-    TopicName,
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, Offset, PartitionId,
+    ProducerIndex, TopicName, TransactionalId,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
-use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::text::{lines, without_mark};
-use clients::{consumer_settings, deployed, producer_settings};
-use line::{Arguments, Read};
+pub use duration::format_ms;
+pub(super) use line::{Arguments, Read};
 pub use problem::{Expected, Problem};
 
 /// What a text said, and what of it could not be understood.
@@ -146,46 +140,31 @@ fn partition_in(topic: TopicName, text: &str) -> Option<PartitionId> {
     Some(PartitionId { topic, index: index.parse().ok()? })
 }
 
-#[expect(clippy::too_many_lines, reason = "a list: every command stands in it once")]
 fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
+    if let Some(command) = super::cluster::parse::command(word, rest)? {
+        return Ok(command);
+    }
+    if let Some(command) = super::topic::parse::command(word, rest)? {
+        return Ok(command);
+    }
+    if let Some(command) = super::producer::parse::command(word, rest, version)? {
+        return Ok(command);
+    }
+    if let Some(command) = super::consumer::parse::command(word, rest)? {
+        return Ok(command);
+    }
     Ok(match word {
-        "cluster" => Command::Cluster(cluster(rest)?),
         "network" => Command::Network {
             latency_ms: rest.number("latency.ms", 0, 600_000)?.unwrap_or(DEFAULT_LATENCY_MS),
             jitter_ms: rest.number("jitter.ms", 0, 600_000)?.unwrap_or(0),
         },
         "link" => Command::Link { link: link(rest)?, latency_ms: rest.needed_number("latency.ms", 0, 600_000)? },
-        "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest, version)? },
-        "consumer" => Command::Consumer { id: consumer(rest)?, settings: consumer_settings(rest)? },
         "schedule" => Command::Schedule(rest.word(&["auto", "hand"], |word| match word {
             "auto" => Some(Schedule::Automatic),
             "hand" => Some(Schedule::ByHand),
             _ => None,
         })?),
-        "send" => Command::Send { producer: producer(rest)?, key: rest.text("key")?, value: rest.text("value")? },
-        "transaction" => Command::Transaction {
-            producer: producer(rest)?,
-            step: rest.word(&TransactionStep::WORDS, TransactionStep::read)?,
-        },
-        "add-offsets" => Command::SendOffsets { producer: producer(rest)?, consumer: named_consumer(rest)? },
-        "flush" => Command::Flush { producer: producer(rest)? },
         "fetch" => Command::Fetch { broker: broker(rest)? },
-        "poll" => Command::Poll { consumer: consumer(rest)? },
-        "commit" => Command::Commit { consumer: consumer(rest)? },
-        "seek" => {
-            Command::Seek { consumer: consumer(rest)?, offset: Offset(rest.needed_number("offset", 0, i64::MAX)?) }
-        }
-        "close" => Command::Close { consumer: consumer(rest)? },
-        "restart" => Command::Restart { consumer: consumer(rest)? },
-        "deploy" => Command::Deploy { consumer: consumer(rest)?, program: deployed(rest)? },
-        "storage" => Command::Storage(rest.word(&STORAGE, read_storage)?),
-        "topic" => Command::Topic {
-            topic: rest.fits(Expected::TopicName, TopicName::read)?,
-            partitions: rest.needed_number("partitions", 1, PARTITIONS_MOST)?,
-            replication_factor: rest.number("replication.factor", 1, 5)?,
-            settings: topic_change(rest)?,
-        },
-        "config" => Command::Config(config(rest)?),
         "commit-rule" => Command::CommitRule(rest.word(&["leader", "majority", "isr", "all"], read_commit_rule)?),
         "truncation-rule" => Command::TruncationRule(
             rest.word(&["high-watermark", "kip-101", "kip-279", "kip-320"], read_truncation_rule)?,
@@ -218,7 +197,7 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
         "release" => Command::Release { link: link(rest)? },
         "deliver" => Command::Deliver { message: message(rest)? },
         "drop" => Command::Drop { message: message(rest)? },
-        "wait" => Command::Wait { ms: rest.bare_number(0, WAIT_MOST_MS)? },
+        "wait" => Command::Wait { ms: rest.bare_duration(0, WAIT_MOST_MS)? },
         "step" => Command::Step { count: rest.bare_number(1, 100_000)? },
         "mark" => Command::Mark { name: rest.fits(Expected::Text, |text| Some(text.to_owned()))? },
         _ => return Err(rest.problem_at_verb(Expected::CommandWord)),
@@ -245,94 +224,7 @@ fn read_election(word: &str) -> Option<ElectionType> {
 /// 30 days.
 const WAIT_MOST_MS: i64 = 2_592_000_000;
 
-/// A topic can have this many.
-const PARTITIONS_MOST: i64 = 1_000;
-
-fn cluster(rest: &mut Arguments) -> Read<ClusterSettings> {
-    let default = ClusterSettings::of_brokers(rest.needed_number("brokers", 1, 5)?);
-    let replicas = rest.number("replication.factor", 1, default.brokers.into())?;
-    let checks = default.transaction_checks;
-    Ok(ClusterSettings {
-        replication_factor: replicas.unwrap_or(default.brokers),
-        partitions: rest.number("partitions", 1, PARTITIONS_MOST)?.unwrap_or(default.partitions),
-        controllers: rest.number("controllers", 0, 5)?.unwrap_or(default.controllers),
-        storage: storage(rest)?,
-        topic: topic(rest)?,
-        elr: yes_or_no(rest, "elr")?.unwrap_or(default.elr),
-        lag_max_ms: rest.number("replica.lag.time.max.ms", 1, 600_000)?.unwrap_or(default.lag_max_ms),
-        log: log_change(rest)?.of(None),
-        offsets_partitions: rest.number("offsets.topic.num.partitions", 1, 50)?.unwrap_or(default.offsets_partitions),
-        transaction_partitions: rest
-            .number("transaction.state.log.num.partitions", 1, 50)?
-            .unwrap_or(default.transaction_partitions),
-        transaction_version: rest
-            .number("transaction.version", 0, 2)?
-            .map_or(default.transaction_version, TransactionVersion::of_level),
-        transaction_checks: TransactionChecks {
-            verifies_partitions: yes_or_no(rest, VERIFIES_PARTITIONS)?.unwrap_or(checks.verifies_partitions),
-            timed_out_check_ms: rest.number(TIMED_OUT_CHECK, 1, 86_400_000)?.unwrap_or(checks.timed_out_check_ms),
-        },
-        racks: rest
-            .take("racks", Expected::RackList, |text| read_racks(text, default.brokers))?
-            .unwrap_or(default.racks),
-        ..default
-    })
-}
-
-/// As in `a,b,a`: one for each broker.
-fn read_racks(text: &str, brokers: u8) -> Option<Racks> {
-    let mut racks = [None; BROKERS_MOST];
-    let words: Vec<&str> = text.split(',').collect();
-    for (rack, word) in racks.iter_mut().zip(&words) {
-        *rack = Some(Rack::read(word)?);
-    }
-    (words.len() == usize::from(brokers)).then_some(racks)
-}
-
-fn topic(rest: &mut Arguments) -> Read<TopicSettings> {
-    let default = TopicSettings::default();
-    Ok(TopicSettings {
-        min_in_sync: rest.number("min.insync.replicas", 1, 5)?.unwrap_or(default.min_in_sync),
-        unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?.unwrap_or(default.unclean_elections),
-    })
-}
-
-/// At least one of them.
-fn config(rest: &mut Arguments) -> Read<TopicChange> {
-    match topic_change(rest)? {
-        change if change == TopicChange::default() => Err(rest.problem_at_end(Expected::Option("min.insync.replicas"))),
-        change => Ok(change),
-    }
-}
-
-fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
-    Ok(TopicChange {
-        min_in_sync: rest.number("min.insync.replicas", 1, 5)?,
-        unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?,
-        log: log_change(rest)?,
-    })
-}
-
-/// Within Kafka's limits, but for the size that only its tests may choose.
-fn log_change(rest: &mut Arguments) -> Read<LogChange> {
-    let segment_bytes = rest.number("segment.bytes", 1_048_576, i32::MAX.into())?;
-    Ok(LogChange {
-        segment_bytes: segment_bytes.or(rest.number("internal.segment.bytes", 1, 1_048_575)?),
-        segment_ms: rest.number("segment.ms", 1, i64::MAX)?,
-        segment_index_bytes: rest.number("segment.index.bytes", 4, i32::MAX.into())?,
-        retention_ms: rest.number("retention.ms", -1, i64::MAX)?,
-        retention_bytes: rest.number("retention.bytes", -1, i64::MAX)?,
-        cleanup: rest.option("cleanup.policy", &CleanupPolicy::WORDS, CleanupPolicy::read)?,
-        min_dirty_millionths: rest
-            .take("min.cleanable.dirty.ratio", Expected::Ratio, Millionths::read)?
-            .map(|Millionths(ratio)| ratio),
-        delete_retention_ms: rest.number("delete.retention.ms", 0, i64::MAX)?,
-        min_compaction_lag_ms: rest.number("min.compaction.lag.ms", 0, i64::MAX)?,
-        max_compaction_lag_ms: rest.number("max.compaction.lag.ms", 1, i64::MAX)?,
-    })
-}
-
-fn yes_or_no(rest: &mut Arguments, name: &'static str) -> Read<Option<bool>> {
+pub(super) fn yes_or_no(rest: &mut Arguments, name: &'static str) -> Read<Option<bool>> {
     rest.option(name, &["true", "false"], |word| word.parse().ok())
 }
 
@@ -344,7 +236,7 @@ fn read_truncation_rule(word: &str) -> Option<TruncationRule> {
     TruncationRule::ALL.into_iter().find(|rule| rule.word() == word)
 }
 
-fn broker(rest: &mut Arguments) -> Read<BrokerId> {
+pub(super) fn broker(rest: &mut Arguments) -> Read<BrokerId> {
     rest.fits(Expected::BrokerNumber, read_broker)
 }
 
@@ -377,28 +269,14 @@ fn read_kind(word: &str) -> Option<MessageKind> {
     MessageKind::ALL.into_iter().find(|kind| kind.word() == word)
 }
 
-fn storage(rest: &mut Arguments) -> Read<StorageRule> {
-    Ok(rest.option("storage", &STORAGE, read_storage)?.unwrap_or(StorageRule::Keep))
-}
-
-const STORAGE: [&str; 2] = ["keep", "delete-on-acknowledge"];
-
-fn read_storage(word: &str) -> Option<StorageRule> {
-    match word {
-        "keep" => Some(StorageRule::Keep),
-        "delete-on-acknowledge" => Some(StorageRule::DeleteOnAcknowledge),
-        _ => None,
-    }
-}
-
-fn producer(rest: &mut Arguments) -> Read<ProducerIndex> {
+pub(super) fn producer(rest: &mut Arguments) -> Read<ProducerIndex> {
     rest.fits(Expected::ProducerName, |text| match read_endpoint(text)? {
         Endpoint::Producer(id) => Some(id),
         _ => None,
     })
 }
 
-fn consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
+pub(super) fn consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
     rest.fits(Expected::ConsumerName, |text| match read_endpoint(text)? {
         Endpoint::Consumer(id) => Some(id),
         _ => None,
@@ -406,7 +284,7 @@ fn consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
 }
 
 /// As in `consumer=c1`.
-fn named_consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
+pub(super) fn named_consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
     let named = rest.take("consumer", Expected::ConsumerName, |text| match read_endpoint(text)? {
         Endpoint::Consumer(id) => Some(id),
         _ => None,
@@ -452,4 +330,20 @@ fn read_message(text: &str) -> Option<MessageId> {
     let Link { from, to } = read_link(parts.next()?)?;
     let count = parts.next()?.parse().ok()?;
     parts.next().is_none().then_some(MessageId { kind, from, to, count })
+}
+
+pub(super) fn group(rest: &mut Arguments) -> Read<Option<GroupIndex>> {
+    rest.take("group", Expected::GroupName, read_group)
+}
+
+pub(super) fn transactional_id(rest: &mut Arguments) -> Read<Option<TransactionalId>> {
+    rest.take("transactional.id", Expected::TransactionalId, read_transactional_id)
+}
+
+fn read_group(text: &str) -> Option<GroupIndex> {
+    text.strip_prefix('g')?.parse().ok().filter(|number| (1..=99).contains(number)).map(GroupIndex)
+}
+
+fn read_transactional_id(text: &str) -> Option<TransactionalId> {
+    text.strip_prefix('x')?.parse().ok().filter(|number| (1..=99).contains(number)).map(TransactionalId)
 }

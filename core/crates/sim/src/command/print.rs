@@ -1,8 +1,6 @@
 //! Commands as text: the mirror of `parse.rs`, in the same order.
 
-use super::{ClusterSettings, Command, ConsumerSettings, ElectionType, Link, LogChange, OffsetReset, Polls};
-use super::{GroupProtocol, IN_FLIGHT, Membership, ProducerSettings, Schedule, Script, TopicChange, VERSION};
-use super::{TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
+use super::{Command, ElectionType, Link, Schedule, Script, VERSION};
 use crate::ids::BrokerId;
 use crate::rules::fences::Fences;
 use std::fmt;
@@ -93,137 +91,6 @@ impl fmt::Display for Command {
     }
 }
 
-/// What is set, each with a blank before it.
-impl fmt::Display for TopicChange {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.min_in_sync.map_or(Ok(()), |to| write!(f, " min.insync.replicas={to}"))?;
-        self.unclean_elections.map_or(Ok(()), |to| write!(f, " unclean.leader.election.enable={to}"))?;
-        self.log.fmt(f)
-    }
-}
-
-/// What is seldom chosen is printed where it is.
-impl fmt::Display for ProducerSettings {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ProducerSettings { acks, linger_ms, batch_size_bytes, .. } = self;
-        write!(f, "acks={acks} linger.ms={linger_ms} batch.size={batch_size_bytes}")?;
-        match self.transactional_id {
-            Some(id) => write!(f, " transactional.id={id}")?,
-            None if self.idempotence => write!(f, " enable.idempotence=true")?,
-            None => {}
-        }
-        let default = ProducerSettings::default();
-        let seldom = [
-            ("retries", self.retries, ProducerSettings::default_retries(self.idempotence)),
-            ("delivery.timeout.ms", self.delivery_timeout_ms, default.delivery_timeout_ms),
-            ("request.timeout.ms", self.request_timeout_ms, default.request_timeout_ms),
-            ("metadata.max.age.ms", self.metadata_max_age_ms, default.metadata_max_age_ms),
-            (IN_FLIGHT, self.max_in_flight, default.max_in_flight),
-            ("transaction.timeout.ms", self.transaction_timeout_ms, default.transaction_timeout_ms),
-        ];
-        let mut chosen = seldom.into_iter().filter(|(_, value, default)| value != default);
-        chosen.try_for_each(|(name, value, _)| write!(f, " {name}={value}"))
-    }
-}
-
-impl fmt::Display for ConsumerSettings {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "poll={} auto.offset.reset={}", self.polls, self.auto_offset_reset)?;
-        write!(f, " max.poll.records={} work.ms={}", self.max_poll_records, self.work_ms)?;
-        if let Some(program) = self.program {
-            write!(f, " program={}", program.word())?;
-        }
-        let committed = |ms| write!(f, " enable.auto.commit=true auto.commit.interval.ms={ms}");
-        self.auto_commit_ms.map_or(Ok(()), committed)?;
-        if self.reads_committed {
-            f.write_str(" isolation.level=read_committed")?;
-        }
-        self.member.map_or(Ok(()), |member| member.fmt(f))
-    }
-}
-
-/// With a blank before it. What is as it is by default is left out.
-impl fmt::Display for Membership {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let default = Membership::of(self.group);
-        write!(f, " group={}", self.group)?;
-        if self.protocol == GroupProtocol::Consumer {
-            f.write_str(" group.protocol=consumer")?;
-        }
-        if self.strategies != default.strategies {
-            write!(f, " partition.assignment.strategy={}", self.strategies)?;
-        }
-        if self.remote_assignor != default.remote_assignor {
-            write!(f, " group.remote.assignor={}", self.remote_assignor.word())?;
-        }
-        if self.is_static {
-            f.write_str(" static=true")?;
-        }
-        if self.every_topic {
-            f.write_str(" every.topic=true")?;
-        }
-        let times = [
-            ("session.timeout.ms", self.session_ms, default.session_ms),
-            ("heartbeat.interval.ms", self.heartbeat_ms, default.heartbeat_ms),
-            ("max.poll.interval.ms", self.max_poll_interval_ms, default.max_poll_interval_ms),
-        ];
-        let mut chosen = times.into_iter().filter(|(_, value, default)| value != default);
-        chosen.try_for_each(|(name, value, _)| write!(f, " {name}={value}"))
-    }
-}
-
-/// What is as it is by default is left out, but for what is kept.
-impl fmt::Display for ClusterSettings {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ClusterSettings { brokers, controllers, replication_factor, partitions, .. } = *self;
-        let ClusterSettings { storage, topic, elr, lag_max_ms, log, offsets_partitions, racks, .. } = *self;
-        let ClusterSettings { transaction_partitions, transaction_version, transaction_checks: checks, .. } = *self;
-        let default = ClusterSettings::of_brokers(brokers);
-        write!(f, "cluster brokers={brokers}")?;
-        if controllers != default.controllers {
-            write!(f, " controllers={controllers}")?;
-        }
-        if replication_factor != brokers {
-            write!(f, " replication.factor={replication_factor}")?;
-        }
-        if partitions != default.partitions {
-            write!(f, " partitions={partitions}")?;
-        }
-        write!(f, " storage={storage}")?;
-        if topic != default.topic {
-            write!(f, " min.insync.replicas={}", topic.min_in_sync)?;
-            write!(f, " unclean.leader.election.enable={}", topic.unclean_elections)?;
-        }
-        if elr != default.elr {
-            write!(f, " elr={elr}")?;
-        }
-        if lag_max_ms != default.lag_max_ms {
-            write!(f, " replica.lag.time.max.ms={lag_max_ms}")?;
-        }
-        log.map_or(Ok(()), |log| LogChange::from(log).fmt(f))?;
-        if offsets_partitions > 0 {
-            write!(f, " offsets.topic.num.partitions={offsets_partitions}")?;
-        }
-        if transaction_partitions > 0 {
-            write!(f, " transaction.state.log.num.partitions={transaction_partitions}")?;
-        }
-        if transaction_version != default.transaction_version {
-            write!(f, " transaction.version={}", transaction_version.level())?;
-        }
-        if !checks.verifies_partitions {
-            write!(f, " {VERIFIES_PARTITIONS}=false")?;
-        }
-        if checks.timed_out_check_ms != default.transaction_checks.timed_out_check_ms {
-            write!(f, " {TIMED_OUT_CHECK}={}", checks.timed_out_check_ms)?;
-        }
-        racks
-            .iter()
-            .flatten()
-            .enumerate()
-            .try_for_each(|(at, rack)| write!(f, "{}{rack}", if at == 0 { " racks=" } else { "," }))
-    }
-}
-
 /// Brokers with commas between them.
 struct Replicas<'a>(&'a [BrokerId]);
 
@@ -257,26 +124,6 @@ impl fmt::Display for Schedule {
     }
 }
 
-impl fmt::Display for Polls {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Polls::InALoop => "loop",
-            Polls::ByHand => "hand",
-        })
-    }
-}
-
-impl fmt::Display for OffsetReset {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            OffsetReset::Earliest => f.write_str("earliest"),
-            OffsetReset::Latest => f.write_str("latest"),
-            OffsetReset::None => f.write_str("none"),
-            OffsetReset::ByDuration(ms) => write!(f, "by_duration:PT{}.{:03}S", ms / 1_000, ms % 1_000),
-        }
-    }
-}
-
 /// A key, value or name: bare where that reads back as the same text, else in quotes; null as the bare word.
 struct Value<'a>(Option<&'a str>);
 
@@ -300,20 +147,5 @@ impl fmt::Display for Value<'_> {
             }
         }
         f.write_str("\"")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::command::Script;
-
-    #[test]
-    fn a_setting_that_is_not_named_is_not_printed() {
-        for line in ["min.insync.replicas=2", "unclean.leader.election.enable=true"] {
-            let line = format!("config {line}");
-            let read = Script::parse(&line).script;
-            assert_eq!(read.commands().map(ToString::to_string).collect::<Vec<_>>(), [line]);
-        }
-        assert_eq!(Script::parse("config").problems.len(), 1);
     }
 }

@@ -6,7 +6,7 @@
 
 pub(super) mod options;
 
-pub use super::parse::{LINES_MAX, parameters};
+pub use super::parse::{LINES_MAX, format_ms, parameters};
 pub use super::words::REFERENCE;
 use super::{CommandHelp, Expected};
 

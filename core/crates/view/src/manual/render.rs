@@ -1,8 +1,10 @@
 //! Renders the tables of commands, options and quantities as Markdown.
 
 use crate::command::Expected;
-use crate::command::reference::{CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, parameters};
-use crate::goal::reference::{QUANTITIES, QuantityDoc};
+use crate::command::reference::{
+    CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, format_ms, parameters,
+};
+use crate::goal::reference::{QUANTITIES, QuantityDoc, format_ms};
 use crate::ids::MessageKind;
 use crate::timeline::EVENTS_MOST;
 use std::collections::BTreeSet;
@@ -64,7 +66,7 @@ fn command_row(command: &CommandDoc) -> [String; 3] {
     let mut description = vec![format!("{}{rest}.", initial.to_uppercase()), command.details.to_owned()];
     for parameter in parameters(command.help.usage).iter().filter(|parameter| parameter.name.is_none()) {
         syntax.push(placeholder(parameter.expected));
-        if let Expected::Number { .. } = parameter.expected {
+        if let Expected::Number { .. } | Expected::Duration { .. } = parameter.expected {
             description.push(format!("N is {}.", values(parameter.expected)));
         }
     }
@@ -103,6 +105,8 @@ fn values(expected: Expected) -> String {
     match expected {
         Expected::Number { least, most: i64::MAX } => format!("{least} or more"),
         Expected::Number { least, most } => format!("{least} to {most}"),
+        Expected::Duration { least, most: i64::MAX } => format!("{} or more", format_ms(least)),
+        Expected::Duration { least, most } => format!("{} to {}", format_ms(least), format_ms(most)),
         Expected::OneOf(words) => code_list(words.iter().copied()),
         Expected::TopicName => "a topic name".to_owned(),
         other => other.to_string(),
@@ -113,6 +117,7 @@ fn placeholder(expected: Expected) -> String {
     let name = match expected {
         Expected::OneOf(words) => return words.join("|"),
         Expected::Number { .. } => "N",
+        Expected::Duration { .. } => "TIME",
         Expected::ProducerName => "PRODUCER",
         Expected::ConsumerName => "CONSUMER",
         Expected::BrokerNumber => "BROKER",

@@ -1,10 +1,10 @@
 //! One line as tokens, and the tokens as arguments that are taken one by one.
 
-use super::{Expected, Problem};
+use super::{Expected, Problem, duration};
 use crate::command::reference::{CommandDoc, Parameter};
 
 /// What was read. Problems are rare, and large: one lies aside, so that handing on what was read costs little.
-pub(super) type Read<T> = Result<T, Box<Problem>>;
+pub(crate) type Read<T> = Result<T, Box<Problem>>;
 
 /// A word, or `name=value`.
 #[derive(Debug)]
@@ -105,7 +105,7 @@ impl Reader<'_> {
 }
 
 /// The tokens behind a command's word.
-pub(super) struct Arguments {
+pub(crate) struct Arguments {
     verb: Option<Token>,
     rest: Vec<Token>,
     /// An option that could have been there.
@@ -113,18 +113,18 @@ pub(super) struct Arguments {
     line: u32,
     end_column: u32,
     /// If set, collects every argument that the parser looks for.
-    pub(super) trace: Option<Vec<Parameter>>,
+    pub(crate) trace: Option<Vec<Parameter>>,
 }
 
 impl Arguments {
-    pub(super) fn new(text: &str, line: u32) -> Read<Self> {
+    pub(crate) fn new(text: &str, line: u32) -> Read<Self> {
         let mut tokens = tokens(text, line)?;
         let verb = if tokens.is_empty() { None } else { Some(tokens.remove(0)) };
         let end_column = u32::try_from(text.chars().count() + 1).unwrap_or(u32::MAX);
         Ok(Arguments { verb, rest: tokens, lacking: None, line, end_column, trace: None })
     }
 
-    pub(super) fn verb(&self) -> Option<String> {
+    pub(crate) fn verb(&self) -> Option<String> {
         let verb = self.verb.as_ref()?;
         match &verb.name {
             Some(name) => Some(format!("{name}={}", verb.text)),
@@ -132,24 +132,24 @@ impl Arguments {
         }
     }
 
-    pub(super) fn problem_at_verb(&self, expected: Expected) -> Box<Problem> {
+    pub(crate) fn problem_at_verb(&self, expected: Expected) -> Box<Problem> {
         let column = self.verb.as_ref().map_or(1, |verb| verb.column);
         Box::new(Problem { line: self.line, column, found: self.verb().unwrap_or_default(), expected })
     }
 
-    pub(super) fn problem_at_end(&self, expected: Expected) -> Box<Problem> {
+    pub(crate) fn problem_at_end(&self, expected: Expected) -> Box<Problem> {
         Box::new(Problem { line: self.line, column: self.end_column, found: String::new(), expected })
     }
 
     /// An option that is needed is not there: what stands there without its name, or the line's end.
-    pub(super) fn lacks(&self, name: &'static str) -> Box<Problem> {
+    pub(crate) fn lacks(&self, name: &'static str) -> Box<Problem> {
         let expected = Expected::Option(name);
         let nameless = self.rest.iter().find(|token| token.name.is_none());
         nameless.map_or_else(|| self.problem_at_end(expected), |token| self.wrong(token, expected))
     }
 
     /// The next word that is no option, if `read` understands it.
-    pub(super) fn fits<T>(&mut self, expected: Expected, read: impl Fn(&str) -> Option<T>) -> Read<T> {
+    pub(crate) fn fits<T>(&mut self, expected: Expected, read: impl Fn(&str) -> Option<T>) -> Read<T> {
         self.record(None, expected);
         let token = self.next_word().ok_or_else(|| self.problem_at_end(expected))?;
         read(&token.text).ok_or_else(|| self.wrong(&token, expected))
@@ -172,7 +172,7 @@ impl Arguments {
     }
 
     fn named(&mut self, name: &'static str, expected: Expected) -> Option<Token> {
-        debug_assert!(self.is_documented(name), "add `{name}` to this command's options in reference/options.rs");
+        debug_assert!(self.is_documented(name), "add `{name}` to this command's options in its options.rs");
         self.record(Some(name), expected);
         let at = self.rest.iter().position(|token| token.name.as_deref() == Some(name));
         // Topic and partition are looked for first, and seldom what was meant.
@@ -182,24 +182,32 @@ impl Arguments {
         at.map(|at| self.rest.remove(at))
     }
 
-    pub(super) fn word<T>(&mut self, words: &'static [&'static str], read: impl Fn(&str) -> Option<T>) -> Read<T> {
+    pub(crate) fn word<T>(&mut self, words: &'static [&'static str], read: impl Fn(&str) -> Option<T>) -> Read<T> {
         self.fits(Expected::OneOf(words), read)
     }
 
-    pub(super) fn bare_number<T: TryFrom<i64>>(&mut self, least: i64, most: i64) -> Read<T> {
+    pub(crate) fn bare_number<T: TryFrom<i64>>(&mut self, least: i64, most: i64) -> Read<T> {
         self.fits(Expected::Number { least, most }, |text| number_in(text, least, most))
     }
 
-    /// The option `name=…`, if it is there.
-    pub(super) fn number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<Option<T>> {
+    pub(crate) fn bare_duration<T: TryFrom<i64>>(&mut self, least: i64, most: i64) -> Read<T> {
+        self.fits(Expected::Duration { least, most }, |text| in_range(duration::parse_ms(text)?, least, most))
+    }
+
+    /// The option `name=…`, if it is there. An option whose name ends in `ms` also accepts a unit, as in `5s`.
+    pub(crate) fn number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<Option<T>> {
+        if name == "ms" || name.ends_with(".ms") {
+            let read = |text: &str| in_range(duration::parse_ms(text)?, least, most);
+            return self.take(name, Expected::Duration { least, most }, read);
+        }
         self.take(name, Expected::Number { least, most }, |text| number_in(text, least, most))
     }
 
-    pub(super) fn needed_number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<T> {
+    pub(crate) fn needed_number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<T> {
         self.number(name, least, most)?.ok_or_else(|| self.lacks(name))
     }
 
-    pub(super) fn option<T>(
+    pub(crate) fn option<T>(
         &mut self,
         name: &'static str,
         words: &'static [&'static str],
@@ -209,12 +217,12 @@ impl Arguments {
     }
 
     /// The option `name=…` as text; absent and the bare word `null` are both Kafka's null.
-    pub(super) fn text(&mut self, name: &'static str) -> Read<Option<String>> {
+    pub(crate) fn text(&mut self, name: &'static str) -> Read<Option<String>> {
         let Some(token) = self.named(name, Expected::Text) else { return Ok(None) };
         Ok((token.quoted || token.text != "null").then_some(token.text))
     }
 
-    pub(super) fn take<T>(
+    pub(crate) fn take<T>(
         &mut self,
         name: &'static str,
         expected: Expected,
@@ -225,7 +233,7 @@ impl Arguments {
     }
 
     /// Nothing may be left.
-    pub(super) fn finish(&self) -> Read<()> {
+    pub(crate) fn finish(&self) -> Read<()> {
         match self.rest.first() {
             None => Ok(()),
             // A word that stands alone where words with names belong.
@@ -246,7 +254,10 @@ impl Arguments {
 }
 
 fn number_in<T: TryFrom<i64>>(text: &str, least: i64, most: i64) -> Option<T> {
-    let number: i64 = text.parse().ok()?;
+    in_range(text.parse().ok()?, least, most)
+}
+
+fn in_range<T: TryFrom<i64>>(number: i64, least: i64, most: i64) -> Option<T> {
     if !(least..=most).contains(&number) {
         return None;
     }

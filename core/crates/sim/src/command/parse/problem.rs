@@ -1,5 +1,6 @@
 //! What is wrong with a line of a script, and where.
 
+use super::duration::format_ms;
 use crate::command::words::WORDS;
 use crate::command::{VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::MessageKind;
@@ -70,6 +71,11 @@ pub enum Expected {
     Escape,
     /// Nothing more: the command ends before this.
     EndOfLine,
+    /// A time in this range of milliseconds, with or without a unit: `500`, `1.5s`, `7d`.
+    Duration {
+        least: i64,
+        most: i64,
+    },
 }
 
 impl fmt::Display for Problem {
@@ -90,6 +96,13 @@ impl fmt::Display for Expected {
             Expected::KnownVersion => write!(f, "{VERSION} or {VERSION_WITH_IDEMPOTENCE}"),
             Expected::Number { least, most: i64::MAX } => write!(f, "a whole number, {least} or more"),
             Expected::Number { least, most } => write!(f, "a whole number from {least} to {most}"),
+            Expected::Duration { least, most } => {
+                match *most {
+                    i64::MAX => write!(f, "a time of {} or more", format_ms(*least))?,
+                    most => write!(f, "a time from {} to {}", format_ms(*least), format_ms(most))?,
+                }
+                f.write_str(", in milliseconds or with a unit (ms, s, m, h, d)")
+            }
             Expected::Ratio => f.write_str("a number from 0 to 1, such as 0.5"),
             Expected::OneOf(words) => write!(f, "{}", words.join(" or ")),
             Expected::ProducerName => f.write_str("a producer, such as p1"),

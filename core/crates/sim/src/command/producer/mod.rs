@@ -1,8 +1,13 @@
-//! The settings of producers and consumers.
+//! The settings of a producer, with their parsing, printing and reference rows.
 
-use super::{Acks, Membership};
+pub(super) mod options;
+pub(super) mod parse;
+mod print;
+
+use super::Acks;
 use crate::ids::TransactionalId;
-use crate::rules::fold::Program;
+
+const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
 
 /// The default of `metadata.max.age.ms`.
 pub const METADATA_MAX_AGE_MS: u32 = 300_000;
@@ -63,62 +68,31 @@ impl Default for ProducerSettings {
     }
 }
 
-/// The consumer's settings that the world models, with Kafka's defaults.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ConsumerSettings {
-    pub polls: Polls,
-    /// Where to begin without a committed offset, or outside the log.
-    pub auto_offset_reset: OffsetReset,
-    /// How many records one poll returns at most.
-    pub max_poll_records: u32,
-    /// How long the program works on each record before it polls again. Not a setting of Kafka's.
-    pub work_ms: u32,
-    /// What it folds the records into, if it does.
-    pub program: Option<Program>,
-    /// It reads the partitions that it was given (`assign()`), not the whole topic.
-    pub assigned: bool,
-    /// `auto.commit.interval.ms`, if `enable.auto.commit` is on. Here it is off unless it is chosen.
-    pub auto_commit_ms: Option<u32>,
-    /// `isolation.level` is `read_committed`.
-    pub reads_committed: bool,
-    /// None: it is a group of its own, and reads everything.
-    pub member: Option<Membership>,
+/// What a program tells its transactional producer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TransactionStep {
+    Begin,
+    Commit,
+    Abort,
 }
 
-/// The default of `auto.commit.interval.ms`.
-pub const AUTO_COMMIT_MS: u32 = 5_000;
+impl TransactionStep {
+    pub const WORDS: [&str; 3] = ["begin", "commit", "abort"];
 
-impl Default for ConsumerSettings {
-    fn default() -> Self {
-        ConsumerSettings {
-            polls: Polls::InALoop,
-            auto_offset_reset: OffsetReset::Latest,
-            max_poll_records: 500,
-            work_ms: 0,
-            program: None,
-            assigned: false,
-            auto_commit_ms: None,
-            reads_committed: false,
-            member: None,
+    #[must_use]
+    pub fn read(word: &str) -> Option<TransactionStep> {
+        let all = [TransactionStep::Begin, TransactionStep::Commit, TransactionStep::Abort];
+        all.into_iter().find(|step| step.word() == word)
+    }
+
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            TransactionStep::Begin => "begin",
+            TransactionStep::Commit => "commit",
+            TransactionStep::Abort => "abort",
         }
     }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Polls {
-    InALoop,
-    ByHand,
-}
-
-/// `auto.offset.reset`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum OffsetReset {
-    Earliest,
-    Latest,
-    /// The consumer stops with an error.
-    None,
-    /// The first record that is no older than this, in milliseconds (KIP-1106).
-    ByDuration(u64),
 }
 
 #[cfg(test)]
@@ -127,14 +101,11 @@ mod tests {
     use crate::settings::Setting;
 
     #[test]
-    fn the_world_begins_with_the_same_defaults() {
+    fn defaults_match_kafka() {
         let default = |path| Setting::named(path).expect("listed").default;
-        let (producer, consumer) = (ProducerSettings::default(), ConsumerSettings::default());
+        let producer = ProducerSettings::default();
         assert_eq!(producer.acks.to_string(), default("producer/acks"));
         assert_eq!(producer.linger_ms.to_string(), default("producer/linger.ms"));
         assert_eq!(producer.batch_size_bytes.to_string(), default("producer/batch.size"));
-        assert_eq!(consumer.max_poll_records.to_string(), default("consumer/max.poll.records"));
-        let reset = format!("{:?}", consumer.auto_offset_reset).to_lowercase();
-        assert_eq!(reset, default("consumer/auto.offset.reset"));
     }
 }

@@ -1,0 +1,86 @@
+//! Reference rows for the producer commands.
+
+use super::{IN_FLIGHT, ProducerSettings};
+use crate::command::reference::DefaultValue::{Described, Required, Value};
+use crate::command::reference::OptionSet;
+use crate::command::reference::options::{option, untitled};
+
+fn producer() -> ProducerSettings {
+    ProducerSettings::default()
+}
+
+pub(crate) const PRODUCER: OptionSet = OptionSet {
+    title: Some("Producer options"),
+    note: "",
+    requires: "",
+    options: &[
+        option(
+            "acks",
+            Value(|| producer().acks.to_string()),
+            "Who must have a batch before it is acknowledged: the ISR (`all`), the leader (`1`) or nobody (`0`).",
+        ),
+        option("linger.ms", Value(|| producer().linger_ms.to_string()), "How long a batch waits for more records."),
+        option(
+            "batch.size",
+            Value(|| producer().batch_size_bytes.to_string()),
+            "Size in bytes at which a batch is sent without waiting.",
+        ),
+        option(
+            "retries",
+            Value(|| producer().retries.to_string()),
+            "How often a failed batch is resent. Defaults to the maximum in version 2, and for an idempotent \
+             producer.",
+        ),
+        option(
+            "request.timeout.ms",
+            Value(|| producer().request_timeout_ms.to_string()),
+            "How long to wait for a response.",
+        ),
+        option(
+            "delivery.timeout.ms",
+            Value(|| producer().delivery_timeout_ms.to_string()),
+            "When to give up on a batch. The default is raised to the minimum if necessary.",
+        )
+        .with_values("at least `linger.ms` + `request.timeout.ms`"),
+        option(
+            "metadata.max.age.ms",
+            Value(|| producer().metadata_max_age_ms.to_string()),
+            "How often metadata is refreshed.",
+        ),
+        option(
+            IN_FLIGHT,
+            Value(|| producer().max_in_flight.to_string()),
+            "Limit on unanswered requests per broker. To go above the default, idempotence must be off (explicitly, \
+             in version 2).",
+        ),
+        option(
+            "enable.idempotence",
+            Value(|| producer().idempotence.to_string()),
+            "Lets brokers discard duplicate batches. Needs `acks=all` and retries. On by default in version 2.",
+        ),
+        option(
+            "transactional.id",
+            Described("none"),
+            "Makes the producer transactional and idempotent, and fences any earlier producer with this id. It can \
+             then only send inside a transaction.",
+        ),
+        option(
+            "transaction.timeout.ms",
+            Value(|| producer().transaction_timeout_ms.to_string()),
+            "How long a transaction can stay open before the coordinator aborts it.",
+        ),
+    ],
+};
+
+pub(crate) const SEND: OptionSet = untitled(&[
+    option("key", Described("null"), "The record's key."),
+    option("value", Described("null"), "The record's value; null is a tombstone."),
+    option(
+        "partition",
+        Described("chosen by the producer"),
+        "Bypasses the partitioner, which hashes the key or, without one, sticks to a partition for a batch.",
+    ),
+]);
+
+pub(crate) const ADD_OFFSETS: OptionSet =
+    untitled(&[option("consumer", Required, "The consumer whose current positions are committed.")]);

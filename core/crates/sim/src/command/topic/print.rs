@@ -1,0 +1,28 @@
+//! Prints a topic's settings as a script spells them.
+
+use super::TopicChange;
+use std::fmt;
+
+/// What is set, each with a blank before it.
+impl fmt::Display for TopicChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.min_in_sync.map_or(Ok(()), |to| write!(f, " min.insync.replicas={to}"))?;
+        self.unclean_elections.map_or(Ok(()), |to| write!(f, " unclean.leader.election.enable={to}"))?;
+        self.log.fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::command::Script;
+
+    #[test]
+    fn a_setting_that_is_not_named_is_not_printed() {
+        for line in ["min.insync.replicas=2", "unclean.leader.election.enable=true"] {
+            let line = format!("config {line}");
+            let read = Script::parse(&line).script;
+            assert_eq!(read.commands().map(ToString::to_string).collect::<Vec<_>>(), [line]);
+        }
+        assert_eq!(Script::parse("config").problems.len(), 1);
+    }
+}
