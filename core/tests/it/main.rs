@@ -23,6 +23,7 @@ mod properties;
 mod quorum;
 mod replication;
 mod run_command;
+mod saved_links;
 mod sessions;
 mod soak;
 mod transactions;
