@@ -4,7 +4,7 @@ use crate::command::Expected;
 use crate::command::reference::{
     CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, format_ms, parameters,
 };
-use crate::goal::reference::{QUANTITIES, QuantityDoc, format_ms};
+use crate::goal::reference::{QUANTITIES, QuantityDoc};
 use crate::ids::MessageKind;
 use crate::timeline::EVENTS_MOST;
 use std::collections::BTreeSet;
