@@ -3,8 +3,9 @@
 mod asking;
 mod batch;
 mod broker;
-mod client;
+mod client_metadata;
 mod compaction;
+mod consumer;
 mod controller;
 mod ledger;
 mod log;
@@ -14,6 +15,7 @@ mod network;
 mod parted;
 mod partition;
 mod premise;
+mod producer;
 mod segments;
 mod topic;
 mod transaction;
@@ -22,11 +24,10 @@ pub use asking::{Asked, Asking};
 pub(crate) use batch::record;
 pub use batch::{PendingSend, StoredBatch};
 pub use broker::{AnsweredPart, Broker, Disk, Duties, Following, Leading, Process, Replica, Role, Waiting, Wants};
-pub(crate) use client::MetadataRefresh;
-pub use client::{
-    Again, Consumer, Folded, GroupMembership, LeaderKnown, NoOffset, Place, Producer, Queue, Sent, Sticky,
-};
+pub use client_metadata::LeaderKnown;
+pub(crate) use client_metadata::{ClientMetadata, MetadataRefresh};
 pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
+pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, Place};
 pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
 pub use ledger::Ledger;
 pub use log::ReplicaLog;
@@ -41,6 +42,7 @@ pub use metadata::{Image, MetadataRecord, RegisteredBroker, Written};
 pub use network::{Network, OnTheWay};
 pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};
+pub use producer::{Again, Producer, Queue, Sent, Sticky};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
 pub use transaction::{

@@ -1,9 +1,10 @@
 //! The state of one partition, across all brokers, controllers and clients.
 
 use super::broker::Replica;
-use super::client::{Place, Queue};
+use super::consumer::Place;
 use super::ledger::Ledger;
 use super::metadata::{MetadataRecord, Written};
+use super::producer::Queue;
 use crate::command::{LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, MessageId, Offset, PartitionId, ProducerIndex, Tick};
 use crate::rules::election::Registration;

@@ -2,7 +2,7 @@
 
 use super::{Acting, Asking, Consumer, Message, PartitionView, Process, Producer, Recording, World};
 use crate::bytes::Record;
-use crate::command::{Command, ConsumerSettings, OffsetReset, ProducerSettings};
+use crate::command::{Command, ConsumerSettings, OffsetReset};
 use crate::event::{EventKind, Refusal};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex};
 use crate::rules::fold::Program;
@@ -103,11 +103,7 @@ impl Acting<'_> {
             Command::Producer { id, settings } => self.add_producer(*id, *settings)?,
             Command::Transaction { producer, step } => self.take_transaction_step(*producer, *step)?,
             Command::SendOffsets { producer, consumer } => self.send_offsets(*producer, *consumer)?,
-            Command::Send { producer, key, value } => {
-                self.world.producer(*producer)?;
-                self.world.may_send(*producer)?;
-                self.send_to_topic(*producer, key.clone(), value.clone());
-            }
+            Command::Send { producer, key, value } => self.send_record(*producer, None, key.clone(), value.clone())?,
             Command::On { partition, command } => self.carry_out_on(*partition, command)?,
             Command::OnTopic { topic, command } => {
                 let first = PartitionId { topic: *topic, index: 0 };
@@ -222,20 +218,6 @@ impl Acting<'_> {
         Ok(())
     }
 
-    fn add_producer(&mut self, id: ProducerIndex, settings: ProducerSettings) -> Result<(), Refusal> {
-        if self.world.producers.get(&id).is_some_and(|there| !there.ended) {
-            return Err(Refusal::ProducerExists(id));
-        }
-        if let Some(transactional_id) = settings.transactional_id
-            && self.world.partition_of_transaction(transactional_id).is_none()
-        {
-            return Err(Refusal::NoTransactions);
-        }
-        self.emit(EventKind::ProducerAdded { producer: id, settings });
-        self.ask_for_producer_id(id);
-        Ok(())
-    }
-
     /// A command that names a partition.
     fn carry_out_on(&mut self, partition: PartitionId, command: &Command) -> Result<(), Refusal> {
         if !self.world.partitions.contains_key(&partition) {
@@ -243,10 +225,7 @@ impl Acting<'_> {
         }
         self.on(partition, |acting| match command {
             Command::Send { producer, key, value } => {
-                acting.world.producer(*producer)?;
-                acting.world.may_send(*producer)?;
-                acting.send_here(*producer, key.clone(), value.clone());
-                Ok(())
+                acting.send_record(*producer, Some(partition.index), key.clone(), value.clone())
             }
             Command::Consumer { id, settings } => {
                 acting.add_consumer(*id, ConsumerSettings { assigned: true, ..*settings })
@@ -258,13 +237,6 @@ impl Acting<'_> {
             }
             command => acting.carry_out(command),
         })
-    }
-
-    fn flush(&mut self, id: ProducerIndex) -> Result<(), Refusal> {
-        self.world.producer(id)?;
-        self.emit_then(EventKind::FlushAsked { producer: id });
-        self.on_each(|acting| acting.send_if_ready(id));
-        Ok(())
     }
 
     fn add_consumer(&mut self, id: ConsumerIndex, settings: ConsumerSettings) -> Result<(), Refusal> {

@@ -36,12 +36,12 @@ impl World {
             next_producer_id,
             shown,
             partitions,
-            metadata_refresh,
+            client_metadata,
             due_queue: _,
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers);
-        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, metadata_refresh)
+        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
     }
 }
 

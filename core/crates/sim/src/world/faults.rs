@@ -3,7 +3,7 @@
 use super::{Acting, Process, World};
 use crate::command::Link;
 use crate::event::{EventKind, Refusal};
-use crate::ids::{BrokerId, Endpoint, MessageId, Offset, ProducerIndex};
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use std::sync::Arc;
 
 impl World {
@@ -64,15 +64,6 @@ impl Acting<'_> {
         }
         self.emit_then(EventKind::Crashed { at, log_end, lost_power: keep.is_some() });
         self.connections_break(at);
-        Ok(())
-    }
-
-    /// What a producer has sent arrives all the same; the answers find nobody.
-    fn end_program(&mut self, producer: ProducerIndex) -> Result<(), Refusal> {
-        self.world.producer(producer)?;
-        let open = self.world.queues(producer).flat_map(|queue| &queue.open);
-        let unsent = open.map(|send| send.name).collect();
-        self.emit(EventKind::ProducerEnded { producer, unsent });
         Ok(())
     }
 

@@ -49,7 +49,7 @@ use crate::event::{Event, EventKind, Subject};
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, PartitionId, ProducerId, ProducerIndex, Tick,
 };
-use crate::state::MetadataRefresh;
+use crate::state::ClientMetadata;
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync;
 use std::sync::Arc;
@@ -93,7 +93,7 @@ pub struct World {
     pub next_producer_id: ProducerId,
     /// Persistent, so snapshots share every partition that hasn't changed.
     partitions: RedBlackTreeMapSync<PartitionId, PartitionState>,
-    metadata_refresh: LiteMap<Endpoint, MetadataRefresh>,
+    client_metadata: LiteMap<Endpoint, ClientMetadata>,
     shown: shown::Shown,
     due_queue: due::QueueCache,
     history: History,
@@ -144,7 +144,7 @@ impl World {
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),
             partitions: RedBlackTreeMapSync::new_sync().insert(PartitionId::FIRST, PartitionState::default()),
-            metadata_refresh: LiteMap::new(),
+            client_metadata: LiteMap::new(),
             shown: shown::Shown::FIRST,
             due_queue: due::QueueCache::default(),
             history: History::default(),

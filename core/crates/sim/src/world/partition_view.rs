@@ -93,12 +93,7 @@ impl<'a> PartitionView<'a> {
     /// What a client knows of the leader. Unlike the `leader` of its queue or place, this has its metadata request.
     #[must_use]
     pub fn leader_known(self, client: Endpoint) -> Option<LeaderKnown> {
-        let known = match client {
-            Endpoint::Producer(id) => self.queue(id)?.leader,
-            Endpoint::Consumer(id) => self.place(id)?.leader,
-            Endpoint::Broker(_) | Endpoint::Controller(_) => return None,
-        };
-        Some(known.with_refresh(self.world.metadata_refresh(client)))
+        Some(self.world.client_metadata.get(&client)?.leader(self.id))
     }
 
     /// The event that last changed this, if any did.

@@ -73,8 +73,8 @@ impl World {
         let producers = self.producers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.queue.leader));
         let consumers = self.consumers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.place.leader));
         for (client, leader) in producers.chain(consumers) {
-            if let Some(refresh) = self.metadata_refresh.get(&client) {
-                *leader = leader.with_refresh(*refresh);
+            if let Some(metadata) = self.client_metadata.get(&client) {
+                *leader = metadata.leader(self.shown.id);
             }
         }
     }

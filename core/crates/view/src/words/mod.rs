@@ -12,6 +12,7 @@ mod groups;
 mod lag_check;
 mod members;
 mod names;
+mod producers;
 mod promises;
 mod quorum;
 mod refusals;

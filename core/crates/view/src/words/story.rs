@@ -1,15 +1,14 @@
 //! Each event as a sentence, with its real numbers.
 
-use super::names::{broker, capital, endpoint, error, high_watermark, key_and_value, offset, offsets};
-use super::names::{label_of_batch, label_of_parts, message_label, records, records_of};
+use super::names::{broker, capital, endpoint, error, high_watermark, offset, offsets};
+use super::names::{label_of_parts, message_label, records, records_of};
 use super::refusals::refused;
 use super::roles::roles_in;
 use super::time::duration;
 use super::{Noun, Sentence, Span};
 use crate::command::{ClusterSettings, Command, OffsetReset, Schedule};
 use crate::event::{Event, EventKind};
-use crate::frame::Term;
-use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, RecordId, TopicName};
+use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName};
 use crate::rules::fold::Fold;
 use crate::rules::storage::StorageRule;
 use crate::world::{Body, ErrorCode, Message, NoOffset, Part, StoredBatch, Waiting, Wants};
@@ -33,7 +32,7 @@ pub fn story(event: &Event) -> Sentence {
             .span(endpoint(message.id.to))
             .say(" is lost."),
         kind => set_up(kind)
-            .or_else(|| at_producers(kind))
+            .or_else(|| super::producers::at_producers(kind))
             .or_else(|| at_consumers(kind))
             .or_else(|| in_tables(kind))
             .or_else(|| at_brokers(kind))
@@ -136,75 +135,6 @@ fn request_words(kind: MessageKind) -> &'static str {
 
 fn client(end: Endpoint) -> Sentence {
     Sentence::new().span(endpoint(end))
-}
-
-fn at_producers(kind: &EventKind) -> Option<Sentence> {
-    Some(match kind {
-        EventKind::StuckTo { producer, sticky } => client(Endpoint::Producer(*producer))
-            .say(" sends keyless records to partition ")
-            .noun(Noun::Data, sticky.index)
-            .say(" for now."),
-        EventKind::ProducerAdded { producer, settings } => client(Endpoint::Producer(*producer))
-            .say(" starts with ")
-            .noun(Noun::Data, format!("acks={}", settings.acks))
-            .say("."),
-        EventKind::ProducerIdAssigned { producer, identity } => client(Endpoint::Producer(*producer))
-            .say(" now uses producer id ")
-            .noun(Noun::Data, identity.id)
-            .noun(Noun::Aside(Term::ProducerEpoch), format!(", epoch {}", identity.epoch))
-            .say("."),
-        EventKind::RecordAccumulated { producer, record } => client(Endpoint::Producer(*producer))
-            .say(" puts ")
-            .noun(Noun::Data, key_and_value(record.key.as_deref(), record.value.as_deref()))
-            .say(" into its open batch."),
-        EventKind::ProducerEnded { producer, unsent } => {
-            let ends = client(Endpoint::Producer(*producer)).say("'s program ends abruptly");
-            match unsent.len() {
-                0 => ends.say("."),
-                1 => ends.say(", with 1 record unsent. That record existed nowhere else."),
-                several => ends.say(format!(", with {several} records unsent. They existed nowhere else.")),
-            }
-        }
-        EventKind::FlushAsked { producer } => {
-            client(Endpoint::Producer(*producer)).say("'s program calls flush(), so no record is held back.")
-        }
-        EventKind::Acknowledged { producer, records, base } => {
-            client(Endpoint::Producer(*producer)).say(" learns that ").say(stands(records, *base)).say(".")
-        }
-        EventKind::SendFailed { producer, records, error: code } => client(Endpoint::Producer(*producer))
-            .say(" gives up on ")
-            .say(super::names::records(records.len()))
-            .say(" (")
-            .span(error(*code))
-            .say(").")
-            .say(may_be_stored(*code, records)),
-        EventKind::SendWillBeRetried { producer, again, error: code } => client(Endpoint::Producer(*producer))
-            .say("'s write of ")
-            .noun(Noun::Data, label_of_batch(&again.batch))
-            .say(" failed (")
-            .span(error(*code))
-            .say("), so the producer will retry.")
-            .say(may_be_stored(*code, &again.batch.names)),
-        EventKind::SentWithoutAnswer { producer, records } => client(Endpoint::Producer(*producer))
-            .say(" doesn't wait for a reply, so it forgets about ")
-            .say(if records.len() == 1 { "the record" } else { "the records" })
-            .say("."),
-        _ => return None,
-    })
-}
-
-/// After these errors the records may be in the log all the same.
-fn may_be_stored(error: ErrorCode, records: &[RecordId]) -> &'static str {
-    match error {
-        ErrorCode::RequestTimedOut | ErrorCode::NetworkException | ErrorCode::NotEnoughReplicasAfterAppend => {
-            if records.len() == 1 {
-                " It can't tell whether the record was stored."
-            } else {
-                " It can't tell whether the records were stored."
-            }
-        }
-        _ => "",
-    }
 }
 
 fn at_consumers(kind: &EventKind) -> Option<Sentence> {
@@ -504,14 +434,6 @@ fn delivered(message: &Message) -> Sentence {
             to.span(from).say("'s reply.")
         }
         _ => to.say("“").noun(Noun::Data, message_label(message)).say("” from ").span(from).say("."),
-    }
-}
-
-fn stands(records: &[RecordId], base: Offset) -> String {
-    let last = base.plus(i64::try_from(records.len()).unwrap_or(1) - 1);
-    match records.len() {
-        1 => format!("its record is stored at {}", offsets(base, last)),
-        several => format!("its {several} records are stored at {}", offsets(base, last)),
     }
 }
 

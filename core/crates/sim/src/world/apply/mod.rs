@@ -1,10 +1,12 @@
 //! The one place where a world changes. A replay of a run is nothing but this, event after event.
 
 mod changes;
+mod client_metadata;
 mod clients;
 mod machines;
 mod partitions;
 mod parts;
+mod producer;
 mod transit;
 
 use super::broker::follower::back_off;
@@ -18,8 +20,7 @@ use crate::rules::replica::Follower;
 use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::state::{
-    AnsweredPart, Asking, CleanedLog, Compaction, Folded, Known, MetadataRecord, Place, Process, Producer, Queue,
-    Replica, Role, Written,
+    AnsweredPart, Asking, CleanedLog, Compaction, Folded, Known, MetadataRecord, Place, Process, Replica, Role, Written,
 };
 use std::sync::Arc;
 
@@ -153,12 +154,6 @@ impl World {
                 self.at_broker(*broker, |at| at.answered.push(AnsweredPart { request, partition, answer }));
                 self.at_leader(partition, *broker, |at| at.waiting.retain(|waiting| waiting.request != request));
             }
-            EventKind::StuckTo { producer, sticky } => {
-                let topic = partition.topic;
-                self.at_producer(*producer, |at| {
-                    at.sticky.insert(topic, *sticky);
-                });
-            }
             EventKind::OffsetCommitted { consumer, offset, .. } => {
                 let group = self.group_of(*consumer);
                 self.partition_mut(partition).committed.insert(group, *offset);
@@ -205,14 +200,7 @@ impl World {
             EventKind::BackOffEnded { broker } => self.at_follower(partition, *broker, |at| at.fetch = Asking::Idle),
 
             // Producers and consumers.
-            EventKind::ProducerAdded { producer, settings } => self.add_producer(*producer, *settings),
-            EventKind::ProducerIdAssigned { producer, identity } => {
-                self.assign_producer_id(partition, *producer, *identity)
-            }
             EventKind::DuplicateFound { .. } => {}
-            EventKind::ProducerTurned { producer, transacting, .. } => {
-                self.at_producer(*producer, |at| at.transacting = Some(Arc::clone(transacting)));
-            }
             EventKind::TransactionTurned { broker, id, coordinated, .. } => {
                 let ids = coordinated.transaction.metadata();
                 let last = ids.producer.id.max(ids.next_producer);
@@ -229,40 +217,17 @@ impl World {
                 at.held.retain(|held| held.produced.request != *request);
                 at.waiting.retain(|waiting| waiting.request != *request);
             }),
-            EventKind::ProducerEnded { producer, .. } => {
-                self.at_producer(*producer, Producer::start_anew);
-                self.for_each_partition(|world, partition| {
-                    world.at_queue(partition, *producer, |at| *at = Queue::new(at.settings, at.leader))
-                });
-            }
-            EventKind::RecordAccumulated { producer, record } => {
-                self.at_queue(partition, *producer, |at| at.open.push(record.clone()));
-                self.at_producer(*producer, |at| {
-                    at.given = record.name.count;
-                    at.ended = false;
-                    at.failed = None;
-                });
-            }
-            EventKind::FlushAsked { producer } => self.for_each_partition(|world, partition| {
-                world.at_queue(partition, *producer, |at| at.flushing = !at.open.is_empty());
-            }),
-            EventKind::Acknowledged { producer, records, base } => {
-                self.acknowledge(partition, *producer, records, *base)
-            }
-            EventKind::SendFailed { producer, records, error } => {
-                let now = self.tick;
-                self.at_queue(partition, *producer, |at| at.give_up(records, now));
-                self.at_producer(*producer, |at| {
-                    at.failed = Some(*error);
-                    at.given_up += records.len();
-                });
-            }
-            EventKind::SentWithoutAnswer { producer, records } => {
-                self.at_queue(partition, *producer, |at| at.forget(records));
-            }
-            EventKind::SendWillBeRetried { producer, again, .. } => {
-                self.at_queue(partition, *producer, |at| at.send_again(again));
-            }
+            EventKind::ProducerAdded { .. }
+            | EventKind::ProducerIdAssigned { .. }
+            | EventKind::ProducerTurned { .. }
+            | EventKind::ProducerEnded { .. }
+            | EventKind::RecordAccumulated { .. }
+            | EventKind::StuckTo { .. }
+            | EventKind::FlushAsked { .. }
+            | EventKind::Acknowledged { .. }
+            | EventKind::SendFailed { .. }
+            | EventKind::SentWithoutAnswer { .. }
+            | EventKind::SendWillBeRetried { .. } => self.apply_to_producer(partition, kind),
             EventKind::LeaderLearnt { client, leader, epoch } => self.learn_leader(partition, *client, *leader, *epoch),
             EventKind::LeaderDoubted { client } => self.doubt_leader(partition, *client),
             EventKind::PositionValidated { consumer } => self.at_place(partition, *consumer, |at| at.validates = false),

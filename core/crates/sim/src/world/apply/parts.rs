@@ -1,19 +1,10 @@
 //! How `apply` reaches the part of a world that an event changes. If there is no such part, nothing changes.
 
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageKind, PartitionId, ProducerIndex};
-use crate::state::{
-    Asking, Broker, Consumer, Controller, Following, Known, LeaderKnown, Leading, MetadataRefresh, Place, Producer,
-    Queue, Replica, Role,
-};
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageKind, PartitionId};
+use crate::state::{Asking, Broker, Consumer, Controller, Following, Known, Leading, Place, Replica, Role};
 use crate::world::World;
 
 impl World {
-    pub(in crate::world) fn at_producer(&mut self, id: ProducerIndex, change: impl FnOnce(&mut Producer)) {
-        if let Some(producer) = self.producers.get_mut(&id) {
-            change(producer);
-        }
-    }
-
     pub(in crate::world) fn at_consumer(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Consumer)) {
         if let Some(consumer) = self.consumers.get_mut(&id) {
             change(consumer);
@@ -48,17 +39,6 @@ impl World {
         self.at_replica(partition, id, |at| change(at, now_ms));
     }
 
-    pub(in crate::world) fn at_queue(
-        &mut self,
-        partition: PartitionId,
-        id: ProducerIndex,
-        change: impl FnOnce(&mut Queue),
-    ) {
-        if let Some(queue) = self.partition_mut(partition).queues.get_mut(&id) {
-            change(queue);
-        }
-    }
-
     pub(in crate::world) fn at_place(
         &mut self,
         partition: PartitionId,
@@ -78,24 +58,6 @@ impl World {
     ) {
         if let Some(known) = self.partition_mut(partition).known.get_mut(&node) {
             change(known);
-        }
-    }
-
-    /// Changes what a client knows of this partition's leader, and its metadata refresh, which covers all partitions.
-    pub(in crate::world) fn at_client(
-        &mut self,
-        partition: PartitionId,
-        client: Endpoint,
-        change: impl FnOnce(&mut LeaderKnown),
-    ) {
-        let Some(mut known) = self.partition(partition).leader_known(client) else { return };
-        change(&mut known);
-        self.metadata_refresh.insert(client, known.refresh());
-        let known = known.with_refresh(MetadataRefresh::IDLE);
-        match client {
-            Endpoint::Producer(id) => self.at_queue(partition, id, |at| at.leader = known),
-            Endpoint::Consumer(id) => self.at_place(partition, id, |at| at.leader = known),
-            Endpoint::Broker(_) | Endpoint::Controller(_) => {}
         }
     }
 

@@ -1,14 +1,16 @@
 //! What happens next by itself, and time passing.
 
+mod client_metadata;
 #[cfg(test)]
 mod oracle;
+mod producer;
 mod queue;
 mod timers;
 
 pub(super) use queue::QueueCache;
 
 use super::{
-    Acting, Asked, Asking, Body, Broker, Controller, LeaderKnown, Message, MetadataWants, PartitionView, Process,
+    Acting, Asked, Asking, Body, Broker, Controller, Message, MetadataWants, PartitionView, Process,
     SESSION_TIMEOUT_MS, World,
 };
 use crate::command::Schedule;
@@ -20,7 +22,6 @@ use crate::ids::{
 };
 use crate::rules::broker_session::expiry_seen_at;
 use crate::rules::offset_expiry::next_expiry_check;
-use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 
 /// Something that will happen at a tick unless the world changes before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -127,6 +128,13 @@ impl Soonest {
         }
     }
 
+    /// Offers a node's timer whose handler works on this partition.
+    fn offer_in(&mut self, partition: PartitionId, at: Tick, due: Due) {
+        let default = std::mem::replace(&mut self.partition, partition);
+        self.offer(at, due);
+        self.partition = default;
+    }
+
     #[inline(never)]
     fn keep_if_least(&mut self, at: Tick, due: Due) {
         let offered = (at.max(self.now), due, self.partition);
@@ -168,14 +176,10 @@ impl World {
     fn due_at_nodes(&self, soonest: &mut Soonest) {
         self.due_messages(soonest);
         for producer in self.producers.values() {
-            self.due_of_looking(Endpoint::Producer(producer.id), soonest);
-            if let Some(transacting) = producer.transacting.as_ref() {
-                soonest.offer_time_out(transacting.asking.asked());
-                soonest.offer_if(self.transacting_due(producer.id), Due::Transacting(producer.id));
-            }
+            self.due_at_producer(producer, soonest);
         }
         for consumer in self.consumers.values() {
-            self.due_of_looking(Endpoint::Consumer(consumer.id), soonest);
+            self.due_metadata(Endpoint::Consumer(consumer.id), soonest);
             if let Some(membership) = consumer.membership.as_ref().filter(|_| self.runs_by_itself()) {
                 soonest.offer_if(self.member_due(consumer.id), Due::Member(consumer.id));
                 soonest.offer_time_out(membership.asked);
@@ -205,13 +209,6 @@ impl World {
         }
     }
 
-    /// Whether a producer has to wait before it sends more to this broker.
-    fn is_crowded(&self, id: ProducerIndex, to: BrokerId) -> bool {
-        let Some(settings) = self.producer_settings(id) else { return false };
-        let most = usize::try_from(settings.max_in_flight).unwrap_or(usize::MAX);
-        !self.may_send_batches(id) || self.in_flight(id).get(&to).is_some_and(|waiting| *waiting >= most)
-    }
-
     fn due_messages(&self, soonest: &mut Soonest) {
         for travel in self.network.on_the_way.values().filter(|_| self.runs_by_itself()) {
             let link = travel.message.link();
@@ -229,20 +226,6 @@ impl World {
         let Endpoint::Consumer(id) = message.id.to else { return Tick::ZERO };
         let consumer = self.consumers.get(&id).filter(|_| matches!(**answer, GroupAnswer::Classic(_)));
         consumer.map_or(Tick::ZERO, |consumer| consumer.busy_until)
-    }
-
-    /// A client that looks for the leader, or makes sure that it is still the same.
-    fn due_of_looking(&self, client: Endpoint, soonest: &mut Soonest) {
-        let Some(known) = self.partition(soonest.partition).leader_known(client) else { return };
-        match known.asks {
-            Asking::Asked(asked) => soonest.offer_time_out(Some(asked)),
-            _ if known.stale => soonest.offer_if(known.asks_again_at(), Due::AskLeader(client)),
-            Asking::BackOff { .. } | Asking::Idle | Asking::AwaitsMetadata => {
-                let may_ask = known.asks.may_ask_at(self.tick).filter(|_| self.metadata_moves());
-                let at = may_ask.map(|at| at.max(known.answered.plus_ms(self.metadata_max_age_ms(client))));
-                soonest.offer_if(at, Due::RefreshMetadata(client));
-            }
-        }
     }
 
     /// What a broker owes the controller. Without one, or by hand, it owes nothing unless told to.
@@ -289,17 +272,6 @@ impl World {
                 let seen_at = expiry_seen_at(session.heard, controller.active_since, SESSION_TIMEOUT_MS);
                 soonest.offer(seen_at, Due::SessionOver { controller: id, broker: *broker });
             }
-        }
-    }
-}
-
-impl LeaderKnown {
-    /// When a client asks again that doubts something. The last answer may have helped with other partitions only.
-    fn asks_again_at(&self) -> Option<Tick> {
-        match self.asks {
-            Asking::BackOff { until } => Some(until),
-            Asking::Idle => Some(self.answered.plus_ms(RETRY_BACKOFF_MS)),
-            Asking::Asked(_) | Asking::AwaitsMetadata => None,
         }
     }
 }

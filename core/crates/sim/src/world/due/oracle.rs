@@ -5,7 +5,7 @@ use crate::command::{LogSettings, Polls, Script};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::rules::unasked_election::next_election_check;
-use crate::state::{Asking, Broker, Consumer, LeaderKnown, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::state::{Asking, Broker, Consumer, PartitionState, Place, Process, Queue, Replica, Role};
 use crate::timeline::Run;
 use crate::world::partition_view::ControllerView;
 use crate::world::{PRODUCER_ID_CHECK_MS, World};
@@ -26,12 +26,10 @@ impl World {
     fn due_in_partition(&self, state: &PartitionState, soonest: &mut Soonest) {
         for (id, queue) in &state.queues {
             due_at_queue(self, *id, queue, soonest);
-            self.due_of_doubt(&queue.leader, (*id).into(), soonest);
         }
         for (id, place) in &state.places {
             if let Some(consumer) = self.consumers.get(id) {
                 self.due_at_place(consumer, place, soonest);
-                self.due_of_doubt(&place.leader, (*id).into(), soonest);
             }
         }
         for (id, replica) in &state.replicas {
@@ -59,15 +57,6 @@ impl World {
             soonest.offer(self.tick, Due::OffsetStable(consumer.id));
         }
         place.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
-    }
-
-    /// A client that doubts who leads this partition asks again after a while.
-    fn due_of_doubt(&self, known: &LeaderKnown, client: Endpoint, soonest: &mut Soonest) {
-        if known.stale
-            && let Some(at) = known.with_refresh(self.metadata_refresh(client)).asks_again_at()
-        {
-            soonest.offer(at, Due::AskLeader(client));
-        }
     }
 
     fn due_at_replica(&self, broker: &Broker, replica: &Replica, log: Option<LogSettings>, soonest: &mut Soonest) {

@@ -11,7 +11,7 @@ use crate::rules::dirtiest_log::next_cleaner_look;
 use crate::rules::regular_check::next_check;
 use crate::rules::retention::next_retention_check;
 use crate::rules::unasked_election::{next_election_check, unasked_election};
-use crate::state::{Asking, LeaderKnown, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::state::{Asking, PartitionState, Place, Process, Queue, Replica, Role};
 use crate::world::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS, PartitionView, World};
 
 /// The deadline of a timer that waits only for its gate.
@@ -47,8 +47,6 @@ pub(super) enum Gate {
     Connection(ProducerIndex, BrokerId),
     /// The consumer's loop is ready for its next poll.
     PollLoop(ConsumerIndex),
-    /// The client may request metadata again.
-    MetadataBackoff(Endpoint),
     Check(Check),
 }
 
@@ -82,9 +80,6 @@ impl Gate {
                 let is_running = consumer.stopped.is_none() && consumer.process() == Process::Up;
                 let is_rejoining = consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
                 (automatic && is_running && !is_rejoining).then_some(consumer.busy_until)
-            }
-            Gate::MetadataBackoff(client) => {
-                LeaderKnown::UNKNOWN.with_refresh(world.metadata_refresh(client)).asks_again_at()
             }
             Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
@@ -146,14 +141,7 @@ impl Timers {
         self.0.push(Timer { gate, at, due });
     }
 
-    fn add_metadata(&mut self, client: Endpoint, known: &LeaderKnown) {
-        if known.stale {
-            self.add(Gate::MetadataBackoff(client), AT_ONCE, Due::AskLeader(client));
-        }
-    }
-
     fn add_producer(&mut self, id: ProducerIndex, queue: &Queue) {
-        self.add_metadata(id.into(), &queue.leader);
         if let Some(leader) = queue.leader.usable().filter(|_| queue.has_room()) {
             let gate = Gate::Connection(id, leader);
             if let Some(retry) = queue.again.first() {
@@ -171,7 +159,6 @@ impl Timers {
     }
 
     fn add_consumer(&mut self, id: ConsumerIndex, place: &Place) {
-        self.add_metadata(id.into(), &place.leader);
         if place.unstable {
             self.add(Gate::Check(Check::StableOffset), AT_ONCE, Due::OffsetStable(id));
         } else if place.assigned && place.fetch.is_none() && (place.leader.usable().is_some() || place.has_records()) {

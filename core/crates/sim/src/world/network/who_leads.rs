@@ -140,7 +140,7 @@ impl World {
     }
 
     pub(in crate::world) fn metadata_refresh(&self, client: Endpoint) -> MetadataRefresh {
-        self.metadata_refresh.get(&client).copied().unwrap_or(MetadataRefresh::IDLE)
+        self.client_metadata.get(&client).map_or(MetadataRefresh::IDLE, |metadata| metadata.refresh)
     }
 }
 

@@ -1,0 +1,68 @@
+//! Applies what clients learn about leaders.
+
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, PartitionId};
+use crate::rules::produce_retry::retry_backoff_ms;
+use crate::state::{Asking, LeaderKnown, MetadataRefresh};
+use crate::world::World;
+
+impl World {
+    /// Who was told nothing new a moment ago waits before it asks again (Kafka: `Metadata.timeToAllowUpdate`).
+    pub(in crate::world) fn doubt_leader(&mut self, partition: PartitionId, client: Endpoint) {
+        let now = self.tick;
+        self.at_client(partition, client, |known| {
+            known.stale = true;
+            if !matches!(known.asks, Asking::BackOff { until } if until > now) {
+                known.asks = Asking::Idle;
+            }
+        });
+    }
+
+    pub(in crate::world) fn learn_leader(
+        &mut self,
+        partition: PartitionId,
+        client: Endpoint,
+        leader: Option<BrokerId>,
+        epoch: LeaderEpoch,
+    ) {
+        let fences = self.topic.truncation_rule.fetch_names_epochs();
+        let is_new = self.partition(partition).leader_known(client).is_some_and(|known| known.epoch != epoch);
+        let now = self.tick;
+        self.at_client(partition, client, |known| {
+            if (known.leader, known.epoch) == (leader, epoch) {
+                known.asks = Asking::BackOff { until: now.plus_ms(retry_backoff_ms(known.in_vain)) };
+                known.in_vain += 1;
+            } else {
+                (known.asks, known.in_vain) = (Asking::Idle, 0);
+            }
+            (known.leader, known.epoch, known.stale, known.answered) = (leader, epoch, false, now);
+        });
+        if let Endpoint::Consumer(id) = client {
+            self.at_place(partition, id, |at| at.validates |= fences && is_new && at.position_epoch.is_some());
+        }
+    }
+
+    /// Gives a client the current leader without a request, and resets its metadata refresh.
+    pub(in crate::world) fn reset_leader(&mut self, partition: PartitionId, client: Endpoint) {
+        let known = self.partition(partition).first_known();
+        self.at_client(partition, client, |at| *at = known);
+    }
+
+    /// Changes what a client knows of this partition's leader, and its metadata refresh, which covers all partitions.
+    pub(in crate::world) fn at_client(
+        &mut self,
+        partition: PartitionId,
+        client: Endpoint,
+        change: impl FnOnce(&mut LeaderKnown),
+    ) {
+        let metadata = self.client_metadata.entry(client).or_default();
+        let mut known = metadata.leader(partition);
+        change(&mut known);
+        metadata.set_leader(partition, known);
+        let known = known.with_refresh(MetadataRefresh::IDLE);
+        match client {
+            Endpoint::Producer(id) => self.at_queue(partition, id, |at| at.leader = known),
+            Endpoint::Consumer(id) => self.at_place(partition, id, |at| at.leader = known),
+            Endpoint::Broker(_) | Endpoint::Controller(_) => {}
+        }
+    }
+}
