@@ -1,8 +1,11 @@
 //! The settings of a cluster, with their parsing, printing and reference rows.
 
+mod broker_config;
 pub(super) mod options;
 pub(super) mod parse;
 mod print;
+
+pub use broker_config::BrokerConfig;
 
 use super::{LogSettings, TopicSettings, TransactionVersion};
 use crate::ids::{BrokerId, Rack};
@@ -39,13 +42,19 @@ pub struct ClusterSettings {
     pub transaction_checks: TransactionChecks,
     /// `broker.rack` of each broker, if they have racks. Replicas of a partition are spread over them.
     pub racks: Racks,
+    /// The racks of brokers 6 and up. [`ClusterSettings::rack_of`] covers both fields.
+    pub more_racks: [Option<Rack>; MAX_BROKERS as usize - BROKERS_MOST],
+    pub broker: BrokerConfig,
 }
 
-/// The racks of brokers 1 and up.
+/// The racks of brokers 1 to 5.
 pub type Racks = [Option<Rack>; BROKERS_MOST];
 
-/// A cluster has this many brokers at most.
+/// The length of [`Racks`], and the most brokers in an attack on the canvas. A cluster's limit is [`MAX_BROKERS`].
 pub const BROKERS_MOST: usize = 5;
+
+/// The most brokers that a cluster can have, and the highest broker id.
+pub const MAX_BROKERS: u8 = 12;
 
 impl ClusterSettings {
     /// So many brokers and no controller, everything else by default.
@@ -66,6 +75,8 @@ impl ClusterSettings {
             transaction_version: TransactionVersion::V2,
             transaction_checks: TransactionChecks::default(),
             racks: [None; BROKERS_MOST],
+            more_racks: Default::default(),
+            broker: BrokerConfig::default(),
         }
     }
 
@@ -73,7 +84,7 @@ impl ClusterSettings {
     #[must_use]
     pub fn rack_of(&self, broker: BrokerId) -> Option<Rack> {
         let place = usize::from(broker.0).checked_sub(1)?;
-        self.racks.get(place).copied().flatten()
+        self.racks.iter().chain(&self.more_racks).nth(place).copied().flatten()
     }
 }
 

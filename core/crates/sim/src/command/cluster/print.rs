@@ -15,10 +15,10 @@ impl fmt::Display for ClusterSettings {
         if controllers != default.controllers {
             write!(f, " controllers={controllers}")?;
         }
-        if replication_factor != brokers {
+        if replication_factor != self.broker.default_replication_factor.unwrap_or(brokers) {
             write!(f, " replication.factor={replication_factor}")?;
         }
-        if partitions != default.partitions {
+        if partitions != self.broker.num_partitions {
             write!(f, " partitions={partitions}")?;
         }
         write!(f, " storage={storage}")?;
@@ -48,8 +48,10 @@ impl fmt::Display for ClusterSettings {
         if checks.timed_out_check_ms != default.transaction_checks.timed_out_check_ms {
             write!(f, " {TIMED_OUT_CHECK}={}", checks.timed_out_check_ms)?;
         }
+        self.broker.fmt(f)?;
         racks
             .iter()
+            .chain(&self.more_racks)
             .flatten()
             .enumerate()
             .try_for_each(|(at, rack)| write!(f, "{}{rack}", if at == 0 { " racks=" } else { "," }))

@@ -3,7 +3,7 @@
 use super::aging::Millionths;
 use super::{CleanupPolicy, LogChange, TopicChange, TopicSettings};
 use crate::command::parse::{Arguments, Read, yes_or_no};
-use crate::command::{Command, Expected};
+use crate::command::{Command, Expected, MAX_BROKERS};
 use crate::ids::TopicName;
 
 /// Returns `None` if the command belongs to another subject.
@@ -12,7 +12,7 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Opti
         "topic" => Command::Topic {
             topic: rest.fits(Expected::TopicName, TopicName::read)?,
             partitions: rest.needed_number("partitions", 1, PARTITIONS_MOST)?,
-            replication_factor: rest.number("replication.factor", 1, 5)?,
+            replication_factor: rest.number("replication.factor", 1, MAX_BROKERS.into())?,
             settings: topic_change(rest)?,
         },
         "config" => Command::Config(config(rest)?),
@@ -26,7 +26,7 @@ pub(in crate::command) const PARTITIONS_MOST: i64 = 1_000;
 pub(in crate::command) fn topic(rest: &mut Arguments) -> Read<TopicSettings> {
     let default = TopicSettings::default();
     Ok(TopicSettings {
-        min_in_sync: rest.number("min.insync.replicas", 1, 5)?.unwrap_or(default.min_in_sync),
+        min_in_sync: rest.number("min.insync.replicas", 1, MAX_BROKERS.into())?.unwrap_or(default.min_in_sync),
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?.unwrap_or(default.unclean_elections),
     })
 }
@@ -41,7 +41,7 @@ fn config(rest: &mut Arguments) -> Read<TopicChange> {
 
 fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
     Ok(TopicChange {
-        min_in_sync: rest.number("min.insync.replicas", 1, 5)?,
+        min_in_sync: rest.number("min.insync.replicas", 1, MAX_BROKERS.into())?,
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?,
         log: log_change(rest)?,
     })
