@@ -241,7 +241,7 @@ pub(super) fn broker(rest: &mut Arguments) -> Read<BrokerId> {
 }
 
 /// As in `2,3,1`; nobody twice.
-fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
+pub(super) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
     let mut brokers = Vec::new();
     for word in text.split(',') {
         let broker = read_broker(word).filter(|broker| !brokers.contains(broker))?;
@@ -300,8 +300,8 @@ fn message(rest: &mut Arguments) -> Read<MessageId> {
     rest.fits(Expected::MessageName, read_message)
 }
 
-fn read_broker(text: &str) -> Option<BrokerId> {
-    text.parse().ok().filter(|n| (1..=9).contains(n)).map(BrokerId)
+pub(super) fn read_broker(text: &str) -> Option<BrokerId> {
+    text.parse::<u8>().ok().filter(|n| (1..=super::MAX_BROKERS).contains(&(*n).into())).map(BrokerId)
 }
 
 fn read_endpoint(text: &str) -> Option<Endpoint> {

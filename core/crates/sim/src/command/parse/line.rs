@@ -155,6 +155,12 @@ impl Arguments {
         read(&token.text).ok_or_else(|| self.wrong(&token, expected))
     }
 
+    /// Like [`Arguments::fits`], for an argument that can be left out.
+    pub(crate) fn optional<T>(&mut self, expected: Expected, read: impl Fn(&str) -> Option<T>) -> Read<Option<T>> {
+        self.record(None, expected);
+        self.next_word().map(|token| read(&token.text).ok_or_else(|| self.wrong(&token, expected))).transpose()
+    }
+
     fn next_word(&mut self) -> Option<Token> {
         let at = self.rest.iter().position(|token| token.name.is_none())?;
         Some(self.rest.remove(at))

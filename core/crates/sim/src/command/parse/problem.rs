@@ -2,7 +2,7 @@
 
 use super::duration::format_ms;
 use crate::command::words::WORDS;
-use crate::command::{VERSION, VERSION_WITH_IDEMPOTENCE};
+use crate::command::{MAX_BROKERS, VERSION, VERSION_WITH_IDEMPOTENCE};
 use crate::ids::MessageKind;
 use std::fmt;
 
@@ -36,7 +36,7 @@ pub enum Expected {
     OneOf(&'static [&'static str]),
     ProducerName,
     ConsumerName,
-    /// A broker's number, 1 to 9.
+    /// A broker's number.
     BrokerNumber,
     /// Brokers' numbers with commas between them, each once, as in `2,3,1`.
     BrokerList,
@@ -107,7 +107,7 @@ impl fmt::Display for Expected {
             Expected::OneOf(words) => write!(f, "{}", words.join(" or ")),
             Expected::ProducerName => f.write_str("a producer, such as p1"),
             Expected::ConsumerName => f.write_str("a consumer, such as c1"),
-            Expected::BrokerNumber => f.write_str("a broker number from 1 to 9"),
+            Expected::BrokerNumber => write!(f, "a broker number from 1 to {MAX_BROKERS}"),
             Expected::BrokerList => f.write_str("comma-separated broker numbers, without repeats, such as 2,3,1"),
             Expected::MachineName => {
                 f.write_str("a broker number, a controller such as k1, or a group member such as c1")
