@@ -34,6 +34,7 @@ impl EventKind {
             | EventKind::NetworkSet { .. }
             | EventKind::LinkSet { .. }
             | EventKind::ScheduleSet(_)
+            | EventKind::Routine(_)
             | EventKind::RecordsFetched { .. }
             | EventKind::SentWithoutAnswer { .. }
             | EventKind::BackOffEnded { .. }

@@ -589,6 +589,9 @@ pub enum EventKind {
         request: MessageId,
         until: Option<Tick>,
     },
+    /// Routine work in bulk.
+    #[doc(hidden)]
+    Routine(super::RoutineEvent),
     /// Nothing happened until now.
     TimePassed {
         ms: i64,

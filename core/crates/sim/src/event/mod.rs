@@ -4,9 +4,11 @@ mod entry;
 mod eye;
 mod kind;
 mod refusal;
+mod routine;
 mod subject;
 
 pub use entry::{Event, PendingSend};
 pub use kind::EventKind;
 pub use refusal::Refusal;
+pub use routine::RoutineEvent;
 pub use subject::Subject;

@@ -132,6 +132,7 @@ impl EventKind {
     pub fn subjects(&self) -> Vec<Subject> {
         match self {
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => Vec::new(),
+            EventKind::Routine(event) => event.subjects(),
             EventKind::ClusterStarted(_) => vec![Subject::Cluster],
             EventKind::NetworkSet { .. } | EventKind::ScheduleSet(_) => vec![Subject::Network],
             EventKind::StorageSet(_) => vec![Subject::Storage],

@@ -52,6 +52,11 @@ impl Segments {
         self.closed.iter().copied().chain([self.active])
     }
 
+    /// Whether there is nothing to delete or compact.
+    pub(crate) fn are_empty(&self) -> bool {
+        self.active.size_bytes == 0 && self.closed.is_empty()
+    }
+
     /// What retention knows of each.
     #[must_use]
     pub fn facts(&self, log_end: Offset) -> Vec<SegmentFacts> {

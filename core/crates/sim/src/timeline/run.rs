@@ -2,14 +2,24 @@
 
 use crate::command::{Command, Script, ScriptLine};
 use crate::event::Event;
-use crate::world::{Recording, SNAPSHOT_EVERY, World};
+use crate::world::{HISTORY_MIB_MAX, Recording, World};
 use std::sync::Arc;
 
 /// A place in a run: how many events have happened. 0 is before the first.
 pub type Moment = usize;
 
 /// No run grows beyond this many events; a script that asks for more is cut, and the run says so.
-pub const EVENTS_MOST: usize = 200_000;
+pub const EVENTS_MOST: usize = if cfg!(target_family = "wasm") { 500_000 } else { 2_000_000 };
+
+/// A limit that stopped a run before the end of its script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// This many events.
+    Events(usize),
+    /// This many MiB of recorded history.
+    HistoryMib(u64),
+}
 
 /// A command and when it was carried out.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,10 +80,17 @@ impl Run {
         self.recording.events.is_empty()
     }
 
-    /// Whether the script asked for more events than a run may have.
+    /// Whether the script asked for more than a run may have.
     #[must_use]
     pub fn is_cut(&self) -> bool {
-        self.len() >= self.recording.events_most
+        self.limit_reached().is_some()
+    }
+
+    /// The limit at which the run stopped, if it did.
+    #[must_use]
+    pub fn limit_reached(&self) -> Option<Limit> {
+        let events = (self.len() >= self.recording.events_most).then_some(Limit::Events(self.recording.events_most));
+        events.or(self.end.is_history_too_large().then_some(Limit::HistoryMib(HISTORY_MIB_MAX)))
     }
 
     #[must_use]
@@ -107,9 +124,9 @@ impl Run {
     #[must_use]
     pub fn world_at(&self, moment: Moment) -> World {
         let moment = moment.min(self.len());
-        let nearest = moment / SNAPSHOT_EVERY;
-        let mut world = self.recording.snapshots.get(nearest).unwrap_or(&self.end).clone();
-        world.apply_events(self.events().iter().take(moment).skip(nearest * SNAPSHOT_EVERY));
+        let snapshot = self.recording.snapshot_before(moment).filter(|_| moment < self.len());
+        let mut world = snapshot.unwrap_or(&self.end).clone();
+        world.apply_events(&self.events()[world.event_count()..moment]);
         world
     }
 
@@ -217,7 +234,7 @@ impl Walk {
     /// The world after the first `moment` events, as [`Run::world_at`] has it.
     pub fn to(&mut self, moment: Moment) -> &World {
         let moment = moment.min(self.run.len());
-        let nearest_snapshot = moment / SNAPSHOT_EVERY * SNAPSHOT_EVERY;
+        let nearest_snapshot = self.run.recording.snapshot_before(moment).map_or(0, World::event_count);
         if self.at > moment || self.at < nearest_snapshot {
             self.world = self.run.world_at(moment);
         } else {

@@ -22,9 +22,11 @@ mod faults;
 pub mod harness;
 mod invariants;
 mod network;
+mod partition_map;
 mod partition_view;
 mod partitions;
 mod producer;
+mod recording;
 mod shown;
 
 pub use crate::command::TopicSettings;
@@ -43,6 +45,8 @@ pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
 pub use partition_view::{BrokerView, PartitionView};
 pub use producer::producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
+pub(crate) use recording::HISTORY_MIB_MAX;
+pub use recording::{Recording, SNAPSHOT_EVERY};
 
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
@@ -71,9 +75,6 @@ pub const MARK_CHECKPOINT_INTERVAL_MS: i64 = 5_000;
 /// The latency of a link that was never set.
 pub const LATENCY_MS: u32 = 10;
 
-/// How many events lie between two snapshots of a recording.
-pub const SNAPSHOT_EVERY: usize = 64;
-
 /// One moment of a cluster. `==` compares all of it, history included; see also [`World::has_same_state`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
@@ -91,8 +92,7 @@ pub struct World {
     pub ledger: Ledger,
     /// The first that no producer has had.
     pub next_producer_id: ProducerId,
-    /// Persistent, so snapshots share every partition that hasn't changed.
-    partitions: RedBlackTreeMapSync<PartitionId, PartitionState>,
+    partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
     shown: shown::Shown,
     due_queue: due::QueueCache,
@@ -103,6 +103,8 @@ pub struct World {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct History {
     next_event: u32,
+    /// An estimate of the memory that all events so far take.
+    recorded_bytes: u64,
     /// See [`World::without_causes`].
     skips_causes: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.
@@ -143,7 +145,7 @@ impl World {
             },
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),
-            partitions: RedBlackTreeMapSync::new_sync().insert(PartitionId::FIRST, PartitionState::default()),
+            partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
             shown: shown::Shown::FIRST,
             due_queue: due::QueueCache::default(),
@@ -163,34 +165,6 @@ impl World {
     pub fn last_touch_anywhere(&self, subject: Subject) -> Option<EventId> {
         let touches = self.partitions().into_iter().map(|partition| self.history.touched.get(&(subject, partition)));
         touches.flatten().max().copied()
-    }
-}
-
-/// What came of a world's work: its events, and the places between two handlers.
-#[derive(Clone, Debug)]
-pub struct Recording {
-    /// Shared, not copied, by whoever keeps one.
-    pub events: Vec<Arc<Event>>,
-    /// After so many events a handler had finished; ascending. Only there can a run be forked: a handler is atomic.
-    pub steps: Vec<u32>,
-    /// No further step is begun once there are this many events.
-    pub events_most: usize,
-    /// The world after 0, 1, 2 … times [`SNAPSHOT_EVERY`] events.
-    pub snapshots: Vec<World>,
-}
-
-impl Recording {
-    /// Nothing yet, of a run that ends after about so many events.
-    #[must_use]
-    pub fn at_most(events: usize) -> Self {
-        Recording { events: Vec::new(), steps: Vec::new(), events_most: events, snapshots: Vec::new() }
-    }
-
-    /// Forgets what was recorded so far. Who judges each step as it goes by keeps no history.
-    pub fn forget(&mut self) {
-        self.events.clear();
-        self.steps.clear();
-        self.snapshots.clear();
     }
 }
 
@@ -233,8 +207,8 @@ impl<'a> Acting<'a> {
         let event = Event { id, tick: self.world.tick, partition, kind, trigger: self.trigger, rests_on };
         self.world.apply(&event);
         self.recording.events.push(Arc::new(event));
-        if has_causes && self.recording.events.len().is_multiple_of(SNAPSHOT_EVERY) {
-            self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
+        if has_causes {
+            self.snapshot_if_due();
         }
         id
     }
@@ -268,9 +242,5 @@ impl<'a> Acting<'a> {
             self.recording.steps.push(events);
         }
         self.trigger = None;
-    }
-
-    fn is_full(&self) -> bool {
-        self.recording.events.len() >= self.recording.events_most
     }
 }

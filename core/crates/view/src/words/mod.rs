@@ -17,6 +17,7 @@ mod promises;
 mod quorum;
 mod refusals;
 mod roles;
+mod routine;
 mod space_time;
 mod standing;
 mod story;

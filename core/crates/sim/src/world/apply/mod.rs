@@ -7,6 +7,7 @@ mod machines;
 mod partitions;
 mod parts;
 mod producer;
+mod routine;
 mod transit;
 
 use super::broker::follower::back_off;
@@ -42,6 +43,7 @@ impl World {
         self.history.next_event = event.id.0 + 1;
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         if !self.history.skips_causes {
+            self.history.recorded_bytes += super::recording::recorded_bytes(&event.kind);
             for subject in event.kind.subjects() {
                 self.history.touched.insert_mut(History::key(subject, partition), event.id);
             }
@@ -56,6 +58,7 @@ impl World {
         match kind {
             // Of passing time only the tick is left, and every event sets that.
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => {}
+            EventKind::Routine(event) => self.apply_routine(event),
             EventKind::ScheduleSet(schedule) => self.schedule = *schedule,
             EventKind::ClusterStarted(settings) => self.start_cluster(settings),
 

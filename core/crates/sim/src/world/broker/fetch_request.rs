@@ -14,6 +14,12 @@ pub(in crate::world) struct FetchAsked {
 }
 
 impl FetchAsked {
+    /// What the fetch waits for if it is parked.
+    pub(super) fn wants(self) -> crate::state::Wants {
+        let FetchAsked { offset, most_records, leader_epoch, last_fetched, .. } = self;
+        crate::state::Wants::Records { offset, most_records, leader_epoch, last_fetched }
+    }
+
     pub(in crate::world) fn of(body: &Body) -> Option<FetchAsked> {
         let Body::Fetch { offset, leader_epoch, last_fetched, broker_epoch, most_records } = *body else { return None };
         Some(FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records })

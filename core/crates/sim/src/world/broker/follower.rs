@@ -2,7 +2,7 @@
 //! as it holds the records. Source: `AbstractFetcherThread`.
 
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId, Tick};
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Tick};
 use crate::rules::append::{Copy, copy_batch};
 use crate::rules::high_watermark::{Learn, learn_high_watermark};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
@@ -208,8 +208,8 @@ impl<'a> PartitionView<'a> {
     /// What a broker asks a leader for: what comes after its log end, in each partition that it follows there.
     fn fetches_of(&self, broker: BrokerView<'_>, leader: BrokerId) -> Vec<(Part, bool)> {
         let fences = self.world.topic.truncation_rule.fetch_names_epochs();
-        let of_replica = |partition: PartitionId| {
-            let replica = self.world.replica(broker.id, partition)?;
+        let of_replica = |PartitionView { id: partition, state, .. }: PartitionView<'_>| {
+            let replica = state.replicas.get(&broker.id)?;
             let Role::Follower(following) = &replica.role else { return None };
             let is_ready = following.fetch == Asking::Idle && following.asks_end_of.is_none();
             if following.leader != leader || !(is_ready || partition == self.id) {
@@ -225,6 +225,6 @@ impl<'a> PartitionView<'a> {
             };
             Some((Part { partition, body }, following.last_asked == Some(offset)))
         };
-        self.world.partitions().into_iter().filter_map(of_replica).collect()
+        self.world.partition_views().filter_map(of_replica).collect()
     }
 }

@@ -217,27 +217,7 @@ impl Acting<'_> {
     pub(in crate::world) fn fetch(&mut self, id: BrokerId, request: MessageId, asked: FetchAsked) {
         match self.take_fetch(id, request, asked) {
             (answer, true) => self.answer_fetch(id, request, answer),
-            (_, false) => self.park_fetch(id, request, asked),
-        }
-    }
-
-    /// The same for several partitions. It is answered as soon as there is something to say of one.
-    pub(in crate::world) fn fetch_parts(&mut self, id: BrokerId, request: MessageId, parts: &[Part]) {
-        let asked = parts.iter().filter_map(|part| Some((part.partition, FetchAsked::of(&part.body)?)));
-        let asked: Vec<(PartitionId, FetchAsked)> = asked.collect();
-        let mut answers = Vec::new();
-        let mut has_news = false;
-        for (partition, asked) in &asked {
-            let (answer, news) = self.on(*partition, |acting| acting.take_fetch(id, request, *asked));
-            has_news |= news;
-            answers.push((*partition, answer));
-        }
-        if has_news {
-            self.send_fetch_answers(id, request, answers);
-        } else {
-            for (partition, asked) in asked {
-                self.on(partition, |acting| acting.park_fetch(id, request, asked));
-            }
+            (_, false) => self.park(id, request, asked.wants(), FETCH_WAIT_MS),
         }
     }
 
@@ -245,7 +225,7 @@ impl Acting<'_> {
     ///
     /// What is read and the mark that is told are those from before the fetch was counted
     /// (`Partition.fetchRecords` reads first): a follower learns of the mark that its own fetch moved one fetch late.
-    fn take_fetch(
+    pub(super) fn take_fetch(
         &mut self,
         id: BrokerId,
         request: MessageId,
@@ -266,12 +246,6 @@ impl Acting<'_> {
             }
         }
         (answer, !matches!(judged, Judged::NothingYet))
-    }
-
-    fn park_fetch(&mut self, id: BrokerId, request: MessageId, asked: FetchAsked) {
-        let FetchAsked { offset, most_records, leader_epoch, last_fetched, .. } = asked;
-        let wants = Wants::Records { offset, most_records, leader_epoch, last_fetched };
-        self.park(id, request, wants, FETCH_WAIT_MS);
     }
 
     /// Tells as events how a leader's view of its partition has changed, and serves who waited for it.
@@ -461,13 +435,13 @@ impl Acting<'_> {
         self.send_fetch_answers(id, request, answers);
     }
 
-    fn send_fetch_answers(
+    pub(super) fn send_fetch_answers(
         &mut self,
         id: BrokerId,
         request: MessageId,
         answers: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
     ) {
-        let mut parts = Vec::new();
+        let mut parts = Vec::with_capacity(answers.len());
         for (partition, answer) in answers {
             let is_routine = |acting: &mut Acting<'_>| {
                 answer.as_ref().is_ok_and(|fetched| acting.brings_nothing_new(request.from, fetched))
@@ -573,6 +547,13 @@ impl<'a> PartitionView<'a> {
             Fencing::Pass => ErrorCode::NotLeaderOrFollower,
             refused => error_of(refused),
         }
+    }
+
+    /// The response to a fetch that is valid but finds no records.
+    pub(super) fn empty_response(&self, id: BrokerId, from: Endpoint, asked: FetchAsked) -> Option<Fetched> {
+        let (leader, leading) = self.leading(id)?;
+        let judged = self.world.judge_fetch(leader, leading, from, asked);
+        told(leader, &judged).ok().filter(|_| matches!(judged, Judged::NothingYet))
     }
 
     /// What a waiting fetch would get now.

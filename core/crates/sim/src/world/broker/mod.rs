@@ -5,6 +5,7 @@ mod epoch_end;
 pub(super) mod fetch_request;
 pub(super) mod follower;
 mod leader;
+mod multi_fetch;
 mod retention;
 mod roles;
 mod session;

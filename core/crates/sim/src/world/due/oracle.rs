@@ -15,7 +15,7 @@ impl World {
         let mut soonest = Soonest { now: self.tick, partition: default, next: None };
         self.due_at_nodes(&mut soonest);
         self.due_offset_expiry(&mut soonest);
-        for (partition, state) in &self.partitions {
+        for (partition, state) in self.partitions.iter() {
             soonest.partition = *partition;
             self.due_in_partition(state, &mut soonest);
         }

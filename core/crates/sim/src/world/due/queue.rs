@@ -3,12 +3,10 @@
 use super::timers::{Gate, Timer, timers_of};
 use super::{Due, Soonest};
 use crate::ids::{PartitionId, Tick};
-use crate::world::{PartitionState, World};
+use crate::world::World;
+use crate::world::partition_map::PartitionMap;
 use litemap::LiteMap;
-use rpds::RedBlackTreeMapSync;
 use std::collections::BTreeSet;
-
-type Partitions = RedBlackTreeMapSync<PartitionId, PartitionState>;
 
 /// Stored entries are always `Some`. `None` is the lower bound of a tick, for range queries.
 type Entry = (Tick, Option<(Due, PartitionId)>);
@@ -22,20 +20,21 @@ pub(super) struct DueQueue {
 }
 
 impl DueQueue {
-    fn new(partitions: &Partitions) -> Self {
+    fn new(partitions: &PartitionMap) -> Self {
         let mut queue = DueQueue { changed: partitions.keys().copied().collect(), ..DueQueue::default() };
         queue.update(partitions);
         queue
     }
 
-    fn update(&mut self, partitions: &Partitions) {
+    fn update(&mut self, partitions: &PartitionMap) {
         for id in self.changed.drain(..) {
             let new = partitions.get(&id).map(timers_of).unwrap_or_default();
             let old = self.by_partition.entry(id).or_default();
-            for timer in old.iter().filter(|timer| !new.contains(timer)) {
+            let (removed, added) = differing(old, &new);
+            for timer in removed.iter().filter(|timer| !new.contains(timer)) {
                 self.by_gate.entry(timer.gate).or_default().remove(&(timer.at, Some((timer.due, id))));
             }
-            for timer in new.iter().filter(|timer| !old.contains(timer)) {
+            for timer in added.iter().filter(|timer| !removed.contains(timer)) {
                 self.by_gate.entry(timer.gate).or_default().insert((timer.at, Some((timer.due, id))));
             }
             *old = new;
@@ -60,6 +59,14 @@ impl DueQueue {
             }
         }
     }
+}
+
+/// Both lists without their common prefix and suffix. A step usually changes one timer of a partition.
+fn differing<'a>(old: &'a [Timer], new: &'a [Timer]) -> (&'a [Timer], &'a [Timer]) {
+    let prefix = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    let (old, new) = (&old[prefix..], &new[prefix..]);
+    let suffix = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
+    (&old[..old.len() - suffix], &new[..new.len() - suffix])
 }
 
 /// Timers that expire before the gate opens all fire at that tick, so the first of each such deadline competes.
@@ -96,7 +103,7 @@ impl QueueCache {
         }
     }
 
-    pub(in crate::world) fn update(&mut self, partitions: &Partitions) {
+    pub(in crate::world) fn update(&mut self, partitions: &PartitionMap) {
         self.0.get_or_insert_with(|| DueQueue::new(partitions)).update(partitions);
     }
 

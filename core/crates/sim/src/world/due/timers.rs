@@ -204,6 +204,7 @@ impl Timers {
         match (log, &replica.compaction.running) {
             (None, _) => {}
             (Some(_), Some(running)) => self.add(Gate::BrokerWorking(id), running.until, Due::Cleaned(id)),
+            (Some(_), None) if replica.log.segments.are_empty() => {}
             (Some(log), None) if log.cleanup.compacts() => {
                 self.add(Gate::Check(Check::Cleaner(id)), AT_ONCE, Due::Cleaner(id));
                 self.add(Gate::Check(Check::Cleaner(id)), AT_ONCE, Due::Retention(id));

@@ -32,7 +32,8 @@ impl Acting<'_> {
     pub(in crate::world) fn send_parts(&mut self, from: Endpoint, to: Endpoint, mut parts: Vec<(Part, bool)>) {
         let routine = parts.iter().all(|(_, routine)| *routine);
         if parts.len() > 1 {
-            let parts = parts.into_iter().map(|(part, _)| part).collect();
+            let mut parts: Vec<Part> = parts.into_iter().map(|(part, _)| part).collect();
+            parts.shrink_to_fit();
             self.send(from, to, Body::Parts(parts), routine);
         } else if let Some((Part { partition, body }, _)) = parts.pop() {
             self.on(partition, |acting| acting.send(from, to, body, routine));

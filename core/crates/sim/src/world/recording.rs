@@ -1,0 +1,105 @@
+//! What is kept of a run, and how much of it may be.
+
+use super::{Acting, Body, World};
+use crate::event::{Event, EventKind, RoutineEvent};
+use crate::ids::PartitionId;
+use std::sync::Arc;
+
+/// The fewest events between two snapshots. Large clusters and long runs have more.
+pub const SNAPSHOT_EVERY: usize = 64;
+
+/// A long run takes this many snapshots each time that it grows by a factor of e.
+const SNAPSHOT_DENSITY: usize = 256;
+
+/// The most memory that a recording may need, in MiB. A browser tab has less to spare.
+pub(crate) const HISTORY_MIB_MAX: u64 = if cfg!(target_family = "wasm") { 512 } else { 1_280 };
+
+/// What came of a world's work: its events, and the places between two handlers.
+#[derive(Clone, Debug)]
+pub struct Recording {
+    /// Shared, not copied, by whoever keeps one.
+    pub events: Vec<Arc<Event>>,
+    /// After so many events a handler had finished; ascending. Only there can a run be forked: a handler is atomic.
+    pub steps: Vec<u32>,
+    /// No further step is begun once there are this many events.
+    pub events_most: usize,
+    /// Earlier worlds, oldest first.
+    pub snapshots: Vec<World>,
+}
+
+impl Recording {
+    /// Nothing yet, of a run that ends after about so many events.
+    #[must_use]
+    pub fn at_most(events: usize) -> Self {
+        Recording { events: Vec::new(), steps: Vec::new(), events_most: events, snapshots: Vec::new() }
+    }
+
+    /// Forgets what was recorded so far. Who judges each step as it goes by keeps no history.
+    pub fn forget(&mut self) {
+        self.events.clear();
+        self.steps.clear();
+        self.snapshots.clear();
+    }
+
+    /// The last snapshot that has at most this many events behind it.
+    pub(crate) fn snapshot_before(&self, moment: usize) -> Option<&World> {
+        self.snapshots[..self.snapshots.partition_point(|snapshot| snapshot.event_count() <= moment)].last()
+    }
+}
+
+impl World {
+    pub(crate) fn event_count(&self) -> usize {
+        usize::try_from(self.history.next_event).unwrap_or(usize::MAX)
+    }
+
+    /// Whether a recording of everything that has happened would be past [`HISTORY_MIB_MAX`].
+    pub(crate) fn is_history_too_large(&self) -> bool {
+        self.history.recorded_bytes >= HISTORY_MIB_MAX << 20
+    }
+}
+
+/// The memory that recording an event takes, with its share of causes and snapshots. It is estimated from constants, so
+/// that a run stops at the same event on every machine.
+pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
+    const EVENT: usize = 560;
+    const MESSAGE: usize = 400;
+    const PARTITION: usize = 170;
+    const RECORD: usize = 400;
+    let text = |text: &Option<String>| text.as_ref().map_or(0, String::len);
+    let payload = match event {
+        EventKind::MessageSent { message, .. } => match &message.body {
+            Body::Parts(parts) => MESSAGE + parts.len() * PARTITION,
+            _ => MESSAGE,
+        },
+        EventKind::Routine(RoutineEvent::FetchParked { partitions, .. }) => partitions.len() * PARTITION,
+        // The event, the accumulator and the batch each hold a copy.
+        EventKind::RecordAccumulated { record, .. } => RECORD + 3 * (text(&record.key) + text(&record.value)),
+        EventKind::BatchAppended { batch, .. } => batch.names.len() * RECORD,
+        EventKind::RecordsRead { records, .. } => records.len() * 32,
+        EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => 4_000,
+        _ => 0,
+    };
+    u64::try_from(EVENT + payload).unwrap_or(u64::MAX)
+}
+
+impl Acting<'_> {
+    /// A snapshot ends up with its own copy of most partitions, so the more there are, the rarer snapshots get.
+    pub(super) fn snapshot_if_due(&mut self) {
+        let events = self.recording.events.len();
+        let since = self
+            .recording
+            .snapshots
+            .last()
+            .map_or(events, |last| self.world.event_count().saturating_sub(last.event_count()));
+        let spacing = (SNAPSHOT_EVERY * self.world.partitions.size()).max(events / SNAPSHOT_DENSITY);
+        if since >= spacing {
+            self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
+        }
+    }
+
+    /// Whether the run has reached a limit. Only a recording of the whole history is limited in size.
+    pub(super) fn is_full(&self) -> bool {
+        let events = self.recording.events.len();
+        events >= self.recording.events_most || events == self.world.event_count() && self.world.is_history_too_large()
+    }
+}
