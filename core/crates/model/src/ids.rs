@@ -4,12 +4,15 @@
 //! who sends what to whom and the how-many-eth of its kind it is, never by a counter of the whole world.
 
 mod broker_set;
+#[doc(hidden)]
+pub mod names;
 mod partition;
 mod rack;
 
 use std::fmt;
 
 pub use broker_set::BrokerSet;
+pub use names::{NameId, NameKind, Names};
 pub use partition::{PartitionId, TopicName};
 pub use rack::Rack;
 
@@ -133,7 +136,7 @@ pub struct ProducerIndex(pub u8);
 
 impl fmt::Display for ProducerIndex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "p{}", self.0)
+        NameKind::Producer.write(self.0, f)
     }
 }
 
@@ -143,7 +146,7 @@ pub struct ConsumerIndex(pub u8);
 
 impl fmt::Display for ConsumerIndex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "c{}", self.0)
+        NameKind::Consumer.write(self.0, f)
     }
 }
 
@@ -153,7 +156,7 @@ pub struct GroupIndex(pub u8);
 
 impl fmt::Display for GroupIndex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "g{}", self.0)
+        NameKind::Group.write(self.0, f)
     }
 }
 
@@ -163,7 +166,7 @@ pub struct TransactionalId(pub u8);
 
 impl fmt::Display for TransactionalId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "x{}", self.0)
+        NameKind::TransactionalId.write(self.0, f)
     }
 }
 

@@ -1,17 +1,9 @@
 //! How a line that is being typed may go on. Reads the same table as the help and the errors.
 
+use super::Expected;
+use super::reference::{aliases, option_names, parameters};
 use super::words::COMMANDS;
-use crate::rules::fold::Program;
-
-/// Values that a name can have; where a setting is not listed any value may stand.
-const VALUES: [(&str, &[&str]); 5] = [
-    ("acks=", &["all", "1", "0"]),
-    ("poll=", &["loop", "hand"]),
-    ("auto.offset.reset=", &["earliest", "latest", "none", "by_duration:P1D"]),
-    ("storage=", STORAGE),
-    ("program=", &[Program::ALL[0].word(), Program::ALL[1].word(), Program::ALL[2].word()]),
-];
-const STORAGE: &[&str] = &["keep", "delete-on-acknowledge"];
+use crate::ids::Names;
 
 /// What is there to be named.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,39 +17,64 @@ pub struct Known {
 /// The words that the last word of `line` may become, in their order. Empty if nothing is known to fit.
 #[must_use]
 pub fn complete(line: &str, known: &Known) -> Vec<String> {
-    let (before, begun) = line.rsplit_once(' ').unwrap_or(("", line));
-    let fits = |word: &&str| word.starts_with(begun) && *word != begun;
-    let all = |words: &[&str]| words.iter().copied().filter(fits).map(str::to_owned).collect();
-    let mut words = before.split_whitespace();
-    let Some(command) = words.next() else {
-        return all(&COMMANDS.map(|help| help.word));
+    complete_with_names(line, known, &Names::default())
+}
+
+/// Like [`complete`], in a run that has these names.
+#[must_use]
+pub fn complete_with_names(line: &str, known: &Known, names: &Names) -> Vec<String> {
+    let (before, prefix) = line.rsplit_once(' ').unwrap_or(("", line));
+    let mut words: Vec<String> = Vec::new();
+    for word in candidates(before, prefix, known, names).into_iter().map(|word| names.resolve(word)) {
+        if word.starts_with(prefix) && word != prefix && !words.contains(&word) {
+            words.push(word);
+        }
+    }
+    words
+}
+
+fn candidates(before: &str, prefix: &str, known: &Known, names: &Names) -> Vec<String> {
+    let words: Vec<&str> = before.split_whitespace().collect();
+    let Some((&verb, given)) = words.split_first() else {
+        return COMMANDS.iter().map(|help| help.word.to_owned()).collect();
     };
-    if let Some((name, values)) = VALUES.iter().find(|(name, _)| begun.starts_with(name)) {
-        let whole: Vec<String> = values.iter().map(|value| format!("{name}{value}")).collect();
-        return whole.into_iter().filter(|word| fits(&word.as_str())).collect();
+    let Some(help) = COMMANDS.iter().find(|help| help.word == verb) else { return Vec::new() };
+    let parameters = parameters(&format!("{} {}", help.usage, if verb == "consumer" { "group=g1" } else { "" }));
+    if let Some((name, _)) = prefix.split_once('=') {
+        let option = aliases(verb).find(|(alias, _)| *alias == name).map_or(name, |(_, option)| option);
+        let matching = parameters.iter().filter(|parameter| parameter.name == Some(option));
+        let values = matching.flat_map(|parameter| values(parameter.expected, prefix, known, names));
+        return values.map(|value| format!("{name}={value}")).collect();
     }
-    let Some(help) = COMMANDS.iter().find(|help| help.word == command) else { return Vec::new() };
-    let arguments: Vec<&str> = help.usage.split(' ').skip(1).collect();
-    let given: Vec<&str> = words.collect();
-    let first = arguments.first().copied().unwrap_or_default();
-    if given.is_empty() && !first.contains('=') {
-        return match first.split_once(|c: char| c.is_ascii_digit()).map(|(kind, _)| kind) {
-            Some(kind @ ("p" | "c")) => {
-                let of_kind: Vec<&str> = known.clients.iter().map(String::as_str).collect();
-                all(&of_kind.into_iter().filter(|name| name.starts_with(kind)).collect::<Vec<_>>())
-            }
-            Some("fetch.") => all(&known.messages.iter().map(String::as_str).collect::<Vec<_>>()),
-            Some(_) => Vec::new(),
-            None => match command {
-                "storage" => all(STORAGE),
-                "schedule" => all(&["auto", "hand"]),
-                _ => Vec::new(),
-            },
-        };
+    if let Some(next) = parameters.iter().filter(|parameter| parameter.name.is_none()).nth(given.len()) {
+        return values(next.expected, prefix, known, names);
     }
-    let names = arguments.iter().filter_map(|argument| argument.split_once('=').map(|(name, _)| format!("{name}=")));
-    let new = |name: &String| !given.iter().any(|given| given.starts_with(name.as_str()));
-    names.filter(new).filter(|name| fits(&name.as_str())).collect()
+    // The full list is long, so only the example's options are offered until a letter is typed.
+    let common = help.usage.split(' ').filter_map(|word| word.split_once('=')).map(|(name, _)| name);
+    let others = option_names(verb).chain(aliases(verb).map(|(alias, _)| alias)).filter(|_| !prefix.is_empty());
+    let options = common.chain(others).map(|name| format!("{name}="));
+    options.filter(|option| !given.iter().any(|word| word.starts_with(option))).collect()
+}
+
+fn values(expected: Expected, prefix: &str, known: &Known, names: &Names) -> Vec<String> {
+    let clients = known.clients.iter().cloned();
+    match expected {
+        Expected::OneOf(words) => words.iter().map(|word| (*word).to_owned()).collect(),
+        Expected::ProducerName => clients.filter(|name| names.producer(name).is_some()).collect(),
+        Expected::ConsumerName | Expected::MachineName => {
+            clients.filter(|name| names.consumer(name).is_some()).collect()
+        }
+        Expected::ProcessName => clients.collect(),
+        Expected::LinkName => match prefix.split_once('-').filter(|(from, _)| from.parse::<u8>().is_ok()) {
+            Some((broker, _)) => clients.map(|name| format!("{broker}-{name}")).collect(),
+            None => clients.map(|name| name + "-").collect(),
+        },
+        Expected::MessageName => known.messages.clone(),
+        Expected::NewName(kind) => {
+            names.iter().filter(|(id, _)| id.kind == kind).map(|(_, name)| name.to_owned()).collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 #[cfg(test)]

@@ -11,22 +11,25 @@ mod producer;
 #[doc(hidden)]
 pub mod reference;
 mod topic;
+mod version;
 mod words;
 
 pub use crate::rules::acknowledge::Acks;
 pub use crate::rules::unasked_election::ElectionType;
 pub use cluster::*;
-pub use complete::{Known, complete};
+pub use complete::{Known, complete, complete_with_names};
 pub use consumer::*;
 #[doc(hidden)]
 pub use parse::read_partition;
 pub use parse::{Expected, Parsed, Problem};
 pub use producer::*;
 pub use topic::*;
+pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
 pub use words::{COMMANDS, CommandHelp};
 
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, TopicName,
+    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Names, Offset, PartitionId, ProducerIndex,
+    TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -34,12 +37,6 @@ use crate::rules::fold::Program;
 use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 pub use crate::transactions::TransactionVersion;
-
-/// The version of the language that scripts are printed in, and that a text is read in unless it names another.
-pub const VERSION: u32 = 1;
-
-/// The same language, but producers have Kafka's defaults: they are idempotent, and they retry.
-pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
 
 /// A parsed script: what a run is made of.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +74,13 @@ impl Script {
     /// Reads a text. Total: what was understood, and a list of problems with their places.
     #[must_use]
     pub fn parse(text: &str) -> Parsed {
-        parse::script(text)
+        parse::Parser::new(VERSION).parse(text)
+    }
+
+    /// Reads lines that will be inserted into this script, in its version. `declared` are the names at that point.
+    #[must_use]
+    pub fn parse_insertion(&self, declared: &Names, text: &str) -> Parsed {
+        parse::Parser::within(self, declared).parse(text)
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &Command> {
@@ -310,10 +313,25 @@ pub enum Command {
         /// Of a new topic, as far as they are not Kafka's defaults.
         settings: TopicChange,
     },
+    /// Gives an id its name. The parser adds this before the first command that uses the name.
+    Name {
+        id: NameId,
+        name: String,
+    },
     /// Names this place of the script. Changes nothing.
     Mark {
         name: String,
     },
+}
+
+impl Command {
+    /// The command without its `topic=` or `partition=`.
+    fn unscoped(&self) -> &Command {
+        match self {
+            Command::On { command, .. } | Command::OnTopic { command, .. } => command.unscoped(),
+            command => command,
+        }
+    }
 }
 
 /// One direction between two ends, written `2-1`.

@@ -1,23 +1,26 @@
 //! Text to commands. Total: every line is either understood or a problem with its place; nothing is lost.
 
+mod aliases;
 mod duration;
 mod line;
+mod names;
 mod problem;
+mod script;
+mod unknown;
 
-use super::reference::Parameter;
-use super::words::WORDS;
-use super::{Command, ElectionType, Link, Schedule, Script, ScriptLine, VERSION, VERSION_WITH_IDEMPOTENCE};
-use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, Offset, PartitionId,
-    ProducerIndex, TopicName, TransactionalId,
-};
+use super::{Command, ElectionType, MAX_BROKERS, Schedule, Script};
+use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::truncation_rule::TruncationRule;
-use crate::text::{lines, without_mark};
+pub use aliases::aliases;
 pub use duration::format_ms;
 pub(super) use line::{Arguments, Read};
+pub(super) use names::{consumer, group, name_option, named_consumer, producer, transactional_id};
+use names::{link, machine, message, process};
 pub use problem::{Expected, Problem};
+pub(super) use script::Parser;
+pub use script::{LINES_MAX, parameters};
 
 /// What a text said, and what of it could not be understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,68 +31,18 @@ pub struct Parsed {
     pub problems: Vec<Problem>,
 }
 
-/// Lines after this many are not read, and are reported as one problem.
-pub const LINES_MAX: usize = 20_000;
-
 pub(super) const DEFAULT_LATENCY_MS: u32 = 10;
 
-pub(super) fn script(text: &str) -> Parsed {
-    let mut script = Script { seed: 0, lines: Vec::new() };
-    let (mut version, mut problems) = (VERSION, Vec::new());
-    for (index, line) in lines(without_mark(text)).enumerate() {
-        let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        if index >= LINES_MAX {
-            let expected = Expected::EndOfLine;
-            problems.push(Problem { line: number, column: 1, found: String::from("more lines"), expected });
-            break;
-        }
-        match Arguments::new(line, number).and_then(|mut rest| read_line(&mut rest, &mut version, &mut script.seed)) {
-            Ok(Some(command)) => script.lines.push(ScriptLine { number, command }),
-            Ok(None) => {}
-            Err(problem) => problems.push(*problem),
-        }
-    }
-    Parsed { script, problems }
-}
-
-/// The arguments that the parser looks for in this line, present or not. Empty if the line is invalid.
-#[must_use]
-pub fn parameters(line: &str) -> Vec<Parameter> {
-    let Ok(mut rest) = Arguments::new(line, 1) else { return Vec::new() };
-    let (mut version, mut seed) = (VERSION, 0);
-    rest.trace = Some(Vec::new());
-    read_line(&mut rest, &mut version, &mut seed).ok().and(rest.trace).unwrap_or_default()
-}
-
-/// A command, nothing (an empty line, a comment, `version`, `seed`), or the first problem of the line.
-fn read_line(rest: &mut Arguments, version: &mut u32, seed: &mut u64) -> Read<Option<Command>> {
-    let Some(word) = rest.verb() else { return Ok(None) };
-    let command = match word.as_str() {
-        "version" => {
-            let is_known = |version: &u32| [VERSION, VERSION_WITH_IDEMPOTENCE].contains(version);
-            *version = rest.fits(Expected::KnownVersion, |text| text.parse().ok().filter(is_known))?;
-            None
-        }
-        "seed" => {
-            let most = Expected::Number { least: 0, most: i64::MAX };
-            *seed = rest.fits(most, |text| text.parse().ok())?;
-            None
-        }
-        word if !WORDS.contains(&word) => return Err(rest.problem_at_verb(Expected::CommandWord)),
-        _ => {
-            let topic = if HAVE_TOPIC.contains(&word.as_str()) { topic_of(rest)? } else { None };
-            let has_partition = HAVE_PARTITION.contains(&word.as_str());
-            let partition = if has_partition { partition(rest, topic)? } else { None };
-            let command = command(&word, rest, *version)?;
-            Some(match (partition, topic) {
-                (Some(partition), _) => Command::On { partition, command: Box::new(command) },
-                (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) },
-                (None, None) => command,
-            })
-        }
-    };
-    rest.finish()?;
-    Ok(command)
+/// A command, with the topic or partition that it is about.
+fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
+    let topic = if HAVE_TOPIC.contains(&word) { topic_of(rest)? } else { None };
+    let partition = if HAVE_PARTITION.contains(&word) { partition(rest, topic)? } else { None };
+    let command = command(word, rest, version)?;
+    Ok(match (partition, topic) {
+        (Some(partition), _) => Command::On { partition, command: Box::new(command) },
+        (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) },
+        (None, None) => command,
+    })
 }
 
 /// The commands that can be about a partition; without one, they are about t1-0.
@@ -199,6 +152,7 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
         "drop" => Command::Drop { message: message(rest)? },
         "wait" => Command::Wait { ms: rest.bare_duration(0, WAIT_MOST_MS)? },
         "step" => Command::Step { count: rest.bare_number(1, 100_000)? },
+        "name" => names::declaration(rest)?,
         "mark" => Command::Mark { name: rest.fits(Expected::Text, |text| Some(text.to_owned()))? },
         _ => return Err(rest.problem_at_verb(Expected::CommandWord)),
     })
@@ -250,14 +204,9 @@ pub(super) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
     Some(brokers)
 }
 
-/// A broker, a controller, or a member of a group.
-fn machine(rest: &mut Arguments) -> Read<Endpoint> {
-    rest.fits(Expected::MachineName, |text| read_endpoint(text).filter(|end| !matches!(end, Endpoint::Producer(_))))
-}
-
 /// A producer has no disk of which anything could be kept.
 fn crash(rest: &mut Arguments) -> Read<Command> {
-    let at = rest.fits(Expected::ProcessName, read_endpoint)?;
+    let at = process(rest)?;
     let keep = match at {
         Endpoint::Producer(_) | Endpoint::Consumer(_) => None,
         _ => rest.number("keep", 0, i64::MAX)?.map(Offset),
@@ -269,81 +218,6 @@ fn read_kind(word: &str) -> Option<MessageKind> {
     MessageKind::ALL.into_iter().find(|kind| kind.word() == word)
 }
 
-pub(super) fn producer(rest: &mut Arguments) -> Read<ProducerIndex> {
-    rest.fits(Expected::ProducerName, |text| match read_endpoint(text)? {
-        Endpoint::Producer(id) => Some(id),
-        _ => None,
-    })
-}
-
-pub(super) fn consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
-    rest.fits(Expected::ConsumerName, |text| match read_endpoint(text)? {
-        Endpoint::Consumer(id) => Some(id),
-        _ => None,
-    })
-}
-
-/// As in `consumer=c1`.
-pub(super) fn named_consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
-    let named = rest.take("consumer", Expected::ConsumerName, |text| match read_endpoint(text)? {
-        Endpoint::Consumer(id) => Some(id),
-        _ => None,
-    })?;
-    named.ok_or_else(|| rest.lacks("consumer"))
-}
-
-fn link(rest: &mut Arguments) -> Read<Link> {
-    rest.fits(Expected::LinkName, read_link)
-}
-
-fn message(rest: &mut Arguments) -> Read<MessageId> {
-    rest.fits(Expected::MessageName, read_message)
-}
-
 pub(super) fn read_broker(text: &str) -> Option<BrokerId> {
-    text.parse::<u8>().ok().filter(|n| (1..=super::MAX_BROKERS).contains(&(*n).into())).map(BrokerId)
-}
-
-fn read_endpoint(text: &str) -> Option<Endpoint> {
-    let number = |text: &str| text.parse::<u8>().ok().filter(|n| (1..=99).contains(n));
-    if let Some(rest) = text.strip_prefix('p') {
-        return number(rest).map(|n| Endpoint::Producer(ProducerIndex(n)));
-    }
-    if let Some(rest) = text.strip_prefix('c') {
-        return number(rest).map(|n| Endpoint::Consumer(ConsumerIndex(n)));
-    }
-    if let Some(rest) = text.strip_prefix('k') {
-        return number(rest).map(|n| Endpoint::Controller(ControllerId(n)));
-    }
-    read_broker(text).map(Endpoint::Broker)
-}
-
-fn read_link(text: &str) -> Option<Link> {
-    let (from, to) = text.split_once('-')?;
-    Some(Link { from: read_endpoint(from)?, to: read_endpoint(to)? })
-}
-
-fn read_message(text: &str) -> Option<MessageId> {
-    let mut parts = text.split('.');
-    let word = parts.next()?;
-    let kind = read_kind(word)?;
-    let Link { from, to } = read_link(parts.next()?)?;
-    let count = parts.next()?.parse().ok()?;
-    parts.next().is_none().then_some(MessageId { kind, from, to, count })
-}
-
-pub(super) fn group(rest: &mut Arguments) -> Read<Option<GroupIndex>> {
-    rest.take("group", Expected::GroupName, read_group)
-}
-
-pub(super) fn transactional_id(rest: &mut Arguments) -> Read<Option<TransactionalId>> {
-    rest.take("transactional.id", Expected::TransactionalId, read_transactional_id)
-}
-
-fn read_group(text: &str) -> Option<GroupIndex> {
-    text.strip_prefix('g')?.parse().ok().filter(|number| (1..=99).contains(number)).map(GroupIndex)
-}
-
-fn read_transactional_id(text: &str) -> Option<TransactionalId> {
-    text.strip_prefix('x')?.parse().ok().filter(|number| (1..=99).contains(number)).map(TransactionalId)
+    text.parse().ok().filter(|n| (1..=MAX_BROKERS).contains(n)).map(BrokerId)
 }

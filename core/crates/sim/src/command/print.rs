@@ -1,18 +1,37 @@
 //! Commands as text: the mirror of `parse.rs`, in the same order.
 
-use super::{Command, ElectionType, Link, Schedule, Script, VERSION};
+use super::parse::Parser;
+use super::{Command, ElectionType, Link, Schedule, Script, version};
 use crate::ids::BrokerId;
+use crate::ids::names::{MARKER, NAMED};
 use crate::rules::fences::Fences;
 use std::fmt;
 
 impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "version {VERSION}")?;
+        writeln!(f, "version {}", self.version())?;
         writeln!(f, "seed {}", self.seed)?;
-        for command in self.commands() {
-            writeln!(f, "{command}")?;
+        self.printed_lines().into_iter().flatten().try_for_each(|line| writeln!(f, "{line}"))
+    }
+}
+
+impl Script {
+    /// The text of each line, with names. It is `None` for a [`Command::Name`] that the next command implies.
+    #[must_use]
+    pub fn printed_lines(&self) -> Vec<Option<String>> {
+        let version = self.version();
+        let (mut parser, mut printed) = (Parser::new(version), Vec::new());
+        for chunk in self.lines.split_inclusive(|line| !matches!(line.command, Command::Name { .. })) {
+            let commands = || chunk.iter().map(|line| &line.command);
+            let Some((last, declarations)) = chunk.split_last() else { continue };
+            let before = (!declarations.is_empty()).then(|| parser.clone());
+            commands().for_each(|command| parser.observe(command));
+            let text = parser.names().resolve(version::print(version, &last.command));
+            let is_implied = before.is_some_and(|parser| parser.parse(&text).script.commands().eq(commands()));
+            printed.extend(declarations.iter().map(|line| (!is_implied).then(|| line.command.to_string())));
+            printed.push(Some(text));
         }
-        Ok(())
+        printed
     }
 }
 
@@ -86,6 +105,9 @@ impl fmt::Display for Command {
                 replication_factor.map_or(Ok(()), |factor| write!(f, " replication.factor={factor}"))?;
                 settings.fmt(f)
             }
+            Command::Name { id, name } => {
+                write!(f, "name {} {name} order={}", id.kind.word(), id.index.saturating_sub(NAMED.start() - 1))
+            }
             Command::Mark { name } => write!(f, "mark {}", Value(Some(name))),
         }
     }
@@ -142,7 +164,7 @@ impl fmt::Display for Value<'_> {
                 '\n' => f.write_str("\\n")?,
                 '\t' => f.write_str("\\t")?,
                 '\r' => f.write_str("\\r")?,
-                c if c.is_control() => write!(f, "\\u{{{:x}}}", u32::from(c))?,
+                c if c.is_control() || c == MARKER => write!(f, "\\u{{{:x}}}", u32::from(c))?,
                 c => write!(f, "{c}")?,
             }
         }

@@ -1,14 +1,17 @@
 //! The language's reference as data. `docs/scripts.md` is generated from it.
 //!
-//! Commands are listed in `words.rs` and their options in `reference/options.rs`. The values that an argument accepts
-//! aren't written down twice: [`parameters`] asks the parser. A release build of the parser doesn't use this module, so
-//! its text is only linked into programs that show it.
+//! Commands are listed in `words.rs`, and their options in each subject's `options.rs`. The values that an argument
+//! accepts aren't written down twice: [`parameters`] asks the parser. The parser only uses the names, so the
+//! descriptions are only linked into programs that show them.
 
+mod index;
 pub(super) mod options;
 
-pub use super::parse::{LINES_MAX, format_ms, parameters};
+pub use super::parse::{LINES_MAX, aliases, format_ms, parameters};
+pub use super::version::CLUSTER_DEFAULTS;
 pub use super::words::REFERENCE;
 use super::{CommandHelp, Expected};
+pub(super) use index::{has_option, option_names, prerequisite};
 
 /// The section of the reference that a command belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

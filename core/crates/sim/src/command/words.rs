@@ -1,6 +1,6 @@
 //! The table of commands, shared by the parser, the terminal's completion and the manual.
 //!
-//! To add a command, give it an entry here, its options in `reference/options.rs`, and an arm in `parse.rs` and
+//! To add a command, give it an entry here, its options in its subject's `options.rs`, and an arm in `parse.rs` and
 //! `print.rs`. Then regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
 
 use super::Command;
@@ -64,12 +64,12 @@ commands! {
         summary: "sets the latency in one direction",
         details: "Overrides `network`.",
     }
-    Producer => "producer" in Producers with PRODUCER {
+    Producer => "producer" in Producers with CLIENT, PRODUCER {
         example: "producer p1 acks=all linger.ms=5 batch.size=16384",
         summary: "adds a producer",
         details: "Can also replace one that has crashed.",
     }
-    Consumer => "consumer" in Consumers with CONSUMER, MEMBER, TOPIC {
+    Consumer => "consumer" in Consumers with CLIENT, CONSUMER, MEMBER, TOPIC {
         example: "consumer c1 poll=loop auto.offset.reset=latest",
         summary: "adds a consumer",
         details: "Without `group=`, it reads on its own and has its own committed offsets.",
@@ -279,12 +279,17 @@ commands! {
     }
     Wait => "wait" in Time {
         example: "wait 500",
-        summary: "lets this many milliseconds pass",
+        summary: "lets time pass: milliseconds, or 5s, 10m, 2h, 7d",
     }
     Step => "step" in Time {
         example: "step 1",
         summary: "runs the next scheduled events",
         details: "Each step is one delivery, timer or background task, and moves the clock to it.",
+    }
+    Name => "name" in Time with NAME {
+        example: "name producer checkout order=1",
+        summary: "declares a name before its first use",
+        details: "You never need to write this. A printed script has it where a fork introduced names out of order.",
     }
     Mark => "mark" in Time {
         example: "mark name",

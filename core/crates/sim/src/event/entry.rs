@@ -3,7 +3,7 @@
 pub use crate::state::PendingSend;
 
 use super::EventKind;
-use crate::ids::{EventId, PartitionId, Tick};
+use crate::ids::{EventId, Names, PartitionId, Tick};
 
 /// Something that happened, when, and why. Where a kind names a broker, that broker's replica of `partition` is meant.
 #[derive(Debug, PartialEq, Eq)]
@@ -18,6 +18,8 @@ pub struct Event {
     pub trigger: Option<EventId>,
     /// What it rested on besides: who last touched the things it was decided by.
     pub rests_on: Vec<EventId>,
+    /// The names at the time, so that the event can be described on its own.
+    pub names: Names,
 }
 
 impl Event {

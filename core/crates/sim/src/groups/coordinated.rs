@@ -6,7 +6,7 @@ use super::consumer::{
 };
 use super::{GroupAnswer, GroupRecord, GroupRequest, Who};
 use crate::assignors::{Assignment, Assignor, Group, assign};
-use crate::ids::{MessageId, PartitionId, Tick, TopicName};
+use crate::ids::{Endpoint, MessageId, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::{TopicIds, TopicSizes};
 use crate::rules::offset_expiry::OffsetOwner;
@@ -134,7 +134,7 @@ impl Coordinated {
         let answer = match (&mut self.group, said) {
             (EitherGroup::Classic(group), GroupRequest::Join(join)) => {
                 self.waiting.insert(number, request);
-                group.join(number, join, &format!("{}-{}", request.from, request.count));
+                group.join(number, join, &new_member_id(&join.client, request));
                 None
             }
             (EitherGroup::Classic(group), GroupRequest::Sync { who, assignments }) => {
@@ -159,7 +159,7 @@ impl Coordinated {
                 Some(GroupAnswer::Consumer(Err(ConsumerGroupError::InvalidRequest)))
             }
             (EitherGroup::Consumer(group), GroupRequest::Join(join)) => {
-                let id = format!("{}-{}", request.from, request.count);
+                let id = new_member_id(&join.client, request);
                 let known = named(topics);
                 Some(GroupAnswer::Classic(group.join_by_classic(join, &id, &mut Assigning { topics: &known })))
             }
@@ -432,4 +432,12 @@ impl Broker for Assigning<'_> {
 
 fn named(topics: &GroupTopics) -> TopicSizes {
     topics.iter().map(|(topic, count)| (topic.to_string(), u32::from(*count))).in_order()
+}
+
+/// The client id and a unique suffix, where Kafka has a UUID. Several consumers can share a client id.
+fn new_member_id(client_id: &str, request: MessageId) -> String {
+    match request.from {
+        Endpoint::Consumer(id) if id.to_string() != client_id => format!("{client_id}-{}.{}", id.0, request.count),
+        _ => format!("{client_id}-{}", request.count),
+    }
 }

@@ -55,7 +55,7 @@ impl Acting<'_> {
     /// Every command has its line here, so that none is asked for in vain.
     #[expect(clippy::too_many_lines, reason = "a list: every command stands in it once")]
     fn carry_out(&mut self, command: &Command) -> Result<(), Refusal> {
-        let sets_up = matches!(command, Command::Cluster(_) | Command::Mark { .. });
+        let sets_up = matches!(command, Command::Cluster(_) | Command::Mark { .. } | Command::Name { .. });
         if self.world.brokers.is_empty() && !sets_up {
             return Err(Refusal::NoCluster);
         }
@@ -99,7 +99,7 @@ impl Acting<'_> {
                     return Err(Refusal::NothingDue);
                 }
             }
-            Command::Mark { .. } => {}
+            Command::Mark { .. } | Command::Name { .. } => {}
             Command::Producer { id, settings } => self.add_producer(*id, *settings)?,
             Command::Transaction { producer, step } => self.take_transaction_step(*producer, *step)?,
             Command::SendOffsets { producer, consumer } => self.send_offsets(*producer, *consumer)?,

@@ -34,13 +34,14 @@ impl World {
             network,
             ledger,
             next_producer_id,
+            names,
             shown,
             partitions,
             client_metadata,
             due_queue: _,
             history: _,
         } = self;
-        let nodes = (brokers, controllers, producers, consumers);
+        let nodes = (brokers, controllers, producers, consumers, names);
         (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
     }
 }

@@ -51,7 +51,7 @@ pub use recording::{Recording, SNAPSHOT_EVERY};
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
 use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, PartitionId, ProducerId, ProducerIndex, Tick,
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, Names, PartitionId, ProducerId, ProducerIndex, Tick,
 };
 use crate::state::ClientMetadata;
 use litemap::LiteMap;
@@ -94,6 +94,7 @@ pub struct World {
     pub next_producer_id: ProducerId,
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
+    names: Names,
     shown: shown::Shown,
     due_queue: due::QueueCache,
     history: History,
@@ -147,10 +148,17 @@ impl World {
             next_producer_id: ProducerId(0),
             partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
+            names: Names::default(),
             shown: shown::Shown::FIRST,
             due_queue: due::QueueCache::default(),
             history: History::default(),
         }
+    }
+
+    /// The names that the script has introduced so far.
+    #[must_use]
+    pub fn names(&self) -> &Names {
+        &self.names
     }
 
     /// A world for soaks and searches, which never ask why and never seek. The same things happen in it, but it doesn't
@@ -204,7 +212,15 @@ impl<'a> Acting<'a> {
         // Events name no partition while there is only one.
         let partition =
             (self.world.partitions.size() > 1 || self.partition != PartitionId::FIRST).then_some(self.partition);
-        let event = Event { id, tick: self.world.tick, partition, kind, trigger: self.trigger, rests_on };
+        let event = Event {
+            id,
+            tick: self.world.tick,
+            partition,
+            kind,
+            trigger: self.trigger,
+            rests_on,
+            names: self.world.names.clone(),
+        };
         self.world.apply(&event);
         self.recording.events.push(Arc::new(event));
         if has_causes {

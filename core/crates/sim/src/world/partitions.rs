@@ -47,7 +47,7 @@ impl World {
     pub(super) fn home_in(&self, topic: TopicName, name: &dyn Display) -> Option<PartitionId> {
         let index = match self.partitions_of(topic).next_back()?.index {
             0 => 0,
-            last => partition_for_group(&name.to_string(), u32::from(last) + 1)?,
+            last => partition_for_group(&self.names.resolve(name), u32::from(last) + 1)?,
         };
         Some(PartitionId { topic, index: u16::try_from(index).ok()? })
     }

@@ -27,7 +27,9 @@ pub use space_time::{Ended, Line, Mark, Passed, SpaceTime, SpaceTimeWindow, chai
 pub use standing::{Belief, Health, Membership, Standing};
 pub use terms::{Term, Terms, term_of_event};
 
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Names, Offset, PartitionId, RecordId, Tick,
+};
 use crate::rules::fold::Program;
 use crate::words::Sentence;
 use crate::world::{Folded, TopicSettings, World};
@@ -54,6 +56,18 @@ pub struct Frame {
     pub caption: Sentence,
     /// The first offset and the log end that are drawn at least: those of two frames beside each other are the same.
     pub ruler: Option<(Offset, Offset)>,
+    /// For displaying the frame's ids. Its sentences and labels already use them.
+    pub names: Names,
+}
+
+impl Frame {
+    fn with_names(mut self, names: &Names) -> Frame {
+        for line in self.actors.iter_mut().flat_map(|actor| &mut actor.lines).chain([&mut self.caption]) {
+            *line = std::mem::take(line).with_names(names);
+        }
+        self.messages.iter_mut().for_each(|message| names.resolve_in(&mut message.label));
+        Frame { names: names.clone(), ..self }
+    }
 }
 
 /// Whose log a tape is.

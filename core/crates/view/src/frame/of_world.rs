@@ -43,7 +43,7 @@ pub fn of_world(world: &World, window: Window) -> Frame {
         return replicas(world, window);
     }
     if let Some(frame) = groups::frame(world) {
-        return frame;
+        return frame.with_names(world.names());
     }
     let tapes = lanes::tapes(world, window);
     let messages = travels(world).into_iter().flat_map(|travel| lanes::flying(world, &tapes, travel)).collect();
@@ -60,8 +60,9 @@ pub fn of_world(world: &World, window: Window) -> Frame {
             1 => words::caption(world),
             _ => words::caption_of_partitions(world),
         },
-        ruler: None,
+        ..Frame::default()
     }
+    .with_names(world.names())
 }
 
 /// One partition of several, with the logs of all its replicas.
@@ -86,8 +87,9 @@ fn replicas(world: &World, window: Window) -> Frame {
         topic: current.topic(),
         messages: travels(world).into_iter().filter_map(|travel| about_shown(world, travel)).collect(),
         caption,
-        ruler: None,
+        ..Frame::default()
     }
+    .with_names(world.names())
 }
 
 fn actors(world: &World) -> Vec<Actor> {

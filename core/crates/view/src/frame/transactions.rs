@@ -45,7 +45,7 @@ impl Seen {
 
 /// A record of `__transaction_state`: the transactional id, and where its transaction is.
 pub(super) fn texts(key: Option<&[u8]>, value: Option<&[u8]>) -> Option<(Option<String>, Option<String>)> {
-    let id = key.and_then(TransactionMetadata::read_key).filter(|id| id.starts_with('x'))?;
+    let id = key.and_then(TransactionMetadata::read_key)?;
     let state = value.and_then(TransactionMetadata::read).map(|metadata| metadata.state.name().to_owned());
     Some((Some(id), state))
 }

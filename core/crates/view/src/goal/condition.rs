@@ -1,7 +1,7 @@
 //! Goals: conditions over numbers of a run, all of which must hold.
 
 use super::{OfGroup, Quantity, Sight};
-use crate::ids::ConsumerIndex;
+use crate::ids::{ConsumerIndex, Names};
 use crate::rules::fold::Program;
 use std::fmt;
 
@@ -128,7 +128,15 @@ impl Goal {
     /// # Errors
     /// The line that is no condition.
     pub fn parse(lines: &[String]) -> Result<Goal, GoalProblem> {
-        let read = |line: &String| Condition::parse(line).ok_or_else(|| GoalProblem { found: line.clone() });
+        Goal::parse_with_names(lines, &Names::default())
+    }
+
+    /// Like [`Goal::parse`], for a run that has these names.
+    ///
+    /// # Errors
+    /// The first line that isn't a condition.
+    pub fn parse_with_names(lines: &[String], names: &Names) -> Result<Goal, GoalProblem> {
+        let read = |line: &String| Condition::parse(line, names).ok_or_else(|| GoalProblem { found: line.clone() });
         lines.iter().map(read).collect::<Result<_, _>>().map(Goal)
     }
 
@@ -146,10 +154,10 @@ impl Goal {
 }
 
 impl Condition {
-    fn parse(line: &str) -> Option<Condition> {
+    fn parse(line: &str, names: &Names) -> Option<Condition> {
         if let Some(rest) = line.strip_prefix("runs ") {
             let (consumer, program) = rest.split_once(' ')?;
-            let consumer = ConsumerIndex(consumer.strip_prefix('c')?.parse().ok()?);
+            let consumer = names.consumer(consumer)?;
             let program = Program::ALL.into_iter().find(|other| other.word() == program)?;
             return Some(Condition::Runs { consumer, program });
         }
@@ -158,14 +166,17 @@ impl Condition {
             Some((comparison, left, right))
         };
         let (comparison, left, right) = Comparison::ALL.into_iter().find_map(split)?;
-        let right = match right {
-            "at-start" => Right::AtStart,
-            other => match other.parse() {
+        let left = Quantity::parse_with_names(left, names)?;
+        let is_member = matches!(left, Quantity::OfGroup(OfGroup::Reader(_) | OfGroup::Assigner));
+        let right = match (right, names.consumer(right)) {
+            ("at-start", _) => Right::AtStart,
+            (_, Some(member)) if is_member => Right::Number(member.0.into()),
+            (other, _) => match other.parse() {
                 Ok(number) => Right::Number(number),
-                Err(_) => Right::Quantity(Quantity::parse(other)?),
+                Err(_) => Right::Quantity(Quantity::parse_with_names(other, names)?),
             },
         };
-        Some(Condition::Number { left: Quantity::parse(left)?, comparison, right })
+        Some(Condition::Number { left, comparison, right })
     }
 
     fn outcome(&self, start: &Sight, now: &Sight) -> Outcome {

@@ -140,7 +140,7 @@ impl OfGroup {
     pub(crate) fn value(self, value: i64) -> Option<String> {
         match self {
             OfGroup::Reader(_) if value == 0 => Some(String::from("nobody")),
-            OfGroup::Reader(_) | OfGroup::Assigner => Some(format!("c{value}")),
+            OfGroup::Reader(_) | OfGroup::Assigner => u8::try_from(value).ok().map(|id| ConsumerIndex(id).to_string()),
             OfGroup::Commit(_) => Fate::ALL.into_iter().find(|fate| fate.number() == value).map(commit),
             _ => None,
         }

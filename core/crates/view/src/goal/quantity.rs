@@ -2,7 +2,7 @@
 
 use super::{OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
 use crate::event::Subject;
-use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset, PartitionId, ProducerIndex};
+use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
 use crate::words::Noun;
 use crate::world::{Consumer, Replica, World};
 use std::fmt;
@@ -135,7 +135,13 @@ impl Quantity {
     /// Reads it as content and goals write it.
     #[must_use]
     pub fn parse(text: &str) -> Option<Quantity> {
-        reference::parse(text)
+        Quantity::parse_with_names(text, &Names::default())
+    }
+
+    /// Like [`Quantity::parse`], for a run that has these names.
+    #[must_use]
+    pub fn parse_with_names(text: &str, names: &Names) -> Option<Quantity> {
+        reference::parse(text, names)
     }
 
     /// Its value at this moment; none if the moment has no such thing.

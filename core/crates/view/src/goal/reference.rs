@@ -4,7 +4,7 @@
 
 use super::{OfGroup, Quantity};
 use crate::command::read_partition;
-use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, PartitionId, ProducerIndex};
+use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, Names, PartitionId, ProducerIndex};
 
 #[derive(Clone, Copy, Debug)]
 pub struct QuantityDoc {
@@ -47,17 +47,17 @@ impl Argument {
         }
     }
 
-    fn parse(&self, text: Option<&str>) -> Option<Quantity> {
+    fn parse(&self, text: Option<&str>, names: &Names) -> Option<Quantity> {
         let Some(text) = text else {
             return if let Argument::None(build) = self { Some(build()) } else { None };
         };
         let broker = |text: &str| text.parse().ok().map(BrokerId);
-        let consumer = |text: &str| text.strip_prefix('c')?.parse().ok().map(ConsumerIndex);
+        let consumer = |text: &str| names.consumer(text);
         let (left, right) = text.split_once('.').unzip();
         Some(match self {
             Argument::None(_) => return None,
             Argument::Broker(build) => build(broker(text)?),
-            Argument::Producer(build) => build(ProducerIndex(text.strip_prefix('p')?.parse().ok()?)),
+            Argument::Producer(build) => build(names.producer(text)?),
             Argument::Consumer(build) => build(consumer(text)?),
             Argument::Partition(build) => build(read_partition(text)?),
             Argument::Key(build) => build(text.to_owned()),
@@ -74,14 +74,14 @@ impl Argument {
     }
 }
 
-pub(super) fn parse(text: &str) -> Option<Quantity> {
+pub(super) fn parse(text: &str, names: &Names) -> Option<Quantity> {
     let (word, rest) = text.split_once(' ').map_or((text, None), |(word, rest)| (word, Some(rest)));
-    SYNTAX.iter().filter(|(name, _)| *name == word).find_map(|(_, argument)| argument.parse(rest))
+    SYNTAX.iter().filter(|(name, _)| *name == word).find_map(|(_, argument)| argument.parse(rest, names))
 }
 
 /// The name of a quantity that takes no argument.
 pub(super) fn name_of(quantity: &Quantity) -> &'static str {
-    let entry = SYNTAX.iter().find(|(_, argument)| argument.parse(None).as_ref() == Some(quantity));
+    let entry = SYNTAX.iter().find(|(_, argument)| argument.parse(None, &Names::default()).as_ref() == Some(quantity));
     entry.map_or("", |(name, _)| name)
 }
 

@@ -35,7 +35,8 @@ fn play(script: &str) -> Arc<Run> {
 fn check_goals(script: &str, run: &Arc<Run>) {
     for (number, line) in (1..).zip(script.lines()) {
         let Some((_, conditions)) = line.split_once("# goal: ") else { continue };
-        let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect(line);
+        let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
+        let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
         let last = run.performed().iter().rfind(|performed| performed.line.number <= number).expect(line);
         let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
         assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));

@@ -216,6 +216,7 @@ pub fn describe(frame: &Frame) -> String {
         }
     }
     let _ = writeln!(text, "{}", frame.caption);
+    frame.names.resolve_in(&mut text);
     text
 }
 

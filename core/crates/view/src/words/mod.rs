@@ -49,7 +49,7 @@ pub use transactions::promise_words;
 pub use why::{because, question, remedy, why_not};
 
 use crate::frame::{Term, Terms};
-use crate::ids::BrokerId;
+use crate::ids::{BrokerId, Names};
 use std::fmt;
 
 /// What a noun stands for; the page gives each one colour, everywhere.
@@ -126,6 +126,15 @@ impl Sentence {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.spans.is_empty()
+    }
+
+    /// Calls clients, groups and transactional ids by their names.
+    #[must_use]
+    pub fn with_names(mut self, names: &Names) -> Self {
+        for Span::Plain(words) | Span::Noun(_, words) in &mut self.spans {
+            names.resolve_in(words);
+        }
+        self
     }
 
     /// Leaves out the asides whose term is not among these.

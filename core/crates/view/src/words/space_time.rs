@@ -51,7 +51,7 @@ pub fn describe_space_time(window: &SpaceTimeWindow, run: &Run) -> String {
     if window.more_after {
         text.push_str("Later events are not shown.\n");
     }
-    text
+    run.end().names().resolve(text)
 }
 
 /// "1.240 s": two messages are often less than a tenth of a second apart.

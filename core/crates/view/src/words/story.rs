@@ -43,7 +43,7 @@ pub fn story(event: &Event) -> Sentence {
             .or_else(|| super::quorum::in_quorum(kind))
             .unwrap_or_default(),
     };
-    let sentence = capital(sentence).with_roles(roles_in(&event.kind));
+    let sentence = capital(sentence).with_roles(roles_in(&event.kind)).with_names(&event.names);
     match event.partition.filter(|_| event.kind.is_of_partition()) {
         Some(PartitionId { topic: TopicName::FIRST, index }) => {
             Sentence::new().say("Partition ").noun(Noun::Data, index).say(": ").then(sentence)

@@ -7,6 +7,8 @@
 //!
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
+mod language;
+
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::{Moment, Run};
@@ -42,7 +44,8 @@ fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
         } else if let Some(text) = after("# never: ") {
             story_until(run, last.to).contains(text).then(|| "in the story".to_owned())
         } else if let Some(conditions) = after("# goal: ") {
-            let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect(line);
+            let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
+            let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
             let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
             (!goal.is_reached(&start, &now)).then(|| format!("{:?}", goal.outcomes(&start, &now)))
         } else {

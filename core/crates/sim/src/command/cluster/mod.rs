@@ -45,6 +45,8 @@ pub struct ClusterSettings {
     /// The racks of brokers 6 and up. [`ClusterSettings::rack_of`] covers both fields.
     pub more_racks: [Option<Rack>; MAX_BROKERS as usize - BROKERS_MOST],
     pub broker: BrokerConfig,
+    /// See [`Script::version`](super::Script::version). It has no effect on a run.
+    pub script_version: u32,
 }
 
 /// The racks of brokers 1 to 5.
@@ -77,6 +79,7 @@ impl ClusterSettings {
             racks: [None; BROKERS_MOST],
             more_racks: Default::default(),
             broker: BrokerConfig::default(),
+            script_version: super::VERSION,
         }
     }
 

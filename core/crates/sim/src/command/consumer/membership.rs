@@ -1,7 +1,7 @@
 //! What makes a consumer a member of a group.
 
 use crate::assignors::Assignor;
-use crate::ids::GroupIndex;
+use crate::ids::{GroupIndex, NameId};
 
 /// The settings of a consumer with a `group.id`, with Kafka's defaults. The consumer protocol's times are the broker's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -13,8 +13,12 @@ pub struct Membership {
     pub strategies: Strategies,
     /// `group.remote.assignor`, of the consumer protocol.
     pub remote_assignor: RemoteAssignor,
-    /// It has a `group.instance.id`, which is its own name.
+    /// It has a `group.instance.id`.
     pub is_static: bool,
+    /// `group.instance.id`, unless it is the consumer's name.
+    pub instance_id: Option<NameId>,
+    /// `client.id`, unless it is the consumer's name.
+    pub client_id: Option<NameId>,
     /// It subscribes to all topics of users (`subscribe(Pattern)`), not to the first alone.
     pub every_topic: bool,
     /// `session.timeout.ms`.
@@ -106,6 +110,8 @@ impl Membership {
             strategies: Strategies::default(),
             remote_assignor: RemoteAssignor::default(),
             is_static: false,
+            instance_id: None,
+            client_id: None,
             every_topic: false,
             session_ms: 45_000,
             heartbeat_ms: 3_000,

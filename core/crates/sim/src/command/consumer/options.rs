@@ -44,7 +44,7 @@ pub(crate) const CONSUMER: OptionSet = OptionSet {
         option(
             "enable.auto.commit",
             Value(|| consumer().auto_commit_ms.is_some().to_string()),
-            "Whether it commits as it polls. Kafka's default is `true`.",
+            "Whether it commits as it polls. In version 3, as in Kafka, a group member does by default.",
         ),
         option("auto.commit.interval.ms", Value(|| AUTO_COMMIT_MS.to_string()), "Time between automatic commits."),
         option(
@@ -81,6 +81,11 @@ pub(crate) const MEMBER: OptionSet = OptionSet {
             "group.remote.assignor",
             Value(|| member().remote_assignor.word().to_string()),
             "The coordinator's assignor (consumer protocol).",
+        ),
+        option(
+            "group.instance.id",
+            Described("none"),
+            "Makes it a static member, which keeps its partitions across a restart.",
         ),
         option(
             "static",

@@ -3,9 +3,9 @@
 use super::{
     AUTO_COMMIT_MS, ConsumerSettings, GroupProtocol, Membership, OffsetReset, Polls, RemoteAssignor, Strategies,
 };
-use crate::command::parse::{Arguments, Read, consumer, group, yes_or_no};
+use crate::command::parse::{Arguments, Read, consumer, group, name_option, yes_or_no};
 use crate::command::{Command, Expected};
-use crate::ids::Offset;
+use crate::ids::{NameKind, Offset};
 use crate::rules::fold::Program;
 use crate::settings::value::duration_ms;
 
@@ -58,6 +58,7 @@ fn consumer_settings(rest: &mut Arguments) -> Read<ConsumerSettings> {
 fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
     let Some(group) = group(rest)? else { return Ok(None) };
     let default = Membership::of(group);
+    let instance_id = name_option(rest, "group.instance.id", NameKind::InstanceId)?;
     let protocol = rest.option("group.protocol", &["classic", "consumer"], |word| match word {
         "classic" => Some(GroupProtocol::Classic),
         "consumer" => Some(GroupProtocol::Consumer),
@@ -74,7 +75,9 @@ fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
             .take("partition.assignment.strategy", Expected::Strategies, Strategies::read)?
             .unwrap_or(default.strategies),
         remote_assignor: remote_assignor.unwrap_or_default(),
-        is_static: yes_or_no(rest, "static")?.unwrap_or(default.is_static),
+        is_static: yes_or_no(rest, "static")?.unwrap_or(default.is_static) || instance_id.is_some(),
+        instance_id,
+        client_id: name_option(rest, "client.id", NameKind::ClientId)?,
         every_topic: yes_or_no(rest, "every.topic")?.unwrap_or(default.every_topic),
         session_ms: rest.number("session.timeout.ms", 6_000, 1_800_000)?.unwrap_or(default.session_ms),
         heartbeat_ms: rest.number("heartbeat.interval.ms", 1, 600_000)?.unwrap_or(default.heartbeat_ms),

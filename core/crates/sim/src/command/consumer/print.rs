@@ -33,7 +33,12 @@ impl fmt::Display for Membership {
         if self.remote_assignor != default.remote_assignor {
             write!(f, " group.remote.assignor={}", self.remote_assignor.word())?;
         }
-        if self.is_static {
+        if let Some(id) = self.client_id {
+            write!(f, " client.id={id}")?;
+        }
+        if let Some(id) = self.instance_id {
+            write!(f, " group.instance.id={id}")?;
+        } else if self.is_static {
             f.write_str(" static=true")?;
         }
         if self.every_topic {

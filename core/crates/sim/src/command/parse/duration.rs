@@ -25,3 +25,19 @@ pub fn format_ms(ms: i64) -> String {
         None => ms.to_string(),
     }
 }
+
+/// The unit that a setting's name ends in, if it is a time.
+pub(super) fn unit_ms(name: &str) -> Option<i64> {
+    match name.rsplit('.').next()? {
+        "ms" => Some(1),
+        "seconds" => Some(1_000),
+        "minutes" => Some(60_000),
+        "hours" => Some(3_600_000),
+        _ => None,
+    }
+}
+
+/// A whole number of this unit, written as a plain number or as a time.
+pub(super) fn parse_in(unit_ms: i64, text: &str) -> Option<i64> {
+    text.parse().ok().or_else(|| parse_ms(text).filter(|ms| ms % unit_ms == 0).map(|ms| ms / unit_ms))
+}

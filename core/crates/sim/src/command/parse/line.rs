@@ -1,21 +1,43 @@
 //! One line as tokens, and the tokens as arguments that are taken one by one.
 
+use super::names::NameScope;
 use super::{Expected, Problem, duration};
-use crate::command::reference::{CommandDoc, Parameter};
+use crate::command::reference::{Parameter, has_option, prerequisite};
 
 /// What was read. Problems are rare, and large: one lies aside, so that handing on what was read costs little.
 pub(crate) type Read<T> = Result<T, Box<Problem>>;
 
 /// A word, or `name=value`.
-#[derive(Debug)]
-struct Token {
+#[derive(Debug, Default)]
+pub(super) struct Token {
     /// In characters, 1 for the first.
     column: u32,
     /// What stands before an unquoted `=`.
-    name: Option<String>,
-    text: String,
+    pub(super) name: Option<String>,
+    pub(super) text: String,
     /// A quoted text is never the bare word `null`.
     quoted: bool,
+    /// What the script says, if the token has been rewritten.
+    original: Option<String>,
+}
+
+impl Token {
+    pub(super) fn is_option(&self, name: &str) -> bool {
+        self.name.as_deref() == Some(name)
+    }
+
+    pub(super) fn rewrite(&mut self, name: &str, text: String) {
+        self.original = Some(self.as_written());
+        (self.name, self.text) = (Some(name.to_owned()), text);
+    }
+
+    fn as_written(&self) -> String {
+        match (&self.original, &self.name) {
+            (Some(original), _) => original.clone(),
+            (None, Some(name)) => format!("{name}={}", self.text),
+            (None, None) => self.text.clone(),
+        }
+    }
 }
 
 struct Reader<'a> {
@@ -46,7 +68,7 @@ impl Reader<'_> {
     }
 
     fn token(&mut self) -> Read<Token> {
-        let mut token = Token { column: self.column, name: None, text: String::new(), quoted: false };
+        let mut token = Token { column: self.column, ..Token::default() };
         while let Some(&c) = self.rest.peek() {
             if c.is_whitespace() {
                 break;
@@ -107,7 +129,8 @@ impl Reader<'_> {
 /// The tokens behind a command's word.
 pub(crate) struct Arguments {
     verb: Option<Token>,
-    rest: Vec<Token>,
+    pub(super) tokens: Vec<Token>,
+    pub(super) names: NameScope,
     /// An option that could have been there.
     lacking: Option<&'static str>,
     line: u32,
@@ -121,15 +144,11 @@ impl Arguments {
         let mut tokens = tokens(text, line)?;
         let verb = if tokens.is_empty() { None } else { Some(tokens.remove(0)) };
         let end_column = u32::try_from(text.chars().count() + 1).unwrap_or(u32::MAX);
-        Ok(Arguments { verb, rest: tokens, lacking: None, line, end_column, trace: None })
+        Ok(Arguments { verb, tokens, names: NameScope::default(), lacking: None, line, end_column, trace: None })
     }
 
     pub(crate) fn verb(&self) -> Option<String> {
-        let verb = self.verb.as_ref()?;
-        match &verb.name {
-            Some(name) => Some(format!("{name}={}", verb.text)),
-            None => Some(verb.text.clone()),
-        }
+        self.verb.as_ref().map(Token::as_written)
     }
 
     pub(crate) fn problem_at_verb(&self, expected: Expected) -> Box<Problem> {
@@ -144,14 +163,13 @@ impl Arguments {
     /// An option that is needed is not there: what stands there without its name, or the line's end.
     pub(crate) fn lacks(&self, name: &'static str) -> Box<Problem> {
         let expected = Expected::Option(name);
-        let nameless = self.rest.iter().find(|token| token.name.is_none());
+        let nameless = self.tokens.iter().find(|token| token.name.is_none());
         nameless.map_or_else(|| self.problem_at_end(expected), |token| self.wrong(token, expected))
     }
 
     /// The next word that is no option, if `read` understands it.
     pub(crate) fn fits<T>(&mut self, expected: Expected, read: impl Fn(&str) -> Option<T>) -> Read<T> {
-        self.record(None, expected);
-        let token = self.next_word().ok_or_else(|| self.problem_at_end(expected))?;
+        let token = self.positional(expected)?;
         read(&token.text).ok_or_else(|| self.wrong(&token, expected))
     }
 
@@ -161,9 +179,14 @@ impl Arguments {
         self.next_word().map(|token| read(&token.text).ok_or_else(|| self.wrong(&token, expected))).transpose()
     }
 
+    pub(super) fn positional(&mut self, expected: Expected) -> Read<Token> {
+        self.record(None, expected);
+        self.next_word().ok_or_else(|| self.problem_at_end(expected))
+    }
+
     fn next_word(&mut self) -> Option<Token> {
-        let at = self.rest.iter().position(|token| token.name.is_none())?;
-        Some(self.rest.remove(at))
+        let at = self.tokens.iter().position(|token| token.name.is_none())?;
+        Some(self.tokens.remove(at))
     }
 
     fn record(&mut self, name: Option<&'static str>, expected: Expected) {
@@ -172,20 +195,30 @@ impl Arguments {
         }
     }
 
-    fn is_documented(&self, name: &str) -> bool {
-        let command = self.verb.as_ref().and_then(|verb| CommandDoc::find(&verb.text));
-        command.is_some_and(|command| command.options().any(|option| option.name == name))
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.tokens.iter().any(|token| token.is_option(name))
     }
 
-    fn named(&mut self, name: &'static str, expected: Expected) -> Option<Token> {
-        debug_assert!(self.is_documented(name), "add `{name}` to this command's options in its options.rs");
+    /// Adds an option, unless the line already has it.
+    pub(crate) fn default_to(&mut self, name: &str, value: &str) {
+        if !self.has(name) {
+            let (name, text) = (Some(name.to_owned()), value.to_owned());
+            self.tokens.push(Token { column: self.end_column, name, text, ..Token::default() });
+        }
+    }
+
+    pub(super) fn named(&mut self, name: &'static str, expected: Expected) -> Option<Token> {
+        debug_assert!(
+            self.verb().is_some_and(|verb| has_option(&verb, name)),
+            "add `{name}` to this command's options in its options.rs"
+        );
         self.record(Some(name), expected);
-        let at = self.rest.iter().position(|token| token.name.as_deref() == Some(name));
+        let at = self.tokens.iter().position(|token| token.is_option(name));
         // Topic and partition are looked for first, and seldom what was meant.
         if at.is_none() && self.lacking.is_none_or(|lacking| ["topic", "partition"].contains(&lacking)) {
             self.lacking = Some(name);
         }
-        at.map(|at| self.rest.remove(at))
+        at.map(|at| self.tokens.remove(at))
     }
 
     pub(crate) fn word<T>(&mut self, words: &'static [&'static str], read: impl Fn(&str) -> Option<T>) -> Read<T> {
@@ -200,13 +233,13 @@ impl Arguments {
         self.fits(Expected::Duration { least, most }, |text| in_range(duration::parse_ms(text)?, least, most))
     }
 
-    /// The option `name=…`, if it is there. An option whose name ends in `ms` also accepts a unit, as in `5s`.
+    /// The option `name=…`, if it is there. A time also accepts a unit, as in `5s`.
     pub(crate) fn number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<Option<T>> {
-        if name == "ms" || name.ends_with(".ms") {
-            let read = |text: &str| in_range(duration::parse_ms(text)?, least, most);
-            return self.take(name, Expected::Duration { least, most }, read);
-        }
-        self.take(name, Expected::Number { least, most }, |text| number_in(text, least, most))
+        let Some(unit_ms) = duration::unit_ms(name) else {
+            return self.take(name, Expected::Number { least, most }, |text| number_in(text, least, most));
+        };
+        let expected = if unit_ms == 1 { Expected::Duration { least, most } } else { Expected::Number { least, most } };
+        self.take(name, expected, |text| in_range(duration::parse_in(unit_ms, text)?, least, most))
     }
 
     pub(crate) fn needed_number<T: TryFrom<i64>>(&mut self, name: &'static str, least: i64, most: i64) -> Read<T> {
@@ -219,7 +252,10 @@ impl Arguments {
         words: &'static [&'static str],
         read: impl Fn(&str) -> Option<T>,
     ) -> Read<Option<T>> {
-        self.take(name, Expected::OneOf(words), read)
+        // Kafka reads booleans in any letter case.
+        self.take(name, Expected::OneOf(words), |text| {
+            read(["true", "false"].into_iter().find(|word| word.eq_ignore_ascii_case(text)).unwrap_or(text))
+        })
     }
 
     /// The option `name=…` as text; absent and the bare word `null` are both Kafka's null.
@@ -240,22 +276,21 @@ impl Arguments {
 
     /// Nothing may be left.
     pub(crate) fn finish(&self) -> Read<()> {
-        match self.rest.first() {
+        match self.tokens.first() {
             None => Ok(()),
             // A word that stands alone where words with names belong.
             Some(token) if token.name.is_none() => {
                 Err(self.wrong(token, self.lacking.map_or(Expected::EndOfLine, Expected::Option)))
             }
-            Some(token) => Err(self.wrong(token, Expected::EndOfLine)),
+            Some(token) => {
+                let needed = self.verb().zip(token.name.as_ref()).and_then(|(verb, name)| prerequisite(&verb, name));
+                Err(self.wrong(token, needed.map_or(Expected::EndOfLine, Expected::Prerequisite)))
+            }
         }
     }
 
-    fn wrong(&self, token: &Token, expected: Expected) -> Box<Problem> {
-        let found = match &token.name {
-            Some(name) => format!("{name}={}", token.text),
-            None => token.text.clone(),
-        };
-        Box::new(Problem { line: self.line, column: token.column, found, expected })
+    pub(super) fn wrong(&self, token: &Token, expected: Expected) -> Box<Problem> {
+        Box::new(Problem { line: self.line, column: token.column, found: token.as_written(), expected })
     }
 }
 

@@ -1,9 +1,12 @@
 //! What is wrong with a line of a script, and where.
 
+use super::LINES_MAX;
 use super::duration::format_ms;
+use super::names::is_client;
+use super::unknown::{commands_with, nearest};
 use crate::command::words::WORDS;
-use crate::command::{MAX_BROKERS, VERSION, VERSION_WITH_IDEMPOTENCE};
-use crate::ids::MessageKind;
+use crate::command::{MAX_BROKERS, VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
+use crate::ids::{MessageKind, NameId, NameKind};
 use std::fmt;
 
 /// A place in a script that could not be understood.
@@ -76,16 +79,78 @@ pub enum Expected {
         least: i64,
         most: i64,
     },
+    /// A valid name for something new.
+    NewName(NameKind),
+    /// A name that isn't taken.
+    UnusedName,
+    /// A group's name that isn't also the name of a consumer without a group.
+    DistinctGroupName,
+    /// At most 99 names of each kind.
+    FewerNames,
+    /// The script is over the line limit, and none of it is played.
+    FewerLines,
+    /// Kafka has this setting, but the lab ignores it. See [`Problem::is_warning`].
+    SimulatedSetting,
+    /// The option belongs on a different command.
+    OtherCommand,
+    /// No command has this option.
+    KnownOption {
+        nearest: Option<&'static str>,
+    },
+    /// The line sets this option twice.
+    SingleValue,
+    /// The option only applies together with this one.
+    Prerequisite(&'static str),
+    /// A rule that the line breaks, worded to follow "expected".
+    Rule(&'static str),
+}
+
+impl Problem {
+    /// Whether the line is valid, and only has a setting that the lab ignores.
+    #[must_use]
+    pub fn is_warning(&self) -> bool {
+        self.expected == Expected::SimulatedSetting
+    }
+
+    /// A complete explanation, for the problems that "found …; expected …" doesn't describe well.
+    #[must_use]
+    pub fn advice(&self) -> Option<String> {
+        let found = &self.found;
+        Some(match self.expected {
+            Expected::SimulatedSetting => {
+                format!("`{found}` is a Kafka setting that isn't simulated, so it is ignored")
+            }
+            Expected::OtherCommand => {
+                let commands: Vec<_> = commands_with(found).collect();
+                format!("`{found}` doesn't apply here; it belongs on `{}`", commands.join("` or `"))
+            }
+            Expected::KnownOption { nearest: Some(name) } => {
+                format!("unknown option `{found}`; did you mean `{name}`?")
+            }
+            Expected::KnownOption { nearest: None } => format!("unknown option `{found}`"),
+            Expected::CommandWord => {
+                let word = nearest(found, WORDS.iter().copied().chain(["version", "seed"]))?;
+                format!("unknown command `{found}`; did you mean `{word}`?")
+            }
+            Expected::SingleValue => format!("`{found}` repeats a setting that is already on this line"),
+            Expected::Prerequisite(name) => format!("`{found}` only applies together with `{name}=…`"),
+            Expected::FewerLines => format!(
+                "the script is over the limit of {LINES_MAX} lines, so nothing is played; for many records, use \
+                 `send p1 count=N` or `traffic p1 rate=N`"
+            ),
+            _ => return None,
+        })
+    }
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}, column {}: ", self.line, self.column)?;
-        match self.found.as_str() {
-            "" => f.write_str("the line ends here")?,
-            found => write!(f, "found `{found}`")?,
+        match (self.advice(), self.found.as_str()) {
+            (Some(advice), _) => f.write_str(&advice),
+            (None, "") => write!(f, "the line ends here; expected {}", self.expected),
+            (None, found) => write!(f, "found `{found}`; expected {}", self.expected),
         }
-        write!(f, "; expected {}", self.expected)
     }
 }
 
@@ -93,7 +158,9 @@ impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Expected::CommandWord => write!(f, "a command: {}", WORDS.join(", ")),
-            Expected::KnownVersion => write!(f, "{VERSION} or {VERSION_WITH_IDEMPOTENCE}"),
+            Expected::KnownVersion => {
+                write!(f, "{VERSION}, {VERSION_WITH_IDEMPOTENCE} or {VERSION_WITH_KAFKA_DEFAULTS}")
+            }
             Expected::Number { least, most: i64::MAX } => write!(f, "a whole number, {least} or more"),
             Expected::Number { least, most } => write!(f, "a whole number from {least} to {most}"),
             Expected::Duration { least, most } => {
@@ -105,8 +172,8 @@ impl fmt::Display for Expected {
             }
             Expected::Ratio => f.write_str("a number from 0 to 1, such as 0.5"),
             Expected::OneOf(words) => write!(f, "{}", words.join(" or ")),
-            Expected::ProducerName => f.write_str("a producer, such as p1"),
-            Expected::ConsumerName => f.write_str("a consumer, such as c1"),
+            Expected::ProducerName => f.write_str("a producer, such as p1 or a name from an earlier line"),
+            Expected::ConsumerName => f.write_str("a consumer, such as c1 or a name from an earlier line"),
             Expected::BrokerNumber => write!(f, "a broker number from 1 to {MAX_BROKERS}"),
             Expected::BrokerList => f.write_str("comma-separated broker numbers, without repeats, such as 2,3,1"),
             Expected::MachineName => {
@@ -132,9 +199,24 @@ impl fmt::Display for Expected {
             Expected::LinkName => f.write_str("a link, such as 2-1"),
             Expected::MessageName => f.write_str("a message, such as fetch.2-1.4"),
             Expected::Text => f.write_str("a word, or text in quotes"),
-            Expected::Option(name) => write!(f, "{name}=…"),
+            Expected::Option(name) | Expected::Prerequisite(name) => write!(f, "{name}=…"),
             Expected::ClosingQuote => f.write_str("a closing quote"),
             Expected::Escape => f.write_str(r#"one of \" \\ \n \t \r \u{…}"#),
+            Expected::NewName(kind) if is_client(*kind) => write!(
+                f,
+                "a {}'s number, such as {}, or a name: a letter, then up to 31 letters, digits, `_` and `-`",
+                kind.word(),
+                NameId { kind: *kind, index: 1 }
+            ),
+            Expected::NewName(_) => f.write_str("a name of up to 249 letters, digits and `._-:/@`"),
+            Expected::UnusedName => f.write_str("a name that isn't taken"),
+            Expected::DistinctGroupName => f.write_str("different names for a group and a consumer without a group"),
+            Expected::FewerNames => f.write_str("at most 99 names of each kind"),
+            Expected::FewerLines => write!(f, "at most {LINES_MAX} lines"),
+            Expected::SimulatedSetting => f.write_str("a setting that the lab simulates"),
+            Expected::OtherCommand | Expected::KnownOption { .. } => f.write_str("one of this command's options"),
+            Expected::SingleValue => f.write_str("each option only once"),
+            Expected::Rule(rule) => f.write_str(rule),
             Expected::EndOfLine => f.write_str("the end of the line"),
         }
     }

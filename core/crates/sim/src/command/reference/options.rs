@@ -81,3 +81,12 @@ pub(crate) const FENCING: OptionSet = untitled(&[
         "Checks group generations, which stops commits from a former member.",
     ),
 ]);
+
+pub(crate) const CLIENT: OptionSet = untitled(&[option(
+    "client.id",
+    Described("the client's name"),
+    "Names the client if the line doesn't. It also appears in a group's records, and starts a classic member id.",
+)]);
+
+pub(crate) const NAME: OptionSet =
+    untitled(&[option("order", Required, "Its position among the names of its kind, which breaks ties in a run.")]);

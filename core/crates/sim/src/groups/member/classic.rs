@@ -39,7 +39,7 @@ impl Member {
         JoinRequest {
             member: self.id.clone(),
             instance: self.instance(),
-            client: self.name.clone(),
+            client: self.client_id.clone(),
             session_ms: self.settings.session_ms.into(),
             rebalance_ms: self.settings.max_poll_interval_ms.into(),
             protocol_type: "consumer".to_owned(),

@@ -35,7 +35,7 @@ impl Member {
     fn full_heartbeat(&self, epoch: i32) -> Heartbeat {
         Heartbeat {
             member: self.id.clone(),
-            client: self.name.clone(),
+            client: self.client_id.clone(),
             epoch,
             instance: self.instance(),
             rebalance_ms: Some(self.settings.max_poll_interval_ms.into()),
@@ -49,7 +49,7 @@ impl Member {
 
     /// Nothing has changed.
     pub(super) fn short_heartbeat(&self) -> Heartbeat {
-        let (member, client) = (self.id.clone(), self.name.clone());
+        let (member, client) = (self.id.clone(), self.client_id.clone());
         Heartbeat { member, client, epoch: self.epoch, instance: self.instance(), ..Heartbeat::default() }
     }
 

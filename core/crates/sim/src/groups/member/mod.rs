@@ -7,7 +7,7 @@ mod consumer;
 
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership};
-use crate::ids::{PartitionId, Tick, TopicName};
+use crate::ids::{Names, PartitionId, Tick, TopicName};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use std::collections::BTreeSet;
 
@@ -86,8 +86,10 @@ pub struct Member {
     pub settings: Membership,
     /// What it subscribes to, unless that is every topic.
     pub topic: TopicName,
-    /// The consumer's, which a static member has as its `group.instance.id`.
+    /// The consumer's name, which is also the default for the next two.
     name: String,
+    client_id: String,
+    instance_id: String,
     /// Its member id; empty until it has one.
     pub id: String,
     /// Its generation or its member epoch; below 1 outside the group.
@@ -123,6 +125,8 @@ impl Member {
         let mut member = Member {
             settings,
             topic,
+            client_id: name.clone(),
+            instance_id: name.clone(),
             name,
             id: String::new(),
             epoch: 0,
@@ -141,6 +145,13 @@ impl Member {
         };
         member.start(now);
         member
+    }
+
+    /// Looks up the `client.id` and `group.instance.id` in its settings.
+    pub(crate) fn with_names(self, names: &Names) -> Self {
+        let client_id = self.settings.client_id.map_or(self.client_id, |id| names.resolve(id));
+        let instance_id = self.settings.instance_id.map_or(self.instance_id, |id| names.resolve(id));
+        Member { client_id, instance_id, ..self }
     }
 
     /// A new process, which remembers nothing.
@@ -213,7 +224,7 @@ impl Member {
     }
 
     fn instance(&self) -> Option<String> {
-        self.settings.is_static.then(|| self.name.clone())
+        self.settings.is_static.then(|| self.instance_id.clone())
     }
 
     fn is_classic(&self) -> bool {

@@ -12,6 +12,7 @@ mod transit;
 
 use super::broker::follower::back_off;
 use super::{History, PRODUCER_ID_EXPIRATION_MS, Premise, World};
+use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::groups::GroupTurn;
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageKind, Offset, PartitionId, ProducerId};
@@ -56,6 +57,7 @@ impl World {
     #[expect(clippy::too_many_lines, reason = "a list: every event stands in it once")]
     fn apply_kind(&mut self, partition: PartitionId, kind: &EventKind) {
         match kind {
+            EventKind::Commanded(Command::Name { id, name }) => self.names.insert(*id, name),
             // Of passing time only the tick is left, and every event sets that.
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => {}
             EventKind::Routine(event) => self.apply_routine(event),

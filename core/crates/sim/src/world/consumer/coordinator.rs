@@ -63,11 +63,6 @@ impl World {
     }
 }
 
-/// The group of a world with this name.
-pub(in crate::world) fn group_named(name: &str) -> Option<GroupIndex> {
-    name.strip_prefix('g')?.parse().ok().map(GroupIndex)
-}
-
 impl Acting<'_> {
     /// A broker leads this partition from now on, and takes over its groups.
     pub(in crate::world) fn load_groups(&mut self, id: BrokerId) {
@@ -156,7 +151,7 @@ impl Acting<'_> {
                 held.iter().for_each(|(request, _)| acting.park(id, *request, wants, OFFSETS_COMMIT_TIMEOUT_MS));
             });
         }
-        let (name, ids) = (group.to_string(), self.world.topic_ids());
+        let (name, ids) = (self.world.names.resolve(group), self.world.topic_ids());
         let batch = Arc::new(self.world.written(records.iter().map(|record| record.to_bytes(&name, &ids))));
         self.on(home, |acting| {
             let taken = acting.take_batch(id, &batch, Acks::All);
@@ -283,7 +278,7 @@ impl PartitionView<'_> {
         for record in broker.log.batches().flat_map(|batch| &batch.batch.records) {
             let read = record.key.as_deref().and_then(|key| GroupRecord::read(key, record.value.as_deref(), &ids));
             let Some((name, read)) = read else { continue };
-            if let Some(group) = group_named(&name) {
+            if let Some(group) = self.world.names.group(&name) {
                 groups.entry(group).or_default().push(read);
             }
         }

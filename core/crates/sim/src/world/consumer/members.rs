@@ -268,7 +268,8 @@ impl PartitionView<'_> {
         id: ConsumerIndex,
         of: ConsumerSettings,
     ) -> Option<Arc<GroupMembership>> {
-        let mut member = Member::new(of.member?, self.id.topic, id.to_string(), self.world.tick);
+        let mut member = Member::new(of.member?, self.id.topic, self.world.names.resolve(id), self.world.tick)
+            .with_names(&self.world.names);
         member.hear_of(&self.world.topic_sizes());
         Some(Arc::new(GroupMembership { process: Process::Up, member, asked: None }))
     }

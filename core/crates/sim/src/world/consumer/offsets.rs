@@ -4,14 +4,13 @@
 //! A cluster has the topic if its script asks for it (`offsets.topic.num.partitions`). Without it a leader keeps the
 //! offsets of its own partition. Who coordinates is looked up without a message.
 
-use super::coordinator::group_named;
 use crate::bytes::{Record, RecordBatch};
 use crate::command::{Acks, Polls};
 use crate::event::EventKind;
 use crate::groups::{Coordinated, GroupTurn, Who};
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, Offset, PartitionId, ProducerIndex, RecordId,
-    Tick, TopicName,
+    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, Names, Offset, PartitionId, ProducerIndex,
+    RecordId, Tick, TopicName,
 };
 use crate::pairs::{InOrder, insertion_sort_by_key};
 use crate::random::{Purpose, draw};
@@ -73,7 +72,7 @@ impl World {
             (*group, (self.offset_commit(*group, *partition, Offset::ZERO).key(), None))
         };
         let of_group = |(group, was): &(GroupIndex, Arc<Coordinated>)| {
-            let (id, name, ids) = (GroupId::Named(*group), group.to_string(), self.topic_ids());
+            let (id, name, ids) = (GroupId::Named(*group), self.names.resolve(group), self.topic_ids());
             was.tombstones().into_iter().map(move |record| (id, record.to_bytes(&name, &ids)))
         };
         let mut records: Vec<_> = whose.iter().map(key).chain(deserted.iter().flat_map(of_group)).collect();
@@ -97,7 +96,7 @@ impl World {
 
     fn offset_commit(&self, group: GroupId, partition: PartitionId, offset: Offset) -> OffsetCommit {
         OffsetCommit {
-            group: group.to_string(),
+            group: self.names.resolve(group),
             topic: partition.topic.to_string(),
             partition: partition.index.into(),
             offset: offset.0,
@@ -224,14 +223,13 @@ impl Acting<'_> {
 }
 
 /// The group with this `group.id`. A consumer without one is a group of its own.
-fn group_called(name: &str) -> Option<GroupId> {
-    let alone = || name.strip_prefix('c')?.parse().ok().map(|id| GroupId::Alone(ConsumerIndex(id)));
-    group_named(name).map(GroupId::Named).or_else(alone)
+fn group_called(names: &Names, name: &str) -> Option<GroupId> {
+    names.group(name).map(GroupId::Named).or_else(|| names.consumer(name).map(GroupId::Alone))
 }
 
 impl World {
     /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
-    fn offsets_in(replica: &crate::world::Replica, markers_end: Offset) -> GroupOffsets {
+    fn offsets_in(&self, replica: &crate::world::Replica, markers_end: Offset) -> GroupOffsets {
         let mut offsets = GroupOffsets::default();
         for batch in replica.log.batches() {
             let producer = batch.batch.producer_id;
@@ -246,7 +244,7 @@ impl World {
                 let of = record.key.as_deref().and_then(|key| {
                     let (group, topic, index) = OffsetCommit::read_key(key)?;
                     let partition = PartitionId { topic: TopicName::read(&topic)?, index: u16::try_from(index).ok()? };
-                    Some((group_called(&group)?, partition, key))
+                    Some((group_called(&self.names, &group)?, partition, key))
                 });
                 let Some((group, partition, key)) = of else { continue };
                 match record.value.as_deref().and_then(|value| OffsetCommit::read(key, value)) {
@@ -269,7 +267,7 @@ impl World {
         let group = self.group_of(id);
         let home = self.partition_of_group(group).filter(|_| self.has_transactions());
         home.is_some_and(|home| {
-            let known = self.leader_of(home).map(|(_, log)| World::offsets_in(log, log.high_watermark));
+            let known = self.leader_of(home).map(|(_, log)| self.offsets_in(log, log.high_watermark));
             known.is_none_or(|known| known.is_unstable(group, partition))
         })
     }
@@ -441,7 +439,7 @@ impl Acting<'_> {
 impl PartitionView<'_> {
     /// What groups have committed, as the log of this partition has it.
     fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
-        self.broker(id).map(|broker| World::offsets_in(broker.replica, broker.log.log_end())).unwrap_or_default()
+        self.broker(id).map(|broker| self.world.offsets_in(broker.replica, broker.log.log_end())).unwrap_or_default()
     }
 
     /// What the batch at this place of this partition says.

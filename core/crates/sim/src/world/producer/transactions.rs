@@ -175,7 +175,7 @@ impl Acting<'_> {
         let Some(home) = self.world.partition_of_transaction(id) else {
             return Wrote::No(TransactionError::NotCoordinator);
         };
-        let record = (TransactionMetadata::key(&id.to_string()), Some(metadata.value()));
+        let record = (TransactionMetadata::key(&self.world.names.resolve(id)), Some(metadata.value()));
         let batch = Arc::new(self.world.written([record].into_iter()));
         self.on(home, |acting| {
             let taken = acting.take_batch(at, &batch, Acks::All);
@@ -294,7 +294,7 @@ impl PartitionView<'_> {
         let batches = self.broker(at).into_iter().flat_map(|broker| broker.replica.log.batches());
         for record in batches.flat_map(|batch| &batch.batch.records) {
             let name = record.key.as_deref().and_then(TransactionMetadata::read_key);
-            let id = name.and_then(|name| name.strip_prefix('x')?.parse().ok().map(TransactionalId));
+            let id = name.and_then(|name| self.world.names.transactional_id(&name));
             if let Some((id, metadata)) = id.zip(record.value.as_deref().and_then(TransactionMetadata::read)) {
                 known.insert(id, metadata);
             }
