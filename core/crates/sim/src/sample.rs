@@ -252,6 +252,7 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
                 min_in_sync: Some(1 + draws.small(3)),
                 unclean_elections: Some(draws.below(2) == 0),
                 log: LogChange { retention_ms: (draws.below(3) == 0).then_some(10_000), ..LogChange::default() },
+                max_message_bytes: None,
             }),
         },
     }

@@ -27,6 +27,7 @@ pub use topic::*;
 pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
 pub use words::{COMMANDS, CommandHelp};
 
+use crate::ids::Rack;
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Names, Offset, PartitionId, ProducerIndex,
     TopicName,
@@ -307,8 +308,9 @@ pub enum Command {
     /// Creates a topic with this many partitions, or adds partitions to one (`kafka-topics`), through the controller.
     Topic {
         topic: TopicName,
+        /// 0 means `num.partitions`.
         partitions: u16,
-        /// Of a new topic; all brokers, if it is not said.
+        /// For a new topic. `None` means `default.replication.factor`.
         replication_factor: Option<u8>,
         /// Of a new topic, as far as they are not Kafka's defaults.
         settings: TopicChange,
@@ -321,6 +323,31 @@ pub enum Command {
     /// Names this place of the script. Changes nothing.
     Mark {
         name: String,
+    },
+    /// Starts a new broker with an empty disk. Without an id, it gets a free one.
+    AddBroker {
+        broker: Option<BrokerId>,
+        rack: Option<Rack>,
+    },
+    /// Stops a broker, discards its disk and unregisters it (`kafka-cluster unregister`).
+    RemoveBroker {
+        broker: BrokerId,
+    },
+    /// Reassigns one topic or all of them evenly to these brokers. An empty list means all unfenced brokers.
+    SpreadReplicas {
+        brokers: Vec<BrokerId>,
+        topic: Option<TopicName>,
+    },
+    /// `kafka-topics --delete`.
+    DeleteTopic {
+        topic: TopicName,
+    },
+    /// The broker's next append fails, which halts it.
+    FillDisk {
+        broker: BrokerId,
+    },
+    FreeDisk {
+        broker: BrokerId,
     },
 }
 

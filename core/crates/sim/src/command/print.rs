@@ -83,6 +83,19 @@ impl fmt::Display for Command {
             Command::Reassign { replicas } => write!(f, "reassign {}", Replicas(replicas)),
             Command::Elect(ElectionType::Preferred) => f.write_str("elect preferred"),
             Command::Elect(ElectionType::Unclean) => f.write_str("elect unclean"),
+            Command::AddBroker { broker, rack } => {
+                f.write_str("add-broker")?;
+                broker.map_or(Ok(()), |broker| write!(f, " {broker}"))?;
+                rack.map_or(Ok(()), |rack| write!(f, " rack={rack}"))
+            }
+            Command::RemoveBroker { broker } | Command::FillDisk { broker } | Command::FreeDisk { broker } => {
+                write!(f, "{} {broker}", self.word())
+            }
+            Command::SpreadReplicas { brokers, topic } => {
+                write!(f, "spread-replicas{}{}", if brokers.is_empty() { "" } else { " brokers=" }, Replicas(brokers))?;
+                topic.map_or(Ok(()), |topic| write!(f, " topic={topic}"))
+            }
+            Command::DeleteTopic { topic } => write!(f, "delete-topic {topic}"),
             Command::Fence { broker } => write!(f, "fence {broker}"),
             Command::Learn { broker } => write!(f, "learn {broker}"),
             Command::Heartbeat { broker } => write!(f, "heartbeat {broker}"),
@@ -101,7 +114,10 @@ impl fmt::Display for Command {
             Command::On { partition, command } => write!(f, "{command} partition={partition}"),
             Command::OnTopic { topic, command } => write!(f, "{command} topic={topic}"),
             Command::Topic { topic, partitions, replication_factor, settings } => {
-                write!(f, "topic {topic} partitions={partitions}")?;
+                write!(f, "topic {topic}")?;
+                if *partitions > 0 {
+                    write!(f, " partitions={partitions}")?;
+                }
                 replication_factor.map_or(Ok(()), |factor| write!(f, " replication.factor={factor}"))?;
                 settings.fmt(f)
             }

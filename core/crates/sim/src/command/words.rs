@@ -193,6 +193,16 @@ commands! {
         example: "slow-disk 2 ms=400",
         summary: "sets how long a broker's disk writes take",
     }
+    FillDisk => "fill-disk" in Faults {
+        example: "fill-disk 2",
+        summary: "fills a broker's disk",
+        details: "Its next append halts it, and it can't start until there is room.",
+    }
+    FreeDisk => "free-disk" in Faults {
+        example: "free-disk 2",
+        summary: "makes room on a full disk",
+        details: "A broker that has halted still needs `start`.",
+    }
     Clock => "clock" in Faults with CLOCK {
         example: "clock 2 ahead.ms=60000",
         summary: "sets how far a broker's clock is ahead",
@@ -227,6 +237,27 @@ commands! {
     Reassign => "reassign" in Cluster with PARTITION {
         example: "reassign 2,3,1",
         summary: "moves the partition to these brokers; the first is preferred",
+    }
+    SpreadReplicas => "spread-replicas" in Cluster with SPREAD_REPLICAS {
+        example: "spread-replicas brokers=1,2,3",
+        summary: "reassigns all partitions evenly to these brokers",
+        details: "Use it to fill a new broker or drain an old one, as with `kafka-reassign-partitions --generate`. \
+                  A leader that remains a replica keeps leading until the next preferred election.",
+    }
+    AddBroker => "add-broker" in Cluster with ADD_BROKER {
+        example: "add-broker 4 rack=a",
+        summary: "starts a new broker with an empty disk",
+        details: "The number is optional. Existing partitions stay where they are.",
+    }
+    RemoveBroker => "remove-broker" in Cluster {
+        example: "remove-broker 3",
+        summary: "stops a broker, discards its disk and unregisters it",
+        details: "Drain it first, or its partitions are left a replica short.",
+    }
+    DeleteTopic => "delete-topic" in Cluster {
+        example: "delete-topic t1",
+        summary: "deletes a topic and its committed offsets, through the controller",
+        details: "`topic` can create it again, with a new topic id.",
     }
     Fence => "fence" in Manual {
         example: "fence 2",

@@ -596,4 +596,5 @@ pub enum EventKind {
     TimePassed {
         ms: i64,
     },
+    Cluster(super::ClusterEvent),
 }

@@ -1,5 +1,6 @@
 //! What happened. A world changes by events and by nothing else, so a run *is* its list of events.
 
+mod cluster;
 mod entry;
 mod eye;
 mod kind;
@@ -7,6 +8,7 @@ mod refusal;
 mod routine;
 mod subject;
 
+pub use cluster::{ClusterEvent, ClusterRefusal};
 pub use entry::{Event, PendingSend};
 pub use kind::EventKind;
 pub use refusal::Refusal;

@@ -76,4 +76,5 @@ pub enum Refusal {
     IsFenced(BrokerId),
     /// The world has stood still since the last command and nothing will become due.
     NothingDue,
+    Cluster(super::ClusterRefusal),
 }

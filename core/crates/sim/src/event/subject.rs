@@ -118,11 +118,17 @@ impl Subject {
 fn metadata_subjects(record: &MetadataRecord) -> Vec<Subject> {
     match record {
         MetadataRecord::LeaderChange { .. } => vec![Subject::MetadataCommit],
-        MetadataRecord::RegisterBroker { broker, .. } | MetadataRecord::BrokerRegistrationChange { broker, .. } => {
+        MetadataRecord::RegisterBroker { broker, .. }
+        | MetadataRecord::UnregisterBroker { broker }
+        | MetadataRecord::BrokerRegistrationChange { broker, .. } => {
             vec![Subject::Registration(*broker)]
         }
         MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. } => vec![Subject::Partition],
-        MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => vec![Subject::TopicSettings],
+        MetadataRecord::Config(_)
+        | MetadataRecord::LogConfig(_)
+        | MetadataRecord::InternalTopicConfig { .. }
+        | MetadataRecord::MaxMessageBytes(_)
+        | MetadataRecord::RemoveTopic { .. } => vec![Subject::TopicSettings],
     }
 }
 
@@ -133,6 +139,7 @@ impl EventKind {
         match self {
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => Vec::new(),
             EventKind::Routine(event) => event.subjects(),
+            EventKind::Cluster(event) => event.subjects(),
             EventKind::ClusterStarted(_) => vec![Subject::Cluster],
             EventKind::NetworkSet { .. } | EventKind::ScheduleSet(_) => vec![Subject::Network],
             EventKind::StorageSet(_) => vec![Subject::Storage],
@@ -344,6 +351,7 @@ impl EventKind {
             EventKind::MetadataReplayed { .. } | EventKind::MetadataMarkLearned { .. } => vec![Subject::MetadataCommit],
             EventKind::MetadataTruncated { controller, .. } => vec![Subject::Quorum(*controller)],
             EventKind::TruncationDetected { consumer, .. } => vec![Subject::Position(*consumer)],
+            EventKind::Cluster(event) => event.decided_by(),
             EventKind::LogStartMoved { .. } => vec![Subject::Storage],
             EventKind::SegmentRolled { broker, .. }
             | EventKind::SegmentsDeleted { broker, .. }

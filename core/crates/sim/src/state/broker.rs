@@ -51,6 +51,15 @@ pub struct Broker {
     pub groups: LiteMap<GroupIndex, Arc<Coordinated>>,
     /// The same of transactional ids.
     pub transactions: LiteMap<TransactionalId, Arc<CoordinatedTransaction>>,
+    pub(crate) disk_space: DiskSpace,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum DiskSpace {
+    Available,
+    Full,
+    /// Full, and a write has failed.
+    Failed,
 }
 
 /// What is to be said of one part of a produce request.

@@ -15,4 +15,6 @@ pub struct Ledger {
     pub cleaned: Shared<RecordId, ()>,
     /// Premises of the promises that do not hold any more in this run.
     pub given_up: Premises,
+    /// Records that were deleted with their topic. They don't count as lost.
+    pub deleted: Shared<RecordId, ()>,
 }

@@ -208,6 +208,7 @@ pub enum Body {
     },
     AlterPartitionResponse {
         request: MessageId,
+        /// If accepted, it has the resulting ISR, without the replicas that a completed reassignment has removed.
         proposal: Proposal,
         answer: AlterCheck,
         /// The leadership in which the ISR counts: a later one, if the change that was accepted takes out a replica.
@@ -316,6 +317,10 @@ pub enum ErrorCode {
     RebalanceInProgress,
     FencedInstanceId,
     StaleMemberEpoch,
+    /// The leader's log directory has failed.
+    KafkaStorageError,
+    /// The topic was deleted, and possibly created again.
+    UnknownTopicId,
 }
 
 impl ErrorCode {
@@ -346,6 +351,8 @@ impl ErrorCode {
             ErrorCode::RebalanceInProgress => 27,
             ErrorCode::FencedInstanceId => 82,
             ErrorCode::StaleMemberEpoch => 113,
+            ErrorCode::KafkaStorageError => 56,
+            ErrorCode::UnknownTopicId => 100,
         }
     }
 
@@ -391,6 +398,8 @@ impl ErrorCode {
             ErrorCode::RebalanceInProgress => "REBALANCE_IN_PROGRESS",
             ErrorCode::FencedInstanceId => "FENCED_INSTANCE_ID",
             ErrorCode::StaleMemberEpoch => "STALE_MEMBER_EPOCH",
+            ErrorCode::KafkaStorageError => "KAFKA_STORAGE_ERROR",
+            ErrorCode::UnknownTopicId => "UNKNOWN_TOPIC_ID",
         }
     }
 }

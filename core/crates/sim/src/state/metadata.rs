@@ -3,6 +3,7 @@
 //! Controllers write it; each broker reads it at its own pace, so what two of them believe may differ for a while.
 //! Source: `MetadataImage`, `ReplicationControlManager`, `ClusterControlManager`.
 
+use super::ClusterConfig;
 use super::partition::Known;
 use crate::command::{ClusterSettings, LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, TopicName};
@@ -45,6 +46,33 @@ pub enum MetadataRecord {
     Config(TopicSettings),
     /// How its logs age from here on.
     LogConfig(LogSettings),
+    /// The settings that an internal topic is created with.
+    InternalTopicConfig {
+        topic: TopicSettings,
+        log: LogSettings,
+    },
+    /// The topic's `max.message.bytes`.
+    MaxMessageBytes(u32),
+    /// Deletes a topic. A later topic with this name gets `next_id`.
+    RemoveTopic {
+        topic: TopicName,
+        next_id: TopicId,
+    },
+    UnregisterBroker {
+        broker: BrokerId,
+    },
+}
+
+/// Tells apart successive topics with the same name. Kafka uses a UUID; this counts the deletions so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct TopicId(pub(crate) u32);
+
+impl TopicId {
+    pub(crate) const FIRST: TopicId = TopicId(0);
+
+    pub(crate) fn next(self) -> TopicId {
+        TopicId(self.0 + 1)
+    }
 }
 
 /// A record in the metadata log.
@@ -62,9 +90,14 @@ impl Written {
     pub(super) fn concerns(&self, partition: PartitionId) -> bool {
         match &*self.record {
             MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. } => self.partition == partition,
-            MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => self.partition.topic == partition.topic,
+            MetadataRecord::Config(_)
+            | MetadataRecord::LogConfig(_)
+            | MetadataRecord::InternalTopicConfig { .. }
+            | MetadataRecord::MaxMessageBytes(_)
+            | MetadataRecord::RemoveTopic { .. } => self.partition.topic == partition.topic,
             MetadataRecord::LeaderChange { .. }
             | MetadataRecord::RegisterBroker { .. }
+            | MetadataRecord::UnregisterBroker { .. }
             | MetadataRecord::BrokerRegistrationChange { .. } => true,
         }
     }
@@ -126,7 +159,7 @@ impl Image {
 
     #[cfg_attr(test, deprecated = "use `World::partition`")]
     pub(crate) fn known(&self) -> Known {
-        Known { partition: self.partition.clone(), topic: self.topic, log: self.log }
+        Known { partition: self.partition.clone(), topic: self.topic, log: self.log, ..Known::nothing() }
     }
 
     #[cfg_attr(test, deprecated = "use `World::partition`")]
@@ -148,7 +181,11 @@ impl Image {
             | MetadataRecord::Partition(_)
             | MetadataRecord::PartitionChange { .. }
             | MetadataRecord::Config(_)
-            | MetadataRecord::LogConfig(_) => {}
+            | MetadataRecord::LogConfig(_)
+            | MetadataRecord::InternalTopicConfig { .. }
+            | MetadataRecord::MaxMessageBytes(_)
+            | MetadataRecord::RemoveTopic { .. } => {}
+            MetadataRecord::UnregisterBroker { broker } => _ = self.brokers.remove(broker),
             MetadataRecord::RegisterBroker { broker, start, epoch, rack } => {
                 let (epoch, start, rack, registered_at) = (*epoch, *start, *rack, self.end);
                 let (fenced, shutting_down) = (true, false);
@@ -204,19 +241,17 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
     records.extend(ids().map(unfenced));
     records.push(MetadataRecord::Config(settings.topic));
     records.extend(settings.log.map(MetadataRecord::LogConfig));
+    records.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
     let written = |partition, record| Written { epoch: 1, partition, record: Arc::new(record) };
-    let offsets = (PartitionId { topic: TopicName::OFFSETS, index: 0 }, LogSettings::of_offsets_topic());
-    let of_offsets =
-        (settings.offsets_partitions > 0).then(|| written(offsets.0, MetadataRecord::LogConfig(offsets.1)));
-    // It is compacted, as committed offsets are (`TransactionLog`).
-    let transactions = PartitionId { topic: TopicName::TRANSACTIONS, index: 0 };
-    let of_transactions = (settings.transaction_partitions > 0)
-        .then(|| written(transactions, MetadataRecord::LogConfig(LogSettings::of_offsets_topic())));
+    let config = ClusterConfig::new(settings);
+    let of_internal = config
+        .internal_topics_for(settings.brokers.into())
+        .map(|topic| written(PartitionId { topic: topic.name, index: 0 }, topic.config.clone()));
     let of_cluster = records.into_iter().map(|record| written(PartitionId::FIRST, record));
     let of_partitions = first_partitions(settings)
         .into_iter()
         .map(|(partition, replicas)| written(partition, MetadataRecord::Partition(Registration::created(replicas))));
-    of_cluster.chain(of_offsets).chain(of_transactions).chain(of_partitions).collect()
+    of_cluster.chain(of_internal).chain(of_partitions).collect()
 }
 
 /// The partitions that a cluster comes with, those of its first topic and of Kafka's own, and the replicas of each.
@@ -225,17 +260,15 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
 pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<BrokerId>)> {
     let usable = |id| UsableBroker { id, rack: settings.rack_of(id), fenced: false };
     let brokers: Vec<UsableBroker> = (1..=settings.brokers).map(BrokerId).map(usable).collect();
-    let topics = [
-        (TopicName::FIRST, settings.partitions),
-        (TopicName::OFFSETS, settings.offsets_partitions),
-        (TopicName::TRANSACTIONS, settings.transaction_partitions),
-    ];
-    let of_topic = |(topic, partitions): (TopicName, u16)| {
-        let placed = match place_replicas(&brokers, &[], settings.replication_factor, partitions) {
+    let internal = ClusterConfig::new(settings).internal_topics;
+    let internal = internal.iter().map(|topic| (topic.name, topic.partitions, topic.replication_factor));
+    let topics = [(TopicName::FIRST, settings.partitions, settings.replication_factor)].into_iter().chain(internal);
+    let of_topic = |(topic, partitions, replication_factor): (TopicName, u16, u8)| {
+        let placed = match place_replicas(&brokers, &[], replication_factor, partitions) {
             Placement::On(placed) => placed,
             Placement::TooFewBrokers | Placement::AllFenced => Vec::new(),
         };
         (0..partitions).map(move |index| PartitionId { topic, index }).zip(placed).collect::<Vec<_>>()
     };
-    topics.into_iter().flat_map(of_topic).collect()
+    topics.flat_map(of_topic).collect()
 }

@@ -4,6 +4,7 @@ mod asking;
 mod batch;
 mod broker;
 mod client_metadata;
+mod cluster_config;
 mod compaction;
 mod consumer;
 mod controller;
@@ -23,9 +24,11 @@ mod transaction;
 pub use asking::{Asked, Asking};
 pub(crate) use batch::record;
 pub use batch::{PendingSend, StoredBatch};
+pub(crate) use broker::DiskSpace;
 pub use broker::{AnsweredPart, Broker, Disk, Duties, Following, Leading, Process, Replica, Role, Waiting, Wants};
 pub use client_metadata::LeaderKnown;
 pub(crate) use client_metadata::{ClientMetadata, MetadataRefresh};
+pub(crate) use cluster_config::ClusterConfig;
 pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
 pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, Place};
 pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
@@ -38,7 +41,7 @@ pub use message::{
 pub(crate) use metadata::bootstrap;
 #[doc(hidden)]
 pub use metadata::first_partitions;
-pub use metadata::{Image, MetadataRecord, RegisteredBroker, Written};
+pub use metadata::{Image, MetadataRecord, RegisteredBroker, TopicId, Written};
 pub use network::{Network, OnTheWay};
 pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};

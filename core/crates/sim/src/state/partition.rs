@@ -3,7 +3,7 @@
 use super::broker::Replica;
 use super::consumer::Place;
 use super::ledger::Ledger;
-use super::metadata::{MetadataRecord, Written};
+use super::metadata::{MetadataRecord, TopicId, Written};
 use super::producer::Queue;
 use crate::command::{LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, MessageId, Offset, PartitionId, ProducerIndex, Tick};
@@ -22,6 +22,12 @@ pub struct PartitionState {
     pub committed_at: LiteMap<GroupId, Tick>,
     pub deleted_below: Offset,
     pub ledger: Ledger,
+    /// The topic's id according to the committed metadata. While it is deleted, the id of its successor.
+    pub(crate) topic_id: TopicId,
+    /// A deleted partition stays in the world, because brokers and clients only learn of the deletion later.
+    pub(crate) is_deleted: bool,
+    /// The partition epoch for which the story has said that a coordinator can't write here.
+    pub(crate) reported_below_min_isr: Option<i32>,
 }
 
 /// A partition in somebody's image of the metadata.
@@ -30,12 +36,20 @@ pub struct Known {
     pub partition: Registration,
     pub topic: TopicSettings,
     pub log: Option<LogSettings>,
+    pub(crate) max_message_bytes: Option<u32>,
+    pub(crate) topic_id: TopicId,
 }
 
 impl Known {
     /// Before any record about the partition has been replayed.
     pub(crate) fn nothing() -> Self {
-        Known { partition: Registration::unknown(), topic: TopicSettings::default(), log: None }
+        Known {
+            partition: Registration::unknown(),
+            topic: TopicSettings::default(),
+            log: None,
+            max_message_bytes: None,
+            topic_id: TopicId::FIRST,
+        }
     }
 
     /// What a metadata log says about a partition.
@@ -53,7 +67,11 @@ impl Known {
             }
             MetadataRecord::Config(topic) => self.topic = *topic,
             MetadataRecord::LogConfig(log) => self.log = Some(*log),
+            MetadataRecord::InternalTopicConfig { topic, log } => (self.topic, self.log) = (*topic, Some(*log)),
+            MetadataRecord::MaxMessageBytes(bytes) => self.max_message_bytes = Some(*bytes),
+            MetadataRecord::RemoveTopic { next_id, .. } => *self = Known { topic_id: *next_id, ..Known::nothing() },
             MetadataRecord::LeaderChange { .. }
+            | MetadataRecord::UnregisterBroker { .. }
             | MetadataRecord::RegisterBroker { .. }
             | MetadataRecord::BrokerRegistrationChange { .. } => {}
         }

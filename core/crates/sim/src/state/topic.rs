@@ -1,5 +1,6 @@
 //! The topic beside its replicas.
 
+use super::ClusterConfig;
 use crate::ids::{GroupId, Offset, Tick};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -8,6 +9,7 @@ use crate::rules::transaction_checks::TransactionChecks;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::transactions::TransactionVersion;
 use litemap::LiteMap;
+use std::sync::Arc;
 
 /// The topic beside its replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Default, Hash)]
@@ -33,4 +35,5 @@ pub struct Topic {
     pub transaction_checks: TransactionChecks,
     /// What brokers look at before they take something from a client.
     pub fences: Fences,
+    pub(crate) config: Arc<ClusterConfig>,
 }

@@ -20,6 +20,7 @@ impl World {
                 acting.trigger = asked;
                 acting.emit(EventKind::Refused(refusal));
             }
+            acting.report_missing_topics(command);
             acting.end_step();
         });
     }
@@ -135,6 +136,12 @@ impl Acting<'_> {
             Command::Config(change) => self.configure(*change)?,
             Command::Elect(kind) => self.elect(*kind)?,
             Command::Reassign { replicas } => self.reassign(replicas)?,
+            Command::AddBroker { broker, rack } => self.add_broker(*broker, *rack)?,
+            Command::RemoveBroker { broker } => self.remove_broker(*broker)?,
+            Command::SpreadReplicas { brokers, topic } => self.spread_replicas(brokers, *topic)?,
+            Command::DeleteTopic { topic } => self.delete_topic(*topic)?,
+            Command::FillDisk { broker } => self.fill_disk(*broker)?,
+            Command::FreeDisk { broker } => self.free_disk(*broker)?,
             Command::Fence { broker } => self.fence_now(*broker)?,
             Command::Crash { at, keep } => self.crash(*at, *keep)?,
             Command::Stop { broker } => self.stop(*broker)?,

@@ -2,7 +2,7 @@
 
 use super::{Acting, Process, World};
 use crate::command::Link;
-use crate::event::{EventKind, Refusal};
+use crate::event::{ClusterEvent, EventKind, Refusal};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use std::sync::Arc;
 
@@ -107,6 +107,12 @@ impl Acting<'_> {
     pub(super) fn start(&mut self, at: Endpoint) -> Result<(), Refusal> {
         match self.world.machine(at)? {
             Process::Down { .. } => {
+                if let Endpoint::Broker(broker) = at
+                    && self.world.is_disk_full(broker)
+                {
+                    self.emit(ClusterEvent::StartFailed { broker }.into());
+                    return Ok(());
+                }
                 self.emit_then(EventKind::Started { at });
                 match at {
                     Endpoint::Broker(id) if self.world.controllers.is_empty() => {

@@ -36,7 +36,7 @@ pub use crate::state::{
     ErrorCode, Fetched, Folded, Following, HeartbeatAnswer, Image, LeaderKnown, Leading, Ledger, Message,
     MetadataFetched, MetadataRecord, MetadataWaiting, MetadataWants, Network, NoOffset, OnTheWay, Part, PartitionState,
     Premise, Premises, Process, Producer, Queue, QuorumFetched, QuorumRefusal, RegisteredBroker, Replica, ReplicaLog,
-    Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, Waiting, Wants, Written,
+    Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, TopicId, Waiting, Wants, Written,
 };
 pub use broker::cleaning::CLEANING_MS;
 pub use consumer::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
@@ -253,6 +253,7 @@ impl<'a> Acting<'a> {
 
     /// A handler has finished.
     fn end_step(&mut self) {
+        self.halt_failed_brokers();
         let events = u32::try_from(self.recording.events.len()).unwrap_or(u32::MAX);
         if self.recording.steps.last() != Some(&events) {
             self.recording.steps.push(events);

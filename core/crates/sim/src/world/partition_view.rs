@@ -55,7 +55,8 @@ impl<'a> PartitionView<'a> {
     /// Of the brokers that believe they lead, the one with the latest epoch.
     #[must_use]
     pub fn leader(self) -> Option<(BrokerView<'a>, &'a Leading)> {
-        self.state.replicas.keys().filter_map(|id| self.leading(*id)).max_by_key(|(_, leading)| leading.epoch)
+        let current = self.state.replicas.keys().filter(|id| !self.has_deleted_topic(**id));
+        current.filter_map(|id| self.leading(*id)).max_by_key(|(_, leading)| leading.epoch)
     }
 
     /// A producer's batches for this partition.
@@ -94,6 +95,13 @@ impl<'a> PartitionView<'a> {
     #[must_use]
     pub fn leader_known(self, client: Endpoint) -> Option<LeaderKnown> {
         Some(self.world.client_metadata.get(&client)?.leader(self.id))
+    }
+
+    /// The largest batch that this broker accepts.
+    #[must_use]
+    pub fn max_message_bytes(self, broker: BrokerId) -> u32 {
+        let of_topic = self.state.known.get(&broker.into()).and_then(|known| known.max_message_bytes);
+        of_topic.unwrap_or(self.world.topic.config.broker.message_max_bytes)
     }
 
     /// The event that last changed this, if any did.

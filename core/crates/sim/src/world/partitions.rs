@@ -37,7 +37,7 @@ impl World {
         self.queue(id, PartitionId::FIRST).map(|queue| queue.settings)
     }
 
-    /// All partitions, ascending.
+    /// All partitions in ascending order, including [deleted](PartitionView::is_deleted) ones.
     #[must_use]
     pub fn partitions(&self) -> Vec<PartitionId> {
         self.partitions.keys().copied().collect()
@@ -55,7 +55,8 @@ impl World {
     /// Those that producers write to, without Kafka's own.
     #[must_use]
     pub fn partitions_of_users(&self) -> Vec<PartitionId> {
-        self.partitions().into_iter().filter(|partition| !partition.topic.is_internal()).collect()
+        let live = self.partition_views().filter(|view| !view.id.topic.is_internal() && !view.is_deleted());
+        live.map(|view| view.id).collect()
     }
 
     /// What a broker has of a partition.

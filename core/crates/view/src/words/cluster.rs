@@ -43,6 +43,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
             .say(" loses power. Only what was on its disk is left, so its log now ends at offset ")
             .span(offset(*log_end))
             .say("."),
+        EventKind::Cluster(event) => return super::operations::sentence(*event),
         EventKind::Stopped { broker: id } => at(*id).say(" writes everything to disk and stops."),
         EventKind::Started { at: at @ Endpoint::Producer(_) } => of(*at).say("'s program starts again."),
         EventKind::Started { at } => of(*at).say(" starts."),
@@ -208,9 +209,12 @@ pub(crate) fn metadata_label(record: &MetadataRecord, partition: PartitionId) ->
             let says = to.leader.map_or_else(|| "no leader".to_owned(), |leader| format!("leader {leader}"));
             (partition_name(partition), says)
         }
-        MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => {
-            (format!("topic {}", partition.topic), "settings".to_owned())
-        }
+        MetadataRecord::UnregisterBroker { broker } => (format!("broker {broker}"), "removed".to_owned()),
+        MetadataRecord::RemoveTopic { topic, .. } => (format!("topic {topic}"), "deleted".to_owned()),
+        MetadataRecord::Config(_)
+        | MetadataRecord::LogConfig(_)
+        | MetadataRecord::InternalTopicConfig { .. }
+        | MetadataRecord::MaxMessageBytes(_) => (format!("topic {}", partition.topic), "settings".to_owned()),
     };
     (about, says)
 }
@@ -234,6 +238,12 @@ fn record_in_words(record: &MetadataRecord) -> Sentence {
             let unclean = format!(", unclean.leader.election.enable={}", topic.unclean_elections);
             let floor = Sentence::new().say(format!("min.insync.replicas={}", topic.min_in_sync));
             return floor.noun(Noun::Aside(Term::UncleanElections), unclean);
+        }
+        MetadataRecord::UnregisterBroker { broker } => format!("broker {broker} is unregistered"),
+        MetadataRecord::RemoveTopic { topic, .. } => format!("topic {topic} is to be deleted"),
+        MetadataRecord::MaxMessageBytes(bytes) => format!("max.message.bytes={bytes}"),
+        MetadataRecord::InternalTopicConfig { topic, .. } => {
+            format!("the topic is created, with cleanup.policy=compact and min.insync.replicas={}", topic.min_in_sync)
         }
         MetadataRecord::LogConfig(log) => LogChange::from(*log).to_string().trim_start().to_owned(),
     })

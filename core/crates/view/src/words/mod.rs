@@ -12,6 +12,7 @@ mod groups;
 mod lag_check;
 mod members;
 mod names;
+mod operations;
 mod producers;
 mod promises;
 mod quorum;

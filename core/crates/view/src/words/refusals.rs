@@ -8,6 +8,7 @@ use crate::event::Refusal;
 #[expect(clippy::too_many_lines, reason = "a list: every refusal stands in it once")]
 pub fn refused(refusal: Refusal) -> String {
     match refusal {
+        Refusal::Cluster(refusal) => super::operations::refused(refusal),
         Refusal::NoCluster => String::from("there is no cluster yet; start one with `cluster brokers=2`"),
         Refusal::ClusterExists => String::from("there is already a cluster; a script can only have one"),
         Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` creates brokers 1 to 3"),

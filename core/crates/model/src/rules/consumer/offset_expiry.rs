@@ -25,10 +25,16 @@ pub enum OffsetOwner {
 /// From when on the offset may be forgotten; never, as long as its group works.
 #[must_use]
 pub fn offset_expires_at(owner: OffsetOwner, committed: Tick) -> Option<Tick> {
+    offset_expires_after(owner, committed, OFFSETS_RETENTION_MS)
+}
+
+/// [`offset_expires_at`] with a custom `offsets.retention.minutes`.
+#[must_use]
+pub fn offset_expires_after(owner: OffsetOwner, committed: Tick, retention_ms: i64) -> Option<Tick> {
     match owner {
         OffsetOwner::Group => None,
-        OffsetOwner::EmptyGroup { since } => Some(since.plus_ms(OFFSETS_RETENTION_MS)),
-        OffsetOwner::Assigned => Some(committed.plus_ms(OFFSETS_RETENTION_MS)),
+        OffsetOwner::EmptyGroup { since } => Some(since.plus_ms(retention_ms)),
+        OffsetOwner::Assigned => Some(committed.plus_ms(retention_ms)),
     }
 }
 

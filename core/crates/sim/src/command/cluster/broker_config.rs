@@ -18,6 +18,8 @@ pub struct BrokerConfig {
     pub default_replication_factor: Option<u8>,
     /// `num.partitions`.
     pub num_partitions: u16,
+    /// `message.max.bytes`.
+    pub message_max_bytes: u32,
     /// `offsets.topic.replication.factor`. `None` means the same as `t1`.
     pub offsets_replication_factor: Option<u8>,
     /// `offsets.topic.segment.bytes`.
@@ -49,6 +51,7 @@ impl Default for BrokerConfig {
             topic_defaults: false,
             default_replication_factor: None,
             num_partitions: 1,
+            message_max_bytes: 1_048_588,
             offsets_replication_factor: None,
             offsets_segment_bytes: segment_bytes,
             offsets_retention_minutes: u32::try_from(OFFSETS_RETENTION_MS / 60_000).unwrap_or(u32::MAX),
@@ -85,8 +88,9 @@ impl BrokerConfig {
     }
 
     /// Each setting's name, minimum and value.
-    fn sizes_and_times(&mut self) -> [(&'static str, i64, &mut u32); 8] {
+    fn sizes_and_times(&mut self) -> [(&'static str, i64, &mut u32); 9] {
         [
+            ("message.max.bytes", 0, &mut self.message_max_bytes),
             ("offsets.topic.segment.bytes", 1_048_576, &mut self.offsets_segment_bytes),
             ("offsets.retention.minutes", 1, &mut self.offsets_retention_minutes),
             ("offsets.retention.check.interval.ms", 1, &mut self.offsets_check_ms),

@@ -45,6 +45,8 @@ pub struct ClusterSettings {
     /// The racks of brokers 6 and up. [`ClusterSettings::rack_of`] covers both fields.
     pub more_racks: [Option<Rack>; MAX_BROKERS as usize - BROKERS_MOST],
     pub broker: BrokerConfig,
+    /// `max.message.bytes` of `t1`.
+    pub max_message_bytes: Option<u32>,
     /// See [`Script::version`](super::Script::version). It has no effect on a run.
     pub script_version: u32,
 }
@@ -79,6 +81,7 @@ impl ClusterSettings {
             racks: [None; BROKERS_MOST],
             more_racks: Default::default(),
             broker: BrokerConfig::default(),
+            max_message_bytes: None,
             script_version: super::VERSION,
         }
     }

@@ -4,7 +4,7 @@ use super::broker_config::TRANSACTIONAL_ID_CHECK;
 use super::{ClusterSettings, TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
-use crate::command::reference::options::option;
+use crate::command::reference::options::{option, untitled};
 
 fn cluster() -> ClusterSettings {
     ClusterSettings::of_brokers(1)
@@ -79,6 +79,11 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
             "Replicas of a topic that doesn't set `replication.factor`. For `t1`, capped at `brokers`.",
         ),
         option(
+            "message.max.bytes",
+            Value(|| cluster().broker.message_max_bytes.to_string()),
+            "Largest batch for a topic that doesn't set `max.message.bytes`.",
+        ),
+        option(
             "offsets.topic.replication.factor",
             Described("as for `t1`"),
             "Replicas of `__consumer_offsets`. Until there are this many brokers, groups have no coordinator.",
@@ -135,3 +140,10 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
         ),
     ],
 };
+
+pub(crate) const ADD_BROKER: OptionSet = untitled(&[option("rack", Described("no rack"), "The broker's rack.")]);
+
+pub(crate) const SPREAD_REPLICAS: OptionSet = untitled(&[
+    option("brokers", Described("all unfenced brokers"), "The brokers to use. All others are drained."),
+    option("topic", Described("all topics"), "Only moves this topic."),
+]);

@@ -1,10 +1,10 @@
 //! Parses the commands and options of the cluster.
 
 use super::{BrokerConfig, ClusterSettings, MAX_BROKERS, TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
-use crate::command::parse::{Arguments, Read, yes_or_no};
-use crate::command::topic::parse::{PARTITIONS_MOST, log_change, topic};
+use crate::command::parse::{Arguments, Read, broker, read_broker, read_brokers, yes_or_no};
+use crate::command::topic::parse::{PARTITIONS_MOST, log_change, max_message_bytes, topic};
 use crate::command::{Command, Expected, LogSettings, TransactionVersion};
-use crate::ids::Rack;
+use crate::ids::{Rack, TopicName};
 use crate::rules::storage::StorageRule;
 use crate::rules::transaction_checks::TransactionChecks;
 
@@ -12,6 +12,17 @@ use crate::rules::transaction_checks::TransactionChecks;
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
         "cluster" => Command::Cluster(cluster(rest)?),
+        "add-broker" => Command::AddBroker {
+            broker: rest.optional(Expected::BrokerNumber, read_broker)?,
+            rack: rest.take("rack", Expected::Rule("up to 8 letters, digits and dashes"), Rack::read)?,
+        },
+        "remove-broker" => Command::RemoveBroker { broker: broker(rest)? },
+        "spread-replicas" => Command::SpreadReplicas {
+            brokers: rest.take("brokers", Expected::BrokerList, read_brokers)?.unwrap_or_default(),
+            topic: rest.take("topic", Expected::TopicName, TopicName::read)?,
+        },
+        "fill-disk" => Command::FillDisk { broker: broker(rest)? },
+        "free-disk" => Command::FreeDisk { broker: broker(rest)? },
         "storage" => Command::Storage(rest.word(&STORAGE, read_storage)?),
         _ => return Ok(None),
     }))
@@ -29,6 +40,7 @@ fn cluster(rest: &mut Arguments) -> Read<ClusterSettings> {
         controllers: rest.number("controllers", 0, 5)?.unwrap_or(default.controllers),
         storage: storage(rest)?,
         topic: topic(rest)?,
+        max_message_bytes: max_message_bytes(rest)?,
         elr: yes_or_no(rest, "elr")?.unwrap_or(default.elr),
         lag_max_ms: rest.number("replica.lag.time.max.ms", 1, 600_000)?.unwrap_or(default.lag_max_ms),
         log: log_change(rest)?.of(broker.topic_defaults.then(LogSettings::default)),

@@ -48,6 +48,7 @@ impl fmt::Display for ClusterSettings {
         if checks.timed_out_check_ms != default.transaction_checks.timed_out_check_ms {
             write!(f, " {TIMED_OUT_CHECK}={}", checks.timed_out_check_ms)?;
         }
+        self.max_message_bytes.map_or(Ok(()), |bytes| write!(f, " max.message.bytes={bytes}"))?;
         self.broker.fmt(f)?;
         racks
             .iter()

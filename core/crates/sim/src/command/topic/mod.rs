@@ -30,6 +30,8 @@ pub struct TopicChange {
     /// `unclean.leader.election.enable`.
     pub unclean_elections: Option<bool>,
     pub log: LogChange,
+    /// `max.message.bytes`.
+    pub max_message_bytes: Option<u32>,
 }
 
 impl TopicChange {
@@ -58,6 +60,6 @@ impl TopicChange {
 impl From<TopicSettings> for TopicChange {
     fn from(all: TopicSettings) -> Self {
         let (min_in_sync, unclean_elections) = (Some(all.min_in_sync), Some(all.unclean_elections));
-        TopicChange { min_in_sync, unclean_elections, log: LogChange::default() }
+        TopicChange { min_in_sync, unclean_elections, ..TopicChange::default() }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::aging::Millionths;
 use super::{LogSettings, TopicSettings};
-use crate::command::reference::DefaultValue::{Described, Required, Value};
+use crate::command::reference::DefaultValue::{Described, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
 
@@ -26,6 +26,7 @@ pub(crate) const TOPIC_SETTINGS: OptionSet = OptionSet {
             Value(|| TopicSettings::default().unclean_elections.to_string()),
             "Whether an out-of-sync replica may become leader as a last resort.",
         ),
+        option("max.message.bytes", Described("`message.max.bytes`"), "Largest batch that a leader accepts."),
         option(
             "cleanup.policy",
             Value(|| log().cleanup.word().to_string()),
@@ -77,6 +78,6 @@ pub(crate) const TOPIC_SETTINGS: OptionSet = OptionSet {
 };
 
 pub(crate) const NEW_TOPIC: OptionSet = untitled(&[
-    option("partitions", Required, "The total, which can only grow."),
-    option("replication.factor", Described("all brokers"), "Replicas per partition."),
+    option("partitions", Described("`num.partitions`"), "The total, which can only grow."),
+    option("replication.factor", Described("`default.replication.factor`"), "Replicas per partition."),
 ]);

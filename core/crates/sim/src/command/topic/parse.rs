@@ -11,10 +11,11 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Opti
     Ok(Some(match word {
         "topic" => Command::Topic {
             topic: rest.fits(Expected::TopicName, TopicName::read)?,
-            partitions: rest.needed_number("partitions", 1, PARTITIONS_MOST)?,
+            partitions: rest.number("partitions", 1, PARTITIONS_MOST)?.unwrap_or(0),
             replication_factor: rest.number("replication.factor", 1, MAX_BROKERS.into())?,
             settings: topic_change(rest)?,
         },
+        "delete-topic" => Command::DeleteTopic { topic: rest.fits(Expected::TopicName, TopicName::read)? },
         "config" => Command::Config(config(rest)?),
         _ => return Ok(None),
     }))
@@ -44,6 +45,7 @@ fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
         min_in_sync: rest.number("min.insync.replicas", 1, MAX_BROKERS.into())?,
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?,
         log: log_change(rest)?,
+        max_message_bytes: max_message_bytes(rest)?,
     })
 }
 
@@ -64,4 +66,8 @@ pub(in crate::command) fn log_change(rest: &mut Arguments) -> Read<LogChange> {
         min_compaction_lag_ms: rest.number("min.compaction.lag.ms", 0, i64::MAX)?,
         max_compaction_lag_ms: rest.number("max.compaction.lag.ms", 1, i64::MAX)?,
     })
+}
+
+pub(in crate::command) fn max_message_bytes(rest: &mut Arguments) -> Read<Option<u32>> {
+    rest.number("max.message.bytes", 0, i32::MAX.into())
 }

@@ -1,7 +1,7 @@
 //! How machines begin, end and change: the part of `apply` that is about brokers and controllers as processes.
 
 use crate::command::ClusterSettings;
-use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId, Tick};
+use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId, Rack, Tick};
 use crate::pairs::map_of;
 use crate::rules::election::Registration;
 use crate::rules::epoch_cache::EpochCache;
@@ -13,7 +13,7 @@ use crate::state::{
     Asking, Broker, Compaction, Controller, Disk, Duties, Following, Known, Leading, Place, Process, Replica,
     ReplicaLog, Role, Session, Topic,
 };
-use crate::state::{Image, MetadataRecord, Written, bootstrap};
+use crate::state::{ClusterConfig, DiskSpace, Image, MetadataRecord, Written, bootstrap};
 use crate::world::{MARK_CHECKPOINT_INTERVAL_MS, Premise, StoredBatch, World};
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync as Shared;
@@ -27,8 +27,11 @@ impl World {
         let (storage, elr, lag_max_ms) = (settings.storage, settings.elr, settings.lag_max_ms);
         let ClusterSettings { transaction_version, transaction_checks, .. } = *settings;
         self.topic = Topic { storage, elr, lag_max_ms, transaction_version, transaction_checks, ..Topic::default() };
+        self.topic.config = Arc::new(ClusterConfig::new(settings));
         for id in (1..=settings.brokers).map(BrokerId) {
-            self.brokers.insert(id, Broker::begin(id, &image, settings));
+            let mut broker = Broker::new(id, settings.rack_of(id), image.clone());
+            broker.start(Tick::ZERO, lag_max_ms, true);
+            self.brokers.insert(id, broker);
         }
         let voters: Vec<ControllerId> = (1..=settings.controllers).map(ControllerId).collect();
         for id in &voters {
@@ -74,7 +77,7 @@ impl World {
         self.set_process(at, Process::Down { clean: false });
         if let Endpoint::Broker(id) = at {
             self.at_broker(id, Broker::forget_duties);
-            let named = partition;
+            let (named, expiration_ms) = (partition, self.producer_id_expiration_ms());
             self.for_each_partition(|world, partition| {
                 // Of the other partitions nothing is said: what was not flushed is gone.
                 let is_meant = partition == named;
@@ -83,7 +86,7 @@ impl World {
                 }
                 world.at_replica_now(partition, id, |at, now_ms| {
                     if lost_power {
-                        at.cut(if is_meant { log_end } else { at.disk.flushed }, now_ms);
+                        at.cut(if is_meant { log_end } else { at.disk.flushed }, now_ms, expiration_ms);
                     }
                     at.forget();
                 });
@@ -109,7 +112,10 @@ impl World {
         match at {
             Endpoint::Broker(id) => {
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
-                self.for_each_partition(|world, partition| world.at_replica_now(partition, id, Replica::load));
+                let expiration_ms = self.producer_id_expiration_ms();
+                self.for_each_partition(|world, partition| {
+                    world.at_replica_now(partition, id, |at, now_ms| at.load(now_ms, expiration_ms))
+                });
             }
             Endpoint::Controller(id) => self.at_controller(id, |at| {
                 at.process = Process::Up;
@@ -153,6 +159,7 @@ impl World {
         });
         self.at_broker(id, |at| {
             at.image = Image::empty();
+            at.disk_space = DiskSpace::Available;
             at.process = Process::Down { clean: false };
         });
     }
@@ -291,14 +298,14 @@ impl Controller {
 
 impl Broker {
     #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
-    fn begin(id: BrokerId, image: &Image, settings: &ClusterSettings) -> Broker {
-        let mut broker = Broker {
+    pub(super) fn new(id: BrokerId, rack: Option<Rack>, image: Image) -> Broker {
+        Broker {
             id,
             process: Process::Up,
-            rack: settings.rack_of(id),
+            rack,
             replica: Replica::default(),
             clock_ahead_ms: 0,
-            image: image.clone(),
+            image,
             duties: Duties {
                 start: 0,
                 clean_start: true,
@@ -318,9 +325,8 @@ impl Broker {
             answered: Vec::new(),
             groups: LiteMap::new(),
             transactions: LiteMap::new(),
-        };
-        broker.start(Tick::ZERO, settings.lag_max_ms, true);
-        broker
+            disk_space: DiskSpace::Available,
+        }
     }
 
     /// What it owed the controller was in memory, and is gone.
@@ -403,14 +409,14 @@ impl Replica {
     }
 
     /// Nothing at `end` or above is left, in the log or in what is said of it.
-    pub(in crate::world) fn cut(&mut self, end: Offset, now_ms: i64) {
+    pub(in crate::world) fn cut(&mut self, end: Offset, now_ms: i64, producer_expiration_ms: i64) {
         self.log.truncate(end);
         let end = end.min(self.log.log_end());
         self.epochs.truncate_from_end(end);
         self.disk.flushed = self.disk.flushed.min(end);
         self.disk.checkpointed = self.disk.checkpointed.min(end);
         self.compaction.cut(end);
-        self.rebuild_producers(now_ms);
+        self.rebuild_producers(now_ms, producer_expiration_ms);
         if self.high_watermark >= end {
             self.set_high_watermark(end);
         }
@@ -425,9 +431,9 @@ impl Replica {
     }
 
     /// A new process loads the log, and drops an epoch that began at its end (`LogLoader.load`).
-    fn load(&mut self, now_ms: i64) {
+    fn load(&mut self, now_ms: i64, producer_expiration_ms: i64) {
         self.epochs.truncate_from_end(self.log.log_end());
-        self.restart_producers(now_ms);
+        self.restart_producers(now_ms, producer_expiration_ms);
         self.set_high_watermark(self.high_watermark);
     }
 

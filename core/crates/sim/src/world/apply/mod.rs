@@ -3,6 +3,7 @@
 mod changes;
 mod client_metadata;
 mod clients;
+mod cluster;
 mod machines;
 mod partitions;
 mod parts;
@@ -11,7 +12,7 @@ mod routine;
 mod transit;
 
 use super::broker::follower::back_off;
-use super::{History, PRODUCER_ID_EXPIRATION_MS, Premise, World};
+use super::{History, Premise, World};
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::groups::GroupTurn;
@@ -62,6 +63,7 @@ impl World {
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => {}
             EventKind::Routine(event) => self.apply_routine(event),
             EventKind::ScheduleSet(schedule) => self.schedule = *schedule,
+            EventKind::Cluster(event) => self.apply_to_cluster(partition, *event),
             EventKind::ClusterStarted(settings) => self.start_cluster(settings),
 
             // Links, and messages with who waits for their answers.
@@ -101,6 +103,7 @@ impl World {
             // Logs, marks and what a leader keeps.
             EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch } => {
                 self.at_replica(partition, *broker, |at| at.write(batch));
+                self.note_doomed_records(partition, *broker, &batch.names);
             }
             EventKind::HighWatermarkAdvanced { broker, to, .. } => {
                 self.note_unheard_minimum(partition, *broker);
@@ -215,9 +218,12 @@ impl World {
             EventKind::BatchHeld { broker, held } => {
                 self.at_replica_now(partition, *broker, |at, now_ms| at.hold(held, now_ms))
             }
-            EventKind::ProducersExpired { broker } => self.at_replica_now(partition, *broker, |at, now_ms| {
-                at.producers.remove_expired(now_ms, PRODUCER_ID_EXPIRATION_MS);
-            }),
+            EventKind::ProducersExpired { broker } => {
+                let expiration_ms = self.producer_id_expiration_ms();
+                self.at_replica_now(partition, *broker, |at, now_ms| {
+                    at.producers.remove_expired(now_ms, expiration_ms)
+                });
+            }
             EventKind::BatchReleased { broker, request } => self.at_leader(partition, *broker, |at| {
                 at.held.retain(|held| held.produced.request != *request);
                 at.waiting.retain(|waiting| waiting.request != *request);
@@ -341,7 +347,8 @@ impl World {
                 self.forget_transactions(partition, *broker);
             }
             EventKind::LogTruncated { broker, to, .. } => {
-                self.at_replica_now(partition, *broker, |at, now_ms| at.cut(*to, now_ms))
+                let expiration_ms = self.producer_id_expiration_ms();
+                self.at_replica_now(partition, *broker, |at, now_ms| at.cut(*to, now_ms, expiration_ms))
             }
             EventKind::IsrProposed { broker, isr } => self.at_leader(partition, *broker, |at| {
                 at.isr.in_flight = Some(*isr);

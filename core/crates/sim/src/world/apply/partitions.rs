@@ -4,13 +4,14 @@ use crate::ids::{BrokerId, Endpoint, PartitionId};
 use crate::pairs::map_of;
 use crate::rules::producer_sequences::Sequences;
 use crate::state::{Disk, Known, LeaderKnown, Ledger, MetadataRecord, PartitionState, Place, Queue, Replica};
-use crate::world::World;
+use crate::world::{Premise, World};
 
 impl World {
     /// Creates the partition if it is new, and copies it if a snapshot shares it.
     pub(in crate::world) fn partition_mut(&mut self, id: PartitionId) -> &mut PartitionState {
         if !self.partitions.contains_key(&id) {
-            self.partitions.insert_mut(id, self.new_partition(&Known::nothing()));
+            let topic_id = self.partition(PartitionId { index: 0, ..id }).state.topic_id;
+            self.partitions.insert_mut(id, PartitionState { topic_id, ..self.new_partition(&Known::nothing()) });
         }
         self.shown.invalidate(id);
         self.due_queue.invalidate(id);
@@ -51,18 +52,29 @@ impl World {
         self.at_known(partition, node, |known| known.replay(record));
         let siblings = || self.partitions_of(partition.topic).filter(|id| *id != partition);
         match record {
-            MetadataRecord::Config(_) | MetadataRecord::LogConfig(_) => {
+            MetadataRecord::Config(_)
+            | MetadataRecord::LogConfig(_)
+            | MetadataRecord::InternalTopicConfig { .. }
+            | MetadataRecord::MaxMessageBytes(_)
+            | MetadataRecord::RemoveTopic { .. } => {
                 let siblings: Vec<_> = siblings().collect();
                 for sibling in siblings {
                     self.at_known(sibling, node, |known| known.replay(record));
                 }
             }
-            MetadataRecord::Partition(_) => {
+            MetadataRecord::Partition(created) => {
                 let sibling = siblings()
                     .filter_map(|id| self.partition(id).state.known.get(&node))
                     .find(|known| known.partition.is_known());
-                if let Some(&Known { topic, log, .. }) = sibling {
-                    self.at_known(partition, node, |known| (known.topic, known.log) = (topic, log));
+                if let Some(sibling) = sibling {
+                    let inherited = Known { partition: created.clone(), ..*sibling };
+                    self.at_known(partition, node, |known| *known = inherited);
+                }
+                let state = self.partition_mut(partition);
+                let Some(known) = state.known.get(&node) else { return };
+                state.is_deleted &= known.topic_id < state.topic_id;
+                if known.min_in_sync() < 2 && matches!(node, Endpoint::Controller(_)) {
+                    state.ledger.given_up.insert(Premise::MinInSyncTwo);
                 }
             }
             _ => {}

@@ -22,6 +22,7 @@ impl Acting<'_> {
                 refused => Err(error_of(refused)),
             },
         };
+        let answer = self.view().check_topic_id(request).and(answer);
         let body = Body::OffsetForLeaderEpochResponse { request, answer };
         self.send(Endpoint::Broker(id), request.from, body, false);
     }

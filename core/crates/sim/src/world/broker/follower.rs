@@ -103,6 +103,7 @@ impl Acting<'_> {
     pub(in crate::world) fn append_copy(&mut self, id: BrokerId, batch: &Arc<StoredBatch>) -> Result<(), ErrorCode> {
         let refusal = self.view().broker(id).and_then(|broker| refusal_of(broker.judge_copy(batch)));
         refusal.map_or(Ok(()), Err)?;
+        self.check_disk_space(id)?;
         self.roll_for(id, batch);
         self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
         Ok(())

@@ -192,7 +192,10 @@ impl Acting<'_> {
         let before = self.view().partition_at(leader, leading);
         let mut after = before.clone();
         let appended = after.append(acks, records, self.world.now_at(leader.node));
-        let base = appended.map_err(|_| ErrorCode::NotEnoughReplicas)?;
+        let Ok(base) = appended else {
+            self.report_if_below_min_isr(id);
+            return Err(ErrorCode::NotEnoughReplicas);
+        };
         let is_compacted = leader.known.log.is_some_and(|settings| settings.cleanup.compacts());
         if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
             return Err(ErrorCode::InvalidRecord);
@@ -207,6 +210,7 @@ impl Acting<'_> {
         refusal_of(judged).map_or(Ok(()), Err)?;
         let batch = Arc::new(sent.placed(base, leading.epoch));
         let last = batch.last_offset();
+        self.check_disk_space(id)?;
         self.roll_for(id, &batch);
         self.emit_then(EventKind::BatchAppended { broker: id, batch });
         self.settle(id, &before, &after);
@@ -231,6 +235,9 @@ impl Acting<'_> {
         request: MessageId,
         asked: FetchAsked,
     ) -> (Result<Fetched, ErrorCode>, bool) {
+        if let Err(error) = self.view().check_topic_id(request) {
+            return (Err(error), true);
+        }
         let Some((leader, leading)) = self.view().leading(id) else {
             return (Err(self.view().refusal(id, asked.leader_epoch)), true);
         };

@@ -6,7 +6,9 @@ use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageId, Offse
 use crate::rules::alter_partition::{AlterAnswer, AlterResponse, Proposal, alter_partition_answer};
 use crate::rules::alter_partition_check::AlterCheck;
 use crate::rules::controller_contact::{ControllerContact, next_contact_ms};
-use crate::world::{Acting, Body, ControllerError, HeartbeatAnswer, MARK_CHECKPOINT_INTERVAL_MS, MetadataFetched};
+use crate::world::{
+    Acting, Body, ControllerError, HeartbeatAnswer, MARK_CHECKPOINT_INTERVAL_MS, MetadataFetched, MetadataRecord,
+};
 use std::sync::Arc;
 
 impl Acting<'_> {
@@ -104,6 +106,9 @@ impl Acting<'_> {
         for (at, written) in (fetched.from.0..).zip(&fetched.records) {
             let Some(broker) = self.world.brokers.get(&id) else { return };
             if broker.image.end == Offset(at) {
+                if let MetadataRecord::RemoveTopic { topic, .. } = *written.record {
+                    self.delete_replicas(id, topic);
+                }
                 let record = Arc::clone(&written.record);
                 let replayed = EventKind::MetadataReplayed { broker: id, offset: Offset(at), record };
                 self.on(written.partition, |acting| acting.emit(replayed));
@@ -134,7 +139,7 @@ impl Acting<'_> {
     ) {
         let Some((_, leading)) = self.view().leading(id) else { return };
         let of_now = (proposal.leader_epoch, proposal.partition_epoch) == (leading.epoch, leading.partition_epoch);
-        if leading.isr.in_flight != Some(proposal.isr) || !of_now {
+        if !leading.isr.in_flight.is_some_and(|proposed| proposal.isr.is_subset(proposed)) || !of_now {
             return;
         }
         match alter_partition_answer(AlterResponse::from(error)) {

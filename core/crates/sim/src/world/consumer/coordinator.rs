@@ -130,6 +130,7 @@ impl Acting<'_> {
         let records = coordinated.to_write();
         let (can_write, uncommitted) = self.world.writes(id, home);
         if !records.is_empty() && !can_write {
+            self.on(home, |acting| acting.report_if_below_min_isr(id));
             let before = self.world.coordinated(id, group).map(Arc::as_ref);
             if let Some(after) = coordinated.not_written(before, self.world.tick) {
                 self.group_is(id, group, after);

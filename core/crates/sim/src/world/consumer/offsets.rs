@@ -16,12 +16,13 @@ use crate::pairs::{InOrder, insertion_sort_by_key};
 use crate::random::{Purpose, draw};
 use crate::records::OffsetCommit;
 use crate::rules::acknowledge::Answer;
-use crate::rules::offset_expiry::{OffsetOwner, next_expiry_check, offset_expires_at};
+use crate::rules::offset_expiry::{OffsetOwner, offset_expires_after};
 use crate::rules::producer_state::Content;
+use crate::rules::regular_check::next_check;
 use crate::rules::storage::{AfterCommit, after_commit};
-use crate::state::{InTransaction, Produced, TxnOffsets};
+use crate::state::{InTransaction, Produced, TopicId, TxnOffsets};
 use crate::transactions::{CommittedOffset, GroupOffsets};
-use crate::world::{Acting, Body, Broker, ErrorCode, Part, PartitionView, Process, StoredBatch, World};
+use crate::world::{Acting, Body, Broker, ErrorCode, Part, PartitionView, Process, Replica, StoredBatch, World};
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -48,7 +49,7 @@ impl World {
     }
 
     pub(in crate::world) fn has_offsets_topic(&self) -> bool {
-        self.has_topic(TopicName::OFFSETS)
+        self.expects_topic(TopicName::OFFSETS)
     }
 
     /// Whom a consumer sends its commits to; none while nobody leads.
@@ -118,10 +119,17 @@ impl World {
         StoredBatch { batch: RecordBatch::of_records(records), names }
     }
 
+    /// Whether a commit in the log is for an earlier topic with this name.
+    fn is_for_deleted_topic(&self, partition: PartitionId, commit: &OffsetCommit) -> bool {
+        let state = self.partition(partition).state;
+        state.is_deleted || state.topic_id != TopicId::FIRST && commit.topic_id != Some(self.topic_id(partition.topic))
+    }
+
     /// Kafka draws it when the topic is created.
     pub(in crate::world) fn topic_id(&self, topic: TopicName) -> [u8; 16] {
         let entity = topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
-        let half = |count| draw(self.seed, entity, Purpose::TopicId, count, u64::MAX);
+        let deletions = u64::from(self.partition(PartitionId { topic, index: 0 }).state.topic_id.0);
+        let half = |count: u64| draw(self.seed, entity, Purpose::TopicId, 2 * deletions + count, u64::MAX);
         ((u128::from(half(0)) << 64) | u128::from(half(1))).to_be_bytes()
     }
 }
@@ -138,6 +146,11 @@ impl Acting<'_> {
         let Endpoint::Consumer(consumer) = request.from else { return };
         let group = self.world.group_of(consumer);
         let Some(partition) = self.world.partition_of_group(group) else { return };
+        let offsets: &Vec<_> =
+            &offsets.iter().copied().filter(|(of, _)| !self.world.partition(*of).is_deleted()).collect();
+        if offsets.is_empty() {
+            return self.offsets_written(id, request, Err(ErrorCode::UnknownTopicId));
+        }
         if let (Some(who), GroupId::Named(group)) = (who, group) {
             for (committed, _) in offsets {
                 if let Err(error) = self.check_commit(id, group, who, *committed) {
@@ -197,6 +210,26 @@ impl Acting<'_> {
         }
     }
 
+    /// Writes tombstones for a deleted topic's offsets (`OffsetMetadataManager.onTopicsDeleted`).
+    pub(in crate::world) fn delete_offsets(&mut self, id: BrokerId, topic: TopicName) {
+        for home in self.world.partitions_of(TopicName::OFFSETS).collect::<Vec<_>>() {
+            let world = &*self.world;
+            let Some((leader, _)) = world.partition(home).leading(id) else { continue };
+            let end = leader.log.log_end();
+            let (all, current) = (world.replay_commits(&leader, end, |_, _| true), world.offsets_in(&leader, end));
+            let keys = world.partitions_of(topic).flat_map(|of| all.groups(of).map(move |group| (group, of)));
+            let stale: Vec<_> = keys.filter(|(group, of)| current.committed(*group, *of).is_none()).collect();
+            if !stale.is_empty() {
+                let batch = Arc::new(world.tombstones(&stale, &[]));
+                self.on(home, |acting| {
+                    if acting.take_batch(id, &batch, Acks::All).is_ok() {
+                        acting.serve_waiting_fetches(id);
+                    }
+                });
+            }
+        }
+    }
+
     /// The records at `base` are committed, or won't be.
     pub(in crate::world) fn offsets_written(
         &mut self,
@@ -214,7 +247,8 @@ impl Acting<'_> {
             self.on(partition, |acting| acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset }));
             parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Ok(offset) } }, false));
         }
-        if let Err(error) = written {
+        if parts.is_empty() {
+            let error = written.err().unwrap_or(ErrorCode::UnknownTopicId);
             let partition = self.view().awaited_in(request).unwrap_or(PartitionId::FIRST);
             parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Err(error) } }, false));
         }
@@ -229,7 +263,16 @@ fn group_called(names: &Names, name: &str) -> Option<GroupId> {
 
 impl World {
     /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
-    fn offsets_in(&self, replica: &crate::world::Replica, markers_end: Offset) -> GroupOffsets {
+    fn offsets_in(&self, replica: &Replica, markers_end: Offset) -> GroupOffsets {
+        self.replay_commits(replica, markers_end, |partition, commit| !self.is_for_deleted_topic(partition, commit))
+    }
+
+    fn replay_commits(
+        &self,
+        replica: &Replica,
+        markers_end: Offset,
+        counts: impl Fn(PartitionId, &OffsetCommit) -> bool,
+    ) -> GroupOffsets {
         let mut offsets = GroupOffsets::default();
         for batch in replica.log.batches() {
             let producer = batch.batch.producer_id;
@@ -248,6 +291,7 @@ impl World {
                 });
                 let Some((group, partition, key)) = of else { continue };
                 match record.value.as_deref().and_then(|value| OffsetCommit::read(key, value)) {
+                    Some(commit) if !counts(partition, &commit) => {}
                     Some(commit) => {
                         let (offset, time) = (Offset(commit.offset), Tick(commit.committed_ms));
                         let commit = CommittedOffset { offset, written_at: record.offset, time };
@@ -370,17 +414,22 @@ impl World {
         })
     }
 
+    pub(in crate::world) fn next_offsets_check(&self, broker: &Broker, from: Tick) -> Tick {
+        next_check(broker.duties.up_since, self.topic.config.broker.offsets_check_ms.into(), from)
+    }
+
     /// When a coordinator looks next for what has expired, at `from` or later. If it can't write that down now, it does
     /// so at its next look.
     fn next_look(&self, broker: &Broker, home: PartitionId, from: Tick) -> Tick {
-        let at = next_expiry_check(broker.duties.up_since, from);
+        let at = self.next_offsets_check(broker, from);
         let is_in_vain = at == self.tick && !self.writes(broker.id, home).0;
-        if is_in_vain { next_expiry_check(broker.duties.up_since, at.plus_ms(1)) } else { at }
+        if is_in_vain { self.next_offsets_check(broker, at.plus_ms(1)) } else { at }
     }
 
     /// When a coordinator looks and finds that an offset has expired. Only one that runs looks.
     fn offset_expires(&self, group: GroupId, committed: Tick) -> Option<(Tick, BrokerId)> {
-        let expires = offset_expires_at(self.owner(group, committed)?, committed)?;
+        let retention_ms = i64::from(self.topic.config.broker.offsets_retention_minutes) * 60_000;
+        let expires = offset_expires_after(self.owner(group, committed)?, committed, retention_ms)?;
         let home = self.partition_of_group(group)?;
         let coordinator = self.coordinator(home)?;
         let broker = self.brokers.get(&coordinator).filter(|broker| broker.process == Process::Up)?;
@@ -450,7 +499,8 @@ impl PartitionView<'_> {
         let offset = |commit: OffsetCommit| {
             let topic = TopicName::read(&commit.topic)?;
             let index = u16::try_from(commit.partition).ok()?;
-            Some((PartitionId { topic, index }, Offset(commit.offset)))
+            let partition = PartitionId { topic, index };
+            (!self.world.is_for_deleted_topic(partition, &commit)).then_some((partition, Offset(commit.offset)))
         };
         commits.filter_map(offset).collect()
     }

@@ -1,7 +1,11 @@
 //! The active controller: it writes what becomes of brokers and partition into the metadata log, and answers once that
 //! is committed. Source: `ClusterControlManager`, `ReplicationControlManager`, `BrokerHeartbeatManager`.
 
+mod brokers;
+mod deletion;
+mod internal_topics;
 mod quorum;
+mod reassignment;
 mod topics;
 
 use super::partition_view::ControllerView;
@@ -19,7 +23,6 @@ use crate::rules::broker_session::{SESSION_TIMEOUT_MS, session};
 use crate::rules::broker_state::{BrokerFacts, BrokerState, Heartbeat, NextBrokerState, next_broker_state};
 use crate::rules::election::{Change, Election, Registration};
 use crate::rules::partition_change::{Outcome, change_partition, elected};
-use crate::rules::reassignment::begin_reassignment;
 use crate::rules::unasked_election::unasked_election;
 use crate::state::{Known, MetadataRecord};
 use std::sync::Arc;
@@ -201,11 +204,12 @@ impl Acting<'_> {
     /// controller becomes active.
     pub(super) fn commit_metadata(&mut self, id: ControllerId, to: Offset) {
         let Some(controller) = self.world.leads_quorum(id) else { return };
-        let was_active = controller.is_active();
+        let (was_active, from) = (controller.is_active(), controller.committed.min(to));
         self.emit_then(EventKind::MetadataCommitted { controller: id, to });
         if !was_active {
             self.emit(EventKind::ControllerActivated { controller: id });
         }
+        self.commit_deletions(id, from..to);
         self.serve_voters(id, true);
         let Some(controller) = self.view().active(id) else { return };
         for MetadataWaiting { request, wants } in controller.waiting.clone() {
@@ -216,6 +220,9 @@ impl Acting<'_> {
                 MetadataWants::Records { offset, .. } if offset < to => self.answer_metadata(id, request, offset),
                 MetadataWants::Commit { .. } | MetadataWants::Records { .. } | MetadataWants::Voter { .. } => {}
             }
+        }
+        if !was_active {
+            self.create_internal_topics(id);
         }
     }
 
@@ -372,6 +379,7 @@ impl Acting<'_> {
             record_of(partition, &change).filter(|_| partition.is_known() && partition.leader.is_none())
         });
         self.write_records(id, [(PartitionId::FIRST, unfenced)].into_iter().chain(led).collect());
+        self.create_internal_topics(id);
     }
 
     fn begin_shutdown(&mut self, id: ControllerId, broker: BrokerId) {
@@ -413,7 +421,7 @@ impl Acting<'_> {
         &mut self,
         id: ControllerId,
         request: MessageId,
-        proposal: Proposal,
+        mut proposal: Proposal,
         broker_epochs: &[(BrokerId, i64)],
         recovering: bool,
     ) {
@@ -426,7 +434,11 @@ impl Acting<'_> {
                 eligible = eligible.without(*broker);
             }
         }
-        let mut answer = check_alter_partition(partition, sender, proposal, recovering, eligible);
+        let mut answer = match self.view().check_topic_id(request) {
+            Ok(()) => check_alter_partition(partition, sender, proposal, recovering, eligible),
+            // A leader treats `UNKNOWN_TOPIC_ID` the same way: it waits for new metadata.
+            Err(_) => AlterCheck::FencedLeaderEpoch,
+        };
         let mut leader_epoch = partition.leader_epoch;
         if answer == AlterCheck::Accept {
             let mut change = controller.change(proposal.isr.iter().collect(), self.world.topic.elr);
@@ -435,6 +447,7 @@ impl Acting<'_> {
             let record = record_of(partition, &change);
             if let Some(MetadataRecord::PartitionChange { partition: after, .. }) = &record {
                 leader_epoch = after.leader_epoch;
+                proposal.isr = after.isr.iter().copied().collect();
                 if after.leader != Some(sender) {
                     answer = AlterCheck::NewLeaderElected;
                 }
@@ -447,7 +460,7 @@ impl Acting<'_> {
 
     /// `kafka-leader-election`.
     pub(super) fn elect(&mut self, kind: ElectionType) -> Result<(), Refusal> {
-        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
+        let controller = self.view().managing_controller()?;
         let id = controller.id;
         if kind == ElectionType::Unclean && controller.known.partition.leader.is_some() {
             return Err(Refusal::NothingToElect);
@@ -464,24 +477,17 @@ impl Acting<'_> {
         let record = self.view().active(id).and_then(|at| at.unasked_election(self.world.topic.elr));
         self.write_metadata(id, record.into_iter().collect());
     }
-
-    /// `kafka-reassign-partitions`: adds who comes. Who goes stays until everybody who is to stay is in sync.
-    pub(super) fn reassign(&mut self, target: &[BrokerId]) -> Result<(), Refusal> {
-        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
-        let (id, partition) = (controller.id, &controller.known.partition);
-        let unknown = target.iter().copied().find(|broker| !controller.image.brokers.contains_key(broker));
-        if let Some(unknown) = unknown {
-            return Err(Refusal::NoSuchBroker(unknown));
-        }
-        let mut change = controller.change(partition.isr.clone(), self.world.topic.elr);
-        change.reassign = Some(begin_reassignment(partition, target));
-        let record = record_of(partition, &change).ok_or(Refusal::NothingToReassign)?;
-        self.write_metadata(id, vec![record]);
-        Ok(())
-    }
 }
 
 impl<'a> PartitionView<'a> {
+    /// The active controller, for an admin request about this partition.
+    fn managing_controller(&self) -> Result<ControllerView<'a>, Refusal> {
+        self.world.active_controller().ok_or(Refusal::NoController)?;
+        let missing =
+            if self.id.index == 0 { Refusal::NoSuchTopic(self.id.topic) } else { Refusal::NoSuchPartition(self.id) };
+        self.active_controller().filter(|controller| controller.known.partition.is_known()).ok_or(missing)
+    }
+
     fn active(&self, id: ControllerId) -> Option<ControllerView<'a>> {
         self.controller(id).filter(|controller| controller.process == Process::Up && controller.is_active())
     }

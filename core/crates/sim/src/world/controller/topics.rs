@@ -1,38 +1,48 @@
 //! Topics as an operator creates and changes them, through the controller.
 
-use crate::command::{LogChange, TopicChange, TopicSettings};
+use super::ControllerView;
+use crate::command::{LogChange, TopicChange};
 use crate::event::Refusal;
-use crate::ids::{BrokerId, PartitionId, TopicName};
+use crate::ids::{BrokerId, ControllerId, PartitionId, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::replica_placement::{Placement, UsableBroker, place_replicas};
-use crate::world::{Acting, MetadataRecord, RegisteredBroker};
+use crate::world::{Acting, Controller, MetadataRecord, World};
 
-impl Acting<'_> {
-    /// `kafka-topics --create` and `--alter --partitions`. A new partition has the replicas that the topic's others
-    /// have in number; who is fenced is not in sync.
-    pub(in crate::world) fn create_partitions(
-        &mut self,
+impl Controller {
+    pub(super) fn usable_brokers(&self) -> Vec<UsableBroker> {
+        let brokers = self.image.brokers.iter();
+        brokers.map(|(id, broker)| UsableBroker { id: *id, rack: broker.rack, fenced: !broker.is_active() }).collect()
+    }
+}
+
+impl World {
+    /// A topic's partitions according to this controller.
+    pub(super) fn registered_partitions(
+        &self,
+        id: ControllerId,
+        topic: TopicName,
+    ) -> Vec<(PartitionId, ControllerView<'_>)> {
+        let all = self.partitions_of(topic).filter_map(|at| Some((at, self.partition(at).controller(id)?)));
+        all.filter(|(_, controller)| controller.known.partition.is_known()).collect()
+    }
+
+    /// The records that bring a topic up to this many partitions. An existing topic keeps its replication factor and
+    /// configuration. Fenced replicas start outside the ISR.
+    pub(super) fn creation_records(
+        &self,
+        controller: &Controller,
         topic: TopicName,
         partitions: u16,
         replication_factor: Option<u8>,
-        settings: TopicChange,
-    ) -> Result<(), Refusal> {
-        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
-        let id = controller.id;
-        let usable = |(id, known): (&BrokerId, &RegisteredBroker)| UsableBroker {
-            id: *id,
-            rack: known.rack,
-            fenced: !known.is_active(),
-        };
-        let brokers: Vec<UsableBroker> = controller.image.brokers.iter().map(usable).collect();
-        let known: Vec<PartitionId> =
-            self.world.partitions().into_iter().filter(|known| known.topic == topic).collect();
-        let now = u16::try_from(known.len()).unwrap_or(u16::MAX);
+        config: Vec<MetadataRecord>,
+    ) -> Result<Vec<(PartitionId, MetadataRecord)>, Refusal> {
+        let brokers = controller.usable_brokers();
+        let existing = self.registered_partitions(controller.id, topic);
+        let existing: Vec<_> = existing.iter().map(|(_, view)| view.known.partition.replicas.clone()).collect();
+        let now = u16::try_from(existing.len()).unwrap_or(u16::MAX);
         if partitions <= now {
             return Err(Refusal::NoFewerPartitions(now));
         }
-        let existing: Vec<Vec<BrokerId>> =
-            known.iter().filter_map(|known| Some(self.world.registered(id, *known)?.replicas.clone())).collect();
         let all = u8::try_from(brokers.len()).unwrap_or(u8::MAX);
         let as_first = existing.first().and_then(|replicas| u8::try_from(replicas.len()).ok());
         let factor = as_first.or(replication_factor).unwrap_or(all);
@@ -48,18 +58,35 @@ impl Acting<'_> {
             let created = Registration { isr, leader, ..Registration::created(replicas) };
             (PartitionId { topic, index }, MetadataRecord::Partition(created))
         });
-        let of_topic = |record| (PartitionId { topic, index: 0 }, record);
-        let aging = settings.log.of(None).map(MetadataRecord::LogConfig);
-        let settings = [MetadataRecord::Config(settings.of(TopicSettings::default()))].into_iter().chain(aging);
-        let settings = settings.filter(|_| now == 0).map(of_topic);
-        let records = settings.chain(created).collect();
-        self.write_records(id, records);
+        let config = config.into_iter().filter(|_| now == 0).map(|record| (PartitionId { topic, index: 0 }, record));
+        Ok(config.chain(created).collect())
+    }
+}
+
+impl Acting<'_> {
+    /// `kafka-topics --create` and `--alter --partitions`.
+    pub(in crate::world) fn create_partitions(
+        &mut self,
+        topic: TopicName,
+        partitions: u16,
+        replication_factor: Option<u8>,
+        settings: TopicChange,
+    ) -> Result<(), Refusal> {
+        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
+        let cluster = &self.world.topic.config;
+        let partitions = if partitions == 0 { cluster.broker.num_partitions } else { partitions };
+        let replication_factor = replication_factor.or(cluster.broker.default_replication_factor);
+        let mut config = vec![MetadataRecord::Config(settings.of(cluster.topic_defaults))];
+        config.extend(settings.log.of(cluster.log_defaults).map(MetadataRecord::LogConfig));
+        config.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
+        let records = self.world.creation_records(controller, topic, partitions, replication_factor, config)?;
+        self.write_records(controller.id, records);
         Ok(())
     }
 
     /// `kafka-configs --alter`. Another `min.insync.replicas` makes the ELR void, be it lower or higher.
     pub(in crate::world) fn configure(&mut self, change: TopicChange) -> Result<(), Refusal> {
-        let controller = self.view().active_controller().ok_or(Refusal::NoController)?;
+        let controller = self.view().managing_controller()?;
         let (id, topic, current) = (controller.id, change.of(controller.known.topic), self.partition);
         let aging = change.log.of(controller.known.log).filter(|_| change.log != LogChange::default());
         let changes_min = controller.known.topic.min_in_sync != topic.min_in_sync;
@@ -73,11 +100,13 @@ impl Acting<'_> {
                 MetadataRecord::PartitionChange { partition, elected: None }
             })
         });
-        // Who changes how logs age alone leaves the rest as it is.
-        let is_of_log_alone = change == TopicChange { log: change.log, ..TopicChange::default() };
-        let settings = (!is_of_log_alone).then_some(MetadataRecord::Config(topic));
-        let settings = settings.into_iter().chain(aging.map(MetadataRecord::LogConfig)).map(|record| (current, record));
-        self.write_records(id, settings.chain(voids).collect());
+        let changes_replication = change.min_in_sync.is_some() || change.unclean_elections.is_some();
+        let settings = [
+            changes_replication.then_some(MetadataRecord::Config(topic)),
+            aging.map(MetadataRecord::LogConfig),
+            change.max_message_bytes.map(MetadataRecord::MaxMessageBytes),
+        ];
+        self.write_records(id, settings.into_iter().flatten().map(|record| (current, record)).chain(voids).collect());
         Ok(())
     }
 }

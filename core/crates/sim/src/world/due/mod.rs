@@ -21,7 +21,6 @@ use crate::ids::{
     TransactionalId,
 };
 use crate::rules::broker_session::expiry_seen_at;
-use crate::rules::offset_expiry::next_expiry_check;
 
 /// Something that will happen at a tick unless the world changes before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,6 +87,11 @@ pub(super) enum Due {
     OffsetExpiry(BrokerId),
     /// A replica forgets producers that have been silent.
     ProducerExpiry(BrokerId),
+    /// A coordinator forgets an idle transactional id.
+    TransactionExpiry {
+        broker: BrokerId,
+        id: TransactionalId,
+    },
     /// A fetch of the metadata is answered with nothing.
     MetadataWaitOver {
         controller: ControllerId,
@@ -194,6 +198,10 @@ impl World {
             if let Some((at, id)) = self.transaction_due(broker.id).filter(|_| self.runs_by_itself()) {
                 soonest.offer(at, Due::TransactionTime { broker: broker.id, id });
             }
+            let expiry = self.transaction_expiry_due(broker, |at| self.runs_by_itself() && soonest.could_be(at));
+            if let Some((at, id)) = expiry {
+                soonest.offer(at, Due::TransactionExpiry { broker: broker.id, id });
+            }
         }
         for controller in self.controllers.values().filter(|controller| controller.process == Process::Up) {
             self.due_at_controller(controller, soonest);
@@ -201,7 +209,7 @@ impl World {
     }
 
     fn due_offset_expiry(&self, soonest: &mut Soonest) {
-        let looks_soon = |broker: &Broker| soonest.could_be(next_expiry_check(broker.duties.up_since, self.tick));
+        let looks_soon = |broker: &Broker| soonest.could_be(self.next_offsets_check(broker, self.tick));
         if self.brokers.values().any(looks_soon)
             && let Some((at, coordinator)) = self.offsets_expire()
         {
@@ -351,6 +359,7 @@ impl Acting<'_> {
             Due::Member(consumer) => self.member_acts(consumer),
             Due::GroupTime { broker, group } => self.group_time(broker, group),
             Due::Transacting(producer) => self.transacting_acts(producer),
+            Due::TransactionExpiry { broker, id } => self.expire_transactional_id(broker, id),
             Due::TransactionTime { broker, id } => self.transaction_time(broker, id),
             Due::OffsetStable(consumer) => self.begin_at_stable_offset(consumer),
             Due::MetadataWaitOver { controller, request } => self.metadata_wait_over(controller, request),
@@ -401,7 +410,7 @@ impl PartitionView<'_> {
             Due::Member(consumer) => Subject::Member(consumer),
             Due::GroupTime { group, .. } => Subject::Group(group),
             Due::Transacting(producer) => Subject::Producer(producer),
-            Due::TransactionTime { id, .. } => Subject::Transaction(id),
+            Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),
             Due::OffsetStable(consumer) => Subject::Position(consumer),
             Due::AskIsr(_) => Subject::Isr,
             Due::SessionOver { broker, .. } => Subject::Session(broker),

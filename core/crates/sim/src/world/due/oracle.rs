@@ -7,8 +7,8 @@ use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::rules::unasked_election::next_election_check;
 use crate::state::{Asking, Broker, Consumer, PartitionState, Place, Process, Queue, Replica, Role};
 use crate::timeline::Run;
+use crate::world::World;
 use crate::world::partition_view::ControllerView;
-use crate::world::{PRODUCER_ID_CHECK_MS, World};
 
 impl World {
     pub(super) fn scan_next_due(&self, default: PartitionId) -> Option<(Tick, Due, PartitionId)> {
@@ -71,7 +71,7 @@ impl World {
                 }
             }
         }
-        if self.runs_by_itself() && soonest.could_be(broker.duties.up_since.plus_ms(PRODUCER_ID_CHECK_MS)) {
+        if self.runs_by_itself() && soonest.could_be(self.next_producer_id_check(broker, self.tick)) {
             soonest.offer_if(self.producers_expire(broker, replica), Due::ProducerExpiry(id));
         }
         match &replica.role {

@@ -8,11 +8,10 @@ use super::queue::DueQueue;
 use crate::command::{LogSettings, Polls};
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, ProducerIndex, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
-use crate::rules::regular_check::next_check;
 use crate::rules::retention::next_retention_check;
 use crate::rules::unasked_election::{next_election_check, unasked_election};
 use crate::state::{Asking, PartitionState, Place, Process, Queue, Replica, Role};
-use crate::world::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS, PartitionView, World};
+use crate::world::{PartitionView, World};
 
 /// The deadline of a timer that waits only for its gate.
 const AT_ONCE: Tick = Tick::ZERO;
@@ -83,9 +82,7 @@ impl Gate {
             }
             Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
-            Gate::Check(Check::ProducerExpiry(id)) => {
-                Some(next_check(working(id)?.duties.up_since, PRODUCER_ID_CHECK_MS, now))
-            }
+            Gate::Check(Check::ProducerExpiry(id)) => Some(world.next_producer_id_check(working(id)?, now)),
             Gate::Check(Check::Election(id)) => {
                 let controller = world.controllers.get(&id).filter(|at| at.process == Process::Up && at.is_active())?;
                 automatic.then(|| next_election_check(controller.active_since, now))
@@ -211,7 +208,7 @@ impl Timers {
             }
             (Some(_), None) => self.add(Gate::Check(Check::Retention(id)), AT_ONCE, Due::Retention(id)),
         }
-        if replica.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS).is_some() {
+        if replica.producers.expires_at_ms(0).is_some() {
             self.add(Gate::Check(Check::ProducerExpiry(id)), AT_ONCE, Due::ProducerExpiry(id));
         }
     }

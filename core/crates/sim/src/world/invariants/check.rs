@@ -244,7 +244,8 @@ impl<'a> PartitionView<'a> {
     }
 
     fn check_leaders(&self) -> Option<Violation> {
-        let leading = || self.world.brokers.keys().filter_map(|id| self.leading(*id));
+        let leading =
+            || self.world.brokers.keys().filter(|id| !self.has_deleted_topic(**id)).filter_map(|id| self.leading(*id));
         for (left, one) in leading() {
             let same = leading().find(|(right, other)| right.id > left.id && other.epoch == one.epoch);
             if let Some((right, _)) = same {
@@ -272,7 +273,7 @@ impl<'a> PartitionView<'a> {
             self.brokers().filter_map(move |follower| {
                 let noted = leading.followers.get(&follower.id)?.log_end?;
                 let of_this_epoch = matches!(&follower.role, Role::Follower(at) if at.epoch == leading.epoch);
-                of_this_epoch.then_some((leader, leading, follower, noted))
+                (of_this_epoch && !self.has_deleted_topic(follower.id)).then_some((leader, leading, follower, noted))
             })
         })
     }
@@ -298,14 +299,14 @@ impl<'a> PartitionView<'a> {
     pub fn settled_leader(&self) -> Option<(BrokerView<'a>, &'a Leading)> {
         let (leader, leading) = self.leader()?;
         // A controller that is down remembers: a stale leader does not become the leader by its death.
-        let newest = self.controllers().map(|at| at.known.partition.leader_epoch).max();
-        let newest = newest.unwrap_or(leading.epoch);
-        (leading.epoch >= newest && leader.node.process == Process::Up).then_some((leader, leading))
+        let newest = self.controllers().map(|at| (at.known.topic_id, at.known.partition.leader_epoch)).max();
+        (Some((leader.known.topic_id, leading.epoch)) >= newest && leader.node.process == Process::Up)
+            .then_some((leader, leading))
     }
 
     /// Whether the log has the record there, or had to delete it.
     fn holds(&self, leader: BrokerView<'_>, record: RecordId, offset: Offset) -> bool {
-        if self.state.ledger.cleaned.contains_key(&record) {
+        if self.state.ledger.cleaned.contains_key(&record) || self.state.ledger.deleted.contains_key(&record) {
             return true;
         }
         if offset < leader.log.log_start {
@@ -387,6 +388,9 @@ impl<'a> PartitionView<'a> {
         right: BrokerView<'_>,
         from: Offset,
     ) -> Option<Offset> {
+        if left.known.topic_id != right.known.topic_id {
+            return None;
+        }
         let from = from.max(left.log.log_start).max(right.log.log_start);
         let to = left.high_watermark.min(right.high_watermark);
         if self.has_gaps() {

@@ -2,9 +2,9 @@
 //! they changed is looked at. Two properties are about more than one moment, and are seen here alone.
 
 use super::watch_groups::GroupsWatched;
-use crate::event::{Event, EventKind};
+use crate::event::{ClusterEvent, Event, EventKind};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId};
-use crate::world::{PartitionView, Premises, Violation, World, Written};
+use crate::world::{PartitionView, Premises, TopicId, Violation, World, Written};
 use litemap::LiteMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ pub struct Watch {
 #[derive(Clone, Debug, Default)]
 struct OfPartition {
     /// Who has led in each epoch.
-    leaders: LiteMap<LeaderEpoch, BrokerId>,
+    leaders: LiteMap<(TopicId, LeaderEpoch), BrokerId>,
     /// The mark of each leadership, as it was last seen.
     marks: LiteMap<BrokerId, (LeaderEpoch, Offset)>,
     /// Where each log ended after the step before.
@@ -112,9 +112,12 @@ fn is_of_all(kind: &EventKind) -> bool {
 impl OfPartition {
     fn after_step(&mut self, partition: PartitionView<'_>, events: &[&Event], step: &mut Step) {
         for event in events {
-            self.note_leader(&event.kind, step);
+            self.note_leader(partition, &event.kind, step);
             self.note_write(partition, &event.kind, step);
             note_shrink(&event.kind, step);
+            if let EventKind::Cluster(ClusterEvent::LogDeleted { broker }) = event.kind {
+                self.marks.remove(&broker);
+            }
         }
         for broker in partition.brokers() {
             self.ends.insert(broker.id, broker.log.log_end());
@@ -129,14 +132,15 @@ impl OfPartition {
     }
 
     /// One leader an epoch, in the whole run.
-    fn note_leader(&mut self, kind: &EventKind, step: &mut Step) {
+    fn note_leader(&mut self, partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
         let EventKind::BecameLeader { broker, leading } = kind else { return };
         let (right, epoch) = (*broker, leading.epoch);
-        match self.leaders.get(&epoch).copied() {
+        let key = (partition.broker(right).map_or(TopicId::FIRST, |broker| broker.known.topic_id), epoch);
+        match self.leaders.get(&key).copied() {
             Some(left) if left != right => step.found.push(Violation::TwoLeaders { left, right, epoch }),
             Some(_) => {}
             None => {
-                self.leaders.insert(epoch, right);
+                self.leaders.insert(key, right);
             }
         }
     }

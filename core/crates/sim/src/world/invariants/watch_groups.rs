@@ -1,7 +1,7 @@
 //! What groups promise, held against a run as it goes: who reads what, and from where.
 
 use crate::command::{GroupProtocol, Membership, Polls};
-use crate::event::{Event, EventKind};
+use crate::event::{ClusterEvent, Event, EventKind};
 use crate::groups::member::Step;
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
 use crate::world::{Process, Violation, World};
@@ -43,6 +43,9 @@ impl GroupsWatched {
         match kind {
             EventKind::OffsetCommitted { consumer, offset, .. } => {
                 self.committed.insert((world.group_of(*consumer), partition), *offset);
+            }
+            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+                self.committed.retain(|(_, partition), _| partition.topic != *topic);
             }
             EventKind::OffsetExpired { group, .. } => {
                 self.committed.remove(&(*group, partition));
@@ -160,8 +163,13 @@ impl World {
         let run = self.brokers.values().all(|broker| broker.process == Process::Up)
             && self.controllers.values().all(|controller| controller.process == Process::Up);
         let led = |partition: PartitionId| {
-            self.coordinator(partition).is_some_and(|leader| self.writes(leader, partition) == (true, None))
+            self.partition(partition).is_deleted()
+                || self.coordinator(partition).is_some_and(|leader| self.writes(leader, partition) == (true, None))
         };
-        is_whole && run && self.runs_by_itself() && self.partitions().into_iter().all(led)
+        is_whole
+            && run
+            && self.has_topic(TopicName::OFFSETS)
+            && self.runs_by_itself()
+            && self.partitions().into_iter().all(led)
     }
 }

@@ -90,21 +90,21 @@ impl Replica {
     }
 
     /// The log was cut: what isn't in a snapshot is read again.
-    pub(in crate::world) fn rebuild_producers(&mut self, now_ms: i64) {
-        self.read_producers(ProducerState::clone, now_ms);
+    pub(in crate::world) fn rebuild_producers(&mut self, now_ms: i64, expiration_ms: i64) {
+        self.read_producers(ProducerState::clone, now_ms, expiration_ms);
     }
 
     /// A new process has loaded the log. Of what was in memory, only the snapshots are left.
-    pub(in crate::world) fn restart_producers(&mut self, now_ms: i64) {
+    pub(in crate::world) fn restart_producers(&mut self, now_ms: i64, expiration_ms: i64) {
         let bases: Vec<Offset> = self.log.segments.iter().map(|segment| segment.base).collect();
-        self.read_producers(|producers| producers.restarted(&bases), now_ms);
+        self.read_producers(|producers| producers.restarted(&bases), now_ms, expiration_ms);
     }
 
-    fn read_producers(&mut self, left: impl FnOnce(&ProducerState) -> ProducerState, now_ms: i64) {
+    fn read_producers(&mut self, left: impl FnOnce(&ProducerState) -> ProducerState, now_ms: i64, expiration_ms: i64) {
         if self.producers.is_in_use() {
             let logged: Vec<LoggedBatch> = self.log.batches().filter_map(|batch| batch.logged()).collect();
             self.producers = left(&self.producers);
-            self.producers.rebuild(&logged, self.log.log_end(), now_ms, PRODUCER_ID_EXPIRATION_MS);
+            self.producers.rebuild(&logged, self.log.log_end(), now_ms, expiration_ms);
         }
     }
 
@@ -118,10 +118,18 @@ impl Replica {
 }
 
 impl World {
+    pub(in crate::world) fn producer_id_expiration_ms(&self) -> i64 {
+        self.topic.config.broker.producer_id_expiration_ms.into()
+    }
+
+    pub(in crate::world) fn next_producer_id_check(&self, broker: &Broker, from: Tick) -> Tick {
+        next_check(broker.duties.up_since, self.topic.config.broker.producer_id_check_ms.into(), from)
+    }
+
     /// The first regular check that will forget a producer, if none of them writes again.
     pub(in crate::world) fn producers_expire(&self, broker: &Broker, replica: &Replica) -> Option<Tick> {
-        let at = Tick(replica.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS)? - broker.clock_ahead_ms);
-        Some(next_check(broker.duties.up_since, PRODUCER_ID_CHECK_MS, at.max(self.tick)))
+        let at = Tick(replica.producers.expires_at_ms(self.producer_id_expiration_ms())? - broker.clock_ahead_ms);
+        Some(self.next_producer_id_check(broker, at.max(self.tick)))
     }
 
     /// May this leader append the batch, as far as its producer goes?
@@ -189,7 +197,7 @@ impl Acting<'_> {
     /// A broker's regular check for producers that have been silent for too long.
     pub(in crate::world) fn expire_producers(&mut self, id: BrokerId) {
         let Some(broker) = self.view().broker(id) else { return };
-        let expires = broker.producers.expires_at_ms(PRODUCER_ID_EXPIRATION_MS);
+        let expires = broker.producers.expires_at_ms(self.world.producer_id_expiration_ms());
         if expires.is_some_and(|at_ms| at_ms <= self.world.now_at(broker.node)) {
             self.emit(EventKind::ProducersExpired { broker: id });
         }

@@ -74,6 +74,7 @@ impl World {
             let writes_again = coordinated.unwritten.as_ref().map(|(at, _)| *at);
             let is_led = |partition: &PartitionId| {
                 self.coordinator(*partition).is_some_and(|leader| self.writes(leader, *partition).0)
+                    || self.partition(*partition).is_deleted()
             };
             let markers = coordinated.markers.iter().filter(|(partition, _)| is_led(partition));
             let sends = markers.filter_map(|(_, asking)| asking.may_ask_at(self.tick)).min();
@@ -251,6 +252,10 @@ impl Acting<'_> {
         let is_due = |asking: &Asking| asking.may_ask_at(now).is_some_and(|at| at <= now);
         let lacking: Vec<PartitionId> =
             known.markers.iter().filter(|(_, asking)| is_due(asking)).map(|(partition, _)| *partition).collect();
+        // A deleted partition needs no marker. Settling sends the remaining ones.
+        if let Some(deleted) = lacking.iter().find(|partition| self.world.partition(**partition).is_deleted()) {
+            return self.finish_marker(at, id, *deleted, Ok(()));
+        }
         for partition in lacking {
             if let Some((leader, epoch)) = self.world.coordinator(partition).zip(epoch) {
                 let body = Body::WriteTxnMarkers { id, marker, coordinator_epoch: epoch.0 };
@@ -272,8 +277,17 @@ impl Acting<'_> {
             self.emit(EventKind::AskLater { request, until });
             return;
         }
+        self.finish_marker(at, id, self.partition, answer);
+    }
+
+    fn finish_marker(
+        &mut self,
+        at: BrokerId,
+        id: TransactionalId,
+        partition: PartitionId,
+        answer: Result<(), MarkerError>,
+    ) {
         let Some(mut known) = self.world.coordinated_transaction(at, id).cloned() else { return };
-        let partition = self.partition;
         known.markers.remove(&partition);
         let acts = known.transaction.marker_written(partition, answer);
         self.settle_transaction(at, id, known, acts);
@@ -295,9 +309,11 @@ impl PartitionView<'_> {
         for record in batches.flat_map(|batch| &batch.batch.records) {
             let name = record.key.as_deref().and_then(TransactionMetadata::read_key);
             let id = name.and_then(|name| self.world.names.transactional_id(&name));
-            if let Some((id, metadata)) = id.zip(record.value.as_deref().and_then(TransactionMetadata::read)) {
-                known.insert(id, metadata);
-            }
+            let Some(id) = id else { continue };
+            match record.value.as_deref().and_then(TransactionMetadata::read) {
+                Some(metadata) => known.insert(id, metadata),
+                None => known.remove(&id),
+            };
         }
         known
     }

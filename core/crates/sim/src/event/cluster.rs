@@ -1,0 +1,123 @@
+//! Events and refusals of cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
+
+use super::{EventKind, Refusal, Subject};
+use crate::ids::{BrokerId, ControllerId, Rack, TopicName, TransactionalId};
+use crate::state::TopicId;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClusterEvent {
+    /// A machine with an empty disk. `starts` counts the starts of earlier machines with the same id.
+    BrokerAdded {
+        broker: BrokerId,
+        rack: Option<Rack>,
+        starts: u32,
+    },
+    /// The machine and its disk are gone. It is still assigned `replicas` partitions, `offline` of them leaderless.
+    BrokerRemoved {
+        broker: BrokerId,
+        replicas: usize,
+        offline: usize,
+    },
+    DiskFilled {
+        broker: BrokerId,
+    },
+    DiskFreed {
+        broker: BrokerId,
+    },
+    /// An append found the disk full. The broker halts at the end of the step.
+    LogDirFailed {
+        broker: BrokerId,
+    },
+    /// The broker exited during startup because its disk is full.
+    StartFailed {
+        broker: BrokerId,
+    },
+    /// The quorum has committed the deletion. A later topic with this name gets `next_id`.
+    TopicDeleted {
+        controller: ControllerId,
+        topic: TopicName,
+        next_id: TopicId,
+    },
+    /// A broker has learned of the deletion, and removes its replica of this partition.
+    LogDeleted {
+        broker: BrokerId,
+    },
+    /// A client needs an internal topic that has too few brokers to be created. Reported once.
+    InternalTopicMissing {
+        topic: TopicName,
+        replication_factor: u8,
+        brokers: usize,
+    },
+    /// A coordinator can't write to this partition of its internal topic. Reported once for each ISR.
+    CoordinatorBelowMinIsr {
+        broker: BrokerId,
+        topic: TopicName,
+        isr: usize,
+        min_isr: usize,
+    },
+    TransactionalIdExpired {
+        broker: BrokerId,
+        id: TransactionalId,
+        expiration_ms: u32,
+    },
+}
+
+impl ClusterEvent {
+    pub(super) fn subjects(self) -> Vec<Subject> {
+        match self {
+            Self::BrokerAdded { broker, .. }
+            | Self::BrokerRemoved { broker, .. }
+            | Self::DiskFilled { broker }
+            | Self::DiskFreed { broker }
+            | Self::LogDirFailed { broker }
+            | Self::StartFailed { broker } => vec![Subject::Process(broker.into())],
+            Self::TopicDeleted { .. } => vec![Subject::MetadataCommit, Subject::Partition],
+            Self::LogDeleted { broker } => vec![Subject::Log(broker), Subject::Role(broker), Subject::Disk(broker)],
+            Self::InternalTopicMissing { .. } => vec![Subject::Cluster],
+            Self::CoordinatorBelowMinIsr { broker, .. } => vec![Subject::Waiting(broker)],
+            Self::TransactionalIdExpired { id, .. } => vec![Subject::Transaction(id)],
+        }
+    }
+
+    pub(super) fn decided_by(self) -> Vec<Subject> {
+        match self {
+            Self::LogDirFailed { .. } | Self::StartFailed { .. } | Self::InternalTopicMissing { .. } => self.subjects(),
+            Self::LogDeleted { .. } => vec![Subject::MetadataCommit],
+            Self::CoordinatorBelowMinIsr { .. } => vec![Subject::Isr, Subject::TopicSettings],
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl From<ClusterEvent> for EventKind {
+    fn from(event: ClusterEvent) -> Self {
+        EventKind::Cluster(event)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClusterRefusal {
+    BrokerExists(BrokerId),
+    TooManyBrokers,
+    LastBroker(BrokerId),
+    /// The broker exists, but the controller doesn't know it yet.
+    NotRegistered(BrokerId),
+    /// A topic has more replicas than there are brokers to spread them over.
+    TooFewTargets {
+        topic: TopicName,
+        replication_factor: u8,
+    },
+    AlreadySpread,
+    /// Deleting an internal topic isn't simulated.
+    InternalTopic(TopicName),
+    DiskAlreadyFull(BrokerId),
+    DiskNotFull(BrokerId),
+}
+
+impl From<ClusterRefusal> for Refusal {
+    fn from(refusal: ClusterRefusal) -> Self {
+        Refusal::Cluster(refusal)
+    }
+}

@@ -1,0 +1,88 @@
+//! Applies the events of cluster operations.
+
+use crate::event::ClusterEvent;
+use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, RecordId, TopicName};
+use crate::state::{Asking, Broker, DiskSpace, Image, Known, Process, Replica, Role, TopicId};
+use crate::world::{Premise, World};
+use std::sync::Arc;
+
+impl World {
+    pub(super) fn apply_to_cluster(&mut self, partition: PartitionId, event: ClusterEvent) {
+        match event {
+            ClusterEvent::BrokerAdded { broker, rack, starts } => self.insert_broker(broker, rack, starts),
+            ClusterEvent::BrokerRemoved { broker, replicas, .. } => {
+                self.brokers.remove(&broker);
+                self.for_each_partition(|world, partition| {
+                    let state = world.partition_mut(partition);
+                    state.replicas.remove(&broker);
+                    state.known.remove(&broker.into());
+                });
+                if replicas > 0 {
+                    self.give_up_premise(Premise::NoWipedDisk);
+                }
+            }
+            ClusterEvent::DiskFilled { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Full),
+            ClusterEvent::DiskFreed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Available),
+            ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
+            ClusterEvent::StartFailed { .. } => {}
+            ClusterEvent::TopicDeleted { controller, topic, next_id } => self.retire_topic(controller, topic, next_id),
+            ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
+            ClusterEvent::InternalTopicMissing { topic, .. } => {
+                for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {
+                    internal.reported_missing |= internal.name == topic;
+                }
+            }
+            ClusterEvent::CoordinatorBelowMinIsr { broker, .. } => {
+                let epoch = self.leads(broker, partition).map(|leading| leading.partition_epoch);
+                self.partition_mut(partition).reported_below_min_isr = epoch;
+            }
+            ClusterEvent::TransactionalIdExpired { broker, id, .. } => {
+                self.at_broker(broker, |at| _ = at.transactions.remove(&id));
+            }
+        }
+    }
+
+    fn insert_broker(&mut self, id: BrokerId, rack: Option<Rack>, starts: u32) {
+        let mut broker = Broker::new(id, rack, Image::empty());
+        // An empty disk has no clean-shutdown file.
+        broker.process = Process::Down { clean: false };
+        broker.duties.start = starts;
+        self.brokers.insert(id, broker);
+        self.for_each_partition(|world, partition| {
+            let state = world.partition_mut(partition);
+            state.replicas.insert(id, Replica::default());
+            state.known.insert(id.into(), Known::nothing());
+        });
+    }
+
+    /// Ends every promise about the topic's records. Brokers keep their replicas until they replay the deletion.
+    fn retire_topic(&mut self, controller: ControllerId, topic: TopicName, next_id: TopicId) {
+        for partition in self.partitions_of(topic).collect::<Vec<_>>() {
+            let is_recreated = self.registered(controller, partition).is_some_and(|partition| partition.is_known());
+            let state = self.partition_mut(partition);
+            (state.topic_id, state.is_deleted, state.deleted_below) = (next_id, !is_recreated, Offset::ZERO);
+            state.committed.clear();
+            state.committed_at.clear();
+            state.ledger.read = Default::default();
+            let batches = state.replicas.values().flat_map(|replica| replica.log.batches());
+            for record in batches.flat_map(|batch| &batch.names).chain(state.ledger.acknowledged.keys()) {
+                state.ledger.deleted.insert_mut(*record, ());
+            }
+        }
+    }
+
+    fn delete_log(&mut self, partition: PartitionId, id: BrokerId) {
+        self.at_replica(partition, id, |replica| {
+            replica.delete();
+            (replica.role, replica.alter_partition) = (Role::None, Asking::Idle);
+        });
+    }
+
+    /// A leader that hasn't learned of a deletion still takes records, which go with the topic.
+    pub(super) fn note_doomed_records(&mut self, partition: PartitionId, id: BrokerId, records: &[RecordId]) {
+        if self.partition(partition).has_deleted_topic(id) {
+            let deleted = &mut self.partition_mut(partition).ledger.deleted;
+            records.iter().for_each(|record| deleted.insert_mut(*record, ()));
+        }
+    }
+}

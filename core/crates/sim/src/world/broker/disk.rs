@@ -1,0 +1,55 @@
+//! Full disks. A broker has one log directory, and halts when a write to it fails (`LogManager.handleLogDirFailure`).
+
+use crate::event::{ClusterEvent, ClusterRefusal, Refusal, Subject};
+use crate::ids::BrokerId;
+use crate::state::DiskSpace;
+use crate::world::{Acting, Broker, ErrorCode, Process, World};
+
+impl World {
+    #[must_use]
+    pub fn is_disk_full(&self, id: BrokerId) -> bool {
+        self.brokers.get(&id).is_some_and(|broker| broker.disk_space != DiskSpace::Available)
+    }
+}
+
+impl Acting<'_> {
+    pub(in crate::world) fn fill_disk(&mut self, broker: BrokerId) -> Result<(), Refusal> {
+        self.world.machine(broker.into())?;
+        if self.world.is_disk_full(broker) {
+            return Err(ClusterRefusal::DiskAlreadyFull(broker).into());
+        }
+        self.emit(ClusterEvent::DiskFilled { broker }.into());
+        Ok(())
+    }
+
+    pub(in crate::world) fn free_disk(&mut self, broker: BrokerId) -> Result<(), Refusal> {
+        self.world.machine(broker.into())?;
+        if !self.world.is_disk_full(broker) {
+            return Err(ClusterRefusal::DiskNotFull(broker).into());
+        }
+        self.emit(ClusterEvent::DiskFreed { broker }.into());
+        Ok(())
+    }
+
+    /// Must precede every append.
+    pub(super) fn check_disk_space(&mut self, broker: BrokerId) -> Result<(), ErrorCode> {
+        match self.world.brokers.get(&broker).map(|broker| broker.disk_space) {
+            Some(DiskSpace::Available) | None => return Ok(()),
+            Some(DiskSpace::Full) => self.emit_then(ClusterEvent::LogDirFailed { broker }.into()),
+            Some(DiskSpace::Failed) => {}
+        }
+        Err(ErrorCode::KafkaStorageError)
+    }
+
+    /// Runs after each handler, so that none has to cope with its own broker disappearing.
+    pub(in crate::world) fn halt_failed_brokers(&mut self) {
+        let has_failed = |broker: &&Broker| broker.disk_space == DiskSpace::Failed && broker.process == Process::Up;
+        while let Some(broker) = self.world.brokers.values().find(has_failed) {
+            let at = broker.id.into();
+            self.trigger = self.view().last_touch(Subject::Process(at));
+            if self.crash(at, None).is_err() {
+                return;
+            }
+        }
+    }
+}

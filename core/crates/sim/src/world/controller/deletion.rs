@@ -1,0 +1,80 @@
+//! Topic deletion (`ReplicationControlManager.deleteTopic`, `ReplicaManager.applyDelta`).
+//!
+//! Each broker deletes its replicas when it replays the record. So a topic that is created again can coexist with its
+//! predecessor for a while, and topic ids keep the two apart.
+
+use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::ids::{BrokerId, ControllerId, Endpoint, MessageId, Offset, PartitionId, TopicName};
+use crate::state::TopicId;
+use crate::world::{Acting, ErrorCode, MetadataRecord, PartitionView, Role};
+use std::ops::Range;
+
+impl Acting<'_> {
+    pub(in crate::world) fn delete_topic(&mut self, topic: TopicName) -> Result<(), Refusal> {
+        if topic.is_internal() {
+            return Err(ClusterRefusal::InternalTopic(topic).into());
+        }
+        let first = PartitionId { topic, index: 0 };
+        let controller = self.world.partition(first).managing_controller()?;
+        let record = MetadataRecord::RemoveTopic { topic, next_id: controller.known.topic_id.next() };
+        self.write_records(controller.id, vec![(first, record)]);
+        Ok(())
+    }
+
+    /// Reports the deletions among newly committed records, unless an earlier controller already has.
+    pub(super) fn commit_deletions(&mut self, controller: ControllerId, committed: Range<Offset>) {
+        let Some(log) = self.world.controllers.get(&controller).map(|at| at.log.clone()) else { return };
+        for (_, written) in log.range(committed) {
+            if let MetadataRecord::RemoveTopic { topic, next_id } = *written.record
+                && self.world.partition(written.partition).state.topic_id < next_id
+            {
+                let deleted = ClusterEvent::TopicDeleted { controller, topic, next_id };
+                self.on(written.partition, |acting| acting.emit(deleted.into()));
+            }
+        }
+    }
+
+    /// Called just before a broker replays the deletion.
+    pub(in crate::world) fn delete_replicas(&mut self, broker: BrokerId, topic: TopicName) {
+        for partition in self.world.partitions_of(topic).collect::<Vec<_>>() {
+            let Some(replica) = self.world.replica(broker, partition) else { continue };
+            if replica.role != Role::None || replica.log.log_end() > Offset::ZERO || replica.latest_epoch().is_some() {
+                self.on(partition, |acting| {
+                    acting.turn_away(broker);
+                    acting.emit(ClusterEvent::LogDeleted { broker }.into());
+                });
+            }
+        }
+        self.delete_offsets(broker, topic);
+    }
+}
+
+impl PartitionView<'_> {
+    /// Whether the partition's topic was deleted, and hasn't been created again with this partition.
+    #[must_use]
+    pub fn is_deleted(self) -> bool {
+        self.state.is_deleted
+    }
+
+    /// Whether a broker has yet to replay the topic's last deletion.
+    pub(in crate::world) fn has_deleted_topic(self, broker: BrokerId) -> bool {
+        self.state.topic_id != TopicId::FIRST
+            && self.state.known.get(&broker.into()).is_some_and(|known| known.topic_id < self.state.topic_id)
+    }
+
+    /// Refuses a request whose sender means another topic of this name than its receiver has.
+    pub(in crate::world) fn check_topic_id(self, request: MessageId) -> Result<(), ErrorCode> {
+        let Some(receiver) = self.state.known.get(&request.to) else { return Ok(()) };
+        if receiver.topic_id.max(self.state.topic_id) == TopicId::FIRST {
+            return Ok(());
+        }
+        let sender = match request.from {
+            // A broker forgets its requests along with its replica, so one that it still awaits has its current id.
+            Endpoint::Broker(_) if !self.state.awaits(request) => None,
+            Endpoint::Broker(_) => self.state.known.get(&request.from).map(|known| known.topic_id),
+            _ => Some(receiver.topic_id),
+        };
+        let is_same = receiver.partition.is_known() && sender == Some(receiver.topic_id);
+        if is_same { Ok(()) } else { Err(ErrorCode::UnknownTopicId) }
+    }
+}

@@ -1,0 +1,99 @@
+//! Sentences about cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
+
+use super::names::broker;
+use super::time::duration;
+use super::{Noun, Sentence};
+use crate::command::MAX_BROKERS;
+use crate::event::{ClusterEvent, ClusterRefusal};
+use crate::ids::{BrokerId, TopicName};
+
+pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
+    let about = |id| Sentence::new().span(broker(id));
+    Some(match event {
+        ClusterEvent::BrokerAdded { broker, rack, .. } => about(broker)
+            .say(rack.map_or_else(|| " is added".to_owned(), |rack| format!(" is added in rack {rack}")))
+            .say(", with an empty disk. Kafka doesn't reassign partitions to it by itself."),
+        ClusterEvent::BrokerRemoved { broker, replicas, offline } => {
+            about(broker).say(removed(broker, replicas, offline))
+        }
+        ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
+        ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
+        ClusterEvent::LogDirFailed { broker } => about(broker)
+            .say(" can't write because its disk is full. That is its only log directory, so it has to halt."),
+        ClusterEvent::StartFailed { broker } => about(broker)
+            .say(format!(" exits during startup because its disk is full. Make room with `free-disk {broker}`.")),
+        ClusterEvent::TopicDeleted { topic, .. } => Sentence::new()
+            .say("topic ")
+            .noun(Noun::Data, topic)
+            .say(" is deleted, with its records, settings and committed offsets."),
+        ClusterEvent::LogDeleted { broker } => {
+            about(broker).say(" learns that the topic was deleted, and removes its replica.")
+        }
+        ClusterEvent::InternalTopicMissing { topic, replication_factor, brokers } => {
+            let (prefix, users) = match topic {
+                TopicName::OFFSETS => ("offsets.topic", "groups"),
+                _ => ("transaction.state.log", "transactions"),
+            };
+            Sentence::new().say("topic ").noun(Noun::Data, topic).say(format!(
+                " can't be created, so {users} have no coordinator. With {prefix}.replication.factor=\
+                 {replication_factor}, it needs {replication_factor} brokers, but the cluster has {brokers}."
+            ))
+        }
+        ClusterEvent::CoordinatorBelowMinIsr { broker, topic, isr, min_isr } => {
+            let (setting, what) = match topic {
+                TopicName::OFFSETS => ("min.insync.replicas", "groups or offsets"),
+                _ => ("transaction.state.log.min.isr", "transactions"),
+            };
+            about(broker).say(format!(
+                " is the coordinator, but can't save {what}. {setting} requires {min_isr} in-sync replicas, and the \
+                 ISR has {isr}."
+            ))
+        }
+        ClusterEvent::TransactionalIdExpired { broker, id, expiration_ms } => about(broker)
+            .say(" forgets transactional id ")
+            .noun(Noun::Transaction, id)
+            .say(", which has been idle for at least ")
+            .noun(Noun::Data, duration(expiration_ms.into()))
+            .say(" (transactional.id.expiration.ms)."),
+        _ => return None,
+    })
+}
+
+fn removed(broker: BrokerId, replicas: usize, offline: usize) -> String {
+    let partitions = |count| if count == 1 { "1 partition is".to_owned() } else { format!("{count} partitions are") };
+    let mut text = String::from(" is removed, along with its disk.");
+    if replicas > offline {
+        let partitions = partitions(replicas - offline);
+        text += &format!(" {partitions} still assigned to it, and a replica short until you run `spread-replicas`.");
+    }
+    if offline > 0 {
+        text += &format!(
+            " {} left without a leader. `add-broker {broker}` brings the broker back, but not its data. Next time, \
+             drain it first with `spread-replicas brokers=…`.",
+            partitions(offline)
+        );
+    }
+    text
+}
+
+pub(super) fn refused(refusal: ClusterRefusal) -> String {
+    match refusal {
+        ClusterRefusal::BrokerExists(id) => format!("there is already a broker {id}; `add-broker` picks a free number"),
+        ClusterRefusal::TooManyBrokers => format!("a cluster can have at most {MAX_BROKERS} brokers; remove one first"),
+        ClusterRefusal::LastBroker(id) => format!("broker {id} is the only broker; add another one first"),
+        ClusterRefusal::NotRegistered(id) => format!("broker {id} hasn't registered yet; `wait 1s` first"),
+        ClusterRefusal::TooFewTargets { topic, replication_factor } => format!(
+            "{topic} has a replication factor of {replication_factor}, and each replica needs its own running \
+             broker; add brokers, or drop replicas with `reassign`"
+        ),
+        ClusterRefusal::AlreadySpread => String::from("no replica would move; name other brokers, or use `reassign`"),
+        ClusterRefusal::InternalTopic(topic) => {
+            format!("{topic} is an internal topic, and deleting it isn't simulated")
+        }
+        ClusterRefusal::DiskAlreadyFull(id) => {
+            format!("broker {id}'s disk is already full; `free-disk {id}` makes room")
+        }
+        ClusterRefusal::DiskNotFull(id) => format!("broker {id}'s disk isn't full; `fill-disk {id}` fills it"),
+        _ => String::from("the cluster refuses it"),
+    }
+}
