@@ -83,10 +83,12 @@ fn an_unknown_file_is_said() {
 }
 
 #[test]
-fn random_leaders_and_bare_class_names_are_accepted_but_wrong_ones_are_not() {
+fn unusual_recordings_are_accepted_but_wrong_ones_are_not() {
     for (name, right, wrong) in [
         // M1 hasn't rejoined, so it can't be picked.
         ("groups_classic.jsonl", r#""leader":"M2""#, r#""leader":"M1""#),
+        // A second regular expression within 10 s, and a tied vote for the assignor.
+        ("groups_consumer.jsonl", r#""assignor":"range","topics":["a","b"]"#, r#""topics":["a","b"]"#),
         ("config.jsonl", r#"RoundRobinPartitioner","effective"#, r#"OtherPartitioner","effective"#),
     ] {
         let recorded = folder("variants").join(name);

@@ -86,16 +86,14 @@ impl ConsumerGroup {
         }
         self.members.insert(beat.member.clone(), member);
         let needs_target = has_new_topics || is_new && (is_known || expression.is_none() && old_expression.is_some());
-        self.renew_target(needs_target, heir, broker);
+        self.renew_target(&beat.member, needs_target, heir, broker);
         // It may have taken the place of the last one that spoke the consumer protocol.
         let falls_back = self.members.values().all(|member| member.classic.is_some());
         let is_behind = self.target_epoch < self.epoch;
         if !falls_back || !is_behind {
             self.reconcile(&beat.member, has_new_topics || is_new, beat.owned.as_ref());
         }
-        if let Some(text) = expression.filter(|_| is_new && !is_known) {
-            self.resolve(text, broker);
-        }
+        self.maybe_resolve_expressions(broker);
         let session_ms = beat.classic.as_ref().map_or(self.settings.session_ms, |side| side.session_ms);
         let until = self.now.plus_ms(session_ms);
         let member = self.members.entry(beat.member.clone()).or_default();

@@ -99,6 +99,8 @@ pub struct ConsumerGroup {
     members: BTreeMap<String, ConsumerMember>,
     /// Regular expressions of members, with the topics that they stood for when they were last looked up.
     resolved: BTreeMap<String, BTreeSet<String>>,
+    /// When they were last looked up.
+    resolved_at: Tick,
     /// The topics that are read, with their partitions, as of the last target.
     known: TopicSizes,
     /// What has changed since this was last asked.
@@ -119,6 +121,7 @@ impl ConsumerGroup {
             target: BTreeMap::new(),
             members: BTreeMap::new(),
             resolved: BTreeMap::new(),
+            resolved_at: Tick::ZERO,
             known: TopicSizes::new(),
             records: Vec::new(),
             falls_back: None,
@@ -196,6 +199,7 @@ impl ConsumerGroup {
             return;
         }
         self.write_member_gone(id);
+        self.forget_unused_expressions();
         self.known = self.topics(topics);
         self.begin_epoch();
     }

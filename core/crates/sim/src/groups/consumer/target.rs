@@ -10,10 +10,13 @@ use crate::java::in_order_of_java;
 use crate::records::TopicSizes;
 use crate::rules::partition_for_group::java_hash;
 
+/// `REGEX_BATCH_REFRESH_MIN_INTERVAL_MS`.
+const REGEX_REFRESH_MIN_MS: i64 = 10_000;
+
 impl ConsumerGroup {
     /// `is_needed`: a member reads other topics than before. Else it is if a topic has changed. `heir`: it has just got
     /// the place, and the target, of a member before it.
-    pub(super) fn renew_target(&mut self, is_needed: bool, heir: Option<&str>, broker: &mut dyn Broker) {
+    pub(super) fn renew_target(&mut self, sender: &str, is_needed: bool, heir: Option<&str>, broker: &mut dyn Broker) {
         let topics = self.topics(broker.topics());
         let has_changed = is_needed || topics != self.known;
         self.known = topics;
@@ -24,7 +27,7 @@ impl ConsumerGroup {
             return;
         }
         let group = self.to_assign();
-        let assignor = self.assignor(broker.assignors());
+        let assignor = self.assignor_for_target(sender, broker.assignors());
         let assignment = broker.assign(&assignor, &group);
         let named = |partition: Partition| (group.topics[partition.topic].name.clone(), partition.index);
         let before = std::mem::take(&mut self.target);
@@ -47,15 +50,31 @@ impl ConsumerGroup {
         is_old && !falls_back
     }
 
-    /// A regular expression is looked up aside. What it stands for is part of the next target.
-    pub(super) fn resolve(&mut self, expression: String, broker: &mut dyn Broker) {
-        let topics = broker.matching(&expression).unwrap_or_default();
-        let is_new = !topics.is_empty();
-        self.resolved.insert(expression, topics);
-        if is_new {
+    /// Looks up the members' regular expressions, unless that was done recently. The result goes into the next target
+    /// (Kafka: `GroupMetadataManager.maybeUpdateRegularExpressions`).
+    pub(super) fn maybe_resolve_expressions(&mut self, broker: &dyn Broker) {
+        let is_recent = !self.resolved.is_empty() && self.now <= self.resolved_at.plus_ms(REGEX_REFRESH_MIN_MS);
+        self.forget_unused_expressions();
+        if is_recent {
+            return;
+        }
+        let expressions = self.members.values().filter_map(|member| member.expression.as_ref());
+        let resolve = |expression: &String| (expression.clone(), broker.matching(expression).unwrap_or_default());
+        let resolved: BTreeMap<_, _> = expressions.filter(|expression| !expression.is_empty()).map(resolve).in_order();
+        if resolved == self.resolved {
+            return;
+        }
+        let none = BTreeSet::new();
+        let has_changed = resolved.iter().any(|(text, topics)| self.resolved.get(text).unwrap_or(&none) != topics);
+        (self.resolved, self.resolved_at) = (resolved, self.now);
+        if has_changed {
             self.known = self.topics(broker.topics());
             self.begin_epoch();
         }
+    }
+
+    pub(super) fn forget_unused_expressions(&mut self) {
+        self.resolved.retain(|text, _| self.members.values().any(|member| member.expression.as_ref() == Some(text)));
     }
 
     /// What a member reads.
@@ -90,6 +109,14 @@ impl ConsumerGroup {
             generation: self.target_epoch,
         };
         Group { topics: self.known.iter().map(topic).collect(), members: ids.into_iter().map(member).collect() }
+    }
+
+    /// A tie of one vote each goes to the member whose heartbeat is being handled. Kafka counts its vote last, in a
+    /// small `HashMap` where both names share a bucket and a new key comes first (`computePreferredServerAssignor`).
+    fn assignor_for_target(&self, sender: &str, known: &[&'static str]) -> String {
+        let winner = self.assignor(known);
+        let votes = self.members.values().filter(|member| member.assignor.as_ref() == Some(&winner)).count();
+        self.members.get(sender).and_then(|member| member.assignor.clone()).filter(|_| votes == 1).unwrap_or(winner)
     }
 
     /// The one that most members want; the broker's first one if none says.

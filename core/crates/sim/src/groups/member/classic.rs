@@ -58,11 +58,23 @@ impl Member {
         }
     }
 
+    /// Before it assigns, the leader fetches the topics that are new to it (`updateGroupSubscription`).
+    pub(crate) fn look_up_group_topics(&mut self, joined: &Joined, current: &GroupTopics) {
+        for topic in group_topics(joined) {
+            if let Some(partitions) = current.get(&topic) {
+                self.heard.entry(topic).or_insert(*partitions);
+            }
+        }
+    }
+
     /// The round is over. The leader says who gets what (`onLeaderElected`), and all ask for their part.
     fn sync(&mut self, joined: &Joined, topics: &GroupTopics) -> Vec<Act> {
         (self.id, self.epoch, self.step) = (joined.member.clone(), joined.generation, Step::Syncing);
         let leads = joined.leader == joined.member;
-        self.assigned_for = leads.then(|| topics.clone());
+        self.heard.clone_from(topics);
+        self.assigned_for = leads.then(|| {
+            group_topics(joined).map(|topic| (topic, topics.get(&topic).copied().unwrap_or(0))).in_order()
+        });
         let assignments = if leads && !joined.skips_assignment { assign(joined, topics) } else { BTreeMap::new() };
         vec![Act::Ask(GroupRequest::Sync { who: self.who(), assignments })]
     }
@@ -73,6 +85,7 @@ impl Member {
         let revoked: BTreeSet<PartitionId> = self.owned.difference(&given).copied().in_order();
         let added: BTreeSet<PartitionId> = given.difference(&self.owned).copied().in_order();
         (self.step, self.owned, self.beats) = (Step::Member, given, false);
+        (self.group_metadata, self.session_started) = (self.who(), now);
         self.next = now.plus_ms(self.settings.heartbeat_ms.into());
         self.rejoins = !revoked.is_empty() || self.misses_partitions();
         let revoke = (!revoked.is_empty()).then_some(Act::Revoke(revoked));
@@ -82,7 +95,7 @@ impl Member {
 
     /// The answer to a heartbeat.
     pub(super) fn heartbeat_heard(&mut self, answer: Result<(), GroupError>, now: Tick) -> Vec<Act> {
-        self.beats = false;
+        (self.beats, self.session_started) = (false, now);
         match answer {
             Err(error) if self.step == Step::Member => self.refused(error, None, now),
             _ => Vec::new(),
@@ -116,8 +129,13 @@ impl Member {
 
     /// A commit was refused: its group has gone on without it.
     pub fn commit_refused(&mut self, error: GroupError, now: Tick) -> Vec<Act> {
-        if self.step == Step::Member { self.refused(error, None, now) } else { Vec::new() }
+        if self.is_classic() && self.step == Step::Member { self.refused(error, None, now) } else { Vec::new() }
     }
+}
+
+/// The topics that the members subscribe to, with repeats. Only the leader is told them.
+fn group_topics(joined: &Joined) -> impl Iterator<Item = TopicName> {
+    joined.members.iter().filter_map(|(_, _, metadata)| Subscription::read(metadata)).flat_map(|read| read.topics)
 }
 
 /// Who gets what, by member id.

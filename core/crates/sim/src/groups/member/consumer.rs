@@ -32,7 +32,8 @@ impl Member {
         revoke.into_iter().chain(assign).chain([says]).collect()
     }
 
-    fn full_heartbeat(&self, epoch: i32) -> Heartbeat {
+    pub(super) fn full_heartbeat(&mut self, epoch: i32) -> Heartbeat {
+        self.needs_full_heartbeat = false;
         Heartbeat {
             member: self.id.clone(),
             client: self.client_id.clone(),
@@ -53,10 +54,9 @@ impl Member {
         Heartbeat { member, client, epoch: self.epoch, instance: self.instance(), ..Heartbeat::default() }
     }
 
-    /// A static member comes back, unless it was too slow.
-    pub(super) fn last_heartbeat(&self, closes: bool) -> Heartbeat {
-        let is_away = self.settings.is_static && closes;
-        Heartbeat { epoch: if is_away { IS_AWAY } else { LEAVES }, ..self.short_heartbeat() }
+    /// A static member only leaves temporarily, even after a missed poll (`ConsumerMembershipManager.leaveGroupEpoch`).
+    pub(super) fn last_heartbeat(&self) -> Heartbeat {
+        Heartbeat { epoch: if self.settings.is_static { IS_AWAY } else { LEAVES }, ..self.short_heartbeat() }
     }
 
     /// The answer to a heartbeat.
@@ -71,6 +71,7 @@ impl Member {
                     (self.step, self.next) = (Step::Member, now.plus_ms(CONSUMER_HEARTBEAT_MS));
                 }
                 self.epoch = reply.epoch;
+                self.group_metadata = self.who();
                 if let Some(all) = &reply.assignment {
                     let wanted: BTreeSet<PartitionId> = all.iter().filter_map(partition).in_order();
                     self.wanted = (wanted != self.owned).then_some(wanted);

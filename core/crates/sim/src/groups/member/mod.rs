@@ -41,6 +41,18 @@ pub enum Step {
     Ended,
 }
 
+/// Why a member is back at [`Step::Outside`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub enum ExitReason {
+    /// The coordinator no longer accepts its id or generation.
+    Fenced,
+    /// The application didn't poll within `max.poll.interval.ms`.
+    PollTimeout,
+    /// Its attempt to join got no reply, or the broker couldn't act as its coordinator.
+    JoinFailed,
+}
+
 /// What was new when a member took a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberTurn {
@@ -108,7 +120,7 @@ pub struct Member {
     prepares: bool,
     /// The topics as it has last heard of them.
     heard: GroupTopics,
-    /// The topics as it knew them when it made its group's assignment; none unless it leads the group.
+    /// The group's topics as it knew them when it made the assignment; none unless it leads the group.
     assigned_for: Option<GroupTopics>,
     /// When it speaks to the coordinator next, if it has nothing else to say.
     next: Tick,
@@ -116,6 +128,13 @@ pub struct Member {
     beats: bool,
     /// When its program last polled.
     pub polled: Tick,
+    /// When the client's own session timer was last reset (classic protocol).
+    session_started: Tick,
+    /// Its id and generation when it last completed a join. They outlast its membership.
+    group_metadata: Who,
+    /// The next heartbeat has every field, because a request failed or the subscription changed (consumer protocol).
+    needs_full_heartbeat: bool,
+    exit_reason: ExitReason,
     starts: u32,
 }
 
@@ -141,6 +160,10 @@ impl Member {
             next: now,
             beats: false,
             polled: now,
+            session_started: Tick::ZERO,
+            group_metadata: Who::default(),
+            needs_full_heartbeat: false,
+            exit_reason: ExitReason::Fenced,
             starts: 0,
         };
         member.start(now);
@@ -165,18 +188,28 @@ impl Member {
         (self.had, self.wanted, self.rejoins, self.beats) = ((BTreeSet::new(), -1), None, false, false);
         (self.assigned_for, self.prepares) = (None, false);
         self.owned.clear();
+        self.group_metadata = Who { member: String::new(), ..self.who() };
     }
 
     /// Its client has asked for metadata. Of a topic there are never fewer partitions than before.
     pub fn hear_of(&mut self, topics: &GroupTopics) {
-        let has_new = topics.keys().any(|topic| !self.heard.contains_key(topic));
+        let mut merged = self.heard.clone();
         for (topic, partitions) in topics {
-            let known = self.heard.entry(*topic).or_default();
+            let known = merged.entry(*topic).or_default();
             *known = (*known).max(*partitions);
         }
-        // Whoever subscribes to every topic has another subscription now.
-        let is_changed = self.settings.every_topic && has_new && self.is_classic();
-        self.rejoins |= self.step == Step::Member && (is_changed || self.misses_partitions());
+        self.update_topics(merged);
+    }
+
+    /// Replaces its metadata, and reacts if that affects its subscription or its group's assignment.
+    pub(crate) fn update_topics(&mut self, topics: GroupTopics) {
+        let subscription_changed = self.settings.every_topic && !topics.keys().eq(self.heard.keys());
+        self.heard = topics;
+        if self.is_classic() {
+            self.rejoins |= self.step == Step::Member && (subscription_changed || self.misses_partitions());
+        } else {
+            self.needs_full_heartbeat |= subscription_changed;
+        }
     }
 
     /// What it subscribes to.
@@ -190,11 +223,12 @@ impl Member {
         &self.heard
     }
 
-    /// Whether there are partitions that it had not heard of when it made the assignment. Only the leader of a group of
+    /// Whether a subscribed topic's partition count has changed since the assignment. Only the leader of a group of
     /// the classic protocol looks for that (Kafka: `ConsumerCoordinator.rejoinNeededOrPending`).
     fn misses_partitions(&self) -> bool {
-        let is_less = |(topic, then): (&TopicName, &u16)| self.heard.get(topic).is_some_and(|now| now > then);
-        self.assigned_for.iter().flatten().any(is_less)
+        let has_changed =
+            |(topic, then): (&TopicName, &u16)| self.heard.get(topic).unwrap_or(&0) != then;
+        self.assigned_for.iter().flatten().any(has_changed)
     }
 
     /// How many processes it has had.
@@ -208,6 +242,23 @@ impl Member {
     pub fn who(&self) -> Who {
         let generation = if self.epoch > 0 { self.epoch } else { -1 };
         Who { member: self.id.clone(), instance: self.instance(), generation }
+    }
+
+    /// `KafkaConsumer.groupMetadata()`. A member that has been removed still reports its old id and generation, which
+    /// is how the coordinator can refuse its offsets in a transaction.
+    pub(crate) fn group_metadata(&self) -> &Who {
+        &self.group_metadata
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn exit_reason(&self) -> ExitReason {
+        self.exit_reason
+    }
+
+    /// When a classic member gives up on a silent coordinator (Kafka: `Heartbeat.sessionTimeoutExpired`).
+    pub(crate) fn session_deadline(&self) -> Option<Tick> {
+        self.is_classic().then(|| self.session_started.plus_ms(self.settings.session_ms.into()))
     }
 
     /// What comes of an answer.
@@ -239,12 +290,24 @@ impl Member {
     /// When it does something by itself. `free_at`: its program works on records until then, and does not poll.
     #[must_use]
     pub fn due(&self, free_at: Tick) -> Option<Tick> {
-        let at_poll = self.has_to_poll().then(|| free_at.max(self.next_join()));
-        let in_group = self.step == Step::Member;
-        let beat = (in_group && !self.beats).then_some(self.next);
-        let stuck_at = self.polled.plus_ms(self.settings.max_poll_interval_ms.into());
-        let stuck = (in_group && free_at > stuck_at).then_some(stuck_at);
-        [at_poll, beat, stuck].into_iter().flatten().min()
+        self.rebalance_due(free_at).into_iter().chain(self.heartbeat_due(free_at)).min()
+    }
+
+    /// When a poll will join the group or reconcile the assignment, if either is needed.
+    pub(crate) fn rebalance_due(&self, free_at: Tick) -> Option<Tick> {
+        self.has_to_poll().then(|| free_at.max(self.next_join()))
+    }
+
+    /// When the heartbeat thread next sends a heartbeat, or leaves the group because the application hasn't polled.
+    pub(crate) fn heartbeat_due(&self, free_at: Tick) -> Option<Tick> {
+        let heartbeat = (self.step == Step::Member && !self.beats).then_some(self.next);
+        heartbeat.into_iter().chain(self.poll_timeout_at(free_at)).min()
+    }
+
+    /// When `max.poll.interval.ms` expires, if that is before the next poll.
+    fn poll_timeout_at(&self, free_at: Tick) -> Option<Tick> {
+        let deadline = self.polled.plus_ms(self.settings.max_poll_interval_ms.into());
+        (self.step == Step::Member && free_at > deadline).then_some(deadline)
     }
 
     /// Whether its next poll, if it is due, may take something from it that it has read, and not prepared for.
@@ -272,13 +335,17 @@ impl Member {
 
     /// What is due now.
     pub fn act(&mut self, now: Tick, free_at: Tick) -> Vec<Act> {
-        let stuck_at = self.polled.plus_ms(self.settings.max_poll_interval_ms.into());
-        if self.step == Step::Member && free_at > stuck_at && stuck_at <= now {
-            return self.leave_for_now();
+        if self.poll_timeout_at(free_at).is_some() || self.rebalance_due(free_at).is_none_or(|at| at > now) {
+            return self.run_heartbeat(now, free_at);
         }
-        if self.has_to_poll() && free_at.max(self.next_join()) <= now {
-            (self.polled, self.prepares) = (now, false);
-            return if self.is_classic() { self.join() } else { self.reconcile(now) };
+        (self.polled, self.prepares) = (now, false);
+        if self.is_classic() { self.join() } else { self.reconcile(now) }
+    }
+
+    /// Does what the heartbeat thread has to do by now.
+    pub(crate) fn run_heartbeat(&mut self, now: Tick, free_at: Tick) -> Vec<Act> {
+        if self.poll_timeout_at(free_at).is_some_and(|at| at <= now) {
+            return self.leave_for_now();
         }
         if self.step == Step::Member && !self.beats && self.next <= now {
             self.beats = true;
@@ -290,27 +357,33 @@ impl Member {
     fn heartbeat(&mut self, now: Tick) -> GroupRequest {
         if self.is_classic() {
             self.next = now.plus_ms(self.settings.heartbeat_ms.into());
+            // After a pause longer than the session, it looks up its coordinator again, which resets the timer.
+            if self.session_deadline() <= Some(now) {
+                self.session_started = now;
+            }
             GroupRequest::Heartbeat(self.who())
         } else {
             self.next = now.plus_ms(CONSUMER_HEARTBEAT_MS);
-            GroupRequest::Consumer(self.short_heartbeat())
+            let is_full = self.needs_full_heartbeat;
+            GroupRequest::Consumer(if is_full { self.full_heartbeat(self.epoch) } else { self.short_heartbeat() })
         }
     }
 
     /// `max.poll.interval.ms` is over, and its program still works on what it was given. It leaves the group, and
     /// learns at its next poll what that means.
     fn leave_for_now(&mut self) -> Vec<Act> {
-        let says = self.says_that_it_leaves(false);
+        let says = self.says_that_it_leaves();
         if self.is_classic() {
             self.id.clear();
         }
         (self.step, self.epoch, self.rejoins, self.wanted, self.beats) = (Step::Outside, 0, false, None, false);
+        self.exit_reason = ExitReason::PollTimeout;
         says.into_iter().map(Act::Ask).collect()
     }
 
     /// `KafkaConsumer.close`.
     pub fn close(&mut self) -> Vec<Act> {
-        let says = if self.step == Step::Outside { None } else { self.says_that_it_leaves(true) };
+        let says = if self.step == Step::Outside { None } else { self.says_that_it_leaves() };
         let owned = std::mem::take(&mut self.owned);
         (self.step, self.epoch, self.rejoins, self.wanted) = (Step::Ended, 0, false, None);
         let revoked = (!owned.is_empty()).then_some(Act::Revoke(owned));
@@ -318,9 +391,9 @@ impl Member {
     }
 
     /// A static member of the classic protocol says nothing: it is missed when its session is over.
-    fn says_that_it_leaves(&self, closes: bool) -> Option<GroupRequest> {
+    fn says_that_it_leaves(&self) -> Option<GroupRequest> {
         if !self.is_classic() {
-            return Some(GroupRequest::Consumer(self.last_heartbeat(closes)));
+            return Some(GroupRequest::Consumer(self.last_heartbeat()));
         }
         (!self.settings.is_static && !self.id.is_empty()).then(|| GroupRequest::Leave(self.who()))
     }
@@ -328,15 +401,20 @@ impl Member {
     /// No answer came: it asks again what it asked, if it still matters.
     pub fn not_heard(&mut self, retry_at: Tick) {
         (self.beats, self.next) = (false, retry_at);
+        if self.is_classic() {
+            self.session_started = retry_at;
+        } else {
+            self.needs_full_heartbeat = true;
+        }
         if matches!(self.step, Step::Joining | Step::Syncing) {
-            self.step = Step::Outside;
+            (self.step, self.exit_reason) = (Step::Outside, ExitReason::JoinFailed);
         }
     }
 
     /// It is not a member any more, and finds out what it has lost at its next poll.
     fn fall_out(&mut self, now: Tick) {
         (self.step, self.epoch, self.next) = (Step::Outside, 0, now);
-        (self.rejoins, self.wanted) = (false, None);
+        (self.rejoins, self.wanted, self.exit_reason) = (false, None, ExitReason::Fenced);
     }
 
     /// Another process is in its place, or the group can't have it: Kafka's client throws.
