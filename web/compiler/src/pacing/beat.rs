@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::event::{Event, EventKind};
+use kafka_lab::event::{ConsumerEvent, Event, EventKind};
 use kafka_lab::frame::shows_groups;
 use kafka_lab::groups::GroupTurn;
 use kafka_lab::groups::member::MemberTurn;
@@ -164,6 +164,7 @@ fn is_seen_of_group(event: &Event, before: &mut Option<(Tick, ConsumerIndex)>) -
         EventKind::CommitRefused { .. }
         | EventKind::RecordsRead { .. }
         | EventKind::ConsumerAdded { .. }
+        | EventKind::Consumer(_, ConsumerEvent::Closed)
         | EventKind::Crashed { .. }
         | EventKind::Started { .. }
         | EventKind::Froze { .. }
@@ -217,6 +218,7 @@ fn kind(kind: &EventKind) -> BeatKind {
         | EventKind::ConsumerRestarted { .. } => BeatKind::Read,
         EventKind::OffsetCommitted { .. } => BeatKind::Committed,
         EventKind::Crashed { .. }
+        | EventKind::Consumer(_, ConsumerEvent::Closed)
         | EventKind::ProducerEnded { .. }
         | EventKind::Froze { .. }
         | EventKind::DiskWiped { .. }

@@ -148,6 +148,16 @@ pub enum Command {
     Commit {
         consumer: ConsumerIndex,
     },
+    /// Commits this offset instead of the position, in every assigned partition unless [`Command::On`] names one.
+    CommitOffset {
+        consumer: ConsumerIndex,
+        offset: Offset,
+    },
+    /// Changes how long the consumer takes to process each record.
+    Work {
+        consumer: ConsumerIndex,
+        ms: u32,
+    },
     /// `KafkaConsumer.seek`.
     Seek {
         consumer: ConsumerIndex,
@@ -353,7 +363,7 @@ pub enum Command {
 
 impl Command {
     /// The command without its `topic=` or `partition=`.
-    fn unscoped(&self) -> &Command {
+    pub(crate) fn unscoped(&self) -> &Command {
         match self {
             Command::On { command, .. } | Command::OnTopic { command, .. } => command.unscoped(),
             command => command,

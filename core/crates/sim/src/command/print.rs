@@ -56,6 +56,8 @@ impl fmt::Display for Command {
             Command::Poll { consumer } => write!(f, "poll {consumer}"),
             Command::Commit { consumer } => write!(f, "commit {consumer}"),
             Command::Seek { consumer, offset } => write!(f, "seek {consumer} offset={offset}"),
+            Command::CommitOffset { consumer, offset } => write!(f, "commit {consumer} offset={offset}"),
+            Command::Work { consumer, ms } => write!(f, "work {consumer} ms={ms}"),
             Command::Close { consumer } => write!(f, "close {consumer}"),
             Command::Restart { consumer } => write!(f, "restart {consumer}"),
             Command::Deploy { consumer, program } => write!(f, "deploy {consumer} program={}", program.word()),

@@ -42,6 +42,7 @@ macro_rules! commands {
             pub fn word(&self) -> &'static str {
                 match self {
                     Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
+                    Command::CommitOffset { .. } => "commit",
                     $(Command::$variant { .. } => $word,)+
                 }
             }
@@ -108,9 +109,10 @@ commands! {
         summary: "makes a consumer poll once",
         details: "Returns records that it has already fetched, or sends a fetch.",
     }
-    Commit => "commit" in Consumers with PARTITION {
+    Commit => "commit" in Consumers with COMMIT {
         example: "commit c1",
         summary: "commits a consumer's position",
+        details: "This is `commitSync()`, which retries for up to 60 s.",
     }
     Seek => "seek" in Consumers with SEEK {
         example: "seek c1 offset=0",
@@ -119,14 +121,17 @@ commands! {
     Close => "close" in Consumers {
         example: "close c1",
         summary: "closes a consumer, which leaves its group",
-        details: "Group members only. A static member keeps its partitions until its session expires. `start` brings \
-                  it back.",
+        details: "With auto-commit, it commits first. A static member keeps its partitions until its session \
+                  expires. `start` brings it back.",
     }
     Restart => "restart" in Consumers {
         example: "restart c1",
         summary: "restarts a consumer; for a broker, use stop and start",
-        details: "It resumes at its committed offsets, without a rebalance. To make a member rejoin, use `crash` and \
-                  `start`.",
+        details: "The same as `crash` and `start`: it resumes at its committed offsets, and a member has to rejoin.",
+    }
+    Work => "work" in Consumers with WORK {
+        example: "work c1 ms=200",
+        summary: "changes how long a consumer takes per record",
     }
     Deploy => "deploy" in Consumers with DEPLOY {
         example: "deploy c1 program=balances-v2",

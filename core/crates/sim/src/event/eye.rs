@@ -74,6 +74,7 @@ impl EventKind {
             EventKind::MessageSent { message, .. }
             | EventKind::MessageDelivered { message }
             | EventKind::MessageDropped { message } => message.is_quiet(),
+            EventKind::Consumer(_, event) => event.is_bookkeeping(),
             EventKind::RequestParked { waiting, .. } => matches!(waiting.wants, Wants::Records { .. }),
             _ => false,
         }

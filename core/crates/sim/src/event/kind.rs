@@ -495,7 +495,7 @@ pub enum EventKind {
         turn: GroupTurn,
         coordinated: Arc<Coordinated>,
     },
-    /// The coordinator refused a commit. What was read since the last one will be read again.
+    /// A commit has failed and won't be retried.
     CommitRefused {
         consumer: ConsumerIndex,
         error: ErrorCode,
@@ -597,4 +597,5 @@ pub enum EventKind {
         ms: i64,
     },
     Cluster(super::ClusterEvent),
+    Consumer(ConsumerIndex, super::ConsumerEvent),
 }

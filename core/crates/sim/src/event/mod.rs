@@ -1,6 +1,7 @@
 //! What happened. A world changes by events and by nothing else, so a run *is* its list of events.
 
 mod cluster;
+mod consumer;
 mod entry;
 mod eye;
 mod kind;
@@ -9,6 +10,7 @@ mod routine;
 mod subject;
 
 pub use cluster::{ClusterEvent, ClusterRefusal};
+pub use consumer::ConsumerEvent;
 pub use entry::{Event, PendingSend};
 pub use kind::EventKind;
 pub use refusal::Refusal;

@@ -76,5 +76,7 @@ pub enum Refusal {
     IsFenced(BrokerId),
     /// The world has stood still since the last command and nothing will become due.
     NothingDue,
+    /// The consumer has no partition to commit an offset for.
+    NoAssignment(ConsumerIndex),
     Cluster(super::ClusterRefusal),
 }

@@ -234,6 +234,7 @@ impl EventKind {
                 GroupId::Alone(consumer) => vec![Subject::CommittedOffset(*consumer)],
                 GroupId::Named(group) => vec![Subject::Group(*group)],
             },
+            EventKind::Consumer(consumer, event) => vec![event.subject(*consumer)],
             EventKind::MemberTurned { consumer, .. } => vec![Subject::Member(*consumer)],
             EventKind::PartitionAssigned { consumer, .. } | EventKind::PartitionRevoked { consumer, .. } => {
                 vec![Subject::Position(*consumer)]

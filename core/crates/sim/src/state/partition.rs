@@ -6,7 +6,9 @@ use super::ledger::Ledger;
 use super::metadata::{MetadataRecord, TopicId, Written};
 use super::producer::Queue;
 use crate::command::{LogSettings, TopicSettings};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, MessageId, Offset, PartitionId, ProducerIndex, Tick};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, ProducerIndex, Tick,
+};
 use crate::rules::election::Registration;
 use litemap::LiteMap;
 
@@ -20,6 +22,8 @@ pub struct PartitionState {
     pub places: LiteMap<ConsumerIndex, Place>,
     pub committed: LiteMap<GroupId, Offset>,
     pub committed_at: LiteMap<GroupId, Tick>,
+    /// The leader epoch that each group last committed, after the offset that it goes with.
+    pub(crate) committed_epochs: LiteMap<GroupId, (Offset, Option<LeaderEpoch>)>,
     pub deleted_below: Offset,
     pub ledger: Ledger,
     /// The topic's id according to the committed metadata. While it is deleted, the id of its successor.
@@ -91,8 +95,7 @@ impl PartitionState {
         match request.from {
             Endpoint::Broker(id) => self.replicas.get(&id).is_some_and(|replica| replica.awaits(request)),
             Endpoint::Producer(id) => self.queues.get(&id).is_some_and(|queue| queue.asked.contains_key(&request)),
-            Endpoint::Consumer(id) => self.places.get(&id).is_some_and(|place| place.awaits(request)),
-            Endpoint::Controller(_) => false,
+            Endpoint::Consumer(_) | Endpoint::Controller(_) => false,
         }
     }
 
@@ -100,7 +103,6 @@ impl PartitionState {
     pub fn asked(&self) -> impl Iterator<Item = MessageId> {
         let of_replicas = self.replicas.values().flat_map(|replica| replica.asked().map(|asked| asked.request));
         let of_queues = self.queues.values().flat_map(|queue| queue.asked.keys().copied());
-        let of_places = self.places.values().flat_map(|place| place.asked().map(|asked| asked.request));
-        of_replicas.chain(of_queues).chain(of_places)
+        of_replicas.chain(of_queues)
     }
 }

@@ -1,12 +1,9 @@
 //! Commands carried out.
 
-use super::{Acting, Asking, Consumer, Message, PartitionView, Process, Producer, Recording, World};
-use crate::bytes::Record;
-use crate::command::{Command, ConsumerSettings, OffsetReset};
+use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World};
+use crate::command::{Command, ConsumerSettings};
 use crate::event::{EventKind, Refusal};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex};
-use crate::rules::fold::Program;
-use crate::state::NoOffset;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
 use std::sync::Arc;
 
 impl World {
@@ -121,7 +118,9 @@ impl Acting<'_> {
             Command::Consumer { id, settings } => self.add_consumer(*id, *settings)?,
             Command::Poll { consumer } => self.poll_now(*consumer)?,
             Command::Commit { consumer } => self.commit_now(*consumer)?,
-            Command::Seek { consumer, offset } => self.seek(*consumer, *offset)?,
+            Command::Seek { consumer, offset } => self.seek_all(*consumer, *offset)?,
+            Command::CommitOffset { consumer, offset } => self.commit_explicit_offset(*consumer, *offset, None)?,
+            Command::Work { consumer, ms } => self.set_work_time(*consumer, *ms)?,
             Command::Deploy { consumer, program } => self.deploy(*consumer, *program)?,
             Command::Close { consumer } => self.close(*consumer)?,
             Command::Restart { consumer } => self.restart(*consumer)?,
@@ -237,126 +236,12 @@ impl Acting<'_> {
             Command::Consumer { id, settings } => {
                 acting.add_consumer(*id, ConsumerSettings { assigned: true, ..*settings })
             }
-            Command::Seek { consumer, offset } => {
-                acting.world.consumer(*consumer)?;
-                acting.seek_here(*consumer, *offset);
-                Ok(())
+            Command::Seek { consumer, offset } => acting.seek(*consumer, *offset),
+            Command::CommitOffset { consumer, offset } => {
+                acting.commit_explicit_offset(*consumer, *offset, Some(partition))
             }
             command => acting.carry_out(command),
         })
-    }
-
-    fn add_consumer(&mut self, id: ConsumerIndex, settings: ConsumerSettings) -> Result<(), Refusal> {
-        if self.world.consumers.contains_key(&id) {
-            return Err(Refusal::ConsumerExists(id));
-        }
-        if settings.member.is_some() {
-            if !self.world.has_offsets_topic() {
-                return Err(Refusal::NoCoordinator);
-            }
-            self.emit(EventKind::ConsumerAdded { consumer: id, settings, position: Offset::ZERO });
-        } else if settings.assigned {
-            self.begin_to_read(id, settings);
-        } else {
-            let topic = self.partition.topic;
-            self.on_each(|acting| {
-                if acting.partition.topic == topic {
-                    acting.begin_to_read(id, settings);
-                }
-            });
-        }
-        Ok(())
-    }
-
-    /// In this partition.
-    pub(super) fn begin_to_read(&mut self, id: ConsumerIndex, settings: ConsumerSettings) {
-        let position = self.view().reset_offset(settings.auto_offset_reset);
-        let (consumer, begins) = (id, position.unwrap_or(Offset::ZERO));
-        self.emit(EventKind::ConsumerAdded { consumer, settings, position: begins });
-        if position.is_none() {
-            self.emit(EventKind::ConsumerStopped { consumer, why: NoOffset::NeverCommitted });
-        }
-    }
-
-    /// Acts on each partition that a consumer reads.
-    fn on_assigned(&mut self, id: ConsumerIndex, mut act: impl FnMut(&mut Acting<'_>)) {
-        self.on_each(|acting| {
-            if acting.view().place(id).is_some_and(|place| place.assigned) {
-                act(acting);
-            }
-        });
-    }
-
-    fn poll_now(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
-        self.world.running(id.into()).or_else(|refusal| match refusal {
-            Refusal::NoMember(_) => Ok(()),
-            refusal => Err(refusal),
-        })?;
-        self.member_polls(id);
-        let partitions = self.world.partitions();
-        let places = || partitions.iter().filter_map(|partition| Some((*partition, self.world.place(id, *partition)?)));
-        let assigned = || places().filter(|(_, place)| place.assigned);
-        if let Some(why) = self.world.consumer(id)?.stopped {
-            return Err(Refusal::ConsumerStopped(id, why));
-        }
-        // What was fetched is returned first. Else whoever has not been asked yet is asked.
-        let fetched = assigned().find(|(_, place)| place.has_records() && place.fetch.is_none());
-        let unasked = assigned().find(|(_, place)| place.fetch.is_none());
-        match (fetched.or(unasked), assigned().find_map(|(_, place)| place.fetch)) {
-            (Some(_), _) if fetched.is_none() => self.on_assigned(id, |acting| acting.fetch_if_idle(id)),
-            (Some((partition, _)), _) => self.on(partition, |acting| acting.poll(id)),
-            (None, Some(asked)) => return Err(Refusal::AlreadyAsked(asked.request)),
-            (None, None) => {}
-        }
-        Ok(())
-    }
-
-    fn commit_now(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        if let Some(asked) = self.view().place(id).and_then(|place| place.commit) {
-            return Err(Refusal::AlreadyAsked(asked.request));
-        }
-        match self.world.refuses_to_commit(id) {
-            Some(error) => self.commit_refused(id, error),
-            None => self.commit(id),
-        }
-        Ok(())
-    }
-
-    fn seek(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.on_assigned(id, |acting| acting.seek_here(id, to));
-        Ok(())
-    }
-
-    fn seek_here(&mut self, id: ConsumerIndex, to: Offset) {
-        let from = self.view().place(id).map_or(to, |place| place.position);
-        self.emit(EventKind::PositionSought { consumer: id, from, to });
-    }
-
-    fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.on_assigned(id, |acting| {
-            let to = acting.view().log_start();
-            acting.emit(EventKind::ProgramDeployed { consumer: id, program, to });
-        });
-        Ok(())
-    }
-
-    fn restart(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.on_assigned(id, |acting| {
-            let from = acting.view().place(id).map_or(Offset::ZERO, |place| place.position);
-            let begins = acting.view().restart_offset(id);
-            let to = begins.unwrap_or(Offset::ZERO);
-            acting.emit(EventKind::ConsumerRestarted { consumer: id, from, to });
-            if acting.world.is_unstable(id, acting.partition) {
-                acting.emit(EventKind::PartitionAssigned { consumer: id, position: to, unstable: true });
-            } else if begins.is_none() {
-                acting.emit(EventKind::ConsumerStopped { consumer: id, why: NoOffset::NeverCommitted });
-            }
-        });
-        Ok(())
     }
 
     fn fetch_now(&mut self, id: BrokerId) -> Result<(), Refusal> {
@@ -370,35 +255,5 @@ impl Acting<'_> {
         }
         self.follower_fetch(id);
         Ok(())
-    }
-}
-
-impl PartitionView<'_> {
-    fn log_start(&self) -> Offset {
-        self.leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start)
-    }
-
-    /// Where auto.offset.reset begins: the log start, the high watermark (ListOffsets answers no more), or what is
-    /// young enough.
-    pub(super) fn reset_offset(&self, reset: OffsetReset) -> Option<Offset> {
-        let latest = || self.leader().map_or(Offset::ZERO, |(leader, _)| leader.high_watermark);
-        match reset {
-            OffsetReset::Earliest => Some(self.log_start()),
-            OffsetReset::Latest => Some(latest()),
-            OffsetReset::None => None,
-            OffsetReset::ByDuration(ms) => {
-                let from_ms = self.world.tick.0.saturating_sub(i64::try_from(ms).unwrap_or(i64::MAX));
-                let (leader, _) = self.leader()?;
-                let records = leader.log.batches().flat_map(|batch| &batch.batch.records);
-                let young = |record: &&Record| record.timestamp_ms >= from_ms && record.offset < leader.high_watermark;
-                Some(records.into_iter().find(young).map_or_else(latest, |record| record.offset))
-            }
-        }
-    }
-
-    pub(super) fn restart_offset(&self, id: ConsumerIndex) -> Option<Offset> {
-        let committed = self.committed(id);
-        let reset = self.world.consumers.get(&id).map(|consumer| consumer.settings.auto_offset_reset);
-        committed.or_else(|| self.reset_offset(reset.unwrap_or(OffsetReset::Latest)))
     }
 }

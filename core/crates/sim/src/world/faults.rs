@@ -7,7 +7,7 @@ use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use std::sync::Arc;
 
 impl World {
-    /// Whether this end works. Clients always do, but for members of a group.
+    /// Whether this end works. Producers always do.
     #[must_use]
     pub fn process(&self, end: Endpoint) -> Process {
         match end {
@@ -29,7 +29,7 @@ impl World {
         match end {
             Endpoint::Broker(id) if !self.brokers.contains_key(&id) => Err(Refusal::NoSuchBroker(id)),
             Endpoint::Controller(id) if !self.controllers.contains_key(&id) => Err(Refusal::NoSuchController(id)),
-            Endpoint::Consumer(id) if self.consumer(id)?.membership.is_none() => Err(Refusal::NoMember(id)),
+            Endpoint::Consumer(id) => Ok(self.consumer(id)?.process()),
             _ => Ok(self.process(end)),
         }
     }
@@ -105,6 +105,9 @@ impl Acting<'_> {
     }
 
     pub(super) fn start(&mut self, at: Endpoint) -> Result<(), Refusal> {
+        if let Endpoint::Consumer(id) = at {
+            self.interrupt_close(id);
+        }
         match self.world.machine(at)? {
             Process::Down { .. } => {
                 if let Endpoint::Broker(broker) = at
@@ -119,7 +122,8 @@ impl Acting<'_> {
                         self.on_each(|acting| acting.take_up_role(id))
                     }
                     Endpoint::Controller(id) => self.controller_started(id),
-                    Endpoint::Broker(_) | Endpoint::Producer(_) | Endpoint::Consumer(_) => {}
+                    Endpoint::Consumer(id) => self.resume_reading(id),
+                    Endpoint::Broker(_) | Endpoint::Producer(_) => {}
                 }
                 Ok(())
             }

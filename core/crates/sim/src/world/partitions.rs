@@ -101,13 +101,6 @@ impl World {
         self.partitions.values().filter_map(move |state| state.queues.get(&id))
     }
 
-    /// Where a consumer is in each partition that it reads.
-    #[doc(hidden)]
-    pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
-        self.partition_views()
-            .filter_map(move |partition| Some((partition.id, partition.place(id).filter(|place| place.assigned)?)))
-    }
-
     /// Where a consumer is in a partition.
     pub(super) fn place(&self, id: ConsumerIndex, partition: PartitionId) -> Option<&Place> {
         self.partitions.get(&partition)?.places.get(&id)

@@ -6,7 +6,6 @@
 
 #![cfg_attr(test, expect(deprecated, reason = "this module implements them"))]
 
-use super::partition_view::ConsumerView;
 use super::{BrokerView, PartitionView, World};
 use crate::event::Subject;
 use crate::ids::{
@@ -69,6 +68,10 @@ impl World {
             self.topic.committed_at.clone_from(&state.committed_at);
             self.topic.deleted_below = state.deleted_below;
             self.ledger.clone_from(&state.ledger);
+        }
+        for (_, consumer) in self.consumers.iter_mut() {
+            consumer.place.fetch = consumer.fetcher.in_flight_for(self.shown.id);
+            consumer.place.commit = consumer.commits.in_flight_for(self.shown.id);
         }
         let producers = self.producers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.queue.leader));
         let consumers = self.consumers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.place.leader));
@@ -191,7 +194,7 @@ impl Consumer {
     /// What a poll would return now from the shown partition.
     #[must_use]
     pub fn next_records(&self) -> Vec<(Offset, RecordId)> {
-        ConsumerView { id: self.id, node: self, place: &self.place }.next_records()
+        self.place.buffered_records(self.settings.max_poll_records)
     }
 }
 

@@ -2,7 +2,7 @@
 //! it is done, the rest is left.
 
 use super::Sight;
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, Tick};
 use std::collections::BTreeMap;
 
@@ -36,15 +36,20 @@ fn work(sight: &Sight, consumer: ConsumerIndex) -> BTreeMap<Place, Work> {
             EventKind::RecordsRead { consumer: who, records, busy_until, .. } if *who == consumer => {
                 settle(&mut given, event.tick, false);
                 let count = i64::try_from(records.len()).unwrap_or(1).max(1);
-                let each_ms = (busy_until.0 - event.tick.0) / count;
                 let begins = given.iter().map(|(_, done_at)| *done_at).max().unwrap_or(event.tick);
+                let each_ms = (busy_until.0 - begins.0) / count;
                 let at = |turn: i64| begins.plus_ms(each_ms * turn);
                 given.extend((1..).zip(records).map(|(turn, (offset, _))| ((partition, *offset), at(turn))));
             }
-            EventKind::ConsumerRestarted { consumer: who, .. } if *who == consumer => {
+            EventKind::ConsumerRestarted { consumer: who, .. } | EventKind::ProgramDeployed { consumer: who, .. }
+                if *who == consumer =>
+            {
                 settle(&mut given, event.tick, true);
             }
-            EventKind::Crashed { at: Endpoint::Consumer(who), .. } if *who == consumer => {
+            EventKind::Crashed { at: Endpoint::Consumer(who), .. }
+            | EventKind::Consumer(who, ConsumerEvent::Closed)
+                if *who == consumer =>
+            {
                 settle(&mut given, event.tick, true);
             }
             _ => {}

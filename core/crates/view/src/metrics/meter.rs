@@ -1,7 +1,7 @@
 //! What has to be counted or remembered on the way, since no world holds it.
 
 use super::Metric;
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId};
 use crate::state::first_partitions;
 use crate::timeline::{Moment, Run};
@@ -76,6 +76,7 @@ impl Meter {
                 }
             }
             EventKind::Crashed { at, .. } => self.forget(*at),
+            EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.forget(Endpoint::Consumer(*consumer)),
             EventKind::ProducerEnded { producer, .. } => self.forget(Endpoint::Producer(*producer)),
             EventKind::Stopped { broker } => self.forget(Endpoint::Broker(*broker)),
             EventKind::MessageSent { message, .. } => {

@@ -4,10 +4,10 @@ use super::names::{broker, endpoint, offset};
 use super::{Noun, Sentence};
 use crate::event::{EventKind, Refusal};
 use crate::groups::consumer::Reply;
-use crate::groups::member::{Member, MemberTurn};
+use crate::groups::member::{ExitReason, Member, MemberTurn};
 use crate::groups::{Coordinated, GroupAnswer, GroupPhase, GroupRequest, GroupTurn};
 use crate::ids::{ConsumerIndex, GroupId};
-use crate::state::ErrorCode;
+use crate::state::{ErrorCode, NoOffset};
 
 pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
     let member = |id: &ConsumerIndex| Sentence::new().span(endpoint((*id).into()));
@@ -27,10 +27,12 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
             let at = Sentence::new().span(broker(*id));
             group_turned(at, &group.to_string(), *turn, coordinated)
         }
-        EventKind::CommitRefused { consumer, error } => member(consumer)
-            .say(" can't commit: ")
-            .noun(Noun::Danger, error.name())
-            .say(". The records it just read will be read again."),
+        EventKind::CommitRefused { consumer, error } => super::consumer::commit_failed(member(consumer), *error),
+        EventKind::Consumer(consumer, event) => super::consumer::event(member(consumer), event),
+        EventKind::ConsumerStopped { consumer, why: NoOffset::LogTruncation } => member(consumer)
+            .say(" stops with a LogTruncationException. The new leader lacks records that it has read, and ")
+            .noun(Noun::Data, "auto.offset.reset=none")
+            .say(" doesn't let it go back."),
         EventKind::OffsetLoaded { broker: id, group, committed } => {
             let finds = Sentence::new().span(broker(*id)).say(" takes over group ").noun(Noun::Data, group);
             match committed {
@@ -66,7 +68,16 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
             1 => who.say(" now has 1 partition."),
             several => who.say(format!(" now has {several} partitions.")),
         },
-        MemberTurn::FellOut => who.say(" is no longer a member of group ").noun(Noun::Data, group).say("."),
+        MemberTurn::FellOut => match is.exit_reason() {
+            ExitReason::Fenced => who.say(" is no longer a member of group ").noun(Noun::Data, group).say("."),
+            ExitReason::PollTimeout => who
+                .say(" is no longer a member of group ")
+                .noun(Noun::Data, group)
+                .say(". It didn't poll within ")
+                .noun(Noun::Data, format!("max.poll.interval.ms={}", is.settings.max_poll_interval_ms))
+                .say("."),
+            ExitReason::JoinFailed => who.say(" couldn't join group ").noun(Noun::Data, group).say(", and will retry."),
+        },
         // Its group is not told, and waits for it.
         MemberTurn::Ended if is.settings.is_static => {
             who.say(" stops reading, but stays a member of group ").noun(Noun::Data, group).say(".")
@@ -138,8 +149,9 @@ pub(super) fn refused(refusal: Refusal) -> String {
         Refusal::ConsumerStopped(id, _) => {
             format!("consumer {id} has stopped; use `seek {id} offset=…` or `restart {id}`")
         }
-        Refusal::NoMember(id) => {
-            format!("consumer {id} isn't in a group, so it can't be stopped or frozen; use `restart {id}`")
+        Refusal::NoMember(id) => format!("consumer {id} isn't in a group"),
+        Refusal::NoAssignment(id) => {
+            format!("consumer {id} has no partitions; wait for it to join, or add `partition=`")
         }
         _ => String::from(
             "a group needs the topic __consumer_offsets; start the cluster with `offsets.topic.num.partitions=1`",

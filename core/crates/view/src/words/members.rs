@@ -17,10 +17,17 @@ const NAMED: usize = 6;
 /// A program that takes no new records for longer than this is busy.
 const BUSY_MS: i64 = 1_000;
 
-/// What a member does; none if the consumer is in no group.
+/// What a member does; none for a running consumer without a group.
 pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sentence>> {
-    let membership = consumer.membership.as_deref()?;
     let danger = |words: &str| vec![Sentence::new().noun(Noun::Danger, words)];
+    let Some(membership) = consumer.membership.as_deref() else {
+        return match consumer.process() {
+            Process::Up => None,
+            Process::Frozen => Some(danger("frozen")),
+            Process::Down { clean: true } => Some(vec![Sentence::new().say("stopped")]),
+            Process::Down { clean: false } => Some(danger("crashed")),
+        };
+    };
     let member = &membership.member;
     // Beside transactions it is one of the three counters, and no group is drawn that would show it.
     let is_counter = world.has_transactions() && member.epoch > 0;

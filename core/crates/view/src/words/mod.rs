@@ -5,6 +5,7 @@
 mod aging;
 mod captions;
 mod cluster;
+mod consumer;
 mod differences;
 mod frames;
 mod goals;

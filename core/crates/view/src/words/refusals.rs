@@ -34,7 +34,9 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::AboveHighWatermark(mark) => {
             format!("only committed records can be deleted, and the high watermark is {mark}")
         }
-        Refusal::ConsumerStopped(..) | Refusal::NoMember(_) | Refusal::NoCoordinator => super::groups::refused(refusal),
+        Refusal::ConsumerStopped(..) | Refusal::NoMember(_) | Refusal::NoAssignment(_) | Refusal::NoCoordinator => {
+            super::groups::refused(refusal)
+        }
         Refusal::NotTransactional(_) | Refusal::NoTransactions | Refusal::NotNow(..) => {
             super::transactions::refused(refusal)
         }

@@ -122,3 +122,10 @@ pub(crate) const SEEK: OptionSet = untitled(&[
 
 pub(crate) const DEPLOY: OptionSet =
     untitled(&[option("program", Required, "See `program` under the consumer options.")]);
+
+pub(crate) const COMMIT: OptionSet = untitled(&[
+    option("offset", Described("its position"), "The offset to commit, which is the next one to read."),
+    option("partition", Described("all that it reads"), "The partition that `offset` is for."),
+]);
+
+pub(crate) const WORK: OptionSet = untitled(&[option("ms", Required, "The new `work.ms`, from the next poll on.")]);

@@ -9,12 +9,18 @@ use crate::ids::{NameKind, Offset};
 use crate::rules::fold::Program;
 use crate::settings::value::duration_ms;
 
+const MAX_WORK_MS: i64 = 86_400_000;
+
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
         "consumer" => Command::Consumer { id: consumer(rest)?, settings: consumer_settings(rest)? },
         "poll" => Command::Poll { consumer: consumer(rest)? },
-        "commit" => Command::Commit { consumer: consumer(rest)? },
+        "commit" => match (consumer(rest)?, rest.number("offset", 0, i64::MAX)?) {
+            (consumer, Some(offset)) => Command::CommitOffset { consumer, offset: Offset(offset) },
+            (consumer, None) => Command::Commit { consumer },
+        },
+        "work" => Command::Work { consumer: consumer(rest)?, ms: rest.needed_number("ms", 0, MAX_WORK_MS)? },
         "seek" => {
             Command::Seek { consumer: consumer(rest)?, offset: Offset(rest.needed_number("offset", 0, i64::MAX)?) }
         }
@@ -39,7 +45,7 @@ fn consumer_settings(rest: &mut Arguments) -> Read<ConsumerSettings> {
         polls: polls.unwrap_or(default.polls),
         auto_offset_reset: reset.unwrap_or(default.auto_offset_reset),
         max_poll_records: rest.number("max.poll.records", 1, 1_000_000)?.unwrap_or(default.max_poll_records),
-        work_ms: rest.number("work.ms", 0, 86_400_000)?.unwrap_or(default.work_ms),
+        work_ms: rest.number("work.ms", 0, MAX_WORK_MS)?.unwrap_or(default.work_ms),
         program: rest.option("program", &PROGRAMS, read_program)?,
         assigned: default.assigned,
         auto_commit_ms: commits.then_some(interval_ms),

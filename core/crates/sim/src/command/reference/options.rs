@@ -27,7 +27,7 @@ pub(crate) const TOPIC: OptionSet = untitled(&[option("topic", Described("`t1`")
 
 pub(crate) const PARTITION: OptionSet = OptionSet {
     title: Some("Choosing a partition"),
-    note: "Even with it, `config` changes the whole topic, and `poll`, `commit` and `sync` cover all partitions.",
+    note: "Even with it, `config` changes the whole topic, and `poll` and `sync` cover all partitions.",
     requires: "",
     options: &[option("partition", Described("`t1-0`"), "The partition that the command acts on.")],
 };

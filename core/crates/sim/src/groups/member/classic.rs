@@ -72,9 +72,8 @@ impl Member {
         (self.id, self.epoch, self.step) = (joined.member.clone(), joined.generation, Step::Syncing);
         let leads = joined.leader == joined.member;
         self.heard.clone_from(topics);
-        self.assigned_for = leads.then(|| {
-            group_topics(joined).map(|topic| (topic, topics.get(&topic).copied().unwrap_or(0))).in_order()
-        });
+        self.assigned_for = leads
+            .then(|| group_topics(joined).map(|topic| (topic, topics.get(&topic).copied().unwrap_or(0))).in_order());
         let assignments = if leads && !joined.skips_assignment { assign(joined, topics) } else { BTreeMap::new() };
         vec![Act::Ask(GroupRequest::Sync { who: self.who(), assignments })]
     }

@@ -226,8 +226,7 @@ impl Member {
     /// Whether a subscribed topic's partition count has changed since the assignment. Only the leader of a group of
     /// the classic protocol looks for that (Kafka: `ConsumerCoordinator.rejoinNeededOrPending`).
     fn misses_partitions(&self) -> bool {
-        let has_changed =
-            |(topic, then): (&TopicName, &u16)| self.heard.get(topic).unwrap_or(&0) != then;
+        let has_changed = |(topic, then): (&TopicName, &u16)| self.heard.get(topic).unwrap_or(&0) != then;
         self.assigned_for.iter().flatten().any(has_changed)
     }
 

@@ -36,8 +36,11 @@ impl World {
             }
             (known.leader, known.epoch, known.stale, known.answered) = (leader, epoch, false, now);
         });
-        if let Endpoint::Consumer(id) = client {
-            self.at_place(partition, id, |at| at.validates |= fences && is_new && at.position_epoch.is_some());
+        if let Endpoint::Consumer(id) = client
+            && fences
+            && is_new
+        {
+            self.at_place(partition, id, |place| place.request_validation());
         }
     }
 

@@ -10,8 +10,8 @@ use crate::rules::producer_state::ProducerState;
 use crate::rules::quorum_voter::{QuorumClock, QuorumVoter};
 use crate::rules::replica::Follower;
 use crate::state::{
-    Asking, Broker, Compaction, Controller, Disk, Duties, Following, Known, Leading, Place, Process, Replica,
-    ReplicaLog, Role, Session, Topic,
+    Asking, Broker, Compaction, Controller, Disk, Duties, Following, Known, Leading, Process, Replica, ReplicaLog,
+    Role, Session, Topic,
 };
 use crate::state::{ClusterConfig, DiskSpace, Image, MetadataRecord, Written, bootstrap};
 use crate::world::{MARK_CHECKPOINT_INTERVAL_MS, Premise, StoredBatch, World};
@@ -68,7 +68,7 @@ impl World {
         match at {
             Endpoint::Broker(id) => self.at_broker(id, |at| at.process = process),
             Endpoint::Controller(id) => self.at_controller(id, |at| at.process = process),
-            Endpoint::Consumer(id) => self.at_membership(id, |at| at.process = process),
+            Endpoint::Consumer(id) => self.at_consumer(id, |at| at.set_process(process)),
             Endpoint::Producer(_) => {}
         }
     }
@@ -93,8 +93,7 @@ impl World {
             });
         }
         if let Endpoint::Consumer(id) = at {
-            self.at_membership(id, |at| at.asked = None);
-            self.for_each_partition(|world, partition| world.at_place(partition, id, |at| *at = Place::new(at.leader)));
+            self.end_consumer(id, Process::Down { clean: false });
         }
         if let Endpoint::Controller(id) = at {
             self.at_controller(id, |at| {
@@ -121,15 +120,7 @@ impl World {
                 at.process = Process::Up;
                 at.voter = at.voter.restarted(at.log_epoch(), clock);
             }),
-            Endpoint::Consumer(id) => {
-                let topics = self.topic_sizes();
-                self.at_membership(id, |at| {
-                    at.process = Process::Up;
-                    at.member.start(now);
-                    at.member.hear_of(&topics);
-                });
-                self.at_consumer(id, |at| at.busy_until = now);
-            }
+            Endpoint::Consumer(id) => self.start_consumer(id),
             Endpoint::Producer(id) => self.at_producer(id, |at| at.ended = false),
         }
     }

@@ -2,8 +2,9 @@
 
 mod changes;
 mod client_metadata;
-mod clients;
 mod cluster;
+mod consumer;
+mod consumer_requests;
 mod machines;
 mod partitions;
 mod parts;
@@ -23,7 +24,7 @@ use crate::rules::replica::Follower;
 use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::state::{
-    AnsweredPart, Asking, CleanedLog, Compaction, Folded, Known, MetadataRecord, Place, Process, Replica, Role, Written,
+    AnsweredPart, Asking, CleanedLog, Compaction, Known, MetadataRecord, Process, Replica, Role, Written,
 };
 use std::sync::Arc;
 
@@ -94,7 +95,7 @@ impl World {
                         self.at_broker(id, |at| at.duties.has_to_wait = at.duties.stopping);
                     }
                     (Endpoint::Consumer(id), Some(until)) if request.kind == MessageKind::Fetch => {
-                        self.at_consumer(id, |at| at.busy_until = at.busy_until.max(*until));
+                        self.at_consumer(id, |at| at.fetcher.back_off(*until));
                     }
                     _ => {}
                 }
@@ -164,6 +165,7 @@ impl World {
             }
             EventKind::OffsetCommitted { consumer, offset, .. } => {
                 let group = self.group_of(*consumer);
+                self.store_committed_epoch(partition, *consumer, *offset);
                 self.partition_mut(partition).committed.insert(group, *offset);
                 if self.has_offsets_topic() {
                     let now = self.tick;
@@ -182,7 +184,6 @@ impl World {
                     self.partition_mut(partition).committed_at.insert(*group, *at);
                 }
             }
-            EventKind::CommitRefused { .. } => {}
 
             // Groups and their members.
             EventKind::GroupTurned { broker, group, turn, coordinated } => {
@@ -193,18 +194,7 @@ impl World {
                     };
                 });
             }
-            EventKind::MemberTurned { consumer, member, .. } => {
-                self.at_membership(*consumer, |at| at.member = (**member).clone());
-            }
-            EventKind::PartitionAssigned { consumer, position, unstable } => {
-                self.at_place(partition, *consumer, |at| {
-                    *at = Place { assigned: true, position: *position, unstable: *unstable, ..Place::new(at.leader) }
-                });
-                self.reset_leader(partition, (*consumer).into());
-            }
-            EventKind::PartitionRevoked { consumer, .. } => {
-                self.at_place(partition, *consumer, |at| *at = Place::new(at.leader));
-            }
+            EventKind::MemberTurned { consumer, turn, member } => self.apply_member_turn(*consumer, *turn, member),
             EventKind::BackOffEnded { broker } => self.at_follower(partition, *broker, |at| at.fetch = Asking::Idle),
 
             // Producers and consumers.
@@ -241,60 +231,27 @@ impl World {
             | EventKind::SendWillBeRetried { .. } => self.apply_to_producer(partition, kind),
             EventKind::LeaderLearnt { client, leader, epoch } => self.learn_leader(partition, *client, *leader, *epoch),
             EventKind::LeaderDoubted { client } => self.doubt_leader(partition, *client),
-            EventKind::PositionValidated { consumer } => self.at_place(partition, *consumer, |at| at.validates = false),
-            EventKind::TruncationDetected { consumer, to, .. } => {
-                self.at_place(partition, *consumer, |at| at.move_to(*to))
-            }
-            EventKind::ConsumerAdded { consumer, settings, position } => {
-                self.add_consumer(partition, *consumer, *settings, *position);
-            }
-            EventKind::RecordsFetched { consumer, batches } => {
-                self.at_place(partition, *consumer, |at| at.buffer.clone_from(batches));
-            }
-            EventKind::RecordsRead { consumer, records, position, epoch, busy_until } => {
-                let read = &mut self.partition_mut(partition).ledger.read;
-                for (offset, record) in records {
-                    if !read.contains_key(offset) {
-                        read.insert_mut(*offset, *record);
-                    }
-                }
-                let now = self.tick;
-                self.at_consumer(*consumer, |at| at.take(records.len(), *busy_until));
-                self.at_place(partition, *consumer, |at| {
-                    (at.position, at.position_epoch) = (*position, Some(*epoch));
-                    at.buffer.retain(|batch| batch.next_offset() > *position);
-                });
-                self.at_membership(*consumer, |at| at.member.polled = now);
-            }
-            EventKind::RowChanged { consumer, offset, key, to, .. } => self.at_consumer(*consumer, |at| {
-                at.set_row(key, *to);
-                at.folded = Some(Folded { offset: *offset, key: key.clone(), changed: true });
-            }),
-            EventKind::RowLeft { consumer, offset, key, .. } => self.at_consumer(*consumer, |at| {
-                at.folded = Some(Folded { offset: *offset, key: key.clone(), changed: false });
-            }),
-            EventKind::ProgramDeployed { consumer, program, to } => {
-                self.at_consumer(*consumer, |at| at.settings.program = Some(*program));
-                self.restart_consumer(partition, *consumer, *to);
-            }
-            EventKind::RecordsSkipped { consumer, to, .. } => {
-                self.at_place(partition, *consumer, |at| at.position = *to)
-            }
-            EventKind::PositionReset { consumer, to, .. } | EventKind::PositionSought { consumer, to, .. } => {
-                self.at_consumer(*consumer, |at| at.stopped = None);
-                self.at_place(partition, *consumer, |at| at.move_to(*to));
-            }
-            EventKind::ConsumerStopped { consumer, why } => {
-                self.at_consumer(*consumer, |at| at.stopped = Some(*why));
-            }
-            EventKind::AutoCommitted { consumer } => {
-                let now = self.tick;
-                self.at_consumer(*consumer, |at| at.auto_committed = now);
-            }
+            EventKind::ConsumerAdded { consumer, .. }
+            | EventKind::PartitionAssigned { consumer, .. }
+            | EventKind::PartitionRevoked { consumer, .. }
+            | EventKind::ConsumerRestarted { consumer, .. }
+            | EventKind::ProgramDeployed { consumer, .. }
+            | EventKind::PositionSought { consumer, .. }
+            | EventKind::PositionReset { consumer, .. }
+            | EventKind::TruncationDetected { consumer, .. }
+            | EventKind::PositionValidated { consumer }
+            | EventKind::ConsumerStopped { consumer, .. } => self.apply_to_subscription(partition, *consumer, kind),
+            EventKind::RecordsFetched { consumer, .. }
+            | EventKind::RecordsRead { consumer, .. }
+            | EventKind::RecordsSkipped { consumer, .. }
+            | EventKind::RowChanged { consumer, .. }
+            | EventKind::RowLeft { consumer, .. } => self.apply_to_poll(partition, *consumer, kind),
+            EventKind::AutoCommitted { consumer } => self.begin_auto_commit(*consumer),
             EventKind::CommitConfirmed { consumer, offset } => {
                 self.at_place(partition, *consumer, |at| at.confirmed = Some(*offset));
             }
-            EventKind::ConsumerRestarted { consumer, to, .. } => self.restart_consumer(partition, *consumer, *to),
+            EventKind::CommitRefused { consumer, .. } => self.at_consumer(*consumer, |at| at.commits.drop_failed()),
+            EventKind::Consumer(consumer, event) => self.apply_consumer_event(partition, *consumer, event),
 
             // Machines, metadata and roles.
             EventKind::Crashed { at, log_end, lost_power } => self.crash(partition, *at, *log_end, *lost_power),

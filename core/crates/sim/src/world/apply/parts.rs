@@ -1,7 +1,7 @@
 //! How `apply` reaches the part of a world that an event changes. If there is no such part, nothing changes.
 
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageKind, PartitionId};
-use crate::state::{Asking, Broker, Consumer, Controller, Following, Known, Leading, Place, Replica, Role};
+use crate::state::{Asking, Broker, Consumer, Controller, Following, Known, Leading, Replica, Role};
 use crate::world::World;
 
 impl World {
@@ -37,17 +37,6 @@ impl World {
     ) {
         let now_ms = self.brokers.get(&id).map_or(0, |broker| self.now_at(broker));
         self.at_replica(partition, id, |at| change(at, now_ms));
-    }
-
-    pub(in crate::world) fn at_place(
-        &mut self,
-        partition: PartitionId,
-        id: ConsumerIndex,
-        change: impl FnOnce(&mut Place),
-    ) {
-        if let Some(place) = self.partition_mut(partition).places.get_mut(&id) {
-            change(place);
-        }
     }
 
     pub(in crate::world) fn at_known(

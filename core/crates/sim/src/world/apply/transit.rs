@@ -22,6 +22,11 @@ impl World {
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
         self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
+        if let Endpoint::Consumer(consumer) = id.from
+            && id.kind != MessageKind::Metadata
+        {
+            return self.consumer_request_sent(consumer, message, asked);
+        }
         self.on_parts(partition, message, |world, partition, body| match body.request() {
             Some(request) => world.no_longer_waits(partition, request),
             None => world.remember_request(partition, id, body, asked),
@@ -58,9 +63,6 @@ impl World {
                     }
                 });
             }
-            (Body::OffsetCommit { .. }, Endpoint::Consumer(consumer)) => {
-                self.at_place(partition, consumer, |at| at.commit = Some(asked));
-            }
             (Body::Transaction { .. } | Body::TxnOffsetCommit { .. }, Endpoint::Producer(producer)) => {
                 self.at_transacting(producer, |at| at.asking = Asking::Asked(asked));
             }
@@ -74,15 +76,6 @@ impl World {
                     known.into_iter().for_each(|at| _ = at.markers.insert(partition, Asking::Asked(asked)));
                 });
             }
-            (Body::Group { .. }, Endpoint::Consumer(consumer)) => {
-                self.at_membership(consumer, |at| at.asked = Some(asked));
-            }
-            (body, Endpoint::Consumer(consumer)) => self.at_place(partition, consumer, |at| {
-                at.fetch = Some(asked);
-                if let Body::Fetch { offset, .. } = body {
-                    at.last_asked = Some(*offset);
-                }
-            }),
             (body, Endpoint::Broker(broker)) => {
                 self.at_asking(partition, broker, id.kind, |asking| *asking = Asking::Asked(asked));
                 if let Body::Fetch { offset, .. } = body {
@@ -92,7 +85,7 @@ impl World {
             (Body::FetchQuorum(_), Endpoint::Controller(controller)) => {
                 self.at_controller(controller, |at| at.fetch = Asking::Asked(asked));
             }
-            (_, Endpoint::Producer(_) | Endpoint::Controller(_)) => {}
+            (_, Endpoint::Producer(_) | Endpoint::Consumer(_) | Endpoint::Controller(_)) => {}
         }
     }
 
@@ -119,6 +112,11 @@ impl World {
     /// The message is there; an answer ends the waiting for it.
     pub(in crate::world) fn arrive(&mut self, partition: PartitionId, message: &Message) {
         self.network.forget(message.id);
+        if let Endpoint::Consumer(consumer) = message.id.to
+            && message.id.kind != MessageKind::MetadataResponse
+        {
+            return self.consumer_response_arrived(consumer, message);
+        }
         self.on_parts(partition, message, |world, partition, body| {
             if let Some(request) = body.request().filter(|request| request.kind != MessageKind::Produce) {
                 world.forget_request(partition, request, Asking::Idle, false);
@@ -130,8 +128,8 @@ impl World {
         for partition in self.partition(partition).awaiting(request) {
             self.forget_request(partition, request, Asking::BackOff { until: retry_at }, false);
         }
-        if let (Endpoint::Consumer(consumer), false) = (request.from, request.kind.is_of_group()) {
-            self.at_consumer(consumer, |at| at.busy_until = at.busy_until.max(retry_at));
+        if let Endpoint::Consumer(consumer) = request.from {
+            self.consumer_request_failed(consumer, request, retry_at);
         }
     }
 
@@ -171,18 +169,7 @@ impl World {
                     *asking = then;
                 }
             }),
-            Endpoint::Consumer(consumer) if request.kind.is_of_group() => {
-                self.at_membership(consumer, |at| at.asked = at.asked.filter(|asked| asked.request != request));
-            }
-            Endpoint::Consumer(consumer) if request.kind != MessageKind::Metadata => {
-                self.at_place(partition, consumer, |at| {
-                    for pending in [&mut at.fetch, &mut at.commit] {
-                        if pending.is_some_and(|asked| asked.request == request) {
-                            *pending = None;
-                        }
-                    }
-                });
-            }
+            Endpoint::Consumer(_) if request.kind != MessageKind::Metadata => {}
             Endpoint::Controller(controller) => self.at_controller(controller, |at| {
                 if over(&at.fetch) {
                     at.fetch = then;

@@ -1,43 +1,56 @@
-//! Consumers that are members of a group: what they do by themselves, and what they make of the coordinator's answers.
-//! What a member decides is said in [`crate::groups::member`].
+//! Runs a consumer's [`Member`]: sends its requests, and applies its assignments to the subscription.
 
-use crate::command::{ConsumerSettings, GroupProtocol, Polls};
-use crate::event::{EventKind, Refusal};
-use crate::groups::classic::GroupError;
-use crate::groups::member::{Act, Member, MemberTurn, Step};
-use crate::groups::{GroupAnswer, GroupTopics, Who};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
+use crate::event::{ConsumerEvent, EventKind};
+use crate::groups::classic::Answer;
+use crate::groups::member::{Act, Member, MemberTurn};
+use crate::groups::{GroupAnswer, GroupRequest, GroupTopics, Who};
+use crate::ids::{BrokerId, ConsumerIndex, GroupId, PartitionId, Tick};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::state::GroupMembership;
-use crate::world::{Acting, Body, ErrorCode, PartitionView, Process, World};
+use crate::state::{Consumer, GroupMembership};
+use crate::world::{Acting, Body, PartitionView, Violation, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+impl Consumer {
+    /// When the application next polls. A manual poll that has begun a rebalance lasts until its commit is done.
+    fn member_polls_at(&self) -> Tick {
+        let is_polling = self.member().is_some_and(Member::prepares);
+        if is_polling { Tick::ZERO } else { self.next_poll_at().unwrap_or(Tick(i64::MAX)) }
+    }
+}
+
 impl World {
-    /// Whose offsets a consumer commits.
+    /// The group whose offsets a consumer commits.
     #[must_use]
     pub fn group_of(&self, id: ConsumerIndex) -> GroupId {
-        self.consumers.get(&id).map_or(GroupId::Alone(id), crate::world::Consumer::group)
+        self.consumers.get(&id).map_or(GroupId::Alone(id), Consumer::group)
     }
 
     pub(in crate::world) fn membership(&self, id: ConsumerIndex) -> Option<&GroupMembership> {
         self.consumers.get(&id)?.membership.as_deref()
     }
 
-    pub(in crate::world) fn at_membership(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut GroupMembership)) {
-        self.at_consumer(id, |at| {
-            if let Some(membership) = &mut at.membership {
-                change(Arc::make_mut(membership));
-            }
-        });
+    /// `FindCoordinator`, without a message.
+    pub(super) fn find_coordinator(&self, id: ConsumerIndex) -> Option<BrokerId> {
+        self.coordinator(self.group_partition(id)?)
     }
 
-    /// How many partitions each topic has.
+    /// The member id and generation of a plain commit.
+    pub(crate) fn who_commits(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
+        Some(Arc::new(self.membership(id)?.member.who()))
+    }
+
+    /// The member id and generation of a commit in a transaction.
+    pub(in crate::world) fn group_metadata(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
+        Some(Arc::new(self.membership(id)?.member.group_metadata().clone()))
+    }
+
+    /// The partition count of each topic.
     pub(in crate::world) fn topic_sizes(&self) -> GroupTopics {
-        sizes(self.partitions().into_iter())
+        sizes(self.partitions_of_users().into_iter())
     }
 
-    /// The same as a broker has heard of it.
+    /// The same, according to a broker's metadata.
     pub(in crate::world) fn topics_known_to(&self, id: BrokerId) -> GroupTopics {
         let is_known = |partition: &PartitionView<'_>| {
             partition.broker(id).is_some_and(|broker| broker.known.partition.is_known())
@@ -45,113 +58,109 @@ impl World {
         sizes(self.partition_views().filter(is_known).map(|partition| partition.id))
     }
 
-    /// When a member's program polls next: it works on records until then, or waits to be told.
-    fn free_at(&self, id: ConsumerIndex) -> Tick {
-        let consumer = self.consumers.get(&id);
-        let waits = self.membership(id).is_some_and(|at| at.member.prepares())
-            && self.places(id).any(|(_, place)| place.commit.is_some());
-        consumer.map_or(Tick::ZERO, |consumer| match consumer.settings.polls {
-            _ if waits => Tick(i64::MAX),
-            Polls::InALoop => consumer.busy_until,
-            Polls::ByHand => Tick(i64::MAX),
-        })
+    fn can_rebalance(&self, consumer: &Consumer) -> bool {
+        let lacks_coordinator = consumer.coordinator_unknown && self.find_coordinator(consumer.id).is_none();
+        !lacks_coordinator && !consumer.commits.blocks_rebalance()
     }
 
-    /// When a member does something by itself.
-    pub(in crate::world) fn member_due(&self, id: ConsumerIndex) -> Option<Tick> {
-        let membership = self.membership(id).filter(|at| at.process == Process::Up && at.asked.is_none())?;
-        membership.member.due(self.free_at(id))
+    /// When a member next rebalances, sends a heartbeat or misses its poll deadline.
+    pub(in crate::world) fn member_due(&self, consumer: &Consumer) -> Option<Tick> {
+        let member = &consumer.membership.as_ref().filter(|membership| membership.asked.is_none())?.member;
+        let polls_at = consumer.member_polls_at();
+        if self.can_rebalance(consumer) { member.due(polls_at) } else { member.heartbeat_due(polls_at) }
+    }
+
+    /// Whether the coordinator would accept this member's commit for a partition. False once it has left its group.
+    pub(crate) fn may_commit(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
+        let who = self.membership(id).map(|at| at.member.who()).filter(|who| who.generation >= 0);
+        let (GroupId::Named(group), Some(who)) = (self.group_of(id), who) else { return false };
+        let coordinated = self.find_coordinator(id).and_then(|broker| self.coordinated(broker, group));
+        coordinated.is_some_and(|group| (**group).clone().check_commit(&who, partition).is_ok())
     }
 }
 
 fn sizes(partitions: impl Iterator<Item = PartitionId>) -> GroupTopics {
     let mut sizes = GroupTopics::new();
-    let of_users = partitions.filter(|partition| !partition.topic.is_internal());
-    of_users.for_each(|partition| *sizes.entry(partition.topic).or_default() += 1);
+    for partition in partitions.filter(|partition| !partition.topic.is_internal()) {
+        *sizes.entry(partition.topic).or_default() += 1;
+    }
     sizes
 }
 
 impl Acting<'_> {
-    /// What a member has to do by now.
-    pub(in crate::world) fn member_acts(&mut self, id: ConsumerIndex) {
-        let (now, free_at) = (self.world.tick, self.world.free_at(id));
-        if !self.commits_first(id, free_at) {
-            self.turn_member(id, |member| member.act(now, free_at));
+    pub(in crate::world) fn on_member_timer(&mut self, id: ConsumerIndex) {
+        if let Some(consumer) = self.world.consumers.get(&id) {
+            self.run_member(id, consumer.member_polls_at());
         }
     }
 
-    /// What was read is committed before a partition may go to somebody else, if the consumer commits by itself.
-    fn commits_first(&mut self, id: ConsumerIndex, free_at: Tick) -> bool {
-        let (now, world) = (self.world.tick, &self.world);
-        let commits = world.consumers.get(&id).is_some_and(|consumer| consumer.settings.auto_commit_ms.is_some());
-        let has_to = commits && world.membership(id).is_some_and(|at| at.member.has_to_prepare(now, free_at));
-        if has_to {
-            self.turn_member(id, |member| {
-                member.prepare(now);
-                Vec::new()
-            });
-            self.commit(id);
+    /// A rebalance needs a poll and a coordinator. With auto-commit, it starts with a commit.
+    pub(super) fn run_member(&mut self, id: ConsumerIndex, polls_at: Tick) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let (Some(member), now) = (consumer.member(), self.world.tick) else { return };
+        if member.rebalance_due(polls_at).is_none_or(|at| at > now) || !self.world.can_rebalance(consumer) {
+            self.step_member(id, |member| member.run_heartbeat(now, polls_at));
+        } else if self.world.find_coordinator(id).is_none() {
+            self.report_missing_coordinator(id);
+        } else if consumer.settings.auto_commit_ms.is_some() && member.has_to_prepare(now, polls_at) {
+            self.update_member(id, |member| member.prepare(now));
+            self.run_commits(id);
+        } else {
+            self.step_member(id, |member| member.act(now, polls_at));
         }
-        has_to
     }
 
-    /// `poll()`, by hand: whatever waits for one happens.
-    pub(in crate::world) fn member_polls(&mut self, id: ConsumerIndex) {
-        let now = self.world.tick;
-        self.commits_first(id, now);
-        self.turn_member(id, |member| member.act(now, now));
+    pub(super) fn report_missing_coordinator(&mut self, id: ConsumerIndex) {
+        if self.world.consumers.get(&id).is_some_and(|consumer| !consumer.coordinator_unknown) {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::CoordinatorUnavailable));
+        }
     }
 
-    /// The coordinator's answer to a member that still waits for it.
-    pub(in crate::world) fn member_told(&mut self, id: ConsumerIndex, answer: &GroupAnswer) {
+    pub(super) fn on_group_response(&mut self, id: ConsumerIndex, answer: &GroupAnswer) {
         let now = self.world.tick;
-        self.turn_member(id, |member| {
+        let is_join = matches!(answer, GroupAnswer::Classic(Answer::Joined(_)));
+        let current = is_join.then(|| self.world.topic_sizes());
+        self.step_member(id, |member| {
+            if let (GroupAnswer::Classic(Answer::Joined(joined)), Some(current)) = (answer, current) {
+                member.look_up_group_topics(joined, &current);
+            }
             let topics = member.heard().clone();
             member.hear_answer(answer, &topics, now)
         });
     }
 
-    /// A broker has told it of these partitions, among others.
-    pub(in crate::world) fn member_hears_of(
+    pub(super) fn on_group_request_failed(&mut self, id: ConsumerIndex) {
+        let retry_at = self.world.tick.plus_ms(RETRY_BACKOFF_MS);
+        self.update_member(id, |member| member.not_heard(retry_at));
+    }
+
+    /// A metadata response lists these partitions. A broker that is behind omits some, but only deleted ones are dropped.
+    pub(in crate::world) fn on_member_metadata(
         &mut self,
         id: ConsumerIndex,
-        partitions: impl Iterator<Item = PartitionId>,
+        listed: impl Iterator<Item = PartitionId>,
     ) {
-        let topics = sizes(partitions);
-        self.turn_member(id, |member| {
-            member.hear_of(&topics);
+        let Some(known) = self.world.membership(id).map(|membership| membership.member.heard()) else { return };
+        let mut topics = sizes(listed);
+        for (topic, existing) in self.world.topic_sizes() {
+            if let Some(known) = known.get(&topic) {
+                let count = topics.entry(topic).or_default();
+                *count = existing.min(*known).max(*count);
+            }
+        }
+        self.update_member(id, |member| member.update_topics(topics));
+    }
+
+    pub(super) fn update_member(&mut self, id: ConsumerIndex, update: impl FnOnce(&mut Member)) {
+        self.step_member(id, |member| {
+            update(member);
             Vec::new()
         });
     }
 
-    /// It gets no answer.
-    pub(in crate::world) fn member_not_heard(&mut self, id: ConsumerIndex) {
-        let retry_at = self.world.tick.plus_ms(RETRY_BACKOFF_MS);
-        self.turn_member(id, |member| {
-            member.not_heard(retry_at);
-            Vec::new()
-        });
-    }
-
-    /// A commit was refused: the group has gone on without this member.
-    pub(in crate::world) fn commit_refused(&mut self, id: ConsumerIndex, error: ErrorCode) {
-        self.emit_then(EventKind::CommitRefused { consumer: id, error });
-        let now = self.world.tick;
-        let error = match error {
-            ErrorCode::IllegalGeneration => GroupError::IllegalGeneration,
-            ErrorCode::UnknownMemberId => GroupError::UnknownMemberId,
-            ErrorCode::RebalanceInProgress => GroupError::RebalanceInProgress,
-            ErrorCode::FencedInstanceId => GroupError::FencedInstanceId,
-            // A commit by the consumer protocol is tried again with the newest epoch.
-            _ => return,
-        };
-        self.turn_member(id, |member| member.commit_refused(error, now));
-    }
-
-    /// The member takes a step, and the world does what it wants done.
-    fn turn_member(&mut self, id: ConsumerIndex, step: impl FnOnce(&mut Member) -> Vec<Act>) {
-        let Some(membership) = self.world.membership(id) else { return };
-        let before = &membership.member;
+    /// Steps a copy of the member, records its new state and carries out its actions.
+    pub(super) fn step_member(&mut self, id: ConsumerIndex, step: impl FnOnce(&mut Member) -> Vec<Act>) {
+        let Some(before) = self.world.membership(id).map(|membership| &membership.member) else { return };
         let mut member = before.clone();
         let acts = step(&mut member);
         if member != *before {
@@ -160,134 +169,37 @@ impl Acting<'_> {
         }
         for act in acts {
             match act {
-                Act::Ask(said) => self.ask_coordinator(id, said),
-                Act::Revoke(partitions) => self.let_go(id, partitions, false),
-                Act::Lose(partitions) => self.let_go(id, partitions, true),
-                Act::Assign(partitions) => self.take_partitions(id, partitions),
+                Act::Ask(request) => self.send_group_request(id, request),
+                Act::Revoke(partitions) => self.revoke(id, partitions, false),
+                Act::Lose(partitions) => self.revoke(id, partitions, true),
+                Act::Assign(partitions) => self.for_partitions(partitions, |acting| acting.init_position(id)),
             }
         }
     }
 
-    fn ask_coordinator(&mut self, id: ConsumerIndex, said: crate::groups::GroupRequest) {
+    fn send_group_request(&mut self, id: ConsumerIndex, request: GroupRequest) {
         let GroupId::Named(group) = self.world.group_of(id) else { return };
-        let home = self.world.partition_of_group(GroupId::Named(group));
-        match home.and_then(|home| self.world.coordinator(home)) {
-            Some(broker) => {
-                let routine = said.is_heartbeat();
-                self.send(id.into(), Endpoint::Broker(broker), Body::Group { group, said: Arc::new(said) }, routine);
-            }
-            None => self.member_not_heard(id),
-        }
+        let Some(coordinator) = self.world.find_coordinator(id) else { return self.on_group_request_failed(id) };
+        let routine = request.is_heartbeat();
+        self.send(id.into(), coordinator.into(), Body::Group { group, said: Arc::new(request) }, routine);
     }
 
-    fn let_go(&mut self, id: ConsumerIndex, partitions: BTreeSet<PartitionId>, lost: bool) {
-        for partition in partitions {
-            self.on(partition, |acting| acting.emit(EventKind::PartitionRevoked { consumer: id, lost }));
-        }
-    }
-
-    /// The transaction that held it back is over.
-    pub(in crate::world) fn begin_at_stable_offset(&mut self, id: ConsumerIndex) {
-        self.take_partitions(id, [self.partition].into());
-    }
-
-    fn take_partitions(&mut self, id: ConsumerIndex, partitions: BTreeSet<PartitionId>) {
-        for partition in partitions {
-            self.on(partition, |acting| {
-                let unstable = acting.world.is_unstable(id, acting.partition);
-                let position = acting.view().restart_offset(id);
-                let begins = position.unwrap_or(Offset::ZERO);
-                acting.emit(EventKind::PartitionAssigned { consumer: id, position: begins, unstable });
-                if position.is_none() {
-                    let why = crate::world::NoOffset::NeverCommitted;
-                    acting.emit(EventKind::ConsumerStopped { consumer: id, why });
-                }
-            });
-        }
-    }
-
-    /// `KafkaConsumer.close`, and the end of its process.
-    pub(in crate::world) fn close(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.world.running(id.into())?;
-        if self.world.membership(id).is_none() {
-            return Err(Refusal::NoMember(id));
-        }
-        // While it still is a member, it commits what it has read, if it commits by itself.
-        let commits = self.world.consumers.get(&id).is_some_and(|consumer| consumer.settings.auto_commit_ms.is_some());
-        if commits && self.world.refuses_to_commit(id).is_none() {
-            self.commit(id);
-        }
-        self.turn_member(id, Member::close);
-        self.emit_then(EventKind::Crashed { at: id.into(), log_end: Offset::ZERO, lost_power: false });
-        Ok(())
-    }
-}
-
-impl World {
-    /// Who commits, as a member says it.
-    pub(crate) fn who_commits(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
-        Some(Arc::new(self.membership(id)?.member.who()))
-    }
-}
-
-impl World {
-    /// Why a client does not even ask its coordinator to commit. By the classic protocol it has to be a member, and its
-    /// group stable, as far as it knows (Kafka: `ConsumerCoordinator.generationIfStable`).
-    pub(in crate::world) fn refuses_to_commit(&self, id: ConsumerIndex) -> Option<ErrorCode> {
-        let member = &self.membership(id)?.member;
-        match member.step {
-            _ if member.settings.protocol == GroupProtocol::Consumer => None,
-            Step::Member => None,
-            Step::Joining | Step::Syncing => Some(ErrorCode::RebalanceInProgress),
-            Step::Outside | Step::Ended => Some(ErrorCode::UnknownMemberId),
-        }
-    }
-
-    /// Whether this member would be let commit for a partition. One that has left is none: what it commits to an empty
-    /// group counts as anybody's.
-    pub(crate) fn may_commit(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
-        let membership = self.membership(id).filter(|at| at.member.who().generation >= 0);
-        let (GroupId::Named(group), Some(membership)) = (self.group_of(id), membership) else { return false };
-        let coordinator = self.partition_of_group(GroupId::Named(group)).and_then(|home| self.coordinator(home));
-        let coordinated = coordinator.and_then(|id| self.coordinated(id, group)).map(|known| (**known).clone());
-        coordinated.is_some_and(|mut known| known.check_commit(&membership.member.who(), partition).is_ok())
+    fn revoke(&mut self, id: ConsumerIndex, partitions: BTreeSet<PartitionId>, lost: bool) {
+        self.for_partitions(partitions, |acting| _ = acting.emit(EventKind::PartitionRevoked { consumer: id, lost }));
     }
 }
 
 impl PartitionView<'_> {
-    /// What the group of this consumer has committed in this partition.
-    #[must_use]
-    pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
-        self.state.committed.get(&self.world.group_of(id)).copied()
-    }
-
-    /// A member that has just started.
-    pub(in crate::world) fn first_membership(
-        &self,
-        id: ConsumerIndex,
-        of: ConsumerSettings,
-    ) -> Option<Arc<GroupMembership>> {
-        let mut member = Member::new(of.member?, self.id.topic, self.world.names.resolve(id), self.world.tick)
-            .with_names(&self.world.names);
-        member.hear_of(&self.world.topic_sizes());
-        Some(Arc::new(GroupMembership { process: Process::Up, member, asked: None }))
-    }
-
-    /// Whoever reads this partition, and would be let commit, is the only one of its group.
-    pub(in crate::world) fn check_owners(&self) -> Option<crate::world::Violation> {
+    /// At most one member of each group may both read this partition and commit for it.
+    pub(in crate::world) fn check_owners(&self) -> Option<Violation> {
         let partition = self.id;
         let mut owners: Vec<(GroupId, ConsumerIndex)> = Vec::new();
-        for consumer in self.consumers().filter(|consumer| consumer.assigned) {
-            if !self.world.may_commit(consumer.id, partition) {
-                continue;
+        for consumer in self.consumers().filter(|at| at.assigned && self.world.may_commit(at.id, partition)) {
+            let group = consumer.node.group();
+            if let Some((_, left)) = owners.iter().find(|(other, _)| *other == group) {
+                return Some(Violation::TwoOwners { left: *left, right: consumer.id, partition });
             }
-            match owners.iter().find(|(of, _)| *of == consumer.node.group()) {
-                Some((_, left)) => {
-                    return Some(crate::world::Violation::TwoOwners { left: *left, right: consumer.id, partition });
-                }
-                None => owners.push((consumer.node.group(), consumer.id)),
-            }
+            owners.push((group, consumer.id));
         }
         None
     }

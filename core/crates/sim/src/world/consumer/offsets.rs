@@ -61,7 +61,7 @@ impl World {
     fn offset_records(&self, consumer: ConsumerIndex, offsets: &[(PartitionId, Offset)]) -> StoredBatch {
         self.written(offsets.iter().map(|(partition, offset)| {
             let commit = self.offset_commit(self.group_of(consumer), *partition, *offset);
-            let epoch = self.place(consumer, *partition).and_then(|place| place.position_epoch);
+            let epoch = self.commit_epoch(consumer, *partition, *offset);
             let commit = OffsetCommit { leader_epoch: epoch.map_or(-1, |epoch| epoch.0), ..commit };
             (commit.key(), Some(commit.value()))
         }))
@@ -311,8 +311,9 @@ impl World {
         let group = self.group_of(id);
         let home = self.partition_of_group(group).filter(|_| self.has_transactions());
         home.is_some_and(|home| {
-            let known = self.leader_of(home).map(|(_, log)| self.offsets_in(log, log.high_watermark));
-            known.is_none_or(|known| known.is_unstable(group, partition))
+            self.leader_of(home).is_none_or(|(_, log)| {
+                log.first_unstable.is_some() && self.offsets_in(log, log.high_watermark).is_unstable(group, partition)
+            })
         })
     }
 }
@@ -444,7 +445,9 @@ impl World {
             GroupId::Named(group) => return self.owner_of_group(group, committed),
         };
         let consumer = self.consumers.get(&id)?;
-        let polls = consumer.settings.polls == Polls::InALoop && consumer.stopped.is_none();
+        let polls = consumer.settings.polls == Polls::InALoop
+            && consumer.stopped.is_none()
+            && consumer.process() == Process::Up;
         Some(match (consumer.settings.assigned, polls) {
             (true, _) => OffsetOwner::Assigned,
             (false, true) => OffsetOwner::Group,

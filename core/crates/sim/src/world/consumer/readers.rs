@@ -1,8 +1,7 @@
 //! Who has read which partition of its group when. A picture of a group is drawn from it; it decides nothing, and is no
 //! part of a world's hash.
 
-use crate::event::EventKind;
-use crate::groups::member::Step;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::{GroupPhase, Lane};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick};
 use crate::world::{Process, World};
@@ -94,16 +93,19 @@ impl World {
     /// Notes what this event, which has just changed the world, means for who reads what.
     pub(in crate::world) fn note_readers(&mut self, partition: PartitionId, kind: &EventKind) {
         match kind {
-            EventKind::PartitionAssigned { consumer, .. } => self.note_lane(*consumer, partition, true),
+            EventKind::PartitionAssigned { consumer, .. }
+            | EventKind::Consumer(consumer, ConsumerEvent::AwaitsReset(_)) => {
+                self.note_lane(*consumer, partition, true)
+            }
             EventKind::PartitionRevoked { consumer, .. } => self.note_lane(*consumer, partition, false),
             EventKind::ConsumerAdded { consumer, .. } | EventKind::Started { at: Endpoint::Consumer(consumer) } => {
                 self.note_turn(*consumer, Turn::Starts);
             }
             EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => {
-                let closed = self.membership(*consumer).is_some_and(|at| at.member.step == Step::Ended);
                 self.note_all(*consumer, false);
-                self.note_turn(*consumer, if closed { Turn::Stops } else { Turn::Crashes });
+                self.note_turn(*consumer, Turn::Crashes);
             }
+            EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.note_turn(*consumer, Turn::Stops),
             EventKind::Froze { at: Endpoint::Consumer(consumer) } => {
                 self.note_all(*consumer, false);
                 self.note_turn(*consumer, Turn::Freezes);
@@ -129,12 +131,11 @@ impl World {
     fn note_lane(&mut self, member: ConsumerIndex, partition: PartitionId, reads: bool) {
         let GroupId::Named(group) = self.group_of(member) else { return };
         let mut lane = self.lane(group, partition);
-        if reads {
-            lane.begin(member, self.tick);
-        } else if lane.readers().any(|reader| reader == member) {
-            lane.end(member, self.tick);
-        } else {
-            return;
+        let was_reading = lane.readers().any(|reader| reader == member);
+        match (was_reading, reads) {
+            (false, true) => lane.begin(member, self.tick),
+            (true, false) => lane.end(member, self.tick),
+            _ => return,
         }
         self.history.readers.lanes.insert_mut((group, partition), lane);
     }

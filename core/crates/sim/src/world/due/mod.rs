@@ -1,6 +1,7 @@
 //! What happens next by itself, and time passing.
 
 mod client_metadata;
+mod consumer;
 #[cfg(test)]
 mod oracle;
 mod producer;
@@ -48,6 +49,8 @@ pub(super) enum Due {
     /// A member of a group joins, says that it is alive, or gets to its partitions: a poll does that before it returns
     /// records (`ConsumerCoordinator.poll`).
     Member(ConsumerIndex),
+    /// A consumer retries a commit, or gives it up.
+    Commit(ConsumerIndex),
     /// A consumer that polls in a loop polls.
     Poll(ConsumerIndex),
     /// A client that doubts who leads asks again.
@@ -183,11 +186,7 @@ impl World {
             self.due_at_producer(producer, soonest);
         }
         for consumer in self.consumers.values() {
-            self.due_metadata(Endpoint::Consumer(consumer.id), soonest);
-            if let Some(membership) = consumer.membership.as_ref().filter(|_| self.runs_by_itself()) {
-                soonest.offer_if(self.member_due(consumer.id), Due::Member(consumer.id));
-                soonest.offer_time_out(membership.asked);
-            }
+            self.due_at_consumer(consumer, soonest);
         }
         for broker in self.brokers.values().filter(|broker| broker.process == Process::Up) {
             self.due_to_controller(broker, soonest);
@@ -356,12 +355,13 @@ impl Acting<'_> {
             Due::Retention(broker) => self.check_retention(broker),
             Due::OffsetExpiry(broker) => self.expire_offsets(broker),
             Due::ProducerExpiry(broker) => self.expire_producers(broker),
-            Due::Member(consumer) => self.member_acts(consumer),
+            Due::Member(consumer) => self.on_member_timer(consumer),
+            Due::Commit(consumer) => self.run_commits(consumer),
             Due::GroupTime { broker, group } => self.group_time(broker, group),
             Due::Transacting(producer) => self.transacting_acts(producer),
             Due::TransactionExpiry { broker, id } => self.expire_transactional_id(broker, id),
             Due::TransactionTime { broker, id } => self.transaction_time(broker, id),
-            Due::OffsetStable(consumer) => self.begin_at_stable_offset(consumer),
+            Due::OffsetStable(consumer) => self.init_stable_positions(consumer),
             Due::MetadataWaitOver { controller, request } => self.metadata_wait_over(controller, request),
             Due::SessionOver { controller, broker } => self.fence(controller, broker),
             Due::Elect(controller) => self.elect_unasked(controller),
@@ -407,7 +407,7 @@ impl PartitionView<'_> {
                 Subject::Segments(broker)
             }
             Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
-            Due::Member(consumer) => Subject::Member(consumer),
+            Due::Member(consumer) | Due::Commit(consumer) => Subject::Member(consumer),
             Due::GroupTime { group, .. } => Subject::Group(group),
             Due::Transacting(producer) => Subject::Producer(producer),
             Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),

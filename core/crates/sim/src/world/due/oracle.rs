@@ -1,11 +1,11 @@
 //! Finds what is due by scanning every partition. This crate's tests check each answer of the queue against it.
 
 use super::{Due, Soonest};
-use crate::command::{LogSettings, Polls, Script};
+use crate::command::{LogSettings, Script};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::rules::unasked_election::next_election_check;
-use crate::state::{Asking, Broker, Consumer, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::state::{Asking, Broker, PartitionState, Process, Queue, Replica, Role};
 use crate::timeline::Run;
 use crate::world::World;
 use crate::world::partition_view::ControllerView;
@@ -27,11 +27,6 @@ impl World {
         for (id, queue) in &state.queues {
             due_at_queue(self, *id, queue, soonest);
         }
-        for (id, place) in &state.places {
-            if let Some(consumer) = self.consumers.get(id) {
-                self.due_at_place(consumer, place, soonest);
-            }
-        }
         for (id, replica) in &state.replicas {
             if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
                 let log = state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
@@ -43,20 +38,6 @@ impl World {
                 self.due_election(ControllerView { node: controller, known }, soonest);
             }
         }
-    }
-
-    fn due_at_place(&self, consumer: &Consumer, place: &Place, soonest: &mut Soonest) {
-        let able = place.assigned && !place.unstable && (place.leader.usable().is_some() || place.has_records());
-        let prepares = || consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
-        let able = able && consumer.stopped.is_none() && consumer.process() == Process::Up && !prepares();
-        let polls = consumer.settings.polls == Polls::InALoop && place.fetch.is_none() && able;
-        if polls && self.runs_by_itself() {
-            soonest.offer(consumer.busy_until, Due::Poll(consumer.id));
-        }
-        if place.unstable && self.runs_by_itself() && !self.is_unstable(consumer.id, soonest.partition) {
-            soonest.offer(self.tick, Due::OffsetStable(consumer.id));
-        }
-        place.asked().for_each(|asked| soonest.offer_time_out(Some(asked)));
     }
 
     fn due_at_replica(&self, broker: &Broker, replica: &Replica, log: Option<LogSettings>, soonest: &mut Soonest) {

@@ -5,12 +5,12 @@
 
 use super::Due;
 use super::queue::DueQueue;
-use crate::command::{LogSettings, Polls};
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, ProducerIndex, Tick};
+use crate::command::LogSettings;
+use crate::ids::{BrokerId, ControllerId, Endpoint, ProducerIndex, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
 use crate::rules::retention::next_retention_check;
 use crate::rules::unasked_election::{next_election_check, unasked_election};
-use crate::state::{Asking, PartitionState, Place, Process, Queue, Replica, Role};
+use crate::state::{Asking, PartitionState, Process, Queue, Replica, Role};
 use crate::world::{PartitionView, World};
 
 /// The deadline of a timer that waits only for its gate.
@@ -44,8 +44,6 @@ pub(super) enum Gate {
     },
     /// The producer may send this broker another request.
     Connection(ProducerIndex, BrokerId),
-    /// The consumer's loop is ready for its next poll.
-    PollLoop(ConsumerIndex),
     Check(Check),
 }
 
@@ -56,7 +54,6 @@ pub(super) enum Check {
     Cleaner(BrokerId),
     ProducerExpiry(BrokerId),
     Election(ControllerId),
-    StableOffset,
 }
 
 impl Gate {
@@ -74,12 +71,6 @@ impl Gate {
                 && !queue.has_timers(Gate::FetchInFlight { follower, leader }))
             .then_some(now),
             Gate::Connection(producer, broker) => (!world.is_crowded(producer, broker)).then_some(now),
-            Gate::PollLoop(id) => {
-                let consumer = world.consumers.get(&id).filter(|consumer| consumer.settings.polls == Polls::InALoop)?;
-                let is_running = consumer.stopped.is_none() && consumer.process() == Process::Up;
-                let is_rejoining = consumer.membership.as_ref().is_some_and(|membership| membership.member.prepares());
-                (automatic && is_running && !is_rejoining).then_some(consumer.busy_until)
-            }
             Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
             Gate::Check(Check::ProducerExpiry(id)) => Some(world.next_producer_id_check(working(id)?, now)),
@@ -87,7 +78,6 @@ impl Gate {
                 let controller = world.controllers.get(&id).filter(|at| at.process == Process::Up && at.is_active())?;
                 automatic.then(|| next_election_check(controller.active_since, now))
             }
-            Gate::Check(Check::StableOffset) => automatic.then_some(now),
         }
     }
 }
@@ -103,7 +93,6 @@ impl PartitionView<'_> {
             Due::Cleaner(id) => self.broker(id).and_then(|at| world.cleaning_due(at.node, at.replica, at.known.log?)),
             Due::ProducerExpiry(id) => self.broker(id).and_then(|at| world.producers_expire(at.node, at.replica)),
             Due::Elect(id) => self.controller(id)?.unasked_election(world.topic.elr).map(|_| next_check),
-            Due::OffsetStable(id) => (!world.is_unstable(id, self.id)).then_some(next_check),
             _ => None,
         }
     }
@@ -113,9 +102,6 @@ pub(super) fn timers_of(state: &PartitionState) -> Vec<Timer> {
     let mut timers = Timers(Vec::with_capacity(16));
     for (id, queue) in &state.queues {
         timers.add_producer(*id, queue);
-    }
-    for (id, place) in &state.places {
-        timers.add_consumer(*id, place);
     }
     for (id, replica) in &state.replicas {
         timers.add_replication(*id, replica);
@@ -152,17 +138,6 @@ impl Timers {
         }
         for (request, sent) in &queue.asked {
             self.add(Gate::Open, sent.give_up, Due::TimeOut(*request));
-        }
-    }
-
-    fn add_consumer(&mut self, id: ConsumerIndex, place: &Place) {
-        if place.unstable {
-            self.add(Gate::Check(Check::StableOffset), AT_ONCE, Due::OffsetStable(id));
-        } else if place.assigned && place.fetch.is_none() && (place.leader.usable().is_some() || place.has_records()) {
-            self.add(Gate::PollLoop(id), AT_ONCE, Due::Poll(id));
-        }
-        for asked in place.asked() {
-            self.add(Gate::Open, asked.give_up, Due::TimeOut(asked.request));
         }
     }
 

@@ -1,7 +1,7 @@
 //! What groups promise, held against a run as it goes: who reads what, and from where.
 
-use crate::command::{GroupProtocol, Membership, Polls};
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::command::{Command, GroupProtocol, Membership, Polls};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::groups::member::Step;
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
 use crate::world::{Process, Violation, World};
@@ -63,6 +63,12 @@ impl GroupsWatched {
             | EventKind::TruncationDetected { consumer, .. } => {
                 self.sent.insert((*consumer, partition), ());
             }
+            // An explicit offset can be ahead of the position, even of another member's.
+            EventKind::Commanded(command) if matches!(command.unscoped(), Command::CommitOffset { .. }) => {
+                for consumer in world.consumers.keys() {
+                    self.sent.extend(world.places(*consumer).map(|(partition, _)| ((*consumer, partition), ())));
+                }
+            }
             EventKind::PartitionAssigned { consumer, .. } => {
                 self.sent.remove(&(*consumer, partition));
             }
@@ -119,6 +125,7 @@ fn disturbs(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::Crashed { .. }
+            | EventKind::Consumer(_, ConsumerEvent::Closed)
             | EventKind::Stopped { .. }
             | EventKind::Started { .. }
             | EventKind::Thawed { .. }

@@ -1,7 +1,7 @@
 //! Delivers a message to the handler of its receiver.
 
 use crate::event::EventKind;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, ProducerIndex};
+use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, ProducerIndex};
 use crate::world::broker::fetch_request::FetchAsked;
 use crate::world::network::who_leads::LeaderTold;
 use crate::world::{Acting, Body, ErrorCode, Message, Part, Process};
@@ -36,6 +36,11 @@ impl Acting<'_> {
         if in_vain {
             return;
         }
+        if let Endpoint::Consumer(consumer) = id.to
+            && id.kind != MessageKind::MetadataResponse
+        {
+            return self.on_consumer_response(consumer, &message);
+        }
         match &message.body {
             Body::Parts(parts) if request.is_none() || id.kind == MessageKind::MetadataResponse => {
                 self.parts_arrived(id, parts);
@@ -61,7 +66,11 @@ impl Acting<'_> {
             Endpoint::Broker(broker) => self.arrived_at_broker(broker, id, body),
             Endpoint::Controller(controller) => self.arrived_at_controller(controller, id, body),
             Endpoint::Producer(producer) => self.arrived_at_producer(producer, body),
-            Endpoint::Consumer(consumer) => self.arrived_at_consumer(consumer, body),
+            Endpoint::Consumer(_) => {
+                if let Body::MetadataResponse { request, leader, leader_epoch } = *body {
+                    self.leaders_told(request, &[(self.partition, leader, leader_epoch)]);
+                }
+            }
         }
     }
 
@@ -91,15 +100,8 @@ impl Acting<'_> {
                     self.leaders_told(request, &told);
                 }
             }
-            (MessageKind::FetchResponse, Endpoint::Consumer(consumer)) => {
-                let mut is_free = true;
-                for Part { partition, body } in parts {
-                    if let Body::FetchResponse { request, answer } = body {
-                        let act =
-                            |acting: &mut Acting<'_>| acting.fetched_by_consumer(consumer, *request, answer, is_free);
-                        is_free &= !self.on(*partition, act);
-                    }
-                }
+            (MessageKind::OffsetForLeaderEpoch, Endpoint::Broker(broker)) => {
+                self.offsets_for_leader_epochs(broker, id, parts)
             }
             _ => parts.iter().for_each(|part| self.on(part.partition, |acting| acting.arrived(id, &part.body))),
         }
@@ -115,26 +117,6 @@ impl Acting<'_> {
             }
             Body::TransactionResponse { answer, .. } => self.transaction_answered(producer, *answer),
             Body::TxnOffsetCommitResponse { answer, .. } => self.txn_offsets_answered(producer, *answer),
-            Body::MetadataResponse { request, leader, leader_epoch } => {
-                self.leaders_told(*request, &[(self.partition, *leader, *leader_epoch)]);
-            }
-            _ => {}
-        }
-    }
-
-    fn arrived_at_consumer(&mut self, consumer: ConsumerIndex, body: &Body) {
-        match body {
-            Body::FetchResponse { request, answer } => {
-                self.fetched_by_consumer(consumer, *request, answer, true);
-            }
-            Body::OffsetCommitResponse { answer: Ok(offset), .. } => {
-                self.emit(EventKind::CommitConfirmed { consumer, offset: *offset });
-            }
-            Body::OffsetCommitResponse { answer: Err(error), .. } if self.world.membership(consumer).is_some() => {
-                self.commit_refused(consumer, *error);
-            }
-            Body::GroupResponse { answer, .. } => self.member_told(consumer, answer),
-            Body::OffsetForLeaderEpochResponse { answer, .. } => self.position_judged(consumer, *answer),
             Body::MetadataResponse { request, leader, leader_epoch } => {
                 self.leaders_told(*request, &[(self.partition, *leader, *leader_epoch)]);
             }

@@ -13,9 +13,6 @@ use crate::world::{
     PartitionView, REQUEST_TIMEOUT_MS, World,
 };
 
-/// `JOIN_GROUP_TIMEOUT_LAPSE`.
-const JOIN_GRACE_MS: i64 = 5_000;
-
 impl Broker {
     /// The state of its request of this kind to the controller, unless that kind is about a partition.
     pub(in crate::world) fn duty(&self, kind: MessageKind) -> Option<&Asking> {
@@ -116,11 +113,7 @@ impl World {
             (_, MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat) => HEARTBEAT_INTERVAL_MS,
             (_, MessageKind::FetchMetadata) => quorum_timer::REQUEST_TIMEOUT_MS,
             (_, MessageKind::AlterPartition) => CONTROLLER_SOCKET_TIMEOUT_MS,
-            // A join waits for the others as long as they may take (`ConsumerCoordinator`).
-            (Endpoint::Consumer(id), MessageKind::JoinGroup) => {
-                let most_ms = self.membership(id).map_or(0, |at| at.member.settings.max_poll_interval_ms);
-                REQUEST_TIMEOUT_MS.max(i64::from(most_ms) + JOIN_GRACE_MS)
-            }
+            (Endpoint::Consumer(id), kind) => self.consumer_request_timeout_ms(id, kind),
             _ => REQUEST_TIMEOUT_MS,
         }
     }
@@ -185,14 +178,10 @@ impl Acting<'_> {
                 }
             }
             Endpoint::Broker(broker) => self.controller_is_silent(broker, request),
-            Endpoint::Consumer(consumer) if request.kind.is_of_group() => {
-                self.member_not_heard(consumer);
-                self.trigger = before;
-                return;
-            }
-            Endpoint::Consumer(_) | Endpoint::Controller(_) => {}
+            Endpoint::Consumer(consumer) => self.on_consumer_request_failed(consumer, request, error),
+            Endpoint::Controller(_) => {}
         }
-        if matches!(request.from, Endpoint::Producer(_) | Endpoint::Consumer(_)) {
+        if matches!(request.from, Endpoint::Producer(_)) {
             self.doubt_leader(request.from);
         }
         self.trigger = before;
@@ -212,6 +201,9 @@ impl Acting<'_> {
 impl PartitionView<'_> {
     /// The partitions about which the sender of a request waits for its answer, ascending.
     pub(in crate::world) fn awaiting(&self, request: MessageId) -> Vec<PartitionId> {
+        if let Some(partitions) = self.world.consumer_request_partitions(request) {
+            return partitions;
+        }
         let others = self.others().filter(|other| other.state.awaits(request)).map(|other| other.id);
         let mut all: Vec<PartitionId> = others.collect();
         if self.awaits_here(request) {
@@ -223,6 +215,9 @@ impl PartitionView<'_> {
     /// The partition that the request is about, if its sender still waits for the answer: a time-out or a
     /// restart may have come first.
     pub(in crate::world) fn awaited_in(&self, request: MessageId) -> Option<PartitionId> {
+        if let Some(partitions) = self.world.consumer_request_partitions(request) {
+            return partitions.iter().find(|id| **id == self.id).or(partitions.first()).copied();
+        }
         if self.awaits_here(request) {
             return Some(self.id);
         }
@@ -267,8 +262,7 @@ impl PartitionView<'_> {
             sent.chain(self.world.metadata_refresh(producer.id.into()).request.request()).chain(of_transaction)
         });
         let of_consumers = self.consumers().flat_map(|consumer| {
-            let of_group = consumer.node.membership.as_ref().and_then(|at| at.asked);
-            let asked = consumer.place.asked().chain(of_group).map(|asked| asked.request);
+            let asked = consumer.node.in_flight().map(|asked| asked.request);
             asked.chain(self.world.metadata_refresh(consumer.id.into()).request.request())
         });
         let of_controllers = self.world.controllers.values().filter_map(|controller| controller.fetch.request());

@@ -1,10 +1,10 @@
 //! How a client finds out who leads, and whom it can send to (Kafka: `Metadata`, `NetworkClient`).
 
 use crate::event::EventKind;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, PartitionId};
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId};
 use crate::rules::produce_retry::retry_backoff_ms;
 use crate::state::MetadataRefresh;
-use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, PartitionView, World};
+use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, PartitionView, Process, World};
 
 impl Acting<'_> {
     /// Something went wrong at the one who should lead: the client asks anew.
@@ -60,7 +60,7 @@ impl Acting<'_> {
             helps |= self.on(*partition, |acting| acting.leader_told(client, *leader, *epoch));
         }
         if let Endpoint::Consumer(id) = client {
-            self.member_hears_of(id, told.iter().map(|(partition, ..)| *partition));
+            self.on_member_metadata(id, told.iter().map(|(partition, ..)| *partition));
         }
         if !helps {
             let until = Some(self.world.tick.plus_ms(retry_backoff_ms(in_vain)));
@@ -82,22 +82,9 @@ impl Acting<'_> {
             self.emit_then(EventKind::LeaderLearnt { client, leader, epoch });
         }
         if let (Endpoint::Consumer(id), true, true) = (client, learns, is_new) {
-            self.find_partition(id);
+            self.on_partition_discovered(id);
         }
         learns
-    }
-
-    /// A consumer that reads a topic has heard of a partition that is new to it.
-    fn find_partition(&mut self, id: ConsumerIndex) {
-        let (topic, settings) = (self.partition.topic, self.world.consumers.get(&id).map(|at| at.settings));
-        let reads = |partition: PartitionId| {
-            partition.topic == topic && self.world.place(id, partition).is_some_and(|place| place.assigned)
-        };
-        let is_found = self.world.partitions().into_iter().any(reads) && !reads(self.partition);
-        if let Some(settings) = settings.filter(|settings| is_found && !settings.assigned && settings.member.is_none())
-        {
-            self.begin_to_read(id, settings);
-        }
     }
 }
 
@@ -154,7 +141,7 @@ impl PartitionView<'_> {
         let producers = self.world.producers.keys().map(|id| Endpoint::Producer(*id));
         let clients = producers.chain(self.world.consumers.keys().map(|id| Endpoint::Consumer(*id)));
         let knows = |client: &Endpoint| self.leader_known(*client).is_some_and(|known| known.usable() == Some(leader));
-        clients.filter(knows).collect()
+        clients.filter(|client| self.world.process(*client) == Process::Up).filter(knows).collect()
     }
 
     /// What a client that has just come knows: who leads now, without a message.

@@ -179,8 +179,8 @@ impl Acting<'_> {
         let home = self.world.group_partition(consumer).ok_or(Refusal::NoCoordinator)?;
         self.add_to_transaction(id, home);
         let Some(mut at) = self.world.transacting(id).cloned() else { return Ok(()) };
-        let offsets = self.world.places(consumer).map(|(partition, place)| (partition, place.position)).collect();
-        let (producer, who) = (at.client.identity(), self.world.who_commits(consumer));
+        let offsets = self.world.positions(consumer);
+        let (producer, who) = (at.client.identity(), self.world.group_metadata(consumer));
         at.requests.push(TransactionAsk::Offsets(Arc::new(TxnOffsets { producer, consumer, who, offsets })));
         self.producer_is(id, at);
         self.ask_coordinator_of_transaction(id);

@@ -1,0 +1,163 @@
+//! A consumer, made of the same parts as Kafka's Java client.
+
+mod commits;
+mod fetcher;
+mod subscription;
+
+pub use commits::PendingCommit;
+pub(crate) use commits::{CommitKind, CommitManager, CommitOffset, CommitState};
+pub(crate) use fetcher::{Fetcher, InFlightFetch};
+pub(crate) use subscription::{FetchState, SubscriptionState};
+pub use subscription::{Place, ResetCause};
+
+use super::{Asked, LeaderKnown, Process};
+use crate::command::{ConsumerSettings, Polls};
+use crate::groups::member::Member;
+use crate::ids::{BrokerId, ConsumerIndex, GroupId, MessageId, Names, Offset, PartitionId, Tick, TopicName};
+use litemap::LiteMap;
+use std::sync::Arc;
+
+/// A consumer and the application that polls it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Consumer {
+    pub id: ConsumerIndex,
+    pub settings: ConsumerSettings,
+    /// A copy of its state in the shown partition, to which it dereferences.
+    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    pub place: Place,
+    /// The table that its program builds. It is in memory, so a restart empties it.
+    pub table: LiteMap<String, i64>,
+    /// The last record that was applied to the table.
+    pub folded: Option<Folded>,
+    /// Records that polls have returned so far.
+    pub read: u64,
+    /// When the application finishes processing the records that it has polled.
+    pub busy_until: Tick,
+    /// When the auto-commit timer was last reset.
+    pub auto_committed: Tick,
+    /// The exception that ended the poll loop, under `auto.offset.reset=none`.
+    pub stopped: Option<NoOffset>,
+    /// `None` for a consumer without a group.
+    pub membership: Option<Arc<GroupMembership>>,
+    process: Process,
+    pub(crate) subscription: SubscriptionState,
+    pub(crate) fetcher: Fetcher,
+    pub(crate) commits: CommitManager,
+    /// It has looked for its coordinator without success, and hasn't reached one since.
+    pub(crate) coordinator_unknown: bool,
+    /// `close()` is waiting for a commit.
+    pub(crate) is_closing: bool,
+}
+
+/// A consumer's membership of a group.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct GroupMembership {
+    /// The same as [`Consumer::process`].
+    pub process: Process,
+    pub member: Member,
+    /// The join, sync, heartbeat or leave request in flight.
+    pub asked: Option<Asked>,
+}
+
+/// Why a consumer has no offset to read from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum NoOffset {
+    /// `NoOffsetForPartitionException`: nothing was committed.
+    NeverCommitted,
+    /// `OffsetOutOfRangeException`.
+    OutOfRange,
+    /// `LogTruncationException`: the new leader lacks records that the consumer has read.
+    LogTruncation,
+}
+
+/// A record that a program has processed, and its effect on the table.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Folded {
+    pub offset: Offset,
+    pub key: String,
+    /// False if the program left the table as it was.
+    pub changed: bool,
+}
+
+impl Consumer {
+    #[cfg_attr(test, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
+    pub(crate) fn new(
+        id: ConsumerIndex,
+        settings: ConsumerSettings,
+        topic: TopicName,
+        names: &Names,
+        now: Tick,
+    ) -> Self {
+        let member =
+            settings.member.map(|settings| Member::new(settings, topic, names.resolve(id), now).with_names(names));
+        Consumer {
+            id,
+            settings,
+            place: Place::new(LeaderKnown::UNKNOWN),
+            table: LiteMap::new(),
+            folded: None,
+            read: 0,
+            busy_until: Tick::ZERO,
+            auto_committed: now,
+            stopped: None,
+            membership: member.map(|member| Arc::new(GroupMembership { process: Process::Up, member, asked: None })),
+            process: Process::Up,
+            subscription: SubscriptionState::new(topic),
+            fetcher: Fetcher::default(),
+            commits: CommitManager::default(),
+            coordinator_unknown: false,
+            is_closing: false,
+        }
+    }
+
+    /// The group whose offsets it commits.
+    #[must_use]
+    pub fn group(&self) -> GroupId {
+        self.settings.member.map_or(GroupId::Alone(self.id), |member| GroupId::Named(member.group))
+    }
+
+    /// Whether it is running. After `close`, it is down cleanly.
+    #[must_use]
+    pub fn process(&self) -> Process {
+        self.process
+    }
+
+    pub(crate) fn set_process(&mut self, process: Process) {
+        self.process = process;
+        if let Some(membership) = &mut self.membership {
+            Arc::make_mut(membership).process = process;
+        }
+    }
+
+    pub(crate) fn member(&self) -> Option<&Member> {
+        self.membership.as_ref().map(|membership| &membership.member)
+    }
+
+    /// Whether a poll would fetch and return records. They are held back during the commit before a rebalance.
+    pub(crate) fn can_consume(&self) -> bool {
+        self.stopped.is_none() && !self.is_closing && !self.member().is_some_and(Member::prepares)
+    }
+
+    /// When the application's loop next calls `poll()`. An idle loop is always inside it.
+    pub(crate) fn next_poll_at(&self) -> Option<Tick> {
+        (self.settings.polls == Polls::InALoop).then_some(self.busy_until)
+    }
+
+    /// The leader to send the next request to, and its first partition. It has no request in flight.
+    pub(crate) fn next_idle_leader(&self) -> Option<(PartitionId, BrokerId)> {
+        self.subscription.leaders().filter(|(_, leader)| !self.fetcher.in_flight.contains_key(leader)).min()
+    }
+
+    /// Its requests in flight, apart from metadata requests.
+    pub(crate) fn in_flight(&self) -> impl Iterator<Item = Asked> {
+        let fetches = self.fetcher.in_flight.values().map(|fetch| fetch.request);
+        let commits = self.commits.pending.iter().filter_map(PendingCommit::in_flight);
+        fetches.chain(commits).chain(self.membership.as_ref().and_then(|membership| membership.asked))
+    }
+
+    /// The partitions of a fetch, validation or commit that is in flight, in ascending order.
+    pub(crate) fn partitions_of(&self, request: MessageId) -> Option<Vec<PartitionId>> {
+        let fetch = self.fetcher.find(request).map(|fetch| fetch.partitions.to_vec());
+        fetch.or_else(|| Some(self.commits.find(request)?.partitions().collect()))
+    }
+}

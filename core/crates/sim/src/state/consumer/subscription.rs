@@ -1,0 +1,200 @@
+//! A consumer's assigned partitions, and its position in each (Kafka: `SubscriptionState`).
+
+use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, TopicName};
+use crate::state::{Asked, LeaderKnown, StoredBatch};
+use litemap::LiteMap;
+use rpds::RedBlackTreeSetSync;
+use std::sync::Arc;
+
+type Partitions = RedBlackTreeSetSync<PartitionId>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum FetchState {
+    Unassigned,
+    /// An open transaction may still change the committed offset (`UNSTABLE_OFFSET_COMMIT`).
+    Initializing,
+    /// The leader has to supply the offset that `auto.offset.reset` asks for.
+    AwaitReset(ResetCause),
+    /// The leader has changed, and has to confirm that its log still reaches the position (KIP-320).
+    AwaitValidation,
+    Fetching,
+}
+
+/// Why a consumer falls back on `auto.offset.reset`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum ResetCause {
+    /// A consumer without a group reads the partition for the first time.
+    FirstRead,
+    NoCommittedOffset,
+    OutOfRange,
+}
+
+/// An index of a consumer's [`Place`]s, so that a poll never scans the cluster's partitions.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct SubscriptionState {
+    pub topic: TopicName,
+    pub assigned: Partitions,
+    pub initializing: Partitions,
+    /// Partitions with a position to commit.
+    pub positioned: Partitions,
+    /// Partitions that are past initializing and have a known leader. No set is empty.
+    by_leader: LiteMap<BrokerId, Partitions>,
+}
+
+/// What the index knows about a partition: its state, and the leader that its requests go to.
+pub(crate) type IndexKey = (FetchState, Option<BrokerId>);
+
+impl SubscriptionState {
+    pub(super) fn new(topic: TopicName) -> Self {
+        let none = Partitions::new_sync;
+        let by_leader = LiteMap::new();
+        SubscriptionState { topic, assigned: none(), initializing: none(), positioned: none(), by_leader }
+    }
+
+    pub(crate) fn reindex(&mut self, partition: PartitionId, (_, old_leader): IndexKey, (state, leader): IndexKey) {
+        let set = |partitions: &mut Partitions, is_member| match (partitions.contains(&partition), is_member) {
+            (false, true) => partitions.insert_mut(partition),
+            (true, false) => _ = partitions.remove_mut(&partition),
+            _ => {}
+        };
+        set(&mut self.assigned, state != FetchState::Unassigned);
+        set(&mut self.initializing, state == FetchState::Initializing);
+        set(&mut self.positioned, matches!(state, FetchState::Fetching | FetchState::AwaitValidation));
+        for broker in old_leader.into_iter().chain(leader) {
+            set(self.by_leader.entry(broker).or_insert_with(Partitions::new_sync), leader == Some(broker));
+        }
+        self.by_leader.retain(|_, partitions| !partitions.is_empty());
+    }
+
+    /// Each known leader, after the first partition that it leads.
+    pub(crate) fn leaders(&self) -> impl Iterator<Item = (PartitionId, BrokerId)> {
+        self.by_leader.iter().filter_map(|(leader, partitions)| Some((*partitions.first()?, *leader)))
+    }
+
+    pub(crate) fn led_by(&self, leader: BrokerId) -> impl Iterator<Item = PartitionId> {
+        self.by_leader.get(&leader).into_iter().flatten().copied()
+    }
+}
+
+/// A consumer's state in one partition (Kafka: `TopicPartitionState`), with the records that it has buffered from it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Place {
+    pub assigned: bool,
+    /// The next offset that `poll()` returns.
+    pub position: Offset,
+    /// Batches that were fetched but not yet returned.
+    pub buffer: Vec<Arc<StoredBatch>>,
+    /// The fetch or validation in flight. Only `Consumer::place` has it filled in.
+    pub fetch: Option<Asked>,
+    /// The offset of the last fetch.
+    pub last_asked: Option<Offset>,
+    /// The commit in flight. Only `Consumer::place` has it filled in.
+    pub commit: Option<Asked>,
+    pub leader: LeaderKnown,
+    /// The leader epoch of the record before the position, if known.
+    pub position_epoch: Option<LeaderEpoch>,
+    /// The position has to be validated with a new leader before the next fetch (KIP-320).
+    pub validates: bool,
+    /// The last offset whose commit was confirmed.
+    pub confirmed: Option<Offset>,
+    /// The consumer is waiting for an open transaction that may change its starting offset.
+    pub unstable: bool,
+    /// `assigned`, `validates` and `unstable` are derived from this.
+    state: FetchState,
+    /// Where the buffered response ends, including markers and aborted records.
+    pub(crate) buffer_end: Offset,
+}
+
+impl Place {
+    /// The state in a partition that isn't assigned.
+    #[must_use]
+    pub fn new(leader: LeaderKnown) -> Self {
+        Place {
+            assigned: false,
+            position: Offset::ZERO,
+            buffer: Vec::new(),
+            fetch: None,
+            last_asked: None,
+            commit: None,
+            leader,
+            position_epoch: None,
+            validates: false,
+            confirmed: None,
+            unstable: false,
+            state: FetchState::Unassigned,
+            buffer_end: Offset::ZERO,
+        }
+    }
+
+    /// Whether any buffered records are yet to be returned.
+    #[must_use]
+    pub fn has_records(&self) -> bool {
+        self.buffer.last().is_some_and(|batch| batch.last_offset() >= self.position)
+    }
+
+    /// `fetch` and `commit`.
+    pub fn asked(&self) -> impl Iterator<Item = Asked> {
+        self.fetch.into_iter().chain(self.commit)
+    }
+
+    /// Whether `fetch` or `commit` is this request.
+    #[must_use]
+    pub fn awaits(&self, request: MessageId) -> bool {
+        self.asked().any(|asked| asked.request == request)
+    }
+
+    pub(crate) fn state(&self) -> FetchState {
+        self.state
+    }
+
+    pub(crate) fn transition(&mut self, state: FetchState) {
+        self.state = state;
+        self.assigned = state != FetchState::Unassigned;
+        self.unstable = state == FetchState::Initializing;
+        self.validates = state == FetchState::AwaitValidation;
+    }
+
+    /// Moves the position and discards the buffer.
+    pub(crate) fn seek(&mut self, position: Offset) {
+        (self.position, self.position_epoch) = (position, None);
+        (self.buffer, self.buffer_end) = (Vec::new(), Offset::ZERO);
+        if self.assigned {
+            self.transition(FetchState::Fetching);
+        }
+    }
+
+    /// Moves the position forward through the buffer.
+    pub(crate) fn advance(&mut self, position: Offset) {
+        self.position = position;
+        self.buffer.drain(..self.buffer.partition_point(|batch| batch.next_offset() <= position));
+    }
+
+    /// Only a position with an epoch can be validated.
+    pub(crate) fn request_validation(&mut self) {
+        if self.state == FetchState::Fetching && self.position_epoch.is_some() {
+            self.transition(FetchState::AwaitValidation);
+        }
+    }
+
+    /// Whether this broker's fetch response is still wanted: no seek, rebalance or new leader has overtaken it.
+    pub(crate) fn accepts_fetch_from(&self, broker: BrokerId) -> bool {
+        let is_current = self.last_asked == Some(self.position) && self.leader.leader == Some(broker);
+        self.state == FetchState::Fetching && is_current
+    }
+
+    pub(crate) fn is_buffered(&self) -> bool {
+        self.buffer_end > self.position
+    }
+
+    /// Up to `max_records` buffered records, starting at the position.
+    pub(crate) fn buffered_records(&self, max_records: u32) -> Vec<(Offset, RecordId)> {
+        let records = self.buffer.iter().flat_map(|batch| batch.offsets_and_names());
+        let unread = records.filter(|(offset, _)| *offset >= self.position);
+        unread.take(usize::try_from(max_records).unwrap_or(usize::MAX)).collect()
+    }
+
+    pub(crate) fn index_key(&self) -> IndexKey {
+        (self.state, self.leader.leader.filter(|_| self.assigned && !self.unstable && !self.leader.stale))
+    }
+}

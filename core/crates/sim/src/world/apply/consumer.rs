@@ -1,0 +1,247 @@
+//! Applies a consumer's events.
+
+use crate::command::ConsumerSettings;
+use crate::event::{ConsumerEvent, EventKind};
+use crate::groups::member::{Member, MemberTurn};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
+use crate::state::{
+    Asking, CommitKind, Consumer, FetchState, Fetcher, Folded, GroupMembership, LeaderKnown, NoOffset, Place, Process,
+    ResetCause,
+};
+use crate::world::World;
+use std::sync::Arc;
+
+impl World {
+    /// The only way to change a [`Place`], because it also updates the consumer's indexes.
+    pub(in crate::world) fn at_place(
+        &mut self,
+        partition: PartitionId,
+        id: ConsumerIndex,
+        change: impl FnOnce(&mut Place),
+    ) {
+        let Some(place) = self.partition_mut(partition).places.get_mut(&id) else { return };
+        let (old_key, was_buffered) = (place.index_key(), place.is_buffered());
+        change(place);
+        let (key, is_buffered) = (place.index_key(), place.is_buffered());
+        if key != old_key {
+            self.at_consumer(id, |consumer| consumer.subscription.reindex(partition, old_key, key));
+        }
+        if is_buffered != was_buffered {
+            self.at_consumer(id, |consumer| consumer.fetcher.set_buffered(partition, is_buffered));
+        }
+    }
+
+    pub(in crate::world) fn at_membership(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut GroupMembership)) {
+        if let Some(membership) = self.consumers.get_mut(&id).and_then(|consumer| consumer.membership.as_mut()) {
+            change(Arc::make_mut(membership));
+        }
+    }
+
+    /// Events that assign partitions or set positions.
+    pub(super) fn apply_to_subscription(&mut self, partition: PartitionId, id: ConsumerIndex, kind: &EventKind) {
+        match *kind {
+            EventKind::ConsumerAdded { settings, position, .. } => {
+                self.create_consumer(partition, id, settings);
+                if settings.member.is_none() {
+                    self.assign(partition, id, position, FetchState::Fetching);
+                }
+            }
+            EventKind::PartitionAssigned { position, unstable, .. } => {
+                let state = if unstable { FetchState::Initializing } else { FetchState::Fetching };
+                self.assign(partition, id, position, state);
+            }
+            EventKind::PartitionRevoked { .. } => self.at_place(partition, id, |at| *at = Place::new(at.leader)),
+            EventKind::ConsumerRestarted { to, .. } => {
+                self.reset_application(id);
+                self.assign(partition, id, to, FetchState::Fetching);
+            }
+            EventKind::ProgramDeployed { program, to, .. } => {
+                self.reset_application(id);
+                self.at_consumer(id, |consumer| consumer.settings.program = Some(program));
+                self.at_place(partition, id, |place| place.seek(to));
+            }
+            EventKind::PositionSought { to, .. } => {
+                self.at_consumer(id, |consumer| consumer.stopped = None);
+                self.at_place(partition, id, |place| place.seek(to));
+            }
+            EventKind::PositionReset { to, .. } | EventKind::TruncationDetected { to, .. } => {
+                self.at_place(partition, id, |place| place.seek(to));
+            }
+            EventKind::PositionValidated { .. } => {
+                self.at_place(partition, id, |place| place.transition(FetchState::Fetching));
+            }
+            EventKind::ConsumerStopped { why, .. } => {
+                self.at_consumer(id, |consumer| consumer.stopped = Some(why));
+                if why == NoOffset::NeverCommitted {
+                    let state = FetchState::AwaitReset(ResetCause::NoCommittedOffset);
+                    self.at_place(partition, id, |place| place.transition(state));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Events that take records from a fetch response to the application.
+    pub(super) fn apply_to_poll(&mut self, partition: PartitionId, id: ConsumerIndex, kind: &EventKind) {
+        let now = self.tick;
+        match kind {
+            EventKind::RecordsFetched { batches, .. } => {
+                self.at_place(partition, id, |place| place.buffer.clone_from(batches));
+            }
+            EventKind::RecordsRead { records, position, epoch, busy_until, .. } => {
+                let read = &mut self.partition_mut(partition).ledger.read;
+                for (offset, record) in records {
+                    if !read.contains_key(offset) {
+                        read.insert_mut(*offset, *record);
+                    }
+                }
+                let count = u32::try_from(records.len()).unwrap_or(u32::MAX);
+                self.at_consumer(id, |consumer| {
+                    consumer.read += u64::from(count);
+                    consumer.busy_until = *busy_until;
+                    let capacity = &mut consumer.fetcher.poll_capacity;
+                    *capacity = if *busy_until > now { 0 } else { capacity.saturating_sub(count) };
+                });
+                self.at_place(partition, id, |place| {
+                    place.advance(*position);
+                    place.position_epoch = Some(*epoch);
+                });
+                self.at_membership(id, |membership| membership.member.polled = now);
+            }
+            EventKind::RecordsSkipped { to, .. } => self.at_place(partition, id, |place| place.advance(*to)),
+            EventKind::RowChanged { offset, key, to, .. } => self.at_consumer(id, |consumer| {
+                match to {
+                    Some(value) => consumer.table.insert(key.clone(), *value),
+                    None => consumer.table.remove(key),
+                };
+                consumer.folded = Some(Folded { offset: *offset, key: key.clone(), changed: true });
+            }),
+            EventKind::RowLeft { offset, key, .. } => self.at_consumer(id, |consumer| {
+                consumer.folded = Some(Folded { offset: *offset, key: key.clone(), changed: false });
+            }),
+            _ => {}
+        }
+    }
+
+    pub(super) fn apply_consumer_event(&mut self, partition: PartitionId, id: ConsumerIndex, event: &ConsumerEvent) {
+        match event {
+            ConsumerEvent::Created(settings) => self.create_consumer(partition, id, **settings),
+            ConsumerEvent::AwaitsReset(cause) => {
+                let position = self.place(id, partition).map_or(Offset::ZERO, |place| place.position);
+                self.assign(partition, id, position, FetchState::AwaitReset(*cause));
+            }
+            ConsumerEvent::CoordinatorUnavailable => self.at_consumer(id, |at| at.coordinator_unknown = true),
+            ConsumerEvent::CommitQueued(commit) => self.at_consumer(id, |at| at.commits.enqueue((**commit).clone())),
+            ConsumerEvent::CommitWillBeRetried { retry_at, .. } => {
+                self.at_consumer(id, |consumer| consumer.commits.retry_failed(*retry_at));
+            }
+            ConsumerEvent::CommitAbandoned(index) => self.at_consumer(id, |at| _ = at.commits.pending.remove(*index)),
+            ConsumerEvent::Closing => self.at_consumer(id, |consumer| consumer.is_closing = true),
+            ConsumerEvent::Closed => self.end_consumer(id, Process::Down { clean: true }),
+            ConsumerEvent::WorkTimeSet { ms } => self.at_consumer(id, |consumer| consumer.settings.work_ms = *ms),
+        }
+    }
+
+    pub(super) fn apply_member_turn(&mut self, id: ConsumerIndex, turn: MemberTurn, member: &Member) {
+        if member.prepares() && self.membership(id).is_some_and(|before| !before.member.prepares()) {
+            self.enqueue_commit(id, CommitKind::BeforeRebalance);
+        }
+        if turn == MemberTurn::Settled {
+            self.reset_auto_commit_timer(id);
+        }
+        self.at_membership(id, |membership| membership.member.clone_from(member));
+    }
+
+    pub(super) fn begin_auto_commit(&mut self, id: ConsumerIndex) {
+        self.reset_auto_commit_timer(id);
+        self.enqueue_commit(id, CommitKind::Auto);
+    }
+
+    pub(super) fn enqueue_commit(&mut self, id: ConsumerIndex, kind: CommitKind) {
+        let commit = self.new_commit(id, kind, self.all_consumed(id));
+        self.at_consumer(id, |consumer| consumer.commits.enqueue(commit));
+    }
+
+    fn reset_auto_commit_timer(&mut self, id: ConsumerIndex) {
+        let now = self.tick;
+        self.at_consumer(id, |at| (at.auto_committed, at.commits.auto_commit_retry_at) = (now, None));
+    }
+
+    pub(super) fn store_committed_epoch(&mut self, partition: PartitionId, id: ConsumerIndex, offset: Offset) {
+        let (group, epoch) = (self.group_of(id), self.commit_epoch(id, partition, offset));
+        self.partition_mut(partition).committed_epochs.insert(group, (offset, epoch));
+    }
+
+    /// Does nothing if the consumer exists.
+    fn create_consumer(&mut self, partition: PartitionId, id: ConsumerIndex, settings: ConsumerSettings) {
+        if !self.consumers.contains_key(&id) {
+            self.consumers.insert(id, Consumer::new(id, settings, partition.topic, &self.names, self.tick));
+            self.for_each_partition(|world, partition| {
+                world.partition_mut(partition).places.insert(id, Place::new(LeaderKnown::UNKNOWN));
+            });
+            self.bootstrap_consumer(partition, id);
+        }
+    }
+
+    /// A new process gets its first metadata without a request.
+    fn bootstrap_consumer(&mut self, partition: PartitionId, id: ConsumerIndex) {
+        let topics = self.topic_sizes();
+        self.at_membership(id, |membership| membership.member.update_topics(topics));
+        self.reset_leader(partition, id.into());
+    }
+
+    /// A committed offset comes with its leader epoch, and is validated if there has been an election since.
+    fn assign(&mut self, partition: PartitionId, id: ConsumerIndex, position: Offset, state: FetchState) {
+        let position_epoch = self.partition(partition).committed_epoch(id, position);
+        let checks_epochs = self.topic.truncation_rule.fetch_names_epochs();
+        self.reset_leader(partition, id.into());
+        self.at_place(partition, id, |place| {
+            *place = Place::new(place.leader);
+            (place.position, place.position_epoch) = (position, position_epoch);
+            place.transition(state);
+            if checks_epochs && position_epoch != Some(place.leader.epoch) {
+                place.request_validation();
+            }
+        });
+    }
+
+    /// Forgets the requests in flight and the commits that were to be retried.
+    fn reset_requests(&mut self, id: ConsumerIndex) {
+        self.at_consumer(id, |consumer| {
+            consumer.fetcher = Fetcher { buffer: std::mem::take(&mut consumer.fetcher.buffer), ..Fetcher::default() };
+            consumer.commits.pending.clear();
+            (consumer.coordinator_unknown, consumer.is_closing) = (false, false);
+        });
+    }
+
+    fn reset_application(&mut self, id: ConsumerIndex) {
+        self.reset_requests(id);
+        self.reset_auto_commit_timer(id);
+        self.at_consumer(id, |consumer| {
+            consumer.table.clear();
+            (consumer.folded, consumer.stopped, consumer.busy_until) = (None, None, Tick::ZERO);
+        });
+    }
+
+    /// A member loses its assignment. A consumer without a group will read the same partitions when it starts again.
+    pub(super) fn end_consumer(&mut self, id: ConsumerIndex, process: Process) {
+        self.at_consumer(id, |consumer| consumer.set_process(process));
+        self.reset_requests(id);
+        self.at_membership(id, |membership| membership.asked = None);
+        self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
+        if self.membership(id).is_some() {
+            for partition in self.assignment(id) {
+                self.at_place(partition, id, |place| *place = Place::new(place.leader));
+            }
+        }
+    }
+
+    pub(super) fn start_consumer(&mut self, id: ConsumerIndex) {
+        let Some(topic) = self.consumers.get(&id).map(|consumer| consumer.subscription.topic) else { return };
+        let now = self.tick;
+        self.at_consumer(id, |consumer| consumer.set_process(Process::Up));
+        self.reset_application(id);
+        self.at_membership(id, |membership| membership.member.start(now));
+        self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);
+    }
+}

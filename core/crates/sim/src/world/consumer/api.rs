@@ -1,0 +1,134 @@
+//! What a script can ask of a consumer, apart from polls and commits (Kafka: `KafkaConsumer`).
+
+use crate::command::ConsumerSettings;
+use crate::event::{ConsumerEvent, EventKind, Refusal};
+use crate::groups::member::Member;
+use crate::ids::{ConsumerIndex, Offset, PartitionId};
+use crate::rules::fold::Program;
+use crate::state::{CommitKind, Place};
+use crate::world::{Acting, Process, World};
+
+impl World {
+    /// A consumer's state in each of its assigned partitions, in ascending order.
+    #[doc(hidden)]
+    pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
+        let assigned = self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned);
+        assigned.filter_map(move |partition| Some((*partition, self.place(id, *partition)?)))
+    }
+
+    pub(in crate::world) fn assignment(&self, id: ConsumerIndex) -> Vec<PartitionId> {
+        self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned).copied().collect()
+    }
+}
+
+impl Acting<'_> {
+    /// Acts on each of these partitions, with the same trigger.
+    pub(super) fn for_partitions(
+        &mut self,
+        partitions: impl IntoIterator<Item = PartitionId>,
+        mut act: impl FnMut(&mut Acting<'_>),
+    ) {
+        let trigger = self.trigger;
+        for partition in partitions {
+            self.on(partition, &mut act);
+            self.trigger = trigger;
+        }
+    }
+
+    pub(in crate::world) fn add_consumer(
+        &mut self,
+        id: ConsumerIndex,
+        settings: ConsumerSettings,
+    ) -> Result<(), Refusal> {
+        if self.world.consumers.contains_key(&id) {
+            return Err(Refusal::ConsumerExists(id));
+        }
+        if settings.member.is_some() {
+            if !self.world.has_offsets_topic() {
+                return Err(Refusal::NoCoordinator);
+            }
+            self.emit(EventKind::ConsumerAdded { consumer: id, settings, position: Offset::ZERO });
+        } else if settings.assigned {
+            self.start_reading(id, settings);
+        } else {
+            let mut partitions: Vec<_> = self.world.partitions_of(self.partition.topic).collect();
+            // If the topic has been deleted, the consumer waits for its first partition to come back.
+            partitions.retain(|partition| partition.index == 0 || !self.world.partition(*partition).is_deleted());
+            self.for_partitions(partitions, |acting| acting.start_reading(id, settings));
+        }
+        Ok(())
+    }
+
+    pub(in crate::world) fn seek_all(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
+        self.world.consumer(id)?;
+        self.world.assignment(id).into_iter().try_for_each(|partition| self.on(partition, |acting| acting.seek(id, to)))
+    }
+
+    pub(in crate::world) fn seek(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
+        self.world.consumer(id)?;
+        let from = self.view().place(id).map_or(to, |place| place.position);
+        self.emit(EventKind::PositionSought { consumer: id, from, to });
+        Ok(())
+    }
+
+    pub(in crate::world) fn set_work_time(&mut self, id: ConsumerIndex, ms: u32) -> Result<(), Refusal> {
+        self.world.consumer(id)?;
+        self.emit(EventKind::Consumer(id, ConsumerEvent::WorkTimeSet { ms }));
+        Ok(())
+    }
+
+    pub(in crate::world) fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
+        self.world.consumer(id)?;
+        self.for_partitions(self.world.assignment(id), |acting| {
+            let to = acting.view().leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start);
+            acting.emit(EventKind::ProgramDeployed { consumer: id, program, to });
+        });
+        Ok(())
+    }
+
+    /// Kills the process and starts a new one. If that can resume at once, the story shows only the restart.
+    pub(in crate::world) fn restart(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
+        let consumer = self.world.consumer(id)?;
+        if consumer.membership.is_none() && consumer.process() == Process::Up && self.world.can_resume(consumer) {
+            self.resume_reading(id);
+            return Ok(());
+        }
+        if !self.world.is_down(id.into()) {
+            self.crash(id.into(), None)?;
+        }
+        self.start(id.into())
+    }
+
+    /// Auto-commits, leaves the group and ends the process. It only waits for commits that can't be sent yet.
+    pub(in crate::world) fn close(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
+        self.world.running(id.into())?;
+        let consumer = self.world.consumer(id)?;
+        if consumer.settings.auto_commit_ms.is_some() && consumer.local_commit_error().is_none() {
+            self.commit_positions(id, CommitKind::OnClose);
+        }
+        if self.world.consumer(id)?.commits.pending.iter().any(|commit| commit.in_flight().is_none()) {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::Closing));
+        } else {
+            self.finish_close(id);
+        }
+        Ok(())
+    }
+
+    pub(super) fn maybe_finish_close(&mut self, id: ConsumerIndex) {
+        if self.world.consumers.get(&id).is_some_and(|consumer| consumer.commits.pending.is_empty()) {
+            self.interrupt_close(id);
+        }
+    }
+
+    /// Ends a `close()` that is waiting, if there is one.
+    pub(in crate::world) fn interrupt_close(&mut self, id: ConsumerIndex) {
+        if self.world.consumers.get(&id).is_some_and(|at| at.is_closing && at.process() == Process::Up) {
+            self.finish_close(id);
+        }
+    }
+
+    fn finish_close(&mut self, id: ConsumerIndex) {
+        self.step_member(id, Member::close);
+        self.emit_then(EventKind::Consumer(id, ConsumerEvent::Closed));
+    }
+}

@@ -1,0 +1,103 @@
+//! Sends a consumer's requests to partition leaders, and buffers their responses (Kafka: `Fetcher`).
+
+use crate::event::EventKind;
+use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId};
+use crate::state::{FetchState, Place};
+use crate::world::{Acting, Body, ErrorCode, Fetched, Message, Part, World};
+
+/// Stands in for `max.partition.fetch.bytes`.
+const MAX_FETCH_RECORDS: u32 = 10_000;
+
+impl World {
+    fn places_led_by(&self, id: ConsumerIndex, leader: BrokerId) -> impl Iterator<Item = (PartitionId, &Place)> {
+        let partitions = self.consumers.get(&id).into_iter().flat_map(move |at| at.subscription.led_by(leader));
+        partitions.filter_map(move |partition| Some((partition, self.place(id, partition)?)))
+    }
+
+    /// The parts of the next request to a leader, and whether each is routine. Validation comes before fetching.
+    fn next_request(&self, id: ConsumerIndex, leader: BrokerId) -> Vec<(Part, bool)> {
+        let (mut validations, mut fetches) = (Vec::new(), Vec::new());
+        for (partition, place) in self.places_led_by(id, leader) {
+            let leader_epoch = self.topic.truncation_rule.fetch_names_epochs().then_some(place.leader.epoch);
+            match (place.state(), place.position_epoch) {
+                (FetchState::AwaitValidation, Some(asked)) => {
+                    let body = Body::OffsetForLeaderEpoch { leader_epoch, asked };
+                    validations.push((Part { partition, body }, false));
+                }
+                (FetchState::Fetching, _) => {
+                    let (offset, most_records) = (place.position, MAX_FETCH_RECORDS);
+                    let body = Body::Fetch { offset, leader_epoch, last_fetched: None, broker_epoch: -1, most_records };
+                    fetches.push((Part { partition, body }, place.last_asked == Some(offset)));
+                }
+                _ => {}
+            }
+        }
+        if validations.is_empty() { fetches } else { validations }
+    }
+}
+
+impl Acting<'_> {
+    /// Sends this partition's leader one request for all that it leads, unless one is already in flight.
+    pub(super) fn send_to_leader(&mut self, id: ConsumerIndex) {
+        let Some(leader) = self.connected_leader(id.into()) else { return };
+        let may_send = |world: &World| {
+            world.consumers.get(&id).is_some_and(|at| at.can_consume() && !at.fetcher.in_flight.contains_key(&leader))
+        };
+        if may_send(self.world) {
+            let places = self.world.places_led_by(id, leader);
+            let resets = places.filter(|(_, place)| matches!(place.state(), FetchState::AwaitReset(_)));
+            let resets: Vec<_> = resets.map(|(partition, _)| partition).collect();
+            self.for_partitions(resets, |acting| acting.retry_reset(id));
+        }
+        if may_send(self.world) {
+            self.send_parts(id.into(), leader.into(), self.world.next_request(id, leader));
+        }
+    }
+
+    /// Buffers the records. They are only returned now if the application is waiting in `poll()`.
+    pub(super) fn on_fetch_response(&mut self, id: ConsumerIndex, broker: BrokerId, message: &Message) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        // A loop that finishes its work at this very moment has yet to rebalance and auto-commit.
+        let is_between_polls = self.world.runs_by_itself()
+            && consumer.next_poll_at() == Some(self.world.tick)
+            && consumer.settings.work_ms > 0
+            && consumer.fetcher.poll_capacity == 0;
+        let capacity = if is_between_polls { 0 } else { self.world.poll_capacity(consumer) };
+        for (partition, body) in message.parts() {
+            let Body::FetchResponse { request, answer } = body else { continue };
+            let is_empty = answer.as_ref().is_ok_and(|fetched| fetched.batches.is_empty());
+            if is_empty || !self.world.place(id, partition).is_some_and(|place| place.accepts_fetch_from(broker)) {
+                continue;
+            }
+            self.on(partition, |acting| match answer {
+                Ok(fetched) => acting.buffer_records(id, fetched),
+                // The position can't move between polls. The next one gets the same error.
+                Err(ErrorCode::OffsetOutOfRange) if capacity == 0 => {}
+                Err(error) => acting.on_fetch_error(id, *request, *error),
+            });
+        }
+        if self.world.consumers.get(&id).is_some_and(|consumer| consumer.stopped.is_none()) {
+            self.collect_fetch(id, capacity);
+        }
+    }
+
+    fn buffer_records(&mut self, id: ConsumerIndex, fetched: &Fetched) {
+        let visible = fetched.batches.iter().filter(|batch| batch.is_for_reader(&fetched.aborted));
+        let batches: Vec<_> = visible.cloned().collect();
+        if !batches.is_empty() {
+            self.emit(EventKind::RecordsFetched { consumer: id, batches });
+        }
+    }
+
+    /// Kafka: `FetchCollector.handleInitializeErrors`.
+    fn on_fetch_error(&mut self, id: ConsumerIndex, request: MessageId, error: ErrorCode) {
+        match error {
+            ErrorCode::OffsetOutOfRange => self.on_out_of_range(id),
+            // The broker's metadata is behind, not the consumer's.
+            ErrorCode::UnknownLeaderEpoch => {
+                self.emit(EventKind::AskLater { request, until: Some(self.world.tick.plus_ms(1)) });
+            }
+            _ => self.doubt_leader(id.into()),
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! How a consumer initializes, resets and validates its positions (Kafka: `OffsetFetcher`).
+//!
+//! `OffsetFetch` and `ListOffsets` take no messages, but a reset still has to wait until the leader could answer.
+
+use crate::command::{ConsumerSettings, Link, OffsetReset};
+use crate::event::{ConsumerEvent, EventKind};
+use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, Offset, PartitionId};
+use crate::rules::latest_offset::{Asker, LatestOffset, LeaderLog, latest_offset};
+use crate::rules::offset_for_leader_epoch::LeaderAnswer;
+use crate::state::{Consumer, FetchState, ResetCause};
+use crate::world::{Acting, ErrorCode, NoOffset, PartitionView, Process, World};
+
+/// The result of looking for a position.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lookup {
+    Found(Offset),
+    /// No leader can answer yet.
+    Unavailable,
+    /// `auto.offset.reset=none`.
+    NoResetPolicy,
+}
+
+impl Lookup {
+    fn offset_or_zero(self) -> Offset {
+        if let Lookup::Found(offset) = self { offset } else { Offset::ZERO }
+    }
+}
+
+impl PartitionView<'_> {
+    /// The offset that this consumer's group has committed in this partition.
+    #[must_use]
+    pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
+        self.state.committed.get(&self.world.group_of(id)).copied()
+    }
+
+    /// The leader epoch that goes with `offset`, if that is the committed offset.
+    pub(in crate::world) fn committed_epoch(&self, id: ConsumerIndex, offset: Offset) -> Option<LeaderEpoch> {
+        let (stored, epoch) = *self.state.committed_epochs.get(&self.world.group_of(id))?;
+        epoch.filter(|_| stored == offset && self.committed(id) == Some(offset))
+    }
+
+    fn initial_position(&self, consumer: &Consumer) -> Lookup {
+        self.committed(consumer.id).map_or_else(|| self.reset_position(consumer.id, consumer.settings), Lookup::Found)
+    }
+
+    fn reset_position(&self, id: ConsumerIndex, settings: ConsumerSettings) -> Lookup {
+        if settings.auto_offset_reset == OffsetReset::None {
+            return Lookup::NoResetPolicy;
+        }
+        // A partition that has never had a record needs no leader, so a consumer can follow right after `topic`.
+        let is_new = || self.state.replicas.values().all(|replica| replica.log.log_end() == Offset::ZERO);
+        let offset = self.list_offset(id, settings).or_else(|| is_new().then_some(Offset::ZERO));
+        offset.map_or(Lookup::Unavailable, Lookup::Found)
+    }
+
+    /// The leader's answer to `ListOffsets` (Kafka: `Partition.fetchOffsetForTimestamp`).
+    fn list_offset(&self, id: ConsumerIndex, settings: ConsumerSettings) -> Option<Offset> {
+        let (leader, leading) = self.leader()?;
+        let link = Link { from: id.into(), to: leader.id.into() };
+        let is_cut = [link, link.back()].iter().any(|link| self.world.network.cut.contains_key(link));
+        if is_cut || leader.node.process != Process::Up {
+            return None;
+        }
+        let log = LeaderLog {
+            log_end: leader.log.log_end(),
+            high_watermark: leader.high_watermark,
+            last_stable_offset: leader.last_stable_offset(),
+            epoch_start: leading.epoch_start,
+        };
+        let asker = if settings.reads_committed { Asker::ReadCommitted } else { Asker::ReadUncommitted };
+        match (settings.auto_offset_reset, latest_offset(asker, log)) {
+            (OffsetReset::Earliest, _) => Some(leader.log.log_start),
+            (OffsetReset::None, _) | (_, LatestOffset::NotAvailable) => None,
+            (OffsetReset::Latest, LatestOffset::At(latest)) => Some(latest),
+            (OffsetReset::ByDuration(ms), LatestOffset::At(latest)) => {
+                let since_ms = self.world.tick.0.saturating_sub_unsigned(ms);
+                let mut records = leader.log.batches().flat_map(|batch| &batch.batch.records);
+                let first = records.find(|at| at.timestamp_ms >= since_ms && at.offset >= leader.log.log_start);
+                Some(first.map_or(latest, |record| record.offset.min(latest)))
+            }
+        }
+    }
+}
+
+impl World {
+    /// Partitions that were waiting for a transaction that has now ended.
+    pub(in crate::world) fn stable_partitions(&self, consumer: &Consumer) -> impl Iterator<Item = PartitionId> {
+        let waiting = Some(&consumer.subscription.initializing).filter(|waiting| !waiting.is_empty());
+        waiting.into_iter().flatten().copied().filter(|partition| !self.is_unstable(consumer.id, *partition))
+    }
+
+    /// Whether a new process could look up all its positions right now.
+    pub(super) fn can_resume(&self, consumer: &Consumer) -> bool {
+        let mut assigned = consumer.subscription.assigned.iter();
+        assigned.all(|partition| self.partition(*partition).initial_position(consumer) != Lookup::Unavailable)
+    }
+}
+
+impl Acting<'_> {
+    /// A consumer without a group reads this partition for the first time.
+    pub(super) fn start_reading(&mut self, id: ConsumerIndex, settings: ConsumerSettings) {
+        let lookup = self.view().reset_position(id, settings);
+        if lookup == Lookup::Unavailable && !self.world.consumers.contains_key(&id) {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::Created(Box::new(settings))));
+        }
+        let added = EventKind::ConsumerAdded { consumer: id, settings, position: lookup.offset_or_zero() };
+        self.emit_position(id, lookup, ResetCause::FirstRead, added);
+    }
+
+    /// A consumer without a group takes every partition of its topic as soon as it learns of it.
+    pub(in crate::world) fn on_partition_discovered(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.view().consumer(id) else { return };
+        let settings = consumer.node.settings;
+        let reads_whole_topic = settings.member.is_none() && !settings.assigned;
+        let is_new = !consumer.assigned && !self.view().is_deleted();
+        if reads_whole_topic && is_new && consumer.node.subscription.topic == self.partition.topic {
+            self.start_reading(id, settings);
+        }
+    }
+
+    /// Starts at the committed offset, or else where `auto.offset.reset` says.
+    pub(super) fn init_position(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let lookup = self.view().initial_position(consumer);
+        let unstable = self.world.is_unstable(id, self.partition);
+        let assigned = EventKind::PartitionAssigned { consumer: id, position: lookup.offset_or_zero(), unstable };
+        if unstable {
+            self.emit(assigned);
+        } else {
+            self.emit_position(id, lookup, ResetCause::NoCommittedOffset, assigned);
+        }
+    }
+
+    pub(in crate::world) fn init_stable_positions(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let stable: Vec<_> = self.world.stable_partitions(consumer).collect();
+        self.for_partitions(stable, |acting| acting.init_position(id));
+    }
+
+    /// A new process without a group looks up its partitions and positions. A member has to join first.
+    pub(in crate::world) fn resume_reading(&mut self, id: ConsumerIndex) {
+        let Some(topic) = self.world.consumers.get(&id).map(|consumer| consumer.subscription.topic) else { return };
+        let partitions: Vec<_> = self.world.partitions_of(topic).collect();
+        self.for_partitions(partitions, |acting| {
+            let Some(consumer) = acting.view().consumer(id).filter(|consumer| consumer.assigned) else {
+                return acting.on_partition_discovered(id);
+            };
+            let lookup = acting.view().initial_position(consumer.node);
+            let (from, to) = (consumer.position, lookup.offset_or_zero());
+            let restarted = EventKind::ConsumerRestarted { consumer: id, from, to };
+            if acting.world.is_unstable(id, acting.partition) {
+                acting.emit(restarted);
+                acting.init_position(id);
+            } else {
+                acting.emit_position(id, lookup, ResetCause::NoCommittedOffset, restarted);
+            }
+        });
+    }
+
+    pub(super) fn on_out_of_range(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.view().consumer(id) else { return };
+        let (from, reset) = (consumer.position, consumer.node.settings.auto_offset_reset);
+        self.emit(match self.view().reset_position(id, consumer.node.settings) {
+            Lookup::Found(to) => EventKind::PositionReset { consumer: id, from, to, reset },
+            Lookup::Unavailable => EventKind::Consumer(id, ConsumerEvent::AwaitsReset(ResetCause::OutOfRange)),
+            Lookup::NoResetPolicy => EventKind::ConsumerStopped { consumer: id, why: NoOffset::OutOfRange },
+        });
+    }
+
+    /// Tries a pending reset again. If the leader still can't answer, the consumer refreshes its metadata first.
+    pub(super) fn retry_reset(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.view().consumer(id) else { return };
+        let (FetchState::AwaitReset(cause), settings) = (consumer.state(), consumer.node.settings) else { return };
+        match cause {
+            _ if self.view().reset_position(id, settings) == Lookup::Unavailable => self.doubt_leader(id.into()),
+            ResetCause::FirstRead => self.start_reading(id, settings),
+            ResetCause::NoCommittedOffset => self.init_position(id),
+            ResetCause::OutOfRange => self.on_out_of_range(id),
+        }
+    }
+
+    /// Emits the event that sets a first position, unless the consumer has to wait for one.
+    fn emit_position(&mut self, id: ConsumerIndex, lookup: Lookup, cause: ResetCause, event: EventKind) {
+        let waits = lookup == Lookup::Unavailable;
+        self.emit(if waits { EventKind::Consumer(id, ConsumerEvent::AwaitsReset(cause)) } else { event });
+        if lookup == Lookup::NoResetPolicy {
+            self.emit(EventKind::ConsumerStopped { consumer: id, why: NoOffset::NeverCommitted });
+        }
+    }
+
+    /// The leader says where the position's epoch ends (Kafka: `SubscriptionState.maybeCompleteValidation`).
+    pub(super) fn on_validation_response(
+        &mut self,
+        id: ConsumerIndex,
+        broker: BrokerId,
+        answer: Result<LeaderAnswer, ErrorCode>,
+    ) {
+        let consumer = self.view().consumer(id);
+        let Some(consumer) = consumer.filter(|at| at.validates && at.leader.leader == Some(broker)) else { return };
+        let epoch_end = match answer {
+            Ok(LeaderAnswer::Ends { end, .. } | LeaderAnswer::EndsAt(end)) => Some(end),
+            Ok(LeaderAnswer::Undefined) => None,
+            Err(_) => return self.doubt_leader(id.into()),
+        };
+        let event = match epoch_end {
+            Some(end) if end >= consumer.position => EventKind::PositionValidated { consumer: id },
+            _ if consumer.node.settings.auto_offset_reset == OffsetReset::None => {
+                EventKind::ConsumerStopped { consumer: id, why: NoOffset::LogTruncation }
+            }
+            Some(end) => EventKind::TruncationDetected { consumer: id, from: consumer.position, to: end },
+            None => return self.on_out_of_range(id),
+        };
+        self.emit(event);
+    }
+}

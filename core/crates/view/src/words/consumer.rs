@@ -1,0 +1,36 @@
+//! Sentences about a consumer's commits, waits and shutdown. `who` names the consumer.
+
+use super::time::duration;
+use super::{Noun, Sentence};
+use crate::event::ConsumerEvent;
+use crate::state::ErrorCode;
+
+pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
+    match event {
+        ConsumerEvent::Created(_) => who.say(" starts."),
+        ConsumerEvent::AwaitsReset(_) => who.say(" waits for a leader that can tell it where to start reading."),
+        ConsumerEvent::CoordinatorUnavailable => who.say(" can't find a group coordinator, and keeps looking."),
+        ConsumerEvent::CommitQueued(_) => who.say(" has offsets to commit."),
+        ConsumerEvent::CommitWillBeRetried { error, .. } => {
+            who.say("'s commit failed (").noun(Noun::Danger, error.name()).say("), so it will retry.")
+        }
+        ConsumerEvent::CommitAbandoned(_) => who.say(" gives up on a commit."),
+        ConsumerEvent::Closing => who.say(" stops polling, and will close once its commit is done."),
+        ConsumerEvent::Closed => who.say(" closes."),
+        ConsumerEvent::WorkTimeSet { ms } => {
+            who.say(" now takes ").noun(Noun::Data, duration((*ms).into())).say(" to process each record.")
+        }
+        _ => who.say(" changes state."),
+    }
+}
+
+pub(super) fn commit_failed(who: Sentence, error: ErrorCode) -> Sentence {
+    who.say(" can't commit: ").noun(Noun::Danger, error.name()).say(match error {
+        ErrorCode::RebalanceInProgress | ErrorCode::StaleMemberEpoch => {
+            ". In any partition that it doesn't give up, it keeps its position and can commit later."
+        }
+        ErrorCode::RequestTimedOut => ". It has run out of time to retry, and can't tell whether the commit was saved.",
+        ErrorCode::UnknownTopicId => ". The topic has been deleted.",
+        _ => ". The records it just read will be read again.",
+    })
+}
