@@ -66,7 +66,7 @@ pub use kafka_lab_sim::{
 #[doc(inline)]
 pub use kafka_lab_view::link;
 #[doc(inline)]
-pub use kafka_lab_view::{explain, frame, goal, metrics};
+pub use kafka_lab_view::{explain, frame, goal, metrics, summary};
 
 /// The core's English text: stories, captions, descriptions of frames, and findings in files.
 pub mod words {

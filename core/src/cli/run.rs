@@ -1,27 +1,39 @@
 //! `kafka-lab run`: plays a script, or the run in a link, and prints what came of it.
 
+mod refusals;
+
 use super::{Exit, Streams};
 use crate::command::{Parsed, Script};
 use crate::event::Event;
 use crate::frame::{Window, of_world};
 use crate::link::{self, Shared};
+use crate::summary::Summary;
 use crate::text;
 use crate::timeline::{Moment, Run};
-use crate::words::{describe, story};
+use crate::words::{Passage, describe, describe_limit, describe_summary, folded_story, story, with_partitions};
 use clap::Args;
+use refusals::Refusals;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
-/// Plays a script, or the run in a link. Without `--story`, `--frame`, `--hash` or `--events` it prints the story.
+/// Plays a script, or the run in a link. By default it prints the story, then a summary of what went wrong.
+///
+/// The script language is described in docs/scripts.md.
 #[derive(Debug, Args)]
 pub struct RunArgs {
     /// A script file, `-` for standard input, or a link from the lab: the whole address in quotes, or what follows
     /// `run=` in it.
     #[arg(value_name = "SCRIPT|LINK")]
     script: PathBuf,
-    /// What happened, one sentence per event.
+    /// What happened, one sentence per event, with long repetitions folded.
     #[arg(long)]
     story: bool,
+    /// Prints every line of the story, however repetitive.
+    #[arg(long)]
+    unfold: bool,
+    /// The records that were lost, failed, duplicated, reordered, skipped or stuck, and why.
+    #[arg(long)]
+    summary: bool,
     /// The chosen moment as text, as a screen reader would read it.
     #[arg(long)]
     frame: bool,
@@ -42,6 +54,10 @@ struct Given {
     script: Script,
     /// What is wrong with it.
     problems: Vec<String>,
+    /// Whether any problem is more than a warning.
+    has_errors: bool,
+    /// The lines that couldn't be parsed.
+    unparsed: Vec<String>,
     /// The link that it came in.
     shared: Option<Shared>,
 }
@@ -56,7 +72,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         }
     };
     let link = link::find(&text);
-    let Given { script, problems, shared } = link.map_or_else(|| of_script(&text), of_link);
+    let Given { script, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
     let name = if link.is_some() { "link".into() } else { args.script.to_string_lossy() };
     for problem in &problems {
         writeln!(streams.err, "{name}: {problem}")?;
@@ -80,26 +96,41 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         writeln!(streams.err, "kafka-lab: no moment `{wanted}`: expected a mark, or 0 to {}", run.len())?;
         return Ok(Exit::Usage);
     };
-    print(args, &run, moment, streams.out)?;
+    let refusals = Refusals::of(&run, &unparsed);
+    print(args, &run, moment, &refusals, streams.out)?;
+    streams.out.flush()?;
+    let refused = refusals.messages(&run);
+    for message in &refused {
+        writeln!(streams.err, "{name}: {message}")?;
+    }
     if problems.is_empty() && opened.is_some_and(|opened| opened.differs) {
         writeln!(streams.err, "kafka-lab: {}", link::DIFFERS)?;
     }
-    if run.is_cut() {
-        writeln!(streams.err, "kafka-lab: the run is cut off after {} events", run.len())?;
+    if let Some(limit) = describe_limit(&run) {
+        writeln!(streams.err, "kafka-lab: {limit}")?;
     }
-    Ok(if problems.is_empty() && !run.is_cut() { Exit::Fine } else { Exit::Problems })
+    Ok(if has_errors || !refused.is_empty() || run.is_cut() { Exit::Problems } else { Exit::Fine })
 }
 
 fn of_script(text: &str) -> Given {
     let Parsed { script, problems } = Script::parse(text);
-    Given { script, problems: problems.iter().map(ToString::to_string).collect(), shared: None }
+    let lines: Vec<_> = text.lines().collect();
+    let errors = || problems.iter().filter(|problem| !problem.is_warning());
+    let unparsed = errors().filter_map(|error| lines.get(usize::try_from(error.line).ok()?.checked_sub(1)?));
+    Given {
+        script,
+        problems: problems.iter().map(ToString::to_string).collect(),
+        has_errors: errors().next().is_some(),
+        unparsed: unparsed.map(ToString::to_string).collect(),
+        shared: None,
+    }
 }
 
 fn of_link(link: &str) -> Given {
     let read = link::read(link);
     let problems = read.problems.iter().map(ToString::to_string).collect();
     let script = read.shared.as_ref().map_or_else(|| Script::of(0, Vec::new()), |shared| shared.script.clone());
-    Given { script, problems, shared: read.shared }
+    Given { script, problems, has_errors: !read.problems.is_empty(), unparsed: Vec::new(), shared: read.shared }
 }
 
 /// The text behind an argument: what a file or standard input holds, or the argument, if it is a link.
@@ -124,17 +155,28 @@ fn moment(run: &Run, wanted: &str) -> Option<Moment> {
     }
 }
 
-fn print(args: &RunArgs, run: &Run, moment: Moment, out: &mut dyn Write) -> io::Result<()> {
+fn print(args: &RunArgs, run: &Run, moment: Moment, refusals: &Refusals, out: &mut dyn Write) -> io::Result<()> {
     let happened = || run.events().iter().take(moment);
-    if args.story || !(args.frame || args.hash || args.events) {
-        for event in happened().filter(|event| !event.kind.is_bookkeeping()) {
-            writeln!(out, "{:>10}  {}", event.tick.to_string(), story(event))?;
+    let is_default = !(args.story || args.summary || args.frame || args.hash || args.events);
+    if args.story || is_default {
+        let events = happened().map(AsRef::as_ref).filter(|event| !refusals.consequences.contains(&event.id));
+        if args.unfold {
+            for event in events.filter(|event| !event.kind.is_bookkeeping()) {
+                write!(out, "{}", Passage::Line(event))?;
+            }
+        } else {
+            folded_story(events).iter().try_for_each(|passage| write!(out, "{passage}"))?;
         }
     }
     if args.events {
         for event in happened() {
-            writeln!(out, "{:<6} {:>8}  {}{}", event.id.0, event.tick.to_string(), story(event), causes(event))?;
+            let sentence = with_partitions(event, story(event));
+            writeln!(out, "{:<6} {:>8}  {sentence}{}", event.id.0, event.tick.to_string(), causes(event))?;
         }
+    }
+    if args.summary || (is_default && !run.end().brokers.is_empty()) {
+        let gap = if is_default || args.story || args.events { "\n" } else { "" };
+        write!(out, "{gap}{}", describe_summary(run, &Summary::of(run, moment)))?;
     }
     if args.frame {
         write!(out, "{}", describe(&of_world(&run.world_at(moment), Window::ALL)))?;

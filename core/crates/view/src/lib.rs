@@ -10,6 +10,7 @@ pub mod link;
 #[cfg(test)]
 mod manual;
 pub mod metrics;
+pub mod summary;
 pub mod words;
 
 use kafka_lab_model::{bytes, format, ids, pairs, records, rules};

@@ -5,6 +5,7 @@
 
 mod beside;
 mod compaction;
+pub(crate) mod group_records;
 mod groups;
 mod lanes;
 mod links;
@@ -26,6 +27,7 @@ pub use of_world::{Window, of_partition, of_world, on_stage};
 pub use space_time::{Ended, Line, Mark, Passed, SpaceTime, SpaceTimeWindow, chain};
 pub use standing::{Belief, Health, Membership, Standing};
 pub use terms::{Term, Terms, term_of_event};
+pub(crate) use transactions::is_abort_marker;
 
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Names, Offset, PartitionId, RecordId, Tick,

@@ -7,7 +7,7 @@ use super::{
     ReaderMarkKind, ReplicaRole, SegmentBorder, TableView, Tape, TapeId, Terms,
 };
 use super::{compaction, metadata, transactions};
-use super::{groups, lanes};
+use super::{group_records, groups, lanes};
 use crate::bytes::Record;
 use crate::command::Schedule;
 use crate::event::PendingSend;
@@ -141,7 +141,7 @@ pub fn on_stage(world: &World, unfolded: Option<PartitionId>) -> Frame {
 pub(super) fn tape(world: &World, broker: &Broker, current: &Current<'_>, window: Window) -> Tape {
     let shown = || broker.log.batches_from(window.from).take_while(|batch| window.shows(batch));
     let transactions = transactions::Seen::of(world, broker);
-    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(batch, broker)));
+    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(world, batch, broker)));
     let leads = matches!(broker.role, Role::Leader(_));
     let standing = current.standing(broker);
     let reference = current.reference();
@@ -195,12 +195,13 @@ fn span(batch: &StoredBatch) -> BatchSpan {
     BatchSpan { base: batch.base_offset(), last: batch.last_offset(), size_bytes }
 }
 
-fn cells(batch: &StoredBatch, broker: &Broker) -> impl Iterator<Item = Cell> {
-    batch.batch.records.iter().zip(&batch.names).map(|(record, name)| cell(record, *name, broker))
+fn cells(world: &World, batch: &StoredBatch, broker: &Broker) -> impl Iterator<Item = Cell> {
+    batch.batch.records.iter().zip(&batch.names).map(|(record, name)| cell(world, record, *name, broker))
 }
 
-fn cell(record: &Record, name: RecordId, broker: &Broker) -> Cell {
+fn cell(world: &World, record: &Record, name: RecordId, broker: &Broker) -> Cell {
     let is_down = matches!(broker.process, Process::Down { .. });
+    let (key, value) = texts(world, record);
     let tombstone = record.key.is_some() && record.value.is_none();
     Cell {
         offset: record.offset,
@@ -212,16 +213,19 @@ fn cell(record: &Record, name: RecordId, broker: &Broker) -> Cell {
             _ => CellState::NotCommitted,
         },
         record: Some(name),
-        key: texts(record).0,
-        value: texts(record).1,
+        key,
+        value,
     }
 }
 
 /// Key and value; of a committed offset whose it is, and what it says.
-fn texts(record: &Record) -> (Option<String>, Option<String>) {
+fn texts(world: &World, record: &Record) -> (Option<String>, Option<String>) {
     let (key, value) = (record.key.as_deref(), record.value.as_deref());
     if let Some(texts) = transactions::texts(key, value) {
         return texts;
+    }
+    if let Some((key, value)) = key.and_then(|key| group_records::texts(world, key, value)) {
+        return (Some(key), value);
     }
     let Some((group, topic, partition)) = key.and_then(OffsetCommit::read_key) else {
         return (key.map(readable), value.map(readable));

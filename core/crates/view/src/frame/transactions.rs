@@ -3,6 +3,7 @@
 use super::{Cell, CellKind};
 use crate::ids::Offset;
 use crate::rules::last_stable_offset::AbortedTxn;
+use crate::rules::producer_state::Content;
 use crate::transactions::TransactionMetadata;
 use crate::world::{Broker, StoredBatch, World};
 
@@ -25,7 +26,7 @@ impl Seen {
         let kind = match () {
             () if !self.is_there || batch.is_for_reader(&self.aborted) => None,
             () if !attributes.is_control() => Some(CellKind::Aborted),
-            () if self.aborted.iter().any(|row| row.last_offset == batch.last_offset()) => Some(CellKind::AbortMarker),
+            () if is_abort_marker(batch) => Some(CellKind::AbortMarker),
             () => Some(CellKind::CommitMarker),
         };
         let marked = |cell: Cell| match kind {
@@ -41,6 +42,10 @@ impl Seen {
     pub(super) fn last_stable(&self, broker: &Broker) -> Option<Offset> {
         self.is_there.then(|| broker.last_stable_offset())
     }
+}
+
+pub(crate) fn is_abort_marker(batch: &StoredBatch) -> bool {
+    batch.logged().is_some_and(|logged| matches!(logged.content, Content::Marker { aborts: true, .. }))
 }
 
 /// A record of `__transaction_state`: the transactional id, and where its transaction is.

@@ -5,14 +5,16 @@
 //! another picture only where the cluster itself is in another state. Links keep it for years: a new field of a frame
 //! stays out of it.
 
-use crate::frame::{ReaderMarkKind, ReplicaRole, Tape, TapeId, Window, of_world};
+use crate::frame::group_records::is_group_key;
+use crate::frame::{CellKind, ReaderMarkKind, ReplicaRole, Tape, TapeId, Window, of_world, readable};
 use crate::ids::TopicName;
 use crate::world::World;
 use kafka_lab_sim::fingerprint::Fingerprint;
 
 /// The picture of this world.
 pub(super) fn picture(world: &World) -> u32 {
-    let frame = of_world(world, Window::ALL);
+    let mut frame = of_world(world, Window::ALL);
+    frame.tapes.iter_mut().for_each(|tape| undecode_group_records(world, tape));
     let mut into = Fingerprint::default();
     frame.tapes.iter().for_each(|tape| feed_tape(tape, &mut into));
     for table in frame.actors.iter().filter_map(|actor| actor.table.as_ref()) {
@@ -23,6 +25,22 @@ pub(super) fn picture(world: &World) -> u32 {
         }
     }
     u32::try_from(into.finish() & u64::from(u32::MAX)).unwrap_or(0)
+}
+
+/// A picture has a group's records as raw text, so that saved links don't depend on how frames word them.
+fn undecode_group_records(world: &World, tape: &mut Tape) {
+    if !matches!(tape.id, TapeId::Partition(id) if id.topic == TopicName::OFFSETS) {
+        return;
+    }
+    let Some((world, holder)) = tape.id.found_in(world) else { return };
+    let Some(broker) = world.brokers.get(&holder) else { return };
+    for cell in tape.cells.iter_mut().filter(|cell| matches!(cell.kind, CellKind::Record | CellKind::Tombstone)) {
+        let mut records = broker.log.batches_from(cell.offset).take(1).flat_map(|batch| &batch.batch.records);
+        let record = records.find(|record| record.offset == cell.offset);
+        if let Some(record) = record.filter(|record| record.key.as_deref().is_some_and(is_group_key)) {
+            (cell.key, cell.value) = (record.key.as_deref().map(readable), record.value.as_deref().map(readable));
+        }
+    }
 }
 
 /// Topics had numbers before they had names: t1, t2.

@@ -46,7 +46,8 @@ impl World {
         });
     }
 
-    pub(in crate::world) fn topic_ids(&self) -> TopicIds {
+    #[doc(hidden)]
+    pub fn topic_ids(&self) -> TopicIds {
         let of_users = self.topic_sizes().into_keys();
         of_users.map(|topic| (topic.to_string(), self.topic_id(topic))).in_order()
     }

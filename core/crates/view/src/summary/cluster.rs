@@ -1,0 +1,233 @@
+//! The broker side of the fold: logs, elections, settings and faults.
+
+use super::finding::{Reason, Stamp};
+use super::log::{Log, LogChange, Removal};
+use super::{Cause, partition_of};
+use crate::command::{Acks, Link, LogSettings, TopicSettings};
+use crate::event::{ClusterEvent, Event, EventKind};
+use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, RecordId, TopicName};
+use crate::rules::commit_rule::CommitRule;
+use crate::rules::election::Elected;
+use crate::rules::retention::Verdict;
+use crate::rules::truncation_rule::TruncationRule;
+use crate::state::TopicId;
+use crate::world::MetadataRecord;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Partition {
+    /// Empty for an internal topic.
+    pub log: Log,
+    /// The controller's last change to the leader or the ISR.
+    pub changed: Option<Stamp>,
+    /// The last broker to take over, and when it did.
+    leader: Option<(BrokerId, Stamp)>,
+    /// An unclean election whose winner hasn't taken over yet, and the one that gave the partition its leader.
+    pending_unclean: Option<Reason>,
+    unclean: Option<Reason>,
+    /// Each advance of the log start offset, in ascending order.
+    deletions: Vec<(Offset, Reason)>,
+}
+
+impl Partition {
+    /// Why this offset was deleted, if it was.
+    pub(super) fn deletion_of(&self, offset: Offset) -> Option<Reason> {
+        self.deletions.get(self.deletions.partition_point(|(start, _)| *start <= offset)).map(|(_, reason)| *reason)
+    }
+
+    fn delete_before(&mut self, start: Offset, reason: Reason) {
+        if self.deletions.last().is_none_or(|(last, _)| *last < start) {
+            self.deletions.push((start, reason));
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Topic {
+    pub settings: TopicSettings,
+    log: LogSettings,
+    /// When it last got a new partition.
+    pub grown: Option<Stamp>,
+    /// If it was ever deleted: its current id, and the brokers that have learned of the deletion.
+    deletion: Option<(TopicId, BrokerSet)>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cluster {
+    pub partitions: BTreeMap<PartitionId, Partition>,
+    topics: BTreeMap<TopicName, Topic>,
+    pub offsets_retention_minutes: u32,
+    commit_rule: CommitRule,
+    truncation_rule: TruncationRule,
+    /// The processes that are down or frozen.
+    pub not_running: BTreeMap<Endpoint, Stamp>,
+    /// When each link was last cut or held.
+    pub link_faults: BTreeMap<Link, Stamp>,
+    /// Internal topics that couldn't be created when a client first needed them.
+    pub missing_topics: BTreeMap<TopicName, Reason>,
+    pub full_disks: Vec<Reason>,
+}
+
+impl Cluster {
+    pub(super) fn topic(&self, name: TopicName) -> Topic {
+        self.topics.get(&name).copied().unwrap_or_default()
+    }
+
+    fn partition(&mut self, event: &Event) -> &mut Partition {
+        self.partitions.entry(partition_of(event)).or_default()
+    }
+
+    pub(super) fn push(&mut self, event: &Event) -> Option<LogChange> {
+        let at = Stamp::from(event);
+        match &event.kind {
+            EventKind::ClusterStarted(cluster) => {
+                let topic = Topic { settings: cluster.topic, log: cluster.log.unwrap_or_default(), ..Topic::default() };
+                self.offsets_retention_minutes = cluster.broker.offsets_retention_minutes;
+                self.topics.insert(TopicName::FIRST, topic);
+            }
+            EventKind::CommitRuleSet(rule) => self.commit_rule = *rule,
+            EventKind::TruncationRuleSet(rule) => self.truncation_rule = *rule,
+            EventKind::MetadataAppended { record, .. } => self.metadata_changed(event, record),
+            EventKind::LinkCut { link } | EventKind::LinkHeld { link } => _ = self.link_faults.insert(*link, at),
+            EventKind::Crashed { at: process, lost_power, .. } => {
+                self.not_running.insert(*process, at);
+                if let (Endpoint::Broker(broker), true) = (process, lost_power) {
+                    for partition in self.partitions.values_mut() {
+                        partition.log.replica(*broker).power_loss.get_or_insert(at);
+                    }
+                }
+            }
+            EventKind::Froze { at: process } => _ = self.not_running.insert(*process, at),
+            EventKind::Stopped { broker } => _ = self.not_running.insert((*broker).into(), at),
+            EventKind::Started { at: process } | EventKind::Thawed { at: process } => {
+                self.not_running.remove(process);
+            }
+            EventKind::DiskWiped { broker } | EventKind::Cluster(ClusterEvent::BrokerRemoved { broker, .. }) => {
+                for partition in self.partitions.values_mut() {
+                    partition.log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
+                }
+            }
+            EventKind::Cluster(operation) => self.push_operation(*operation, at),
+            EventKind::MetadataReplayed { broker, record, .. } => {
+                if let MetadataRecord::RemoveTopic { topic, next_id } = **record
+                    && let Some((id, informed)) = &mut self.topics.entry(topic).or_default().deletion
+                    && *id == next_id
+                {
+                    *informed = informed.with(*broker);
+                }
+            }
+            _ if !partition_of(event).topic.is_internal() && !self.is_in_deleted_log(event) => {
+                return self.push_to_log(event);
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn push_operation(&mut self, operation: ClusterEvent, at: Stamp) {
+        match operation {
+            ClusterEvent::TopicDeleted { topic, next_id, .. } => {
+                self.partitions.retain(|partition, _| partition.topic != topic);
+                self.topics.entry(topic).or_default().deletion = Some((next_id, BrokerSet::EMPTY));
+            }
+            ClusterEvent::InternalTopicMissing { topic, replication_factor, .. } => {
+                self.missing_topics.insert(topic, Cause::InternalTopicMissing { topic, replication_factor }.at(at));
+            }
+            ClusterEvent::LogDirFailed { broker } => self.full_disks.push(Cause::DiskFull { broker }.at(at)),
+            _ => {}
+        }
+    }
+
+    /// Whether this happens at a broker that hasn't learned of its topic's deletion.
+    pub(super) fn is_in_deleted_log(&self, event: &Event) -> bool {
+        use EventKind::{BatchAppended, BatchCopied, BecameLeader, LogStartMoved, SegmentsDeleted};
+        let (BatchAppended { broker, .. }
+        | BatchCopied { broker, .. }
+        | BecameLeader { broker, .. }
+        | LogStartMoved { broker, .. }
+        | SegmentsDeleted { broker, .. }) = event.kind
+        else {
+            return false;
+        };
+        self.topic(partition_of(event).topic).deletion.is_some_and(|(_, informed)| !informed.contains(broker))
+    }
+
+    fn push_to_log(&mut self, event: &Event) -> Option<LogChange> {
+        let at = Stamp::from(event);
+        match &event.kind {
+            EventKind::BatchAppended { broker, batch } => return self.partition(event).log.append(*broker, batch, at),
+            EventKind::BatchCopied { broker, batch } => self.partition(event).log.copy(*broker, batch, at),
+            EventKind::BecameLeader { broker, leading } => {
+                let partition = self.partition(event);
+                partition.log.replica(*broker).recover(leading.epoch_start);
+                let change = partition.log.follow(*broker, leading.epoch, at)?;
+                (partition.leader, partition.unclean) = (Some((*broker, at)), partition.pending_unclean.take());
+                return Some(change);
+            }
+            EventKind::LogTruncated { broker, from, to, .. } => {
+                let replica = self.partition(event).log.replica(*broker);
+                replica.recover(*from);
+                replica.truncate(*to, Removal::Truncated, at);
+            }
+            EventKind::ReplicaDeleted { broker } => {
+                self.partition(event).log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
+            }
+            EventKind::LogStartMoved { broker, to, .. } => {
+                let partition = self.partition(event);
+                partition.log.replica(*broker).start_at(*to);
+                partition.delete_before(*to, Cause::RecordsDeleted.at(at));
+            }
+            EventKind::SegmentsDeleted { to, why, .. } => {
+                let settings = self.topic(partition_of(event).topic).log;
+                let cause = match why {
+                    Verdict::TooOld => Cause::RetentionTime { ms: settings.retention_ms },
+                    Verdict::TooLarge => Cause::RetentionSize { bytes: settings.retention_bytes },
+                    _ => Cause::RecordsDeleted,
+                };
+                self.partition(event).delete_before(*to, cause.at(at));
+            }
+            EventKind::LogCleaned { cleaned, .. } => {
+                self.partition(event).log.obsolete.extend(cleaned.gone.iter().map(|gone| gone.record));
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn metadata_changed(&mut self, event: &Event, record: &MetadataRecord) {
+        let topic = self.topics.entry(partition_of(event).topic).or_default();
+        match record {
+            MetadataRecord::Config(settings) => topic.settings = *settings,
+            MetadataRecord::LogConfig(settings) => topic.log = *settings,
+            MetadataRecord::Partition(_) => {
+                topic.grown = Some(event.into());
+                self.partition(event).changed = Some(event.into());
+            }
+            MetadataRecord::PartitionChange { elected, .. } => {
+                let enabled = topic.settings.unclean_elections;
+                let partition = self.partition(event);
+                partition.changed = Some(event.into());
+                if let Some(Elected::AnyLive(leader)) = *elected {
+                    partition.pending_unclean = Some(Cause::UncleanElection { leader, enabled }.at(event));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Why the leader lacks a record that another leader wrote.
+    pub(super) fn why_missing(&self, id: PartitionId, record: RecordId, acks: Acks) -> Option<Reason> {
+        let partition = self.partitions.get(&id)?;
+        let (broker, elected) = partition.leader?;
+        let min_in_sync = self.topic(id.topic).settings.min_in_sync;
+        let removal = partition.log.replicas.get(&broker).and_then(|replica| replica.removed.get(&record));
+        Some(match (removal.copied(), partition.unclean) {
+            (Some((Removal::PowerLoss, at)), _) => Cause::PowerLoss { broker, acks, min_in_sync }.at(at),
+            (Some((Removal::Erased, at)), _) => Cause::ReplicaErased { broker, acks, min_in_sync }.at(at),
+            (_, Some(unclean)) => unclean,
+            (Some((Removal::Truncated, at)), _) => Cause::Truncated { broker, rule: self.truncation_rule }.at(at),
+            _ if acks != Acks::All => Cause::NotReplicated { acks }.at(elected),
+            _ => Cause::CommittedTooEarly { rule: self.commit_rule, min_in_sync }.at(elected),
+        })
+    }
+}

@@ -1,0 +1,118 @@
+//! Findings, and how single records are grouped into them.
+
+use super::Cause;
+use crate::event::Event;
+use crate::ids::{EventId, GroupId, PartitionId, ProducerIndex, Tick};
+use crate::pairs::insertion_sort_by_key;
+use std::collections::BTreeSet;
+
+/// What happened to a finding's records, most serious first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum FindingKind {
+    /// They were acknowledged, but the leader's log doesn't have them.
+    Lost,
+    /// They aren't in the leader's log, and the application got neither an acknowledgement nor an error.
+    LostSilently,
+    /// A group moved past them without processing them.
+    Skipped,
+    /// The application got an error.
+    Failed,
+    /// The application got an error, but they are in the log.
+    FailedButStored,
+    /// They are in the log more than once.
+    Duplicated,
+    /// A group processed them more than once.
+    Reprocessed,
+    /// They follow a record that their producer sent later.
+    Reordered,
+    /// The client can't make progress. It may have no records waiting.
+    Stuck,
+    /// Something is probably not as intended, although no record counts as harmed.
+    Warning,
+}
+
+/// Who is affected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Client {
+    Producer(ProducerIndex),
+    Group(GroupId),
+}
+
+/// Everything of one kind that happened to one client for one reason.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Finding {
+    pub kind: FindingKind,
+    pub client: Option<Client>,
+    pub records: usize,
+    pub partitions: BTreeSet<PartitionId>,
+    pub cause: Cause,
+    /// The event that decided it, the first time that it happened.
+    pub event: EventId,
+}
+
+/// An event and its time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Stamp {
+    pub event: EventId,
+    pub tick: Tick,
+}
+
+impl From<&Event> for Stamp {
+    fn from(event: &Event) -> Self {
+        Stamp { event: event.id, tick: event.tick }
+    }
+}
+
+/// A cause with its deciding event.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Reason {
+    pub cause: Cause,
+    pub at: Stamp,
+}
+
+impl Cause {
+    pub(super) fn at(self, at: impl Into<Stamp>) -> Reason {
+        Reason { cause: self, at: at.into() }
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Findings(Vec<Finding>);
+
+impl Findings {
+    /// Adds records to the finding with this kind, client and cause.
+    pub(super) fn add(&mut self, kind: FindingKind, client: Client, reason: Reason, records: (PartitionId, usize)) {
+        let finding = self.entry(kind, Some(client), reason);
+        finding.partitions.insert(records.0);
+        finding.records += records.1;
+    }
+
+    /// Adds a warning, unless a more serious finding already gives this cause.
+    pub(super) fn warn(&mut self, client: Option<Client>, reason: Reason, partition: Option<PartitionId>) {
+        let mut serious = self.0.iter().filter(|finding| finding.kind != FindingKind::Warning);
+        if !serious.any(|finding| finding.cause == reason.cause && (client.is_none() || finding.client == client)) {
+            self.entry(FindingKind::Warning, client, reason).partitions.extend(partition);
+        }
+    }
+
+    pub(super) fn entry(&mut self, kind: FindingKind, client: Option<Client>, reason: Reason) -> &mut Finding {
+        let (cause, event) = (reason.cause, reason.at.event);
+        let matches = |other: &Finding| other.kind == kind && other.client == client && other.cause.groups_with(cause);
+        let index = self.0.iter().rposition(matches).unwrap_or_else(|| {
+            self.0.push(Finding { kind, client, records: 0, partitions: BTreeSet::new(), cause, event });
+            self.0.len() - 1
+        });
+        let finding = &mut self.0[index];
+        if event < finding.event {
+            (finding.cause, finding.event) = (cause, event);
+        }
+        finding
+    }
+
+    pub(super) fn into_sorted(mut self) -> Vec<Finding> {
+        insertion_sort_by_key(&mut self.0, |finding| (finding.kind, finding.event));
+        self.0
+    }
+}

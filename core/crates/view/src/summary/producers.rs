@@ -1,0 +1,306 @@
+//! The fate of each record, from `send()` to the leader's log.
+
+use super::cluster::Cluster;
+use super::finding::{Findings, Reason, Stamp};
+use super::log::LogChange;
+use super::{Cause, Client, Counts, FindingKind, partition_of};
+use crate::command::ProducerSettings;
+use crate::event::{ClusterEvent, Event, EventKind, PendingSend};
+use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
+use crate::world::{Body, ErrorCode, Message};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// What the application knows about a record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Pending,
+    Acknowledged,
+    /// It failed, or its transaction can't commit. Nobody counts on it.
+    Abandoned,
+    /// It was sent with `acks=0`.
+    Forgotten,
+    /// Its producer crashed while it was pending.
+    Orphaned(Stamp),
+}
+
+#[derive(Clone, Debug)]
+struct Record {
+    partition: PartitionId,
+    settings: Arc<ProducerSettings>,
+    created: Stamp,
+    outcome: Outcome,
+    /// Its sequence number when it was last sent, or `None` if it never was.
+    sequence: Option<i32>,
+    /// Requests on the network that carry it.
+    in_transit: u32,
+    /// Copies in the leader's log.
+    copies: u32,
+    /// The error of its last retry, and the first retry with that error.
+    retry: Option<(ErrorCode, Stamp)>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Producers {
+    settings: BTreeMap<ProducerIndex, Arc<ProducerSettings>>,
+    records: BTreeMap<RecordId, Record>,
+    pending: BTreeSet<RecordId>,
+    acknowledged: usize,
+    /// A producer's records in a log that came after all its earlier ones. Truncation pops them.
+    in_order: BTreeMap<(PartitionId, ProducerIndex), Vec<(Offset, RecordId)>>,
+    /// Each key's first partition, and when it was sent there.
+    keys: BTreeMap<(TopicName, String), (u16, Stamp)>,
+    moved_keys: BTreeMap<PartitionId, Reason>,
+    /// Why a record that was sent isn't in the log. It is only lost if somebody counts on it.
+    missing: BTreeMap<RecordId, Reason>,
+    lost: BTreeMap<RecordId, Reason>,
+    failed: BTreeMap<RecordId, Reason>,
+    duplicated: BTreeMap<RecordId, Reason>,
+    reordered: BTreeMap<RecordId, Reason>,
+}
+
+impl Producers {
+    pub(super) fn push(&mut self, event: &Event, cluster: &Cluster) {
+        match &event.kind {
+            EventKind::ProducerAdded { producer, settings } => _ = self.settings.insert(*producer, Arc::new(*settings)),
+            EventKind::RecordAccumulated { record, .. } => {
+                self.create(event, record.name);
+                self.track_key(event, record, cluster);
+            }
+            EventKind::MessageSent { message, .. } => {
+                for (id, sequence) in produced(message) {
+                    self.update(id, |record| {
+                        (record.sequence, record.in_transit) = (Some(sequence), record.in_transit + 1)
+                    });
+                }
+            }
+            EventKind::MessageDropped { message } => self.left_network(message, Cause::RequestDropped.at(event)),
+            // An append follows in the same handler, unless the broker rejects the batch.
+            EventKind::MessageDelivered { message } => {
+                self.left_network(message, Cause::RequestRejected { broker: message.id.to }.at(event));
+            }
+            EventKind::BatchAppended { batch, .. } if cluster.is_in_deleted_log(event) => {
+                for id in &batch.names {
+                    self.missing.remove(id);
+                    self.lost.remove(id);
+                }
+            }
+            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => self.forget_topic(*topic),
+            // If a deposed leader wrote them, they still aren't in the log.
+            EventKind::BatchAppended { batch, .. } => {
+                batch.names.iter().for_each(|id| self.explain_if_missing(*id, cluster));
+            }
+            EventKind::SentWithoutAnswer { records, .. } => self.complete(records, Outcome::Forgotten),
+            EventKind::Acknowledged { records, .. } => {
+                self.acknowledged += records.len();
+                self.complete(records, Outcome::Acknowledged);
+            }
+            EventKind::SendWillBeRetried { again, error, .. } => {
+                for id in &again.batch.names {
+                    self.update(*id, |record| {
+                        record.retry = record.retry.filter(|(last, _)| last == error).or(Some((*error, event.into())));
+                    });
+                }
+            }
+            EventKind::SendFailed { records, error, .. } => {
+                records.iter().for_each(|id| self.create(event, *id));
+                if let Some(reason) = records.first().and_then(|id| self.why_failed(event, *id, *error, cluster)) {
+                    self.failed.extend(records.iter().map(|id| (*id, reason)));
+                }
+                self.complete(records, Outcome::Abandoned);
+            }
+            EventKind::ProducerEnded { producer, .. } => {
+                let records: Vec<_> = self.pending.iter().copied().filter(|id| id.producer == *producer).collect();
+                let aborts = self.settings(*producer).transactional_id.is_some();
+                self.complete(&records, if aborts { Outcome::Abandoned } else { Outcome::Orphaned(event.into()) });
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn settings(&self, producer: ProducerIndex) -> Arc<ProducerSettings> {
+        self.settings.get(&producer).cloned().unwrap_or_default()
+    }
+
+    fn create(&mut self, event: &Event, id: RecordId) {
+        let (partition, settings) = (partition_of(event), self.settings(id.producer));
+        let (created, outcome) = (event.into(), Outcome::Pending);
+        let new =
+            Record { partition, settings, created, outcome, sequence: None, in_transit: 0, copies: 0, retry: None };
+        self.records.entry(id).or_insert(new).partition = partition;
+        self.pending.insert(id);
+    }
+
+    fn track_key(&mut self, event: &Event, record: &PendingSend, cluster: &Cluster) {
+        let (Some(key), partition) = (&record.key, partition_of(event)) else { return };
+        let (index, sent) = *self.keys.entry((partition.topic, key.clone())).or_insert((partition.index, event.into()));
+        if let Some(grown) =
+            cluster.topic(partition.topic).grown.filter(|grown| sent < *grown && index != partition.index)
+        {
+            self.moved_keys.entry(partition).or_insert(Cause::KeyMoved.at(grown));
+        }
+    }
+
+    /// A deleted topic's records aren't lost, and a retry into its successor isn't a duplicate.
+    fn forget_topic(&mut self, topic: TopicName) {
+        self.keys.retain(|(of, _), _| *of != topic);
+        self.in_order.retain(|(partition, _), _| partition.topic != topic);
+        for id in &self.pending {
+            self.records
+                .get_mut(id)
+                .into_iter()
+                .filter(|record| record.partition.topic == topic)
+                .for_each(|record| record.copies = 0);
+        }
+    }
+
+    fn complete(&mut self, records: &[RecordId], outcome: Outcome) {
+        for id in records {
+            self.pending.remove(id);
+            self.update(*id, |record| record.outcome = outcome);
+        }
+    }
+
+    fn left_network(&mut self, message: &Message, reason: Reason) {
+        for (id, _) in produced(message) {
+            if self.records.get(&id).is_some_and(|record| record.outcome == Outcome::Forgotten) {
+                self.missing.insert(id, reason);
+            }
+            self.update(id, |record| record.in_transit = record.in_transit.saturating_sub(1));
+        }
+    }
+
+    fn explain_if_missing(&mut self, id: RecordId, cluster: &Cluster) {
+        let Some(record) = self.records.get(&id).filter(|record| record.copies == 0) else { return };
+        self.missing.extend(cluster.why_missing(record.partition, id, record.settings.acks).map(|reason| (id, reason)));
+        self.update(id, |_| ());
+    }
+
+    /// Changes a record, then decides again whether it is lost. A later election can bring a record back.
+    fn update(&mut self, id: RecordId, change: impl FnOnce(&mut Record)) {
+        let Some(record) = self.records.get_mut(&id) else { return };
+        change(record);
+        let loss = match record.outcome {
+            _ if record.copies > 0 => None,
+            Outcome::Acknowledged | Outcome::Forgotten => self.missing.get(&id).copied(),
+            Outcome::Orphaned(crash) if record.in_transit == 0 => {
+                Some(Cause::ProducerCrashed { linger_ms: record.settings.linger_ms }.at(crash))
+            }
+            _ => None,
+        };
+        match loss {
+            Some(reason) => self.lost.insert(id, reason),
+            None => self.lost.remove(&id),
+        };
+    }
+
+    pub(super) fn log_changed(&mut self, event: &Event, change: &LogChange, cluster: &Cluster) {
+        for id in &change.removed {
+            let in_order = self.in_order.entry((partition_of(event), id.producer)).or_default();
+            in_order.truncate(in_order.partition_point(|(offset, _)| *offset < change.from));
+            let Some(record) = self.records.get_mut(id) else { continue };
+            record.copies -= 1;
+            match record.copies {
+                0 => _ = self.reordered.remove(id),
+                1 => _ = self.duplicated.remove(id),
+                _ => {}
+            }
+            self.explain_if_missing(*id, cluster);
+        }
+        change.added.iter().for_each(|(offset, id)| self.stored(event, *offset, *id));
+        for id in &change.aborted {
+            self.duplicated.remove(id);
+            self.reordered.remove(id);
+        }
+    }
+
+    fn stored(&mut self, event: &Event, offset: Offset, id: RecordId) {
+        self.missing.remove(&id);
+        self.update(id, |record| record.copies += 1);
+        let Some(record) = self.records.get(&id) else { return };
+        let ProducerSettings { idempotence, max_in_flight, .. } = *record.settings;
+        let at = record.retry.map_or(event.into(), |(_, at)| at);
+        let in_order = self.in_order.entry((record.partition, id.producer)).or_default();
+        if record.copies > 1 {
+            self.duplicated.entry(id).or_insert(Cause::Retried { idempotence }.at(at));
+        } else if in_order.last().is_some_and(|(_, last)| *last > id) {
+            self.reordered.insert(id, Cause::Overtaken { idempotence, max_in_flight }.at(at));
+        } else {
+            in_order.push((offset, id));
+        }
+    }
+
+    /// Why the batch that begins with this record failed. Aborting a transaction isn't a failure.
+    fn why_failed(&self, event: &Event, id: RecordId, error: ErrorCode, cluster: &Cluster) -> Option<Reason> {
+        let record = self.records.get(&id)?;
+        let timeout_ms = record.settings.delivery_timeout_ms;
+        let expired = error.may_pass() && event.tick >= record.created.tick.plus_ms(timeout_ms.into());
+        let (error, at) = record.retry.filter(|_| expired).unwrap_or((error, event.into()));
+        Some(match error {
+            ErrorCode::TransactionAborted => return None,
+            ErrorCode::InvalidRecord => Cause::MissingKey.at(at),
+            ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend => {
+                let min_in_sync = cluster.topic(record.partition.topic).settings.min_in_sync;
+                Cause::NotEnoughReplicas { min_in_sync }.at(at)
+            }
+            ErrorCode::OutOfOrderSequenceNumber => {
+                let last = self.in_order.get(&(record.partition, id.producer)).and_then(|stored| stored.last());
+                let last = last.and_then(|(_, last)| self.records.get(last)?.sequence);
+                Cause::OutOfSequence { sent: record.sequence.unwrap_or(0), expected: last.map_or(0, |last| last + 1) }
+                    .at(at)
+            }
+            _ if expired => {
+                let (was_sent, last_error) = (record.sequence.is_some(), record.retry.map(|(error, _)| error));
+                Cause::DeliveryTimeout { timeout_ms, was_sent, last_error }.at(event)
+            }
+            error if error.may_pass() => Cause::RetriesExhausted { retries: record.settings.retries, error }.at(at),
+            error => Cause::NotRetriable(error).at(at),
+        })
+    }
+
+    /// For each producer and partition, how many records are pending and when the oldest was created.
+    pub(super) fn backlogs(&self) -> BTreeMap<(ProducerIndex, PartitionId), (usize, Stamp)> {
+        let mut backlogs = BTreeMap::new();
+        for (id, record) in self.pending.iter().filter_map(|id| self.records.get_key_value(id)) {
+            backlogs.entry((id.producer, record.partition)).or_insert((0, record.created)).0 += 1;
+        }
+        backlogs
+    }
+
+    pub(super) fn counts(&self) -> Counts {
+        Counts {
+            sent: self.records.len(),
+            acknowledged: self.acknowledged,
+            pending: self.pending.len(),
+            read: 0,
+            lost: self.lost.len(),
+            failed: self.failed.len(),
+            duplicated: self.duplicated.len(),
+        }
+    }
+
+    pub(super) fn report(&self, findings: &mut Findings) {
+        use FindingKind::{Duplicated, Failed, FailedButStored, Lost, LostSilently, Reordered};
+        let all =
+            [(Lost, &self.lost), (Failed, &self.failed), (Duplicated, &self.duplicated), (Reordered, &self.reordered)];
+        for (kind, reasons) in all {
+            for (id, reason) in reasons {
+                let Some(record) = self.records.get(id) else { continue };
+                let kind = match kind {
+                    Lost if record.outcome != Outcome::Acknowledged => LostSilently,
+                    Failed if record.copies > 0 => FailedButStored,
+                    kind => kind,
+                };
+                findings.add(kind, Client::Producer(id.producer), *reason, (record.partition, 1));
+            }
+        }
+        self.moved_keys.iter().for_each(|(partition, reason)| findings.warn(None, *reason, Some(*partition)));
+    }
+}
+
+/// The records in a produce request, with their sequence numbers.
+fn produced(message: &Message) -> impl Iterator<Item = (RecordId, i32)> {
+    let parts = message.parts().take_while(|_| message.id.kind == MessageKind::Produce);
+    let batches = parts.filter_map(|(_, body)| if let Body::Produce { batch, .. } = body { Some(batch) } else { None });
+    batches.flat_map(|batch| batch.names.iter().copied().zip(batch.batch.base_sequence..))
+}

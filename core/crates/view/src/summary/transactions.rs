@@ -1,0 +1,108 @@
+//! Transactions that didn't end the way their producer intended.
+
+use super::finding::{Findings, Reason, Stamp};
+use super::{Cause, Client};
+use crate::event::{ClusterEvent, Event, EventKind};
+use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, ProducerIndex, TransactionalId};
+use crate::transactions::{ProducerStep, TransactionError, TransactionMetadata, TransactionRequest, TransactionState};
+use crate::world::{Body, Message};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+struct Transaction {
+    metadata: Option<TransactionMetadata>,
+    /// Who last began a transaction with this id, and when.
+    begun: Option<(ProducerIndex, Stamp)>,
+    /// When the first request to end the ongoing transaction was sent, and when it arrived.
+    end_request: Option<(Stamp, Stamp)>,
+    expired: Option<Reason>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Transactions {
+    version: i8,
+    ids: BTreeMap<ProducerIndex, TransactionalId>,
+    transactions: BTreeMap<TransactionalId, Transaction>,
+    end_requests: BTreeMap<MessageId, Stamp>,
+    warnings: Vec<(ProducerIndex, Reason)>,
+}
+
+impl Transactions {
+    pub(super) fn push(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::ClusterStarted(settings) => self.version = settings.transaction_version.level(),
+            EventKind::ProducerAdded { producer, settings } => {
+                self.ids.extend(settings.transactional_id.map(|id| (*producer, id)));
+            }
+            EventKind::ProducerTurned { producer, news: true, transacting } => {
+                match (transacting.step(), self.ids.get(producer)) {
+                    (ProducerStep::InTransaction, Some(id)) => {
+                        self.transactions.entry(*id).or_default().begun = Some((*producer, event.into()));
+                    }
+                    (ProducerStep::FatalError(error), Some(id)) => {
+                        let expired = self.transactions.get(id).and_then(|transaction| transaction.expired);
+                        let expired = expired.filter(|_| error == TransactionError::InvalidProducerIdMapping);
+                        self.warnings.push((*producer, expired.unwrap_or(Cause::FatalError(error).at(event))));
+                    }
+                    _ => {}
+                }
+            }
+            EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::EndTxn => {
+                self.end_requests.insert(message.id, event.into());
+            }
+            EventKind::MessageDelivered { message } if matches!(message.id.from, Endpoint::Producer(_)) => {
+                self.request_arrived(event, message);
+            }
+            EventKind::Cluster(ClusterEvent::TransactionalIdExpired { id, expiration_ms, .. }) => {
+                let cause = Cause::TransactionalIdExpired { expiration_ms: *expiration_ms };
+                self.transactions.entry(*id).or_default().expired = Some(cause.at(event));
+            }
+            EventKind::TransactionTurned { id, coordinated, .. } => {
+                self.state_changed(event, *id, coordinated.transaction.metadata());
+            }
+            _ => {}
+        }
+    }
+
+    fn request_arrived(&mut self, event: &Event, message: &Message) {
+        if let Body::Transaction { id, said } = &message.body
+            && let TransactionRequest::EndTxn(end) = **said
+            && let Some(sent) = self.end_requests.remove(&message.id)
+            && let Some(Transaction { metadata: Some(metadata), end_request, .. }) = self.transactions.get_mut(id)
+            && (metadata.state, metadata.producer) == (TransactionState::Ongoing, end.producer)
+        {
+            end_request.get_or_insert((sent, event.into()));
+        }
+    }
+
+    fn state_changed(&mut self, event: &Event, id: TransactionalId, now: &TransactionMetadata) {
+        let transaction = self.transactions.entry(id).or_default();
+        let before = transaction.metadata.replace(now.clone()).map(|before| before.state);
+        if before != Some(TransactionState::Ongoing) || now.state == TransactionState::Ongoing {
+            return;
+        }
+        let Some((producer, begun)) = transaction.begun else { return };
+        let is_overdue = now.started.is_some_and(|started| started.plus_ms(now.timeout_ms.into()) < now.updated);
+        let reason = match transaction.end_request.take() {
+            Some((sent, arrived)) if sent < begun => Cause::DelayedEndTxn { version: self.version }.at(arrived),
+            None if is_overdue && now.state == TransactionState::PrepareAbort => {
+                Cause::TransactionTimeout { timeout_ms: now.timeout_ms }.at(event)
+            }
+            _ => return,
+        };
+        self.warnings.push((producer, reason));
+    }
+
+    /// The timeout of this producer's transaction, if its coordinator will write a marker to this partition.
+    pub(super) fn timeout_ms(&self, producer: ProducerId, partition: PartitionId) -> Option<i32> {
+        let mut all = self.transactions.values().filter_map(|transaction| transaction.metadata.as_ref());
+        all.find(|known| known.producer.id == producer && known.partitions.contains(&partition))
+            .map(|known| known.timeout_ms)
+    }
+
+    pub(super) fn report(&self, findings: &mut Findings) {
+        for (producer, reason) in &self.warnings {
+            findings.warn(Some(Client::Producer(*producer)), *reason, None);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! States that harm no record yet, but that an operator would ask about.
+
+use super::finding::{Findings, Reason};
+use super::stuck::live_groups;
+use super::{Cause, Client, Summarizer};
+use crate::command::{GroupProtocol, RemoteAssignor};
+use crate::groups::GroupPhase;
+use crate::groups::member::Step;
+use crate::ids::GroupId;
+use crate::world::{Consumer, PartitionView, World};
+use kafka_lab_model::assignors::Assignor;
+use std::collections::BTreeSet;
+
+/// After this long, it is surprising that a compacted topic still has a superseded record.
+const COMPACTION_EXPECTED_MS: i64 = 600_000;
+
+impl Summarizer {
+    pub(super) fn report_warnings(&self, world: &World, findings: &mut Findings) {
+        self.cluster.full_disks.iter().for_each(|reason| findings.warn(None, *reason, None));
+        for partition in world.partition_views().filter(|partition| !partition.id.topic.is_internal()) {
+            let open = self.open_transaction(partition).map(|(_, reason)| reason);
+            let hanging = open.filter(|reason| matches!(reason.cause, Cause::HangingTransaction { .. }));
+            for reason in [self.unavailability(partition), hanging, self.uncompacted(partition)].into_iter().flatten() {
+                findings.warn(None, reason, Some(partition.id));
+            }
+        }
+        for (group, members) in live_groups(world) {
+            if let Some(reason) = self.idle_members(world, group, &members) {
+                findings.warn(Some(Client::Group(group)), reason, None);
+            }
+            // The next automatic commit saves the position, which is past the marker.
+            if members.iter().all(|member| member.settings.auto_commit_ms.is_none()) {
+                self.report_marker_lag(group, findings);
+            }
+        }
+    }
+
+    fn uncompacted(&self, partition: PartitionView<'_>) -> Option<Reason> {
+        let (leader, _) = partition.leader()?;
+        let settings = leader.known.log.filter(|settings| settings.cleanup.compacts())?;
+        let (log, active) = (&self.cluster.partitions.get(&partition.id)?.log, leader.log.segments.iter().next_back()?);
+        let batches = leader.log.batches_from(active.base).filter(|batch| !batch.batch.attributes.is_control());
+        let mut keys = BTreeSet::new();
+        let update = batches.flat_map(|batch| &batch.batch.records).find(|record| !keys.insert(&record.key))?;
+        let written = log.written_at(update.offset)?;
+        let cause =
+            Cause::ActiveSegmentNotCompacted { segment_ms: settings.segment_ms, segment_bytes: settings.segment_bytes };
+        (written.tick.plus_ms(COMPACTION_EXPECTED_MS) <= partition.world.tick).then(|| cause.at(written))
+    }
+
+    fn idle_members(&self, world: &World, group: GroupId, consumers: &[&Consumer]) -> Option<Reason> {
+        let GroupId::Named(group) = group else { return None };
+        world.group_state(group).filter(|(phase, _)| *phase == GroupPhase::Stable)?;
+        let members =
+            || consumers.iter().filter_map(|consumer| Some((consumer.id, &consumer.membership.as_ref()?.member)));
+        let settled_on_range = members().all(|(_, member)| {
+            let uses_range = match member.settings.protocol {
+                GroupProtocol::Classic => member.settings.strategies.first == Assignor::Range,
+                GroupProtocol::Consumer => member.settings.remote_assignor == RemoteAssignor::Range,
+            };
+            uses_range && member.step == Step::Member && member.settings.every_topic
+        });
+        let (id, busiest) = members().max_by_key(|(_, member)| member.owned.len())?;
+        let idle = members().filter(|(_, member)| member.owned.is_empty()).count();
+        let cause = Cause::IdleMembers { idle, protocol: busiest.settings.protocol };
+        let assigned = self.consumers.consumers.get(&id)?.assigned;
+        (settled_on_range && idle > 0 && busiest.owned.len() > 1).then(|| cause.at(assigned))
+    }
+
+    fn report_marker_lag(&self, group: GroupId, findings: &mut Findings) {
+        for (id, progress) in self.consumers.groups.get(&group).into_iter().flat_map(|group| &group.progress) {
+            let (Some((committed, at)), Some(partition)) = (progress.commit, self.cluster.partitions.get(id)) else {
+                continue;
+            };
+            let (log, end) = (&partition.log, partition.log.end());
+            if committed < end && log.ends_with_marker() && log.records(committed..end).next().is_none() {
+                findings.warn(
+                    Some(Client::Group(group)),
+                    Cause::MarkerLag { lag: end.0 - committed.0 }.at(at),
+                    Some(*id),
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! The explanation of each cause in a summary.
+
+use super::{count, duration, endpoint_name, sentence_case};
+use crate::summary::Cause;
+use crate::transactions::TransactionError;
+use crate::world::NoOffset;
+
+#[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
+pub(super) fn explain(cause: Cause) -> String {
+    use Cause::*;
+    match cause {
+        UncleanElection { leader, .. } => {
+            format!("An unclean election made broker {leader} the leader, although it wasn't in sync.")
+        }
+        NotReplicated { .. } => {
+            "The producer didn't wait for replication, and leadership moved to a broker without a copy.".into()
+        }
+        CommittedTooEarly { .. } => "The write was committed without the broker that later became the leader.".into(),
+        PowerLoss { broker, .. } => {
+            format!("Broker {broker} lost power before it had flushed its log, and then led with what was left.")
+        }
+        ReplicaErased { broker, .. } => {
+            format!("Broker {broker}'s replica was erased, and it became the leader without catching up.")
+        }
+        Truncated { broker, .. } => {
+            format!("Broker {broker} truncated its log, and became the leader without catching up.")
+        }
+        RequestDropped => "The request never arrived, and the producer doesn't wait for replies.".into(),
+        RequestRejected { broker } => {
+            format!("The write was rejected by {}, but the producer doesn't wait for replies.", endpoint_name(broker))
+        }
+        ProducerCrashed { .. } => "The producer crashed before it had delivered everything in its buffer.".into(),
+
+        DeliveryTimeout { timeout_ms, was_sent, last_error } => {
+            let expired = format!("The batch expired after {}", duration(timeout_ms.into()));
+            match last_error {
+                Some(error) => format!("{expired}. Its last failed attempt ended with {}.", error.name()),
+                None if was_sent => format!("{expired} without a reply from the broker."),
+                None => format!("{expired} in the producer's buffer, and was never sent."),
+            }
+        }
+        RetriesExhausted { error, .. } => format!("The write failed with {}, and no retries were left.", error.name()),
+        NotEnoughReplicas { .. } => {
+            "Too few replicas were in sync for as long as the producer tried (NOT_ENOUGH_REPLICAS).".into()
+        }
+        OutOfSequence { sent, expected } => format!(
+            "The batch began at sequence number {sent}, but the leader expected {expected} \
+             (OUT_OF_ORDER_SEQUENCE_NUMBER), because {}.",
+            if sent < expected { "a later batch was written first" } else { "an earlier batch is missing" }
+        ),
+        MissingKey => "A compacted topic rejects any batch that has a record without a key (INVALID_RECORD).".into(),
+        NotRetriable(error) => format!("The write failed with {}, which can't be retried.", error.name()),
+
+        Retried { idempotence: false } => {
+            "The producer retried a batch, and without idempotence the broker wrote both attempts.".into()
+        }
+        Retried { .. } => "The producer retried a batch, and the broker didn't recognise it as a duplicate.".into(),
+        Overtaken { .. } => "A later batch was written while an earlier one was delayed or awaiting its retry.".into(),
+        KeyMoved => "Keys moved there after partitions were added, so a key's new records can be read before its \
+             old ones."
+            .into(),
+
+        PollIntervalExceeded { interval_ms, .. } => format!(
+            "A member went more than {} between polls, so it lost its partitions and couldn't commit its work.",
+            duration(interval_ms.into())
+        ),
+        StoppedBeforeCommit { consumer, .. } => format!("Consumer {consumer} stopped before its work was committed."),
+        RevokedBeforeCommit { .. } => "A rebalance revoked the partition before the work was committed.".into(),
+        MemberExpelled { consumer, .. } => {
+            format!("Consumer {consumer} lost touch with its coordinator, and the group moved on without it.")
+        }
+        CommittedBeforeProcessing { consumer } => {
+            format!("The offset was committed first, and consumer {consumer} stopped before it had done the work.")
+        }
+        CommitRewound => "The committed offset moved backwards.".into(),
+        OffsetsExpired { .. } => "The committed offset expired while unused, so the position was reset.".into(),
+        NoCommittedOffset { .. } => {
+            "There was no committed offset, so the position was reset past what had been written meanwhile.".into()
+        }
+        OffsetOutOfRange { .. } => "The position was no longer in the log, so it was reset.".into(),
+        UndetectedTruncation => "The log was rewritten before the consumer's position, and it didn't notice.".into(),
+        TopicRecreated => "The topic was deleted and created again, and the consumer kept its old position.".into(),
+        PositionRewound => "The log was truncated, so the consumer went back.".into(),
+        RetentionTime { .. } | RetentionSize { .. } => "Retention deleted the segment before it was read.".into(),
+        RecordsDeleted => "That part of the log was deleted before it was read.".into(),
+
+        NoLeader { .. } => "There is no leader, because no eligible replica is available.".into(),
+        BelowMinInSync { in_sync, min_in_sync } => format!(
+            "The ISR has {} but needs {min_in_sync}, so acks=all writes are rejected and nothing new can be read.",
+            count(in_sync, "replica")
+        ),
+        NoCoordinator { partition, replicas } => format!(
+            "It has no coordinator, because {partition}, which has {}, has no running leader.",
+            count(replicas, "replica")
+        ),
+        CoordinatorBelowMinInSync { partition, in_sync, min_in_sync } => format!(
+            "Its coordinator can't write to {partition}, whose ISR has {} but needs {min_in_sync}.",
+            count(in_sync, "replica")
+        ),
+        InternalTopicMissing { topic, replication_factor } => {
+            format!("It has no coordinator, because {topic} can't be created without {replication_factor} brokers.")
+        }
+        DiskFull { broker } => format!("Broker {broker} shut down because its disk was full."),
+        NoProducerId => "It needs a producer id, and brokers can't get new ids without an active controller.".into(),
+        NotRunning(process) => format!("{} isn't running.", sentence_case(endpoint_name(process))),
+        LinkDown(link) => {
+            format!("Messages from {} to {} aren't getting through.", endpoint_name(link.from), endpoint_name(link.to))
+        }
+        OwnerGone { consumer, .. } => {
+            format!("Consumer {consumer} stopped, and the group hasn't reassigned its partitions yet.")
+        }
+        SlowRebalance { .. } => "A rebalance has revoked the partition, and is still waiting for a member.".into(),
+        NoPosition(NoOffset::NeverCommitted) => "It has no committed offset, and no reset policy.".into(),
+        NoPosition(_) => "Its position is no longer in the log, and it has no reset policy.".into(),
+        OpenTransaction { .. } => "An open transaction is holding back the last stable offset.".into(),
+        HangingTransaction { .. } => "A hanging transaction is holding back the last stable offset, where \
+             read_committed consumers stop. The coordinator doesn't know that it is open, so no timeout will end it."
+            .into(),
+
+        TransactionTimeout { timeout_ms } => format!(
+            "Its transaction was open for more than {}, so the coordinator aborted it.",
+            duration(timeout_ms.into())
+        ),
+        DelayedEndTxn { .. } => "A delayed request to end an earlier transaction ended the current one partway \
+             through. Both had the same producer epoch, so the coordinator couldn't tell them apart."
+            .into(),
+        TransactionalIdExpired { expiration_ms } => format!(
+            "Its transactional id expired after {} without use, so it got the fatal error INVALID_PRODUCER_ID_MAPPING.",
+            duration(expiration_ms.into())
+        ),
+        FatalError(error) => {
+            let why = match error {
+                TransactionError::ProducerFenced | TransactionError::InvalidProducerEpoch => {
+                    ", because its transactional id has a newer epoch"
+                }
+                TransactionError::InvalidTxnState => ", because its transaction had already ended differently",
+                _ => "",
+            };
+            format!("It got the fatal error {}{why}.", error.name())
+        }
+        IdleMembers { idle, .. } => format!(
+            "The range assignor left {} idle while another has several partitions. It divides each topic \
+             separately, and always begins with the same member.",
+            count(idle, "member")
+        ),
+        ActiveSegmentNotCompacted { .. } => "Old values haven't been compacted, because they are in the active \
+             segment. It only rolls when a write finds it old enough or full."
+            .into(),
+        MarkerLag { lag } => format!(
+            "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
+             which has an offset but is never returned by a poll."
+        ),
+    }
+}

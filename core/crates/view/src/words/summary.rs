@@ -1,0 +1,110 @@
+//! A run's summary in words.
+
+use super::partitions::partition_list;
+use super::{count, counted, endpoint_name, sentence_case, story, with_partitions};
+use crate::ids::GroupId;
+use crate::summary::{Client, Counts, Finding, FindingKind, Summary};
+use crate::timeline::Run;
+use std::fmt::Write;
+
+/// What a summary without findings says.
+pub const NO_FINDINGS: &str = "No record was lost, duplicated, reordered, skipped or stuck, and no send failed.";
+
+/// A finding in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FindingText {
+    /// One word, such as "Lost".
+    pub label: &'static str,
+    /// What happened, and why.
+    pub text: String,
+    /// "Setting: acks=1", if any setting is behind it.
+    pub settings: Option<String>,
+}
+
+/// The whole summary, as `kafka-lab run` prints it.
+#[must_use]
+pub fn describe_summary(run: &Run, summary: &Summary) -> String {
+    let mut out = format!("Summary: {}\n", describe_counts(summary.counts));
+    if summary.findings.is_empty() {
+        let _ = writeln!(out, "{NO_FINDINGS}");
+    }
+    for finding in &summary.findings {
+        let FindingText { label, text, settings } = describe_finding(run, finding);
+        let _ = writeln!(out, "\n{label}: {text}");
+        if let Some(event) = usize::try_from(finding.event.0).ok().and_then(|index| run.event(index)) {
+            let _ =
+                writeln!(out, "  Event {}, at {}: {}", event.id.0, event.tick, with_partitions(event, story(event)));
+        }
+        if let Some(settings) = settings {
+            let _ = writeln!(out, "  {settings}");
+        }
+    }
+    out
+}
+
+/// "3 records sent, 3 acknowledged, 2 read, 1 lost."
+#[must_use]
+pub fn describe_counts(counts: Counts) -> String {
+    let Counts { sent, acknowledged, pending, read, lost, failed, duplicated } = counts;
+    let unusual = [(pending, "pending"), (lost, "lost"), (failed, "failed"), (duplicated, "duplicated")];
+    let mut out = format!("{} sent", count(sent, "record"));
+    for (number, what) in
+        [(acknowledged, "acknowledged"), (read, "read")].iter().chain(unusual.iter().filter(|(number, _)| *number > 0))
+    {
+        let _ = write!(out, ", {} {what}", counted(*number as u64));
+    }
+    out + "."
+}
+
+/// One finding of this run's summary.
+#[must_use]
+pub fn describe_finding(run: &Run, finding: &Finding) -> FindingText {
+    let (label, headline) = headline(finding);
+    let text = format!("{headline} {}", super::causes::explain(finding.cause));
+    let settings: Vec<_> = finding.cause.settings().iter().map(ToString::to_string).collect();
+    let settings = match settings.as_slice() {
+        [] => None,
+        [only] => Some(format!("Setting: {only}")),
+        several => Some(format!("Settings: {}", several.join(", "))),
+    };
+    FindingText { label, text: run.end().names().resolve(text.trim_start()), settings }
+}
+
+fn headline(finding: &Finding) -> (&'static str, String) {
+    let client = match finding.client {
+        Some(Client::Producer(id)) => endpoint_name(id.into()),
+        Some(Client::Group(GroupId::Alone(id))) => endpoint_name(id.into()),
+        Some(Client::Group(GroupId::Named(id))) => format!("group {id}"),
+        None => String::new(),
+    };
+    let subject = sentence_case(client.clone());
+    let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
+    let is = if finding.records == 1 { "is" } else { "are" };
+    match finding.kind {
+        FindingKind::Lost => {
+            let records = count(finding.records, "acknowledged record");
+            ("Lost", format!("{records} from {client} {is} missing from {place}."))
+        }
+        FindingKind::LostSilently => {
+            ("Lost", format!("{records} from {client} {is} missing from {place}, and no error was reported."))
+        }
+        FindingKind::Skipped => ("Skipped", format!("{subject} never processed {records} in {place}.")),
+        FindingKind::Failed => ("Failed", format!("{subject} couldn't write {records} to {place}.")),
+        FindingKind::FailedButStored => {
+            ("Failed", format!("{subject} gave up on {records}, which {is} in {place} anyway."))
+        }
+        FindingKind::Duplicated => ("Duplicated", format!("{records} from {client} {is} in {place} more than once.")),
+        FindingKind::Reprocessed => ("Duplicated", format!("{subject} processed {records} in {place} more than once.")),
+        FindingKind::Reordered => ("Reordered", format!("{records} from {client} {is} out of order in {place}.")),
+        FindingKind::Stuck if finding.records == 0 => ("Stuck", format!("{subject} is blocked.")),
+        FindingKind::Stuck if matches!(finding.client, Some(Client::Producer(_))) => {
+            ("Stuck", format!("{subject} can't deliver {records} to {place}."))
+        }
+        FindingKind::Stuck => ("Stuck", format!("{subject} can't read {records} in {place}.")),
+        FindingKind::Warning => {
+            let about: Vec<_> = [client, place].into_iter().filter(|part| !part.is_empty()).collect();
+            ("Warning", if about.is_empty() { String::new() } else { format!("Check {}.", about.join(" in ")) })
+        }
+    }
+}
