@@ -8,7 +8,7 @@ use crate::command::{
     CleanupPolicy, LogChange, LogSettings, MAX_IN_FLIGHT, ProducerSettings, Schedule, Script, TopicChange,
 };
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageId, MessageKind, Offset, ProducerIndex};
-use crate::ids::{TopicName, TransactionalId};
+use crate::ids::{Rack, TopicName, TransactionalId};
 use crate::random::{Purpose, draw};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -228,6 +228,7 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
             Command::DropNext { kind, link }
         }
         18 => Command::Elect(if draws.below(2) == 0 { ElectionType::Preferred } else { ElectionType::Unclean }),
+        19 if draws.below(2) == 0 => operation(draws, broker, brokers),
         19 => Command::Fence { broker },
         20 => Command::Learn { broker },
         21 => Command::Heartbeat { broker },
@@ -255,6 +256,21 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
                 max_message_bytes: None,
             }),
         },
+    }
+}
+
+/// Changes the cluster's brokers, topics or disk space.
+fn operation(draws: &mut Draws, broker: BrokerId, brokers: u8) -> Command {
+    let topic = [TopicName::FIRST, other_topic(), other_topic()][usize::from(draws.small(3))];
+    match draws.below(8) {
+        0 => Command::AddBroker { broker: None, rack: None },
+        1 => Command::AddBroker { broker: Some(BrokerId(brokers + 1)), rack: Rack::read("a") },
+        2 => Command::RemoveBroker { broker },
+        3 => Command::SpreadReplicas { brokers: Vec::new(), topic: None },
+        4 => Command::SpreadReplicas { brokers: some_brokers(draws, brokers), topic: Some(topic) },
+        5 => Command::DeleteTopic { topic },
+        6 => Command::FillDisk { broker },
+        _ => Command::FreeDisk { broker },
     }
 }
 

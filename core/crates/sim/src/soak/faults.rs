@@ -36,6 +36,7 @@ pub(super) fn fault(plan: &Plan, draws: &mut Draws, world: &World) -> Command {
         23 if plan.gives_up(Premise::NoWipedDisk) => wipe(world, broker),
         23 => Command::Sync { broker },
         24 => hold(draws, world),
+        26 if draws.below(2) == 0 => Command::FillDisk { broker },
         25 | 26 => Command::Fence { broker },
         27 => Command::Reassign { replicas: some_brokers(draws, BROKERS) },
         _ => Command::Elect(election(plan, draws)),
@@ -77,6 +78,9 @@ fn is_down(process: Process) -> bool {
 }
 
 fn start(draws: &mut Draws, world: &World, broker: BrokerId) -> Command {
+    if let Some(halted) = world.brokers.values().find(|at| is_down(at.process) && world.is_disk_full(at.id)) {
+        return Command::FreeDisk { broker: halted.id };
+    }
     let controllers = world.controllers.values().filter(|at| is_down(at.process));
     let brokers = world.brokers.values().filter(|at| is_down(at.process));
     let down = controllers.map(|at| Endpoint::Controller(at.id)).chain(brokers.map(|at| Endpoint::Broker(at.id)));

@@ -220,6 +220,12 @@ pub(super) fn blocked(world: &World, reason: Reason, obstacle: Obstacle) -> Expl
 fn remedy(world: &World, obstacle: Obstacle) -> Option<Remedy> {
     let by_itself = world.schedule == Schedule::Automatic;
     Some(match obstacle {
+        Obstacle::Down(Endpoint::Broker(broker)) if world.is_disk_full(broker) => {
+            Remedy::Do(Command::FreeDisk { broker })
+        }
+        Obstacle::Down(Endpoint::Broker(broker)) if !world.brokers.contains_key(&broker) => {
+            Remedy::Do(Command::AddBroker { broker: Some(broker), rack: None })
+        }
         Obstacle::Down(at) => Remedy::Do(Command::Start { at }),
         Obstacle::Frozen(at) => Remedy::Do(Command::Thaw { at }),
         Obstacle::Cut(link) => Remedy::Do(Command::Heal { link, both_ways: false }),

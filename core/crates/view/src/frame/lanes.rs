@@ -12,6 +12,7 @@ use crate::world::{Body, OnTheWay, World};
 pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
     // Kafka's own topics stand below those that it is all about.
     let mut partitions = world.partitions();
+    partitions.retain(|partition| !world.partition(*partition).is_deleted());
     insertion_sort_by_key(&mut partitions, |partition| {
         (partition.topic.is_internal(), partition.topic != TopicName::FIRST)
     });

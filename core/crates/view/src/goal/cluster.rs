@@ -170,6 +170,7 @@ pub(super) fn vanished(sight: &Sight) -> usize {
     for partition in world.partition_views() {
         let batches = partition.state.replicas.values().flat_map(|replica| replica.log.batches());
         known.extend(batches.flat_map(|batch| batch.names.iter().copied()));
+        known.extend(partition.state.ledger.deleted.keys());
         known.extend(partition.state.queues.values().flat_map(|queue| queue.records()));
     }
     for travel in world.network.on_the_way.values() {

@@ -10,7 +10,7 @@ use std::iter::Sum;
 
 /// The partitions that goals count. Internal topics hold the coordinators' bookkeeping, so they are left out.
 pub(super) fn all(world: &World) -> impl Iterator<Item = PartitionView<'_>> {
-    world.partition_views().filter(|partition| !partition.id.topic.is_internal())
+    world.partition_views().filter(|partition| !partition.id.topic.is_internal() && !partition.is_deleted())
 }
 
 /// Sums a value over all partitions. The total is unknown if any partition's value is.
@@ -19,7 +19,9 @@ pub(super) fn sum<T: Sum>(world: &World, value: impl Fn(PartitionView<'_>) -> Op
 }
 
 pub(super) fn acknowledged(world: &World) -> usize {
-    all(world).map(|partition| partition.state.ledger.acknowledged.size()).sum()
+    // Deleting a topic doesn't take its acknowledgements back.
+    let ever = world.partition_views().filter(|partition| !partition.id.topic.is_internal());
+    ever.map(|partition| partition.state.ledger.acknowledged.size()).sum()
 }
 
 /// The sum of the offsets that the consumer's group has committed, or `None` if there are none.
@@ -54,7 +56,7 @@ pub(super) fn by_librdkafka(sight: &Sight, of: ProducerIndex) -> Option<u32> {
         }
         _ => None,
     })?;
-    let count = sight.world.partitions().iter().filter(|partition| partition.topic == topic).count();
+    let count = sight.world.partitions_of_users().iter().filter(|partition| partition.topic == topic).count();
     librdkafka_partition(key?.as_bytes(), u32::try_from(count).ok()?)
 }
 

@@ -98,7 +98,7 @@ fn at_controller(metric: Metric, controller: &Controller, known: &Known, meter: 
     let (partition, brokers) = (&known.partition, controller.image.brokers.values());
     let count = match metric {
         Metric::ActiveControllerCount => usize::from(controller.is_active()),
-        Metric::OfflinePartitionsCount => usize::from(partition.leader.is_none()),
+        Metric::OfflinePartitionsCount => usize::from(partition.is_known() && partition.leader.is_none()),
         Metric::PreferredReplicaImbalanceCount => usize::from(partition.leader != partition.replicas.first().copied()),
         Metric::FencedBrokerCount => brokers.filter(|known| known.fenced).count(),
         Metric::ActiveBrokerCount => brokers.filter(|known| !known.fenced).count(),

@@ -16,6 +16,9 @@ use crate::world::{FETCH_BACKOFF_MS, Process, World};
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.
 #[must_use]
 pub fn caption(world: &World) -> Sentence {
+    if world.partition(world.shown()).is_deleted() {
+        return Sentence::new().say(format!("Topic {} was deleted.", world.shown().topic));
+    }
     rule_at_work(world).with_roles(roles_now(world))
 }
 

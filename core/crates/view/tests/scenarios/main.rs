@@ -7,6 +7,7 @@
 //!
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
+mod cluster;
 mod language;
 
 use kafka_lab_sim::command::Script;

@@ -2,7 +2,7 @@
 //! they changed is looked at. Two properties are about more than one moment, and are seen here alone.
 
 use super::watch_groups::GroupsWatched;
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{Event, EventKind};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId};
 use crate::world::{PartitionView, Premises, TopicId, Violation, World, Written};
 use litemap::LiteMap;
@@ -28,7 +28,7 @@ struct OfPartition {
     /// Who has led in each epoch.
     leaders: LiteMap<(TopicId, LeaderEpoch), BrokerId>,
     /// The mark of each leadership, as it was last seen.
-    marks: LiteMap<BrokerId, (LeaderEpoch, Offset)>,
+    marks: LiteMap<(TopicId, BrokerId), (LeaderEpoch, Offset)>,
     /// Where each log ended after the step before.
     ends: LiteMap<BrokerId, Offset>,
     /// The leader that everything promised so far was held against.
@@ -115,9 +115,6 @@ impl OfPartition {
             self.note_leader(partition, &event.kind, step);
             self.note_write(partition, &event.kind, step);
             note_shrink(&event.kind, step);
-            if let EventKind::Cluster(ClusterEvent::LogDeleted { broker }) = event.kind {
-                self.marks.remove(&broker);
-            }
         }
         for broker in partition.brokers() {
             self.ends.insert(broker.id, broker.log.log_end());
@@ -203,7 +200,7 @@ impl OfPartition {
         for id in partition.state.replicas.keys() {
             let Some((broker, leading)) = partition.leading(*id) else { continue };
             let (epoch, to) = (leading.epoch, broker.high_watermark);
-            let before = self.marks.insert(*id, (epoch, to));
+            let before = self.marks.insert((broker.known.topic_id, *id), (epoch, to));
             if let Some((_, from)) = before.filter(|(of, from)| *of == epoch && *from > to) {
                 step.found.push(Violation::MarkWentBack { broker: *id, epoch, from, to });
             }
