@@ -187,7 +187,7 @@ fn a_member_that_was_stuck_cannot_commit() {
     check(
         script,
         &expect![[r#"
-             310007 Consumer c1 is no longer a member of group g1.
+             310007 Consumer c1 is no longer a member of group g1. It didn't poll within max.poll.interval.ms=300000.
              310008 Group g1 is rebalancing, so all its members have to rejoin.
              312008 Consumer c2 learns that the group is rebalancing. It will rejoin on its next poll.
              312008 Consumer c2 asks to join group g1.

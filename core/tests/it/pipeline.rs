@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 use kafka_lab::command::{Command, Script, TransactionVersion};
-use kafka_lab::pipeline::{Pipeline, PipelineSearch, PipelineState, Promise, soak};
+use kafka_lab::pipeline::{Action, Pipeline, PipelineSearch, PipelineState, Promise, soak};
 use kafka_lab::rules::fences::Fences;
 use kafka_lab::timeline::Run;
 use std::collections::BTreeMap;
@@ -70,6 +70,26 @@ fn each_run_that_was_found_plays() {
             assert!(found.script.commands().any(|command| matches!(command, Command::Transaction { .. })));
         }
     }
+}
+
+#[test]
+fn a_stuck_program_is_fenced_by_its_old_generation() {
+    let settle = |mut state: PipelineState| {
+        while let Some(delivery) = state.enabled().into_iter().find(|action| matches!(action, Action::Deliver(_))) {
+            state = state.after(delivery).0;
+        }
+        state
+    };
+    let broken = |fences| {
+        let mut state = PipelineState::begin(Pipeline { fences, version: TransactionVersion::V2 });
+        for action in [Action::Works(0), Action::GetsStuck, Action::Works(1), Action::Works(0)] {
+            assert!(state.enabled().contains(&action), "{action:?}");
+            state = settle(state.after(action).0);
+        }
+        state.broken()
+    };
+    assert_eq!(broken(Fences::default()), []);
+    assert_eq!(broken(without(|fences| fences.generation = false)), [Promise::NoDuplicate]);
 }
 
 /// A stored run for each fence: what gets through without it, and doesn't with it.

@@ -2,6 +2,7 @@
 
 mod aliases;
 mod duration;
+mod group_options;
 mod line;
 mod names;
 mod problem;

@@ -45,6 +45,7 @@ pub(super) fn key(state: &PipelineState) -> u64 {
     for program in &state.programs {
         into.number(program.next.unwrap_or(-1));
         into.flag(program.is_working);
+        into.number(world.group_metadata(program.consumer).map_or(-1, |who| who.generation));
         into.number(world.committed(program.consumer).unwrap_or(Offset(-1)).0);
         feed_producer(world, program.producer, &mut into);
     }

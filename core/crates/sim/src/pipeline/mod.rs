@@ -42,7 +42,8 @@ impl Pipeline {
              producer p9 linger.ms=0\n\
              send p9 key=0 value=order\n\
              send p9 key=1 value=order\n\
-             consumer c1 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000\n\
+             consumer c1 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000 \
+             max.poll.interval.ms=6000\n\
              producer p1 transactional.id=x1 linger.ms=0\n\
              wait 5000\n\
              schedule hand\n",

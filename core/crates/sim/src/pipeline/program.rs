@@ -62,7 +62,7 @@ impl Program {
         match self.step(world)? {
             // A poll returns no orders once its consumer has given up the partition. A zombie hasn't noticed yet.
             ProducerStep::Ready if world.places(self.consumer).any(|(partition, _)| partition == ORDERS) => {
-                let generation = world.who_commits(self.consumer).map_or(-1, |who| who.generation);
+                let generation = world.group_metadata(self.consumer).map_or(-1, |who| who.generation);
                 let next = match self.next.filter(|_| generation == self.generation) {
                     Some(next) if self.is_working => next + 1,
                     Some(next) => next,

@@ -25,12 +25,15 @@ pub enum Action {
     /// The first instance stands still, and its group gives its partition to a second one. Then the first one goes on.
     /// `restarted`: the second one has its `transactional.id`, as a restart of the same instance has.
     IsReplaced { restarted: bool },
+    /// The first instance exceeds `max.poll.interval.ms` on an order. Its consumer leaves the group, a second instance
+    /// gets the partition, and then the first one continues.
+    GetsStuck,
 }
 
 impl Action {
     #[must_use]
     pub fn is_fault(self) -> bool {
-        matches!(self, Action::Fails(_) | Action::Disconnects(_) | Action::IsReplaced { .. })
+        matches!(self, Action::Fails(_) | Action::Disconnects(_) | Action::IsReplaced { .. } | Action::GetsStuck)
     }
 }
 
@@ -90,6 +93,8 @@ impl PipelineState {
         }
         if self.programs.len() == 1 {
             all.extend([true, false].map(|restarted| Action::IsReplaced { restarted }));
+            let is_between_orders = |program: &Program| program.step(&self.world) == Some(ProducerStep::Ready);
+            all.extend(self.programs.iter().all(is_between_orders).then_some(Action::GetsStuck));
         }
         all
     }
@@ -113,7 +118,11 @@ impl PipelineState {
             }),
             Action::IsReplaced { restarted } => {
                 next.programs.push(Program::new(2, ORDERS));
-                replace(restarted)
+                replace("freeze c1", "thaw c1", restarted)
+            }
+            Action::GetsStuck => {
+                next.programs.push(Program::new(2, ORDERS));
+                replace(&format!("work c1 ms=1h\nseek c1 offset={}\nschedule auto\nwait 1000", ORDERS - 1), "", false)
             }
         };
         let performed = next.perform(&commands);
@@ -178,12 +187,12 @@ impl PipelineState {
 }
 
 /// The first instance stands still until its group has given its partition to the second one, then goes on.
-fn replace(restarted: bool) -> Vec<Command> {
+fn replace(stall: &str, resume: &str, restarted: bool) -> Vec<Command> {
     let id = if restarted { 1 } else { 2 };
     let script = Script::parse(&format!(
-        "hold p1-1\nhold 1-p1\nfreeze c1\nschedule auto\n\
+        "hold p1-1\nhold 1-p1\n{stall}\nschedule auto\n\
          consumer c2 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000\n\
-         wait 15000\nschedule hand\nthaw c1\nrelease p1-1\nrelease 1-p1\n\
+         wait 15000\nschedule hand\n{resume}\nrelease p1-1\nrelease 1-p1\n\
          producer p2 transactional.id=x{id} linger.ms=0\n"
     ));
     script.script.commands().cloned().collect()

@@ -213,7 +213,7 @@ fn members(draws: &mut Draws) -> Vec<Command> {
     let is_mixed = draws.below(4) == 0;
     let member = |id| {
         let protocol = if is_mixed { protocol(draws) } else { membership.protocol };
-        let member = Some(Membership { protocol, ..membership });
+        let member = Some(Membership { protocol, ..membership }.normalized());
         Command::Consumer { id, settings: ConsumerSettings { member, ..settings } }
     };
     MEMBERS.map(member).to_vec()
@@ -236,6 +236,8 @@ fn in_a_group(draws: &mut Draws) -> Command {
         5 | 6 => Command::Thaw { at },
         7 => Command::Close { consumer },
         8 => Command::Commit { consumer },
+        9 if draws.below(3) == 0 => Command::Restart { consumer },
+        10 if draws.below(3) == 0 => Command::Work { consumer, ms: draws.number(6_000) },
         _ => Command::Step { count: 1 + draws.number(12) },
     }
 }

@@ -73,7 +73,7 @@ pub(super) fn causes(attack: Attack, found: &Found) -> String {
             Action::Fails(_) => Some(words::FAILS),
             Action::Disconnects(_) => Some(sent_again(&state, &found.actions[at..])),
             Action::IsReplaced { restarted: true } => Some(words::RESTARTED),
-            Action::IsReplaced { restarted: false } => Some(words::REASSIGNED),
+            Action::IsReplaced { restarted: false } | Action::GetsStuck => Some(words::REASSIGNED),
             Action::Deliver(_) | Action::Works(_) => None,
         });
         state = state.after(*action).0;

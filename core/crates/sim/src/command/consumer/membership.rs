@@ -13,6 +13,9 @@ pub struct Membership {
     pub strategies: Strategies,
     /// `group.remote.assignor`, of the consumer protocol.
     pub remote_assignor: RemoteAssignor,
+    /// The default assignor was named explicitly, so the member votes for it.
+    #[doc(hidden)]
+    pub names_default_assignor: bool,
     /// It has a `group.instance.id`.
     pub is_static: bool,
     /// `group.instance.id`, unless it is the consumer's name.
@@ -101,6 +104,20 @@ impl RemoteAssignor {
 }
 
 impl Membership {
+    /// Its vote for the coordinator's assignor. A member that names none doesn't vote.
+    pub(crate) fn assignor_vote(self) -> Option<RemoteAssignor> {
+        Some(self.remote_assignor).filter(|assignor| self.names_default_assignor || *assignor != Default::default())
+    }
+
+    /// Resets the settings of the other protocol, which have no effect and which a script may not name.
+    pub(crate) fn normalized(self) -> Self {
+        let Membership { strategies, session_ms, heartbeat_ms, remote_assignor, .. } = Membership::of(self.group);
+        match self.protocol {
+            GroupProtocol::Classic => Membership { remote_assignor, names_default_assignor: false, ..self },
+            GroupProtocol::Consumer => Membership { strategies, session_ms, heartbeat_ms, ..self },
+        }
+    }
+
     /// Of this group, everything else by default.
     #[must_use]
     pub fn of(group: GroupIndex) -> Self {
@@ -109,6 +126,7 @@ impl Membership {
             protocol: GroupProtocol::default(),
             strategies: Strategies::default(),
             remote_assignor: RemoteAssignor::default(),
+            names_default_assignor: false,
             is_static: false,
             instance_id: None,
             client_id: None,
@@ -125,14 +143,33 @@ mod tests {
     use crate::command::Script;
 
     #[test]
-    fn what_is_written_is_read_again() {
-        let of_groups = "group=g2 group.protocol=consumer partition.assignment.strategy=roundrobin,sticky \
-            group.remote.assignor=range static=true every.topic=true session.timeout.ms=6000 \
-            heartbeat.interval.ms=1000 max.poll.interval.ms=5000";
-        let line = format!("consumer c1 {of_groups}");
-        let parsed = Script::parse(&line);
-        assert_eq!(parsed.problems, []);
-        let printed = parsed.script.commands().next().expect("a command").to_string();
-        assert!(printed.ends_with(of_groups), "{printed}");
+    fn group_options_are_printed_as_they_were_written() {
+        for options in [
+            "partition.assignment.strategy=roundrobin,sticky session.timeout.ms=6000 heartbeat.interval.ms=1000",
+            "group.protocol=consumer group.remote.assignor=range static=true every.topic=true",
+            "group.protocol=consumer group.remote.assignor=uniform max.poll.interval.ms=5000",
+        ] {
+            let parsed = Script::parse(&format!("consumer c1 group=g2 {options}"));
+            assert_eq!(parsed.problems, []);
+            let printed = parsed.script.commands().next().expect("a command").to_string();
+            assert!(printed.ends_with(options), "{printed}");
+        }
+    }
+
+    #[test]
+    fn settings_that_kafka_rejects_are_only_accepted_in_saved_scripts() {
+        for (others, rejected, advice) in [
+            ("group.protocol=consumer", "session.timeout.ms=45000", "to be removed"),
+            ("group.protocol=consumer", "heartbeat.interval.ms=1000", "to be removed"),
+            ("group.protocol=consumer", "partition.assignment.strategy=roundrobin", "to be removed"),
+            ("", "group.remote.assignor=range", "to be removed"),
+            ("session.timeout.ms=6000", "heartbeat.interval.ms=6000", "shorter than session.timeout.ms"),
+        ] {
+            let line = format!("consumer c1 group=g1 {rejected} {others}");
+            let (parsed, saved) = (Script::parse(&line), Script::parse_saved(&line));
+            assert_eq!((parsed.script.lines.len(), parsed.problems[0].found.as_str()), (0, rejected));
+            assert!(parsed.problems[0].to_string().contains(advice), "{}", parsed.problems[0]);
+            assert_eq!((saved.script.lines.len(), saved.problems), (1, vec![]));
+        }
     }
 }

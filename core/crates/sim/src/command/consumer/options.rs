@@ -75,12 +75,12 @@ pub(crate) const MEMBER: OptionSet = OptionSet {
         option(
             "partition.assignment.strategy",
             Value(|| member().strategies.to_string()),
-            "Assignors in order of preference (classic protocol).",
+            "Assignors in order of preference (classic protocol only).",
         ),
         option(
             "group.remote.assignor",
-            Value(|| member().remote_assignor.word().to_string()),
-            "The coordinator's assignor (consumer protocol).",
+            Described("none"),
+            "Its vote for the coordinator's assignor, which is `uniform` without votes (consumer protocol only).",
         ),
         option(
             "group.instance.id",
@@ -100,12 +100,12 @@ pub(crate) const MEMBER: OptionSet = OptionSet {
         option(
             "session.timeout.ms",
             Value(|| member().session_ms.to_string()),
-            "Time without a heartbeat before the member is removed (classic protocol).",
+            "Time without a heartbeat before the member is removed (classic protocol only).",
         ),
         option(
             "heartbeat.interval.ms",
             Value(|| member().heartbeat_ms.to_string()),
-            "Time between heartbeats (classic protocol).",
+            "Time between heartbeats, less than the session timeout (classic protocol only).",
         ),
         option(
             "max.poll.interval.ms",

@@ -56,7 +56,7 @@ fn consumer_settings(rest: &mut Arguments) -> Read<ConsumerSettings> {
                 _ => None,
             })?
             .unwrap_or(default.reads_committed),
-        member: membership(rest)?,
+        member: membership(rest)?.map(Membership::normalized),
     })
 }
 
@@ -81,6 +81,7 @@ fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
             .take("partition.assignment.strategy", Expected::Strategies, Strategies::read)?
             .unwrap_or(default.strategies),
         remote_assignor: remote_assignor.unwrap_or_default(),
+        names_default_assignor: remote_assignor == Some(default.remote_assignor),
         is_static: yes_or_no(rest, "static")?.unwrap_or(default.is_static) || instance_id.is_some(),
         instance_id,
         client_id: name_option(rest, "client.id", NameKind::ClientId)?,

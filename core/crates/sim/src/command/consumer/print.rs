@@ -15,7 +15,7 @@ impl fmt::Display for ConsumerSettings {
         if self.reads_committed {
             f.write_str(" isolation.level=read_committed")?;
         }
-        self.member.map_or(Ok(()), |member| member.fmt(f))
+        self.member.map_or(Ok(()), |member| member.normalized().fmt(f))
     }
 }
 
@@ -30,8 +30,8 @@ impl fmt::Display for Membership {
         if self.strategies != default.strategies {
             write!(f, " partition.assignment.strategy={}", self.strategies)?;
         }
-        if self.remote_assignor != default.remote_assignor {
-            write!(f, " group.remote.assignor={}", self.remote_assignor.word())?;
+        if let Some(assignor) = self.assignor_vote() {
+            write!(f, " group.remote.assignor={}", assignor.word())?;
         }
         if let Some(id) = self.client_id {
             write!(f, " client.id={id}")?;

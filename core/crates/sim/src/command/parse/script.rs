@@ -1,5 +1,6 @@
 //! Parses a script line by line, keeping track of its version and names.
 
+use super::group_options::GroupOptions;
 use super::names::NameScope;
 use super::{Arguments, Expected, Parsed, Problem, Read, aliases, scoped_command, unknown};
 use crate::command::reference::Parameter;
@@ -24,11 +25,29 @@ pub(crate) struct Parser {
     standalone: Vec<ConsumerIndex>,
     /// The settings that have been reported as not simulated.
     warned: Vec<String>,
+    /// The script was saved by a version that accepted group settings which Kafka rejects.
+    is_saved: bool,
+}
+
+impl Script {
+    /// Like [`Script::parse`], but also accepts the group settings that Kafka rejects, which a saved link may have.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn parse_saved(text: &str) -> Parsed {
+        Parser { is_saved: true, ..Parser::new(VERSION) }.parse(text)
+    }
 }
 
 impl Parser {
     pub(crate) fn new(version: u32) -> Self {
-        Parser { version, seed: 0, names: NameScope::default(), standalone: Vec::new(), warned: Vec::new() }
+        Parser {
+            version,
+            seed: 0,
+            names: NameScope::default(),
+            standalone: Vec::new(),
+            warned: Vec::new(),
+            is_saved: false,
+        }
     }
 
     /// For lines that are inserted into `script` at a point where these names are `declared`.
@@ -121,6 +140,7 @@ impl Parser {
 
     fn command(&self, verb: &str, rest: &mut Arguments) -> Read<Command> {
         version::add_defaults(self.version, verb, rest);
+        let group_options = GroupOptions::of(rest);
         let mut command = scoped_command(verb, rest, self.version)?;
         if matches!(verb, "producer" | "consumer") {
             // Only a group member's `client.id` affects a run, and that one has been read by now.
@@ -131,6 +151,9 @@ impl Parser {
             settings.script_version = self.version;
         }
         if let Command::Consumer { id, settings } = command.unscoped() {
+            if let Some(member) = settings.member.filter(|_| !self.is_saved) {
+                group_options.check(&member)?;
+            }
             let names = &rest.names.declared;
             let is_group = |id| names.find(NameKind::Group, &names.resolve(id)).is_some();
             if self.standalone.iter().chain(settings.member.is_none().then_some(id)).any(is_group) {

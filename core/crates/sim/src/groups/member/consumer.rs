@@ -40,7 +40,7 @@ impl Member {
             epoch,
             instance: self.instance(),
             rebalance_ms: Some(self.settings.max_poll_interval_ms.into()),
-            assignor: Some(self.settings.remote_assignor.word().to_owned()),
+            assignor: self.settings.assignor_vote().map(|assignor| assignor.word().to_owned()),
             topics: Some(self.topics().iter().map(ToString::to_string).in_order()),
             expression: None,
             classic: None,

@@ -196,8 +196,8 @@ impl World {
         let checks_epochs = self.topic.truncation_rule.fetch_names_epochs();
         self.reset_leader(partition, id.into());
         self.at_place(partition, id, |place| {
-            *place = Place::new(place.leader);
-            (place.position, place.position_epoch) = (position, position_epoch);
+            place.seek(position);
+            place.position_epoch = position_epoch;
             place.transition(state);
             if checks_epochs && position_epoch != Some(place.leader.epoch) {
                 place.request_validation();

@@ -36,12 +36,12 @@ impl World {
     }
 
     /// The member id and generation of a plain commit.
-    pub(crate) fn who_commits(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
+    pub(super) fn who_commits(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
         Some(Arc::new(self.membership(id)?.member.who()))
     }
 
     /// The member id and generation of a commit in a transaction.
-    pub(in crate::world) fn group_metadata(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
+    pub(crate) fn group_metadata(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
         Some(Arc::new(self.membership(id)?.member.group_metadata().clone()))
     }
 
@@ -141,7 +141,7 @@ impl Acting<'_> {
         listed: impl Iterator<Item = PartitionId>,
     ) {
         let Some(known) = self.world.membership(id).map(|membership| membership.member.heard()) else { return };
-        let mut topics = sizes(listed);
+        let mut topics = sizes(listed.filter(|partition| !self.world.partition(*partition).is_deleted()));
         for (topic, existing) in self.world.topic_sizes() {
             if let Some(known) = known.get(&topic) {
                 let count = topics.entry(topic).or_default();
