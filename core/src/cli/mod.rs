@@ -62,6 +62,7 @@ pub(crate) struct Streams<'a> {
 /// Reads and checks what Kafka writes.
 #[derive(Debug, Parser)]
 #[command(name = "kafka-lab", version, about, arg_required_else_help = true)]
+#[command(after_help = "The script language that `run` plays is described in docs/scripts.md.")]
 struct Cli {
     #[command(subcommand)]
     command: Command,

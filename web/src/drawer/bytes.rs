@@ -57,7 +57,7 @@ fn batch_of(world: &World, thing: &Subject) -> Option<Shown> {
                 Body::FetchResponse { answer: Ok(fetched), .. } => fetched.batches.first().cloned(),
                 _ => None,
             })?;
-            (format!("{} {id}", say::BATCH_IN), batch.batch.encode())
+            (format!("{} {}", say::BATCH_IN, world.names().resolve(id)), batch.batch.encode())
         }
         _ => return None,
     };

@@ -32,16 +32,17 @@ fn Lines(lab: Lab) -> impl IntoView {
     });
     let lines = move || {
         let run = lab.run();
-        let lines = run.performed().iter().enumerate().map(|(place, performed)| {
-            let (to, command) = (Moment(performed.to), performed.line.command.to_string());
-            view! {
+        let printed = run.performed().iter().zip(run.script().printed_lines()).enumerate();
+        let lines = printed.filter_map(|(place, (performed, text))| {
+            let (to, command) = (Moment(performed.to), text?);
+            Some(view! {
                 <li>
                     <button class="script-line" type="button" on:click=move |_| lab.playback.seek(to)
                         aria-current=move || (at_work.get() == place + 1).then_some("true")>
                         {command}
                     </button>
                 </li>
-            }
+            })
         });
         lines.collect_view()
     };

@@ -10,7 +10,7 @@ mod metrics;
 use std::ops::Range;
 
 use kafka_lab::frame::{Actor, Frame, Membership, ReplicaRole, Tape, TapeId, Term};
-use kafka_lab::ids::{ConsumerIndex, Endpoint, Offset, Tick};
+use kafka_lab::ids::{ConsumerIndex, Endpoint, Names, Offset, Tick};
 use kafka_lab::words::standing_lines;
 
 pub use self::answer::Answer;
@@ -92,6 +92,8 @@ impl View {
 /// Where everything of one frame stands.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
+    /// The frame's names, which text needs before it can be measured.
+    pub names: Names,
     pub size: SizeClass,
     pub metrics: &'static Metrics,
     pub width_px: f64,
@@ -150,6 +152,7 @@ impl Layout {
         let live_end = frame.tapes.iter().map(Tape::drawn_end).max().unwrap_or_default();
         let (first, live_end) = frame.ruler.unwrap_or((first, live_end));
         let mut layout = Layout {
+            names: frame.names.clone(),
             size,
             metrics,
             width_px: view.width_px,

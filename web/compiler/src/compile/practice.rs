@@ -3,7 +3,9 @@
 //! `practice.md` has a section for each of `build`, `challenge-<id>`, `search`, `production`, `myth-<id>`. What stands
 //! behind the rule (`---`) of a challenge is the list of its hints.
 
+use kafka_lab::command::{Command, Script};
 use kafka_lab::goal::Goal;
+use kafka_lab::ids::Names;
 use kafka_lab::worst_case::{Asked, Knob};
 use serde::Deserialize;
 
@@ -220,13 +222,17 @@ fn build_text(sources: &Sources, settings: BuildSettings, section: Section) -> R
     }
     let trouble = |trouble: TroubleSettings| Ok(TroubleText { name: trouble.name, says: prose::line(&trouble.says)? });
     let troubles = settings.trouble.into_iter().map(trouble).collect::<Result<_, String>>()?;
+    let mut names = choices.iter().flat_map(|choice| &choice.scripts).map(|script| names_in(script));
+    let first = names.next().unwrap_or_default();
+    // One promise judges every script, so it can only use names if they all have the same ones.
+    let names = if names.all(|other| other == first) { first } else { Names::default() };
     Ok(BuildText {
         text: still(section.text)?,
         rule: settings.rule,
         choices,
         is_setting,
         troubles,
-        promise: goals(settings.promise)?,
+        promise: goals(settings.promise, &names)?,
     })
 }
 
@@ -245,15 +251,18 @@ fn challenge(sources: &Sources, settings: ChallengeSettings, section: Section) -
     let script = script_of(sources, &format!("challenge-{id}.lab"))?;
     let first = ways.first().map(|way| way.solution.clone());
     let solution = solution.or(first).ok_or_else(|| format!("challenge `{id}`: it has no solution"))?;
+    let (parsed, names) = (Script::parse(&script).script, names_in(&script));
     for try_ in wrong.iter().chain([&solution]).chain(ways.iter().map(|way| &way.solution)) {
-        understood(try_.clone()).map_err(|problem| format!("challenge `{id}`: {problem}"))?;
+        if let Some(problem) = parsed.parse_insertion(&names, try_).problems.first() {
+            return Err(format!("challenge `{id}`: {problem}"));
+        }
     }
     let ways = ways.into_iter().map(|way| {
         let WaySettings { id, name, goal: lines, solution } = way;
-        Ok(WayText { id, name: prose::line(&name)?, goal: goal(lines)?, solution })
+        Ok(WayText { id, name: prose::line(&name)?, goal: goal(lines, &names)?, solution })
     });
     let ways = ways.collect::<Result<_, String>>()?;
-    let (text, goal, told) = (still(section.text)?, goals(lines)?, prose::line(&told)?);
+    let (text, goal, told) = (still(section.text)?, goals(lines, &names)?, prose::line(&told)?);
     Ok(ChallengeText { id, text, hints, par, script, goal, told, ways, solution, wrong })
 }
 
@@ -274,20 +283,31 @@ fn myth(sources: &Sources, settings: MythSettings, section: Section) -> Result<M
     let script = script_of(sources, &format!("myth-{}.lab", settings.id))?;
     let Section { title: claim, text, .. } = section;
     let told = prose::line(&settings.told)?;
-    Ok(MythText { id: settings.id, claim, text: still(text)?, script, shows: goal(settings.shows)?, told })
+    let shows = goal(settings.shows, &names_in(&script))?;
+    Ok(MythText { id: settings.id, claim, text: still(text)?, script, shows, told })
 }
 
 /// Each condition with its sentence.
-fn goals(goals: Vec<GoalSettings>) -> Result<Vec<GoalText>, String> {
+fn goals(goals: Vec<GoalSettings>, names: &Names) -> Result<Vec<GoalText>, String> {
     let read = |GoalSettings { is, says, missed }| {
-        let condition = goal(vec![is])?.pop().unwrap_or_default();
+        let condition = goal(vec![is], names)?.pop().unwrap_or_default();
         Ok(GoalText { condition, says: prose::line(&says)?, missed: prose::line(&missed)? })
     };
     goals.into_iter().map(read).collect()
 }
 
-/// The lines, if they are a goal.
-fn goal(lines: Vec<String>) -> Result<Vec<String>, String> {
-    Goal::parse(&lines).map_err(|problem| format!("practice.toml: {problem}"))?;
-    Ok(lines)
+/// Checks the conditions, and replaces names with ids so that the app can read them without the script.
+fn goal(lines: Vec<String>, names: &Names) -> Result<Vec<String>, String> {
+    let goal = Goal::parse_with_names(&lines, names).map_err(|problem| format!("practice.toml: {problem}"))?;
+    Ok(if names.is_empty() { lines } else { goal.0.iter().map(ToString::to_string).collect() })
+}
+
+fn names_in(script: &str) -> Names {
+    let mut names = Names::default();
+    for command in Script::parse(script).script.commands() {
+        if let Command::Name { id, name } = command {
+            names.insert(*id, name);
+        }
+    }
+    names
 }

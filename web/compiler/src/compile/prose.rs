@@ -47,10 +47,11 @@ pub(crate) fn still(pieces: Vec<PieceText>) -> Result<Vec<Block>, String> {
 pub(crate) fn tell(spans: &mut [Inline], sight: &Sight) -> Result<(), String> {
     for span in spans {
         if let Inline::Value(subject) = span {
-            let quantity = Quantity::parse(subject).ok_or_else(|| format!("`{subject}` is no quantity"))?;
+            let quantity = Quantity::parse_with_names(subject, sight.world.names())
+                .ok_or_else(|| format!("`{subject}` is no quantity"))?;
             let number = quantity.read(sight).ok_or_else(|| format!("`{subject}` has no value there"))?;
             let role = noun_class(quantity.noun()).trim_start_matches("noun ").to_owned();
-            let text = words::value(&quantity, number);
+            let text = sight.world.names().resolve(words::value(&quantity, number));
             *span = Inline::Number { subject: std::mem::take(subject), role, text };
         }
     }

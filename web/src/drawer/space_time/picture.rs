@@ -78,7 +78,7 @@ impl Thing {
 
     pub(super) fn label(&self, run: &Run) -> String {
         match &self.what {
-            What::Message(line) => words::line_words(line),
+            What::Message(line) => run.end().names().resolve(words::line_words(line)),
             What::Event(mark) => {
                 let event = usize::try_from(mark.event.0).ok().and_then(|place| run.event(place));
                 event.map(|event| words::story(event).to_string()).unwrap_or_default()

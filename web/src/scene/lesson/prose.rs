@@ -107,10 +107,13 @@ fn stays_whole(text: &str) -> bool {
 fn inline(span: &Inline, sight: &Sight) -> AnyView {
     match span.clone() {
         Inline::Value(subject) => {
-            let quantity = Quantity::parse(&subject);
+            let quantity = Quantity::parse_with_names(&subject, sight.world.names());
             let value = quantity.as_ref().and_then(|quantity| Some((quantity, quantity.read(sight)?)));
             // As what a leader lacks, while nobody leads.
-            let text = value.map_or_else(|| UNKNOWN.to_owned(), |(quantity, number)| words::value(quantity, number));
+            let text = value.map_or_else(
+                || UNKNOWN.to_owned(),
+                |(quantity, number)| sight.world.names().resolve(words::value(quantity, number)),
+            );
             let class = quantity.map_or("noun data", |quantity| noun_class(quantity.noun()));
             view! { <span class=class>{text}</span> }.into_any()
         }

@@ -10,7 +10,11 @@ pub(crate) fn moves(script: &Script) -> usize {
     let mut is_move = |command: &Command| {
         let before = ended.take();
         match command {
-            Command::Wait { .. } | Command::Step { .. } | Command::Mark { .. } | Command::Flush { .. } => false,
+            Command::Wait { .. }
+            | Command::Step { .. }
+            | Command::Mark { .. }
+            | Command::Name { .. }
+            | Command::Flush { .. } => false,
             Command::Producer { id, .. } => before != Some(*id),
             Command::Crash { at: Endpoint::Producer(id), .. } => {
                 ended = Some(*id);

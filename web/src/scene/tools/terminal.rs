@@ -1,7 +1,6 @@
 //! The command language by hand: a line, what came of it, and how it may go on.
 
-use kafka_lab::command::{Command, Expected, Known, Problem, Script, complete};
-use kafka_lab::ids::Endpoint;
+use kafka_lab::command::{Command, Expected, Known, Problem, complete_with_names};
 use kafka_lab::timeline::{BranchId, Run};
 use kafka_lab::words::refused;
 use leptos::prelude::*;
@@ -89,7 +88,7 @@ pub(in crate::scene) fn TerminalView(lab: Lab) -> impl IntoView {
 fn example(run: &Run) -> Option<String> {
     let script = run.script();
     let sent = script.commands().filter(|command| matches!(command, Command::Send { .. })).last();
-    sent.map(ToString::to_string)
+    sent.map(|command| run.end().names().resolve(command))
 }
 
 /// The line, and under it what came of it; a sign points at what is wrong.
@@ -140,16 +139,27 @@ impl Terminal {
             return;
         }
         self.lab.finish_act();
-        let parsed = Script::parse(&line);
+        let (run, world) = untrack(|| (self.lab.run(), self.lab.world()));
+        let parsed = run.script().parse_insertion(world.names(), &line);
+        let error = parsed.problems.iter().find(|problem| !problem.is_warning());
         let commands: Vec<Command> = parsed.script.commands().cloned().collect();
-        let (answer, wrong_at) = match (parsed.problems.first(), self.lab.can_all(&commands)) {
+        let (answer, wrong_at) = match (error, self.lab.can_all(&commands)) {
             (Some(problem), _) => (said_of(problem), Some(usize::try_from(problem.column).unwrap_or(1).max(1) - 1)),
-            (None, Err(refusal)) => (refused(refusal), Some(0)),
+            (None, Err(refusal)) => {
+                let mut names = world.names().clone();
+                for command in &commands {
+                    if let Command::Name { id, name } = command {
+                        names.insert(*id, name);
+                    }
+                }
+                (names.resolve(refused(refusal)), Some(0))
+            }
             (None, Ok(())) => {
                 let takes_time = |command: &Command| matches!(command, Command::Wait { .. } | Command::Step { .. });
                 let comes = (!commands.iter().any(takes_time)).then(|| what_comes(self.lab)).flatten();
                 self.lab.act(&commands.into_iter().chain(comes).collect::<Vec<_>>());
-                (words::DONE.to_owned(), None)
+                let warnings = parsed.problems.iter().filter_map(Problem::advice);
+                (warnings.fold(words::DONE.to_owned(), |answer, warning| format!("{answer}; {warning}")), None)
             }
         };
         if wrong_at.is_none() {
@@ -166,11 +176,11 @@ impl Terminal {
         if line.is_empty() {
             return false;
         }
-        let ways = complete(&line, &self.known());
+        let ways = complete_with_names(&line, &self.known(), &self.lab.playback.frame().get_untracked().names);
         let Some(first) = ways.first() else { return false };
         let common = ways.iter().fold(first.as_str(), |common, way| in_common(common, way));
         let begun = line.rsplit_once(' ').map_or(0, |(before, _)| before.len() + 1);
-        let goes_on = ways.len() == 1 && !common.ends_with('=');
+        let goes_on = ways.len() == 1 && !common.ends_with(['=', '-']);
         self.line.set(format!("{}{common}{}", &line[..begun], if goes_on { " " } else { "" }));
         self.ways.set(if ways.len() > 1 { ways } else { Vec::new() });
         true
@@ -178,13 +188,11 @@ impl Terminal {
 
     fn known(self) -> Known {
         let frame = self.lab.playback.frame().get_untracked();
-        let client = |id: Endpoint| match id {
-            Endpoint::Producer(id) => Some(id.to_string()),
-            Endpoint::Consumer(id) => Some(id.to_string()),
-            Endpoint::Broker(_) | Endpoint::Controller(_) => None,
-        };
+        // A stage that shows groups leaves the producers out.
+        let world = untrack(|| self.lab.world());
+        let producers = world.producers.keys().map(ToString::to_string);
         Known {
-            clients: frame.actors.iter().filter_map(|actor| client(actor.id)).collect(),
+            clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),
             messages: frame.messages.iter().map(|message| message.id.to_string()).collect(),
         }
     }
@@ -201,6 +209,9 @@ impl Terminal {
 }
 
 fn said_of(problem: &Problem) -> String {
+    if let Some(advice) = problem.advice() {
+        return format!("{} {}: {advice}", words::COLUMN, problem.column);
+    }
     if problem.expected == Expected::CommandWord {
         return words::NO_COMMAND.to_owned();
     }

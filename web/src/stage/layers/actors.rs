@@ -23,6 +23,8 @@ const BATCH_GAP: f64 = 8.0;
 const LINE_PX: f64 = 15.0;
 /// With less room than this nothing is said beside the chips.
 const WORDS_LEAST: f64 = 40.0;
+/// Sets the width of the clients' column on a phone.
+const CLIENT_TITLE: &str = "producer p1";
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -47,7 +49,22 @@ fn held_x(actor: &Actor, layout: &Layout) -> f64 {
 
 /// Clients share one column, controllers another.
 fn longest_name(actor: &Actor) -> &'static str {
-    if matches!(actor.id, Endpoint::Controller(_)) { "controller k1" } else { "producer p1" }
+    if matches!(actor.id, Endpoint::Controller(_)) { "controller k1" } else { CLIENT_TITLE }
+}
+
+/// "producer checkout", or as much of the name alone as fits in the column.
+pub(super) fn title(id: Endpoint, layout: &Layout) -> String {
+    let (full, name) = (layout.names.resolve(labels::endpoint(id)), layout.names.resolve(id));
+    let room = match layout.size {
+        SizeClass::Phone => text::width_px(CLIENT_TITLE, TextStyle::Bold),
+        _ => layout.metrics.tape_x - layout.metrics.name_x - 4.0,
+    };
+    let is_numbered = name == id.to_string();
+    if is_numbered || text::width_px(&full, TextStyle::Bold) <= room {
+        full
+    } else {
+        text::elide(&name, TextStyle::Bold, room)
+    }
 }
 
 /// Its name, and what is said of it: under the chips where the row has a line for that, else after the last of them.
@@ -68,7 +85,13 @@ fn name(actor: &Actor, row: &ActorRow, chips_right: f64, layout: &Layout) -> Sha
         false => (chips_right + 6.0, 0.0),
     };
     let room = layout.width_px - layout.metrics.lane - x - 4.0;
-    let bold = Line { at: point(0.0, 0.0), anchor: Anchor::Start, style: TextStyle::Bold, class, text: words.clone() };
+    let bold = Line {
+        at: point(0.0, 0.0),
+        anchor: Anchor::Start,
+        style: TextStyle::Bold,
+        class,
+        text: title(actor.id, layout),
+    };
     let mut shape = Shape::new(format!("actor/{}", actor.id), at, "actor").fixed().text(bold);
     let mut y = lower;
     let is_tight = layout.size == SizeClass::Phone || flowed(said_of(&actor.lines), room).len() > 1;

@@ -51,7 +51,7 @@ fn in_table(answer: &Answer, consumer: ConsumerIndex, key: &str, frame: &Frame, 
 /// A frame around the producer's name, once an answer is chosen. The name itself is what is clicked.
 fn of_record(answer: &Answer, producer: ProducerIndex, layout: &Layout) -> Option<Shape> {
     let row = layout.actors.iter().find(|row| row.id == producer.into())?;
-    let named = labels::endpoint(row.id);
+    let named = super::actors::title(row.id, layout);
     let width = text::width_px(&named, TextStyle::Bold);
     let area = Bounds { x: -5.0, y: -15.0, width: width + 10.0, height: 21.0 };
     let at = point(layout.metrics.name_x, row.top + 17.0);
@@ -67,7 +67,7 @@ fn at_member(answer: &Answer, layout: &Layout) -> Option<Shape> {
         _ => false,
     };
     let row = layout.actors.iter().find(is_named)?;
-    let width = text::width_px(&labels::endpoint(row.id), TextStyle::Bold);
+    let width = text::width_px(&super::actors::title(row.id, layout), TextStyle::Bold);
     let area = Bounds { x: -5.0, y: -15.0, width: width + 10.0, height: 21.0 };
     let at = point(layout.metrics.name_x, row.top + 17.0);
     Some(Shape::new(format!("{KEY}/{}", row.id), at, "answer-name").fixed().rect(area, 4.0, "answer-outline"))

@@ -61,7 +61,11 @@ pub const STANDARD: &[Layer] = &[
 /// All shapes of a frame, back to front.
 #[must_use]
 pub fn draw(layers: &[Layer], frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    layers.iter().flat_map(|layer| layer(frame, layout)).collect()
+    let mut shapes: Vec<Shape> = layers.iter().flat_map(|layer| layer(frame, layout)).collect();
+    for target in shapes.iter_mut().filter_map(|shape| shape.target.as_mut()) {
+        frame.names.resolve_in(&mut target.label);
+    }
+    shapes
 }
 
 /// A tape's part in the keys of its shapes.

@@ -139,7 +139,7 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
             .map(|(x, anchor, text)| Line { at: point(x, baseline), anchor, style, class: "consumer-words", text })
             .collect()
     };
-    let wordings = wordings(place);
+    let wordings = wordings(place).iter().map(|text| layout.names.resolve(text)).collect::<Vec<_>>();
     // A name alone is the last resort.
     let (name, whole) = wordings.split_last()?;
     let (whole, name) = (said(whole), said(std::slice::from_ref(name)));

@@ -2,7 +2,7 @@
 
 use kafka_lab::frame::{Frame, GroupLane, GroupView, TapeId};
 use kafka_lab::groups::Span;
-use kafka_lab::ids::{ConsumerIndex, Tick};
+use kafka_lab::ids::{ConsumerIndex, Names, Tick};
 use kafka_lab::words;
 
 use super::{n, tape_key};
@@ -27,7 +27,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         shapes.extend(turns(group, place, &axis, layout));
         for (lane, (_, top)) in group.lanes.iter().zip(&place.lanes) {
             shapes.push(name(group, lane, *top, layout));
-            shapes.push(reads(group, lane, *top, &axis, frame.tick));
+            shapes.push(reads(group, lane, *top, &axis, frame));
         }
         let is_seen = stops_in_view(group, &axis, frame.tick);
         shapes.push(total(group, place, layout, is_seen));
@@ -76,7 +76,8 @@ pub(super) fn name_bounds(lane: &GroupLane, layout: &Layout) -> Bounds {
 }
 
 /// Who has read it: a box in the member's colour for each time, and hatching where nobody did.
-fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, now: Tick) -> Shape {
+fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, frame: &Frame) -> Shape {
+    let now = frame.tick;
     let key = key(group, &format!("lane/{}", lane.partition));
     let mut shape = Shape::new(key, point(0.0, top), "lane").fixed();
     let Some(first) = lane.lane.spans.first() else { return shape };
@@ -98,7 +99,7 @@ fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, now: Ti
         let ends = span.until.unwrap_or(now);
         // Whoever gets the partition next is its reader, even if this one doesn't know it yet.
         let next = lane.lane.spans.get(place + 1).map_or(ends, |next| next.from).min(ends);
-        shape = reader(shape, span, axis, next);
+        shape = reader(shape, span, axis, next, &frame.names);
         let (left, right) = (axis.x(next), axis.x(ends));
         if right - left > 0.5 {
             let strip = Bounds { x: left, y: HEIGHT - 6.0, width: right - left, height: 6.0 };
@@ -108,14 +109,14 @@ fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, now: Ti
     shape
 }
 
-fn reader(shape: Shape, span: &Span, axis: &TimeAxis, until: Tick) -> Shape {
+fn reader(shape: Shape, span: &Span, axis: &TimeAxis, until: Tick, names: &Names) -> Shape {
     let (left, right) = (axis.x(span.from), axis.x(until));
     if right - left < 0.5 {
         return shape;
     }
     let area = Bounds { x: left + 0.5, y: 0.5, width: right - left - 1.0, height: HEIGHT - 1.0 };
     let shape = shape.rect(area, 2.0, member_fill(span.member));
-    let words = span.member.to_string();
+    let words = names.resolve(span.member);
     if text::width_px(&words, TextStyle::Small) + 8.0 > right - left {
         return shape;
     }
@@ -188,7 +189,9 @@ fn turns(group: &GroupView, place: &GroupPlace, axis: &TimeAxis, layout: &Layout
             _ => moments.push((*at, vec![*member], *turn)),
         }
     }
-    let said = moments.into_iter().map(|(at, members, turn)| Together { at, words: words::turn_words(&members, turn) });
+    let said = moments
+        .into_iter()
+        .map(|(at, members, turn)| Together { at, words: layout.names.resolve(words::turn_words(&members, turn)) });
     let top = place.lanes.first().map_or(place.top, |(_, top)| *top);
     let height = place.bottom - top - GroupPlace::FOOT;
     // The latest is said first; what would run into it is not said.
@@ -223,7 +226,8 @@ fn stops_in_view(group: &GroupView, axis: &TimeAxis, now: Tick) -> bool {
 /// For how long partitions had no reader, added up.
 fn total(group: &GroupView, place: &GroupPlace, layout: &Layout, is_seen: bool) -> Shape {
     let shape = Shape::new(key(group, "total"), point(0.0, place.top), "group-total").fixed();
-    let name = format!("group {}", group.group);
+    let name =
+        format!("group {}", text::elide(&layout.names.resolve(group.group), TextStyle::Bold, layout.width_px / 5.0));
     let is_phone = layout.size == SizeClass::Phone;
     let name_at = point(layout.metrics.name_x, 15.0);
     let shape = shape.text(line(name_at, Anchor::Start, TextStyle::Bold, "name-words", name));

@@ -1,7 +1,7 @@
 //! What consumers have folded out of the log: a table each, a row a key.
 
 use kafka_lab::frame::{Frame, TableView};
-use kafka_lab::ids::ConsumerIndex;
+use kafka_lab::ids::{ConsumerIndex, Names};
 
 use super::n;
 use crate::stage::key_fill;
@@ -23,12 +23,12 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     // What stands side by side is said alike.
     let tables = || layout.tables.iter().filter_map(|place| Some((table_of(place.id, frame)?, place)));
     let has_room = |(table, place): (&TableView, &TablePlace)| {
-        folded_words(table, place, OFFSET).is_none_or(|words| fits(&words, table, place))
+        folded_words(table, place, OFFSET, &frame.names).is_none_or(|words| fits(&words, table, place))
     };
     let up_to = if tables().all(has_room) { OFFSET } else { "" };
     for place in &layout.tables {
         if let Some(table) = table_of(place.id, frame) {
-            shapes.push(head(table, place, up_to));
+            shapes.push(head(table, place, up_to, &frame.names));
             shapes.extend(rows(table, place, layout));
         }
     }
@@ -51,8 +51,8 @@ pub(super) fn row_bounds(consumer: ConsumerIndex, key: &str, frame: &Frame, layo
 const OFFSET: &str = "offset ";
 
 /// Up to which record a table has folded the log, if it has any.
-fn folded_words(table: &TableView, place: &TablePlace, offset: &str) -> Option<String> {
-    table.folded.as_ref().map(|folded| format!("{}, up to {offset}{}", place.id, folded.offset))
+fn folded_words(table: &TableView, place: &TablePlace, offset: &str, names: &Names) -> Option<String> {
+    table.folded.as_ref().map(|folded| format!("{}, up to {offset}{}", names.resolve(place.id), folded.offset))
 }
 
 /// The room beside the program's name.
@@ -65,12 +65,12 @@ fn fits(words: &str, table: &TableView, place: &TablePlace) -> bool {
 }
 
 /// The paper, the program's name, and up to which record it has folded.
-fn head(table: &TableView, place: &TablePlace, offset: &str) -> Shape {
+fn head(table: &TableView, place: &TablePlace, offset: &str, names: &Names) -> Shape {
     let Bounds { x, y, width, height } = place.bounds;
     let program = table.program.word();
     // Whose it is matters most.
-    let folded = folded_words(table, place, offset).filter(|words| fits(words, table, place));
-    let folded = folded.unwrap_or_else(|| place.id.to_string());
+    let folded = folded_words(table, place, offset, names).filter(|words| fits(words, table, place));
+    let folded = folded.unwrap_or_else(|| names.resolve(place.id));
     let line = |x, anchor, style, class, text| Line { at: point(x, 15.0), anchor, style, class, text };
     let area = Bounds { x: 0.5, y: 0.5, width: width - 1.0, height: height - 1.0 };
     let rule = format!("M.5 {0}H{1}", n(TablePlace::HEAD - 1.5), n(width - 0.5));

@@ -410,3 +410,20 @@ fn the_answer_to_a_row_stands_in_the_row() {
         }
     }
 }
+
+#[test]
+fn named_clients_are_drawn_by_name() {
+    for group in ["program=orders", "group.id=billing"] {
+        let script = format!(
+            "cluster brokers=1 offsets.topic.num.partitions=1\nproducer checkout-service-europe\n\
+             consumer mailer {group}\nwait 20s\nsend checkout-service-europe key=ada value=1\nwait 1s"
+        );
+        let run = kafka_lab::timeline::Run::play(&kafka_lab::command::Script::parse(&script).script);
+        let frame = kafka_lab::frame::on_stage(run.end(), None);
+        for width_px in WIDTHS_PX {
+            let shapes = layers::draw(layers::STANDARD, &frame, &Layout::of(&frame, &View::of_width(width_px)));
+            let drawn = format!("{:?}", shapes.iter().map(|shape| (&shape.inks, &shape.target)).collect::<Vec<_>>());
+            assert!(drawn.contains("mailer") && !drawn.contains("u{2063}"), "{drawn}");
+        }
+    }
+}

@@ -94,7 +94,7 @@ impl SpaceTime {
                     open.push((message.id, diagram.lines.len()));
                     diagram.lines.push(Line {
                         message: message.id,
-                        label: message_label(message),
+                        label: event.names.resolve(message_label(message)),
                         sent: event.id,
                         sent_at: event.tick,
                         ended: None,

@@ -6,6 +6,7 @@
 
 use kafka_lab::command::{Acks, Command, ProducerSettings, TopicChange};
 use kafka_lab::ids::ProducerIndex;
+use kafka_lab::ids::names::NAMED;
 use kafka_lab::world::World;
 
 /// `min.insync.replicas`, for each number of replicas that there are, but for what it is.
@@ -28,7 +29,14 @@ pub(super) fn unclean_elections(world: &World) -> Option<(String, Command)> {
 /// Another producer like this one, with another `acks`.
 pub(super) fn acks(like: ProducerIndex, world: &World) -> impl Iterator<Item = (String, Command)> {
     let settings = world.producers.get(&like).map(|producer| producer.settings);
-    let next = world.producers.keys().map(|id| id.0).max().unwrap_or(0).saturating_add(1);
+    let next = world
+        .producers
+        .keys()
+        .map(|id| id.0)
+        .filter(|index| !NAMED.contains(index))
+        .max()
+        .unwrap_or(0)
+        .saturating_add(1);
     let id = ProducerIndex(next);
     [Acks::None, Acks::Leader, Acks::All].into_iter().filter_map(move |acks| {
         let settings = ProducerSettings { acks, ..settings.filter(|settings| settings.acks != acks)? };

@@ -2,6 +2,7 @@
 
 use kafka_lab::command::{Command, Schedule};
 use kafka_lab::frame::Frame;
+use kafka_lab::ids::names::NAMED;
 use kafka_lab::ids::{ConsumerIndex, Endpoint};
 use kafka_lab::world::{Process, World};
 
@@ -49,8 +50,12 @@ fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 /// One more like the last one.
 fn another(world: &World) -> Option<Act> {
     let last = world.consumers.values().rfind(|consumer| consumer.settings.member.is_some())?;
-    let id = ConsumerIndex(last.id.0.checked_add(1)?);
-    let start = Command::Consumer { id, settings: last.settings };
+    let numbered = world.consumers.keys().map(|id| id.0).filter(|index| !NAMED.contains(index));
+    let id = ConsumerIndex(numbered.max().unwrap_or(0).checked_add(1)?);
+    let mut settings = last.settings;
+    // With the same `group.instance.id`, it would replace the last member instead of joining it.
+    settings.member.iter_mut().for_each(|member| member.instance_id = None);
+    let start = Command::Consumer { id, settings };
     let does = format!("{} {id}", words::START);
     Some(Act::new(words::GROUP, does.clone(), does, vec![start]))
 }

@@ -84,10 +84,15 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
     }
     let buttons = move || {
+        let run = untrack(|| lab.run());
         let buttons = own.get().into_iter().map(|Act { does, label, commands, is_possible, .. }| {
             // So that it can be typed, too.
             let typed = match is_possible {
-                true => commands.iter().map(ToString::to_string).collect::<Vec<_>>().join(", then "),
+                true => commands
+                    .iter()
+                    .map(|command| run.end().names().resolve(command))
+                    .collect::<Vec<_>>()
+                    .join(", then "),
                 false => words::WAITS.to_owned(),
             };
             // Pressed twice, it may have been done already.
@@ -222,7 +227,11 @@ impl Acting {
         if let Some(before) = before.filter(|_| self.lab.is_showing_act()) {
             return before.clone();
         }
-        let mut acts = acts(&self.lab.playback.frame().get(), &self.lab.world());
+        let world = self.lab.world();
+        let mut acts = acts(&self.lab.playback.frame().get(), &world);
+        for text in acts.iter_mut().flat_map(|act| [&mut act.who, &mut act.does, &mut act.label]) {
+            world.names().resolve_in(text);
+        }
         let knows = |term: Term| self.lab.playback.knows(term);
         acts.iter_mut()
             .for_each(|act| act.is_possible = !act.commands.is_empty() && self.lab.can(&act.commands).is_ok());
@@ -325,7 +334,7 @@ fn Choice(acting: Acting) -> impl IntoView {
             <For each=move || all.get() key=|who| format!("{who:?}") let:who>
                 <button class="button-plain" type="button" on:click=move |_| acting.choose(who)
                     aria-pressed=move || (acting.who.get() == Some(who)).to_string()>
-                    {who.name(&frame.get_untracked())}
+                    {move || acting.lab.run().end().names().resolve(who.name(&frame.get_untracked()))}
                 </button>
             </For>
         </div>

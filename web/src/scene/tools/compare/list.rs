@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::{FrameDifference, Terms, shows_groups};
-use kafka_lab::ids::{EventId, Tick};
+use kafka_lab::ids::{EventId, Names, Tick};
 use kafka_lab::timeline::{Difference, Pair, Side};
 use kafka_lab::words::{self as core_words, Sentence};
 use leptos::prelude::*;
@@ -121,9 +121,13 @@ fn item(pair: &Pair, found: &Difference, terms: Terms, go: Callback<usize>) -> i
 
 /// What both frames show otherwise at this moment, a row a thing; said when the run stands still.
 #[component]
-pub(super) fn Now(differences: Memo<Arc<[FrameDifference]>>, names: [String; 2]) -> impl IntoView {
+pub(super) fn Now(
+    differences: Memo<Arc<[FrameDifference]>>,
+    names: [String; 2],
+    client_names: [Names; 2],
+) -> impl IntoView {
     let table = move || {
-        let rows: Vec<_> = differences.get().iter().map(row).collect();
+        let rows: Vec<_> = differences.get().iter().map(|difference| row(difference, &client_names)).collect();
         if rows.is_empty() {
             return view! { <p class="note">{words::NOW_SAME}</p> }.into_any();
         }
@@ -141,7 +145,9 @@ pub(super) fn Now(differences: Memo<Arc<[FrameDifference]>>, names: [String; 2])
     view! { {move || table()} }
 }
 
-fn row(difference: &FrameDifference) -> impl IntoView + use<> {
+fn row(difference: &FrameDifference, [left_names, right_names]: &[Names; 2]) -> impl IntoView + use<> {
     let core_words::DifferenceRow { about, left, right } = core_words::frame_difference(difference);
+    let about = about.with_names(right_names).with_names(left_names);
+    let (left, right) = (left.with_names(left_names), right.with_names(right_names));
     view! { <tr><th scope="row">{sentence(about)}</th><td>{sentence(left)}</td><td>{sentence(right)}</td></tr> }
 }

@@ -161,6 +161,7 @@ fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>
     let sides: NodeRef<Div> = NodeRef::new();
     let shown = RwSignal::new(Shown::Side(Side::Right));
     let frames = Frames::new(&pair);
+    let client_names = [Side::Left, Side::Right].map(|side| pair.run(side).end().names().clone());
     let of_now = frames.clone();
     let differences = Memo::new(move |_| told(&of_now.differences(both.moment().get()), both));
     let stages = [Side::Left, Side::Right].into_iter().zip(words::LETTERS).zip(names.clone());
@@ -187,7 +188,7 @@ fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>
                 {stages.collect_view()}
                 <section class="compare-now" class:shown=move || shown.get() == Shown::Difference
                     aria-label=words::NOW>
-                    <Now differences names/>
+                    <Now differences names client_names/>
                 </section>
             </div>
             {children()}

@@ -1,7 +1,6 @@
 //! Rewrites Kafka's other spellings of an option or a value to the one that the parser reads.
 
 use super::{Arguments, duration};
-use crate::command::reference::has_option;
 
 /// A command, one of Kafka's names, and the option that it stands for.
 const SYNONYMS: [(&str, &str, &str); 4] = [
@@ -14,7 +13,7 @@ const SYNONYMS: [(&str, &str, &str); 4] = [
 const ELR_VERSION: &str = "eligible.leader.replicas.version";
 
 /// The broker's names for topic settings, in order of precedence (`ServerTopicConfigSynonyms`).
-const TOPIC_DEFAULTS: [(&str, &str); 14] = [
+const TOPIC_DEFAULTS: [(&str, &str); 13] = [
     ("log.cleanup.policy", "cleanup.policy"),
     ("log.segment.bytes", "segment.bytes"),
     ("log.roll.ms", "segment.ms"),
@@ -28,14 +27,12 @@ const TOPIC_DEFAULTS: [(&str, &str); 14] = [
     ("log.cleaner.delete.retention.ms", "delete.retention.ms"),
     ("log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms"),
     ("log.cleaner.max.compaction.lag.ms", "max.compaction.lag.ms"),
-    ("message.max.bytes", "max.message.bytes"),
 ];
 
 /// A command's aliases, each with the option that it stands for.
 pub fn aliases(verb: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let synonyms = SYNONYMS.iter().filter(move |(of, ..)| *of == verb).map(|(_, alias, option)| (*alias, *option));
-    let all = synonyms.chain(TOPIC_DEFAULTS.iter().copied().filter(move |_| verb == "cluster"));
-    all.filter(move |(alias, option)| has_option(verb, option) && !has_option(verb, alias))
+    synonyms.chain(TOPIC_DEFAULTS.iter().copied().filter(move |_| verb == "cluster"))
 }
 
 pub(super) fn translate(verb: &str, rest: &mut Arguments) {

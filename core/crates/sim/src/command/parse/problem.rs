@@ -125,12 +125,12 @@ impl Problem {
                 format!("`{found}` doesn't apply here; it belongs on `{}`", commands.join("` or `"))
             }
             Expected::KnownOption { nearest: Some(name) } => {
-                format!("unknown option `{found}`; did you mean `{name}`?")
+                format!("found `{found}`, which isn't an option; did you mean `{name}`?")
             }
-            Expected::KnownOption { nearest: None } => format!("unknown option `{found}`"),
+            Expected::KnownOption { nearest: None } => format!("found `{found}`, which isn't an option"),
             Expected::CommandWord => {
                 let word = nearest(found, WORDS.iter().copied().chain(["version", "seed"]))?;
-                format!("unknown command `{found}`; did you mean `{word}`?")
+                format!("found `{found}`, which isn't a command; did you mean `{word}`?")
             }
             Expected::SingleValue => format!("`{found}` repeats a setting that is already on this line"),
             Expected::Prerequisite(name) => format!("`{found}` only applies together with `{name}=…`"),
