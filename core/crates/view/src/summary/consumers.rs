@@ -5,10 +5,10 @@ use super::finding::{Findings, Reason, Stamp};
 use super::log::LogChange;
 use super::progress::{Delivery, Progress};
 use super::{Cause, Client, FindingKind, partition_of};
-use crate::command::{ConsumerSettings, GroupProtocol, OffsetReset};
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::command::{Command, ConsumerSettings, GroupProtocol, OffsetReset};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::frame::is_abort_marker;
-use crate::groups::member::MemberTurn;
+use crate::groups::member::{ExitReason, MemberTurn};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, ProducerId, RecordId, Tick, TopicName};
 use crate::state::TxnOffsets;
 use crate::world::Body;
@@ -35,6 +35,11 @@ pub(super) struct Consumer {
 impl Consumer {
     fn session_ms(&self) -> Option<u32> {
         self.settings.member.filter(|member| member.protocol == GroupProtocol::Classic).map(|member| member.session_ms)
+    }
+
+    fn note_stop(&mut self, event: &Event) {
+        let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
+        self.interruptions.push((None, cause.at(event)));
     }
 
     fn expelled(&self) -> Cause {
@@ -85,6 +90,8 @@ pub(super) struct Consumers {
     pub read: usize,
     /// No consumer finishes a record before this.
     next_done: Option<Tick>,
+    /// The last offset that each consumer committed explicitly.
+    explicit_commits: BTreeMap<ConsumerIndex, Offset>,
     /// The offsets that each open transaction would commit.
     in_transactions: BTreeMap<ProducerId, Vec<(GroupId, PartitionId, Range<Offset>)>>,
 }
@@ -113,6 +120,10 @@ impl Consumers {
                 if settings.member.is_none() {
                     self.resume(event, consumer, position, cluster);
                 }
+            }
+            EventKind::Consumer(id, ConsumerEvent::Created(ref settings)) => self.add(event, id, **settings),
+            EventKind::Consumer(id, ConsumerEvent::WorkTimeSet { ms }) => {
+                self.consumers.entry(id).and_modify(|consumer| consumer.settings.work_ms = ms);
             }
             EventKind::ConsumerRestarted { consumer, to, .. } => {
                 self.stop(event, consumer);
@@ -223,12 +234,17 @@ impl Consumers {
     fn track_interruptions(&mut self, event: &Event) {
         match &event.kind {
             EventKind::Crashed { at: Endpoint::Consumer(id), .. }
-            | EventKind::MemberTurned { consumer: id, turn: MemberTurn::Ended, .. } => self.stop(event, *id),
+            | EventKind::Consumer(id, ConsumerEvent::Closed)
+            | EventKind::ProgramDeployed { consumer: id, .. } => self.stop(event, *id),
+            // Closing revokes its partitions next, which isn't a rebalance.
+            EventKind::MemberTurned { consumer: id, turn: MemberTurn::Ended, .. } => {
+                self.consumers.entry(*id).and_modify(|consumer| consumer.note_stop(event));
+            }
             EventKind::MemberTurned { consumer: id, turn: MemberTurn::FellOut, member } => {
                 let Some(consumer) = self.consumers.get_mut(id) else { return };
                 let (interval_ms, max_poll_records) =
                     (member.settings.max_poll_interval_ms, consumer.settings.max_poll_records);
-                if event.tick >= member.polled.plus_ms(interval_ms.into()) {
+                if member.exit_reason() == ExitReason::PollTimeout {
                     let reason = Cause::PollIntervalExceeded { interval_ms, max_poll_records }.at(event);
                     consumer.interruptions.push((None, reason));
                     self.groups.entry(consumer.group).or_default().missed_poll.get_or_insert(reason);
@@ -250,8 +266,7 @@ impl Consumers {
     /// The consumer's process ends, and leaves its work unfinished.
     fn stop(&mut self, event: &Event, id: ConsumerIndex) {
         let Some(consumer) = self.consumers.get_mut(&id) else { return };
-        let cause = Cause::StoppedBeforeCommit { consumer: id, auto_commit_ms: consumer.settings.auto_commit_ms };
-        consumer.interruptions.push((None, cause.at(event)));
+        consumer.note_stop(event);
         let group = consumer.group;
         for (_, partition, offset) in std::mem::take(&mut consumer.in_progress) {
             self.progress(group, partition).abandon(offset);
@@ -260,7 +275,11 @@ impl Consumers {
 
     fn track_commits(&mut self, event: &Event, cluster: &Cluster) {
         match &event.kind {
+            EventKind::Commanded(command) => self.explicit_commits.extend(explicit_commit(command)),
             EventKind::OffsetCommitted { consumer, offset, .. } => {
+                if self.explicit_commits.get(consumer) == Some(offset) {
+                    self.progress(self.group_of(*consumer), partition_of(event)).commit_explicitly(*offset);
+                }
                 self.set_commit(event, self.group_of(*consumer), Some(*offset), Cause::CommitRewound);
             }
             EventKind::OffsetLoaded { group, committed, .. } => {
@@ -342,5 +361,13 @@ impl Consumers {
                 findings.warn(Some(client), reason, None);
             }
         }
+    }
+}
+
+fn explicit_commit(command: &Command) -> Option<(ConsumerIndex, Offset)> {
+    match command {
+        Command::On { command, .. } | Command::OnTopic { command, .. } => explicit_commit(command),
+        Command::CommitOffset { consumer, offset } => Some((*consumer, *offset)),
+        _ => None,
     }
 }

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use super::finding::{Findings, Reason, Stamp};
 use super::log::LogChange;
 use super::{Cause, Client, Counts, FindingKind, partition_of};
-use crate::command::ProducerSettings;
+use crate::command::{Acks, ProducerSettings};
 use crate::event::{ClusterEvent, Event, EventKind, PendingSend};
 use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::world::{Body, ErrorCode, Message};
@@ -63,6 +63,8 @@ impl Producers {
     pub(super) fn push(&mut self, event: &Event, cluster: &Cluster) {
         match &event.kind {
             EventKind::ProducerAdded { producer, settings } => _ = self.settings.insert(*producer, Arc::new(*settings)),
+            EventKind::RecordAccumulated { .. } | EventKind::Acknowledged { .. } | EventKind::SendFailed { .. }
+                if partition_of(event).topic.is_internal() => {}
             EventKind::RecordAccumulated { record, .. } => {
                 self.create(event, record.name);
                 self.track_key(event, record, cluster);
@@ -163,7 +165,7 @@ impl Producers {
 
     fn left_network(&mut self, message: &Message, reason: Reason) {
         for (id, _) in produced(message) {
-            if self.records.get(&id).is_some_and(|record| record.outcome == Outcome::Forgotten) {
+            if self.records.get(&id).is_some_and(|record| record.settings.acks == Acks::None) {
                 self.missing.insert(id, reason);
             }
             self.update(id, |record| record.in_transit = record.in_transit.saturating_sub(1));

@@ -102,6 +102,13 @@ impl Progress {
         self.frontier = self.frontier.max(Some(to));
     }
 
+    /// Rewinding the committed offset, or moving it past what was read, is as deliberate as a seek.
+    pub(super) fn commit_explicitly(&mut self, offset: Offset) {
+        if self.commit.is_some_and(|(before, _)| offset < before) || self.frontier < Some(offset) {
+            self.seek(offset);
+        }
+    }
+
     pub(super) fn truncate(&mut self, end: Offset, reason: Reason) {
         if let Some(frontier) = self.frontier.filter(|frontier| *frontier > end) {
             (self.frontier, self.rewritten) = (Some(end), Some((frontier, reason)));

@@ -115,7 +115,9 @@ impl Summarizer {
     }
 
     fn coordinator_blocker(&self, world: &World, topic: TopicName, partition: Option<PartitionId>) -> Option<Reason> {
-        let Some(partition) = partition else { return self.cluster.missing_topics.get(&topic).copied() };
+        let Some(partition) = partition.filter(|id| metadata(world.partition(*id)).is_some()) else {
+            return self.cluster.missing_topics.get(&topic).copied();
+        };
         let view = world.partition(partition);
         let registration = &metadata(view)?.partition;
         let reason = self.unavailability(view).or_else(|| {

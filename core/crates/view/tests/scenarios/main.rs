@@ -4,17 +4,22 @@
 //!
 //! - `# goal: CONDITION, …` holds.
 //! - `# story: TEXT` is in the story so far, and `# never: TEXT` isn't.
+//! - `# findings: KIND RECORDS, …` lists all of the summary's findings, or says `none`.
+//! - `# summary: TEXT` is in the summary, and `# frame: TEXT` is in the frame's description.
 //!
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
 mod cluster;
 mod language;
+mod summary;
 
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::{Moment, Run};
+use kafka_lab_view::frame::{Window, of_world};
 use kafka_lab_view::goal::{Goal, Sight};
-use kafka_lab_view::words::story;
+use kafka_lab_view::summary::Summary;
+use kafka_lab_view::words::{describe, describe_summary, story};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -44,6 +49,14 @@ fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
             Some(story(&run.events()[last.to - 1]).to_string())
         } else if let Some(text) = after("# never: ") {
             story_until(run, last.to).contains(text).then(|| "in the story".to_owned())
+        } else if let Some(expected) = after("# findings: ") {
+            let findings = Summary::of(run, last.to).findings;
+            let found: Vec<_> = findings.iter().map(|found| format!("{:?} {}", found.kind, found.records)).collect();
+            (found.join(", ") != expected.trim_start_matches("none")).then(|| format!("{findings:?}"))
+        } else if let Some(text) = after("# summary: ") {
+            Some(describe_summary(run, &Summary::of(run, last.to))).filter(|summary| !summary.contains(text))
+        } else if let Some(text) = after("# frame: ") {
+            Some(describe(&of_world(&run.world_at(last.to), Window::ALL))).filter(|frame| !frame.contains(text))
         } else if let Some(conditions) = after("# goal: ") {
             let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
             let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
@@ -78,7 +91,10 @@ fn every_script_meets_its_expectations() {
         if !filter.is_empty() {
             println!("{path}\n{}", story_until(&run, run.len()));
         }
-        assert!(script.contains("# goal: ") || script.contains("# story: "), "{path} expects nothing");
+        assert!(
+            ["# goal: ", "# story: ", "# findings: "].iter().any(|marker| script.contains(marker)),
+            "{path} expects nothing"
+        );
         failed.extend(failures(&script, &run).into_iter().map(|failure| format!("{path}:{failure}")));
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));
