@@ -1,7 +1,7 @@
 //! Events and refusals of cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
 use super::{EventKind, Refusal, Subject};
-use crate::ids::{BrokerId, ControllerId, Rack, TopicName, TransactionalId};
+use crate::ids::{BrokerId, ControllerId, Endpoint, Rack, TopicName, TransactionalId};
 use crate::state::TopicId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,6 +43,13 @@ pub enum ClusterEvent {
     LogDeleted {
         broker: BrokerId,
     },
+    /// A client's metadata for this partition catches up with a deletion.
+    TopicIdLearned {
+        client: Endpoint,
+        topic_id: TopicId,
+        forgets_leader: bool,
+        needs_refresh: bool,
+    },
     /// A client needs an internal topic that has too few brokers to be created. Reported once.
     InternalTopicMissing {
         topic: TopicName,
@@ -72,6 +79,7 @@ impl ClusterEvent {
             | Self::DiskFreed { broker }
             | Self::LogDirFailed { broker }
             | Self::StartFailed { broker } => vec![Subject::Process(broker.into())],
+            Self::TopicIdLearned { client, .. } => vec![Subject::Leader(client)],
             Self::TopicDeleted { .. } => vec![Subject::MetadataCommit, Subject::Partition],
             Self::LogDeleted { broker } => vec![Subject::Log(broker), Subject::Role(broker), Subject::Disk(broker)],
             Self::InternalTopicMissing { .. } => vec![Subject::Cluster],

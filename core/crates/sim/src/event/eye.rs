@@ -70,6 +70,7 @@ impl EventKind {
             | EventKind::ProducerTurned { news: false, .. }
             | EventKind::TransactionTurned { news: false, .. }
             | EventKind::BatchReleased { .. }
+            | EventKind::Cluster(super::ClusterEvent::TopicIdLearned { .. })
             | EventKind::TimePassed { .. } => true,
             EventKind::MessageSent { message, .. }
             | EventKind::MessageDelivered { message }

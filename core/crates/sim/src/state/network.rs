@@ -1,8 +1,9 @@
 //! The network, and what is on the way.
 
+use super::TopicId;
 use super::message::Message;
 use crate::command::Link;
-use crate::ids::{Endpoint, MessageId, MessageKind, Tick};
+use crate::ids::{Endpoint, MessageId, MessageKind, Tick, TopicName};
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -29,4 +30,6 @@ pub struct OnTheWay {
     pub message: Arc<Message>,
     pub sent: Tick,
     pub due: Tick,
+    /// For a metadata response: the sender's ids for topics that it has seen deleted.
+    pub(crate) topic_ids: Vec<(TopicName, TopicId)>,
 }

@@ -32,6 +32,8 @@ pub struct PartitionState {
     pub(crate) is_deleted: bool,
     /// The partition epoch for which the story has said that a coordinator can't write here.
     pub(crate) reported_below_min_isr: Option<i32>,
+    /// The topic id in each client's metadata. A client without an entry has the current one.
+    pub(crate) client_topic_ids: LiteMap<Endpoint, TopicId>,
 }
 
 /// A partition in somebody's image of the metadata.

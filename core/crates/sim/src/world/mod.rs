@@ -28,6 +28,7 @@ mod partitions;
 mod producer;
 mod recording;
 mod shown;
+mod topic_ids;
 
 pub use crate::command::TopicSettings;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};

@@ -1,6 +1,6 @@
 //! Sentences about cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
-use super::names::broker;
+use super::names::{broker, endpoint};
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::command::MAX_BROKERS;
@@ -26,6 +26,9 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
             .say("topic ")
             .noun(Noun::Data, topic)
             .say(" is deleted, with its records, settings and committed offsets."),
+        ClusterEvent::TopicIdLearned { client, .. } => {
+            Sentence::new().span(endpoint(client)).say(" updates its metadata for a topic that was deleted.")
+        }
         ClusterEvent::LogDeleted { broker } => {
             about(broker).say(" learns that the topic was deleted, and removes its replica.")
         }

@@ -5,6 +5,7 @@ use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_model::settings::Setting;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::command::reference::{CommandDoc, DefaultValue};
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::soak::judge;
 use kafka_lab_view::{frame, words};
 
@@ -41,6 +42,16 @@ fn an_unavailable_coordinator_is_explained_once() {
         ));
         assert_eq!(story_until(&run, run.len()).matches(reason).count(), 1, "{setting}");
     }
+}
+
+#[test]
+fn clients_stop_asking_about_partitions_that_are_gone() {
+    let run = play(
+        "version 2\ncluster brokers=1 controllers=1 partitions=3 offsets.topic.num.partitions=1
+         consumer c1 group=g1\nconsumer c2\nwait 5s\ndelete-topic t1\ntopic t1 partitions=2\nwait 15s",
+    );
+    let last = run.events().iter().rfind(|event| matches!(event.kind, EventKind::LeaderDoubted { .. }));
+    assert!(last.is_some_and(|event| event.tick.0 < 10_000), "{last:?}");
 }
 
 /// `B` stands for a broker, `T` for a topic and `N` for a number from 1 to 3.

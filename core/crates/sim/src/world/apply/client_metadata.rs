@@ -46,6 +46,9 @@ impl World {
 
     /// Gives a client the current leader without a request, and resets its metadata refresh.
     pub(in crate::world) fn reset_leader(&mut self, partition: PartitionId, client: Endpoint) {
+        if self.partition(partition).state.client_topic_ids.contains_key(&client) {
+            self.partition_mut(partition).client_topic_ids.remove(&client);
+        }
         let known = self.partition(partition).first_known();
         self.at_client(partition, client, |at| *at = known);
     }

@@ -26,6 +26,15 @@ impl World {
             ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
             ClusterEvent::StartFailed { .. } => {}
             ClusterEvent::TopicDeleted { controller, topic, next_id } => self.retire_topic(controller, topic, next_id),
+            ClusterEvent::TopicIdLearned { client, topic_id, forgets_leader, needs_refresh } => {
+                self.partition_mut(partition).client_topic_ids.insert(client, topic_id);
+                self.at_client(partition, client, |cached| {
+                    if forgets_leader {
+                        *cached = cached.of_nobody();
+                    }
+                    cached.stale = needs_refresh;
+                });
+            }
             ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {
@@ -57,9 +66,13 @@ impl World {
 
     /// Ends every promise about the topic's records. Brokers keep their replicas until they replay the deletion.
     fn retire_topic(&mut self, controller: ControllerId, topic: TopicName, next_id: TopicId) {
+        let clients: Vec<_> = self.client_metadata.keys().copied().collect();
         for partition in self.partitions_of(topic).collect::<Vec<_>>() {
             let is_recreated = self.registered(controller, partition).is_some_and(|partition| partition.is_known());
             let state = self.partition_mut(partition);
+            for client in &clients {
+                state.client_topic_ids.entry(*client).or_insert(state.topic_id);
+            }
             (state.topic_id, state.is_deleted, state.deleted_below) = (next_id, !is_recreated, Offset::ZERO);
             state.committed.clear();
             state.committed_at.clear();

@@ -20,7 +20,8 @@ impl World {
         let id = message.id;
         let sent = self.tick;
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
-        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due });
+        let topic_ids = self.topic_ids_in(id);
+        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
         if let Endpoint::Consumer(consumer) = id.from
             && id.kind != MessageKind::Metadata

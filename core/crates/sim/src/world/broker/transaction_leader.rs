@@ -157,6 +157,9 @@ impl World {
 impl Acting<'_> {
     /// Whether a transactional batch may be appended to this partition, or the coordinator is asked first.
     pub(in crate::world) fn ask_first(&mut self, at: BrokerId, produced: &Produced) -> First {
+        if let Err(error) = self.view().check_topic_id(produced.request) {
+            return First::Refuse(error);
+        }
         let verifies = self.world.topic.transaction_checks.verifies_partitions;
         let transaction = produced.transaction.filter(|is| verifies || is.support.adds_partition());
         let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.view().leading(at)) else {

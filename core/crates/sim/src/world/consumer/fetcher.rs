@@ -38,7 +38,7 @@ impl World {
 
 impl Acting<'_> {
     /// Sends this partition's leader one request for all that it leads, unless one is already in flight.
-    pub(super) fn send_to_leader(&mut self, id: ConsumerIndex) {
+    pub(in crate::world) fn send_to_leader(&mut self, id: ConsumerIndex) {
         let Some(leader) = self.connected_leader(id.into()) else { return };
         let may_send = |world: &World| {
             world.consumers.get(&id).is_some_and(|at| at.can_consume() && !at.fetcher.in_flight.contains_key(&leader))

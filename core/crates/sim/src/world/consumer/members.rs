@@ -1,11 +1,13 @@
 //! Runs a consumer's [`Member`]: sends its requests, and applies its assignments to the subscription.
 
+use crate::command::GroupProtocol;
 use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::classic::Answer;
 use crate::groups::member::{Act, Member, MemberTurn};
 use crate::groups::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, PartitionId, Tick};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
+use crate::state::TopicId;
 use crate::state::{Consumer, GroupMembership};
 use crate::world::{Acting, Body, PartitionView, Violation, World};
 use std::collections::BTreeSet;
@@ -195,6 +197,11 @@ impl PartitionView<'_> {
         let partition = self.id;
         let mut owners: Vec<(GroupId, ConsumerIndex)> = Vec::new();
         for consumer in self.consumers().filter(|at| at.assigned && self.world.may_commit(at.id, partition)) {
+            // The consumer protocol assigns by topic id, so a member may still hold this partition's predecessor.
+            let by_id = consumer.node.settings.member.is_some_and(|member| member.protocol == GroupProtocol::Consumer);
+            if by_id && self.state.topic_id != TopicId::FIRST {
+                continue;
+            }
             let group = consumer.node.group();
             if let Some((_, left)) = owners.iter().find(|(other, _)| *other == group) {
                 return Some(Violation::TwoOwners { left: *left, right: consumer.id, partition });

@@ -4,9 +4,9 @@
 //! predecessor for a while, and topic ids keep the two apart.
 
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
-use crate::ids::{BrokerId, ControllerId, Endpoint, MessageId, Offset, PartitionId, TopicName};
+use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, TopicName};
 use crate::state::TopicId;
-use crate::world::{Acting, ErrorCode, MetadataRecord, PartitionView, Role};
+use crate::world::{Acting, MetadataRecord, PartitionView, Role};
 use std::ops::Range;
 
 impl Acting<'_> {
@@ -60,21 +60,5 @@ impl PartitionView<'_> {
     pub(in crate::world) fn has_deleted_topic(self, broker: BrokerId) -> bool {
         self.state.topic_id != TopicId::FIRST
             && self.state.known.get(&broker.into()).is_some_and(|known| known.topic_id < self.state.topic_id)
-    }
-
-    /// Refuses a request whose sender means another topic of this name than its receiver has.
-    pub(in crate::world) fn check_topic_id(self, request: MessageId) -> Result<(), ErrorCode> {
-        let Some(receiver) = self.state.known.get(&request.to) else { return Ok(()) };
-        if receiver.topic_id.max(self.state.topic_id) == TopicId::FIRST {
-            return Ok(());
-        }
-        let sender = match request.from {
-            // A broker forgets its requests along with its replica, so one that it still awaits has its current id.
-            Endpoint::Broker(_) if !self.state.awaits(request) => None,
-            Endpoint::Broker(_) => self.state.known.get(&request.from).map(|known| known.topic_id),
-            _ => Some(receiver.topic_id),
-        };
-        let is_same = receiver.partition.is_known() && sender == Some(receiver.topic_id);
-        if is_same { Ok(()) } else { Err(ErrorCode::UnknownTopicId) }
     }
 }

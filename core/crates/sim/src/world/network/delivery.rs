@@ -32,9 +32,13 @@ impl Acting<'_> {
         let awaited = request.map_or_else(Vec::new, |request| self.view().awaiting(request));
         let in_vain = request.is_some() && awaited.is_empty();
         let waits_for_room = self.world.waits_for_room(id);
+        let travel = self.world.network.on_the_way.get(&id).cloned();
         self.emit_then(EventKind::MessageDelivered { message: Arc::clone(&message) });
         if in_vain {
             return;
+        }
+        if let Some(travel) = travel {
+            self.learn_topic_ids(&travel);
         }
         if let Endpoint::Consumer(consumer) = id.to
             && id.kind != MessageKind::MetadataResponse
@@ -111,7 +115,7 @@ impl Acting<'_> {
         match body {
             Body::ProduceResponse { request, answer } => {
                 self.produce_answered(producer, *request, *answer);
-                if matches!(answer, Err(ErrorCode::NotLeaderOrFollower)) {
+                if matches!(answer, Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicId)) {
                     self.doubt_leader(Endpoint::Producer(producer));
                 }
             }

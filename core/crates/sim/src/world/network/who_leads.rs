@@ -60,7 +60,10 @@ impl Acting<'_> {
             helps |= self.on(*partition, |acting| acting.leader_told(client, *leader, *epoch));
         }
         if let Endpoint::Consumer(id) = client {
-            self.on_member_metadata(id, told.iter().map(|(partition, ..)| *partition));
+            self.on_member_metadata(
+                id,
+                told.iter().filter(|(.., epoch)| epoch.0 >= 0).map(|(partition, ..)| *partition),
+            );
         }
         if !helps {
             let until = Some(self.world.tick.plus_ms(retry_backoff_ms(in_vain)));
