@@ -165,3 +165,49 @@ fn a_script_plays_the_same_however_it_was_saved() {
     assert_eq!(exit, kafka_lab::cli::Exit::Usage);
     assert!(err.contains("line 1: found text in a single-byte encoding"), "{err}");
 }
+
+fn play_text(name: &str, script: &str, flags: &[&str]) -> (Exit, String, String) {
+    let path = std::env::temp_dir().join(format!("kafka-lab-{}-{name}.lab", std::process::id()));
+    std::fs::write(&path, script).expect("a file");
+    let path = path.to_str().expect("UTF-8");
+    let (exit, out, err) = play(&[&[path], flags].concat());
+    std::fs::remove_file(path).ok();
+    (exit, out, err.replace(path, name))
+}
+
+#[test]
+fn the_summary_follows_the_story_and_does_not_fail_the_run() {
+    let output = |flags: &[&str]| play_text("loss", "cluster brokers=1\nproducer p1\nsend p1 value=a\ncrash p1", flags);
+    let (story, summary) = (output(&["--story"]).1, output(&["--summary"]).1);
+    assert!(summary.starts_with("Summary: 1 record sent, 0 acknowledged, 0 read, 1 lost.\n\nLost: "), "{summary}");
+    assert_eq!(output(&[]), (Exit::Fine, format!("{story}\n{summary}"), String::new()));
+    assert!(output(&["--summary", "--at", "4"]).1.contains("No record was lost"));
+}
+
+#[test]
+fn unfold_prints_every_line() {
+    let script =
+        format!("cluster brokers=1 partitions=2\nproducer p1\n{}", "send p1 partition=1\nwait 50\n".repeat(30));
+    let sends = |flags: &[&str]| play_text("fold", &script, flags).1.matches("Partition 1: Producer p1 sends").count();
+    assert_eq!((sends(&[]), sends(&["--unfold"])), (2, 30));
+}
+
+#[test]
+fn a_failed_line_is_reported_once() {
+    for (script, expected_exit, begins) in [
+        (
+            "cluster brokers=1\n\nstart 1\nstart 1",
+            Exit::Problems,
+            "bad: line 3 (and 1 later line): broker 1 is still running",
+        ),
+        ("cluster brokers=0\nproducer p1\nsend p1\nwait 5", Exit::Problems, "bad: line 1, column"),
+        ("cluster brokers=1\nproducer shop acks=7\nsend shop\nflush shop", Exit::Problems, "bad: line 2, column"),
+        ("cluster brokers=1\nconsumer mail group=g1\npoll mail\ncommit mail", Exit::Problems, "bad: line 2: a group"),
+        ("cluster brokers=1\nproducer p1 send.buffer.bytes=1", Exit::Fine, "bad: line 2, column"),
+    ] {
+        let (exit, out, err) = play_text("bad", script, &[]);
+        assert_eq!((exit, err.lines().count()), (expected_exit, 1), "{err}");
+        assert!(err.starts_with(begins), "{err}");
+        assert!(!out.contains("there is no"), "{out}");
+    }
+}

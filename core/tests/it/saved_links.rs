@@ -3,11 +3,18 @@
 use kafka_lab::goal::{Goal, Sight};
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
+use kafka_lab::world::FETCH_WAIT_MS;
 use std::sync::Arc;
+
+/// This link was saved at an empty fetch that Kafka's consumer wouldn't have sent, because it already had one in flight
+/// to that broker. A link opens at an event, so it now opens at the previous fetch.
+const SAVED_AT_SPURIOUS_FETCH: (&str, i64) = ("a classic group", 64_530);
 
 /// How the link in one row of the corpus differs from when it was saved, if it does.
 fn difference(row: &str) -> Option<String> {
     let [name, ms, conditions, text] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("four columns: {row}") };
+    let ms: i64 = ms.parse().expect("a time");
+    let earliest_ms = if (name, ms) == SAVED_AT_SPURIOUS_FETCH { ms - FETCH_WAIT_MS } else { ms };
     let read = link::read(text);
     let shared = read.shared.expect("a link");
     let run = Arc::new(Run::play(&shared.script));
@@ -16,7 +23,7 @@ fn difference(row: &str) -> Option<String> {
     let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect("conditions");
     let difference = if let Some(problem) = read.problems.first() {
         problem.to_string()
-    } else if sight.world.tick.0.to_string() != ms {
+    } else if !(earliest_ms..=ms).contains(&sight.world.tick.0) {
         format!("opens at {}", sight.world.tick)
     } else if opened.differs {
         "shows a different picture".to_owned()

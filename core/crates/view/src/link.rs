@@ -349,7 +349,7 @@ fn read_run(
         problems.push(LinkProblem::NoMoment { found: first.chars().take(40).collect() });
         return None;
     };
-    let parsed = Script::parse(rest);
+    let parsed = Script::parse_saved(rest);
     problems.extend(parsed.problems.into_iter().map(of_line));
     let (place, picture) = match place {
         Place::Events(_) => (after_command(rest, seen).unwrap_or(place), None),

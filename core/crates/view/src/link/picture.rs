@@ -7,7 +7,9 @@
 
 use crate::frame::group_records::is_group_key;
 use crate::frame::{CellKind, ReaderMarkKind, ReplicaRole, Tape, TapeId, Window, of_world, readable};
+use crate::groups::GroupRecord;
 use crate::ids::TopicName;
+use crate::records::{ConsumerGroupRecord, TopicIds};
 use crate::world::World;
 use kafka_lab_sim::fingerprint::Fingerprint;
 
@@ -36,11 +38,23 @@ fn undecode_group_records(world: &World, tape: &mut Tape) {
     let Some(broker) = world.brokers.get(&holder) else { return };
     for cell in tape.cells.iter_mut().filter(|cell| matches!(cell.kind, CellKind::Record | CellKind::Tombstone)) {
         let mut records = broker.log.batches_from(cell.offset).take(1).flat_map(|batch| &batch.batch.records);
-        let record = records.find(|record| record.offset == cell.offset);
-        if let Some(record) = record.filter(|record| record.key.as_deref().is_some_and(is_group_key)) {
-            (cell.key, cell.value) = (record.key.as_deref().map(readable), record.value.as_deref().map(readable));
+        let Some(record) = records.find(|record| record.offset == cell.offset) else { continue };
+        if let Some(key) = record.key.as_deref().filter(|key| is_group_key(key)) {
+            let value = record.value.as_deref();
+            let normalised = with_default_assignor(key, value);
+            (cell.key, cell.value) = (Some(readable(key)), normalised.as_deref().or(value).map(readable));
         }
     }
+}
+
+/// The value of a member's record. In saved pictures, a member that chose no assignor names the default.
+fn with_default_assignor(key: &[u8], value: Option<&[u8]>) -> Option<Vec<u8>> {
+    let (group, mut record) = GroupRecord::read(key, value, &TopicIds::new())?;
+    let GroupRecord::Consumer(ConsumerGroupRecord::Member { is: member, .. }) = &mut record else { return None };
+    if member.classic.is_none() {
+        member.assignor.get_or_insert_with(|| "uniform".to_owned());
+    }
+    record.to_bytes(&group, &TopicIds::new()).1
 }
 
 /// Topics had numbers before they had names: t1, t2.

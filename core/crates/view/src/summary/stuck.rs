@@ -180,7 +180,7 @@ fn is_overdue(world: &World, since: Stamp) -> bool {
 }
 
 /// The newest metadata that any broker or controller has about a partition.
-fn metadata(partition: PartitionView<'_>) -> Option<&Known> {
+pub(super) fn metadata(partition: PartitionView<'_>) -> Option<&Known> {
     let active = partition.world.active_controller().and_then(|active| partition.state.known.get(&active.id.into()));
     let newest = || partition.state.known.values().max_by_key(|known| known.partition.partition_epoch);
     active.or_else(newest).filter(|known| known.partition.is_known())

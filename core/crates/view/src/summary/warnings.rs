@@ -1,12 +1,12 @@
 //! States that harm no record yet, but that an operator would ask about.
 
 use super::finding::{Findings, Reason};
-use super::stuck::live_groups;
+use super::stuck::{live_groups, metadata};
 use super::{Cause, Client, Summarizer};
 use crate::command::{GroupProtocol, RemoteAssignor};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
-use crate::ids::GroupId;
+use crate::ids::{GroupId, PartitionId};
 use crate::world::{Consumer, PartitionView, World};
 use kafka_lab_model::assignors::Assignor;
 use std::collections::BTreeSet;
@@ -17,6 +17,11 @@ const COMPACTION_EXPECTED_MS: i64 = 600_000;
 impl Summarizer {
     pub(super) fn report_warnings(&self, world: &World, findings: &mut Findings) {
         self.cluster.full_disks.iter().for_each(|reason| findings.warn(None, *reason, None));
+        for (topic, reason) in &self.cluster.missing_topics {
+            if metadata(world.partition(PartitionId { topic: *topic, index: 0 })).is_none() {
+                findings.warn(None, *reason, None);
+            }
+        }
         for partition in world.partition_views().filter(|partition| !partition.id.topic.is_internal()) {
             let open = self.open_transaction(partition).map(|(_, reason)| reason);
             let hanging = open.filter(|reason| matches!(reason.cause, Cause::HangingTransaction { .. }));

@@ -98,7 +98,7 @@ pub(super) fn explain(cause: Cause) -> String {
             count(in_sync, "replica")
         ),
         InternalTopicMissing { topic, replication_factor } => {
-            format!("It has no coordinator, because {topic} can't be created without {replication_factor} brokers.")
+            format!("There is no coordinator, because {topic} can't be created without {replication_factor} brokers.")
         }
         DiskFull { broker } => format!("Broker {broker} shut down because its disk was full."),
         NoProducerId => "It needs a producer id, and brokers can't get new ids without an active controller.".into(),

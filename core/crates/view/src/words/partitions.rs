@@ -22,9 +22,11 @@ pub fn with_partitions(event: &Event, story: Sentence) -> Sentence {
     }
     let has_news = message.parts().any(|(_, body)| !says_nothing_new(body));
     let parts = message.parts().filter(|(_, body)| !has_news || !says_nothing_new(body));
-    let prefix = match parts.map(|(partition, _)| partition).collect::<Vec<_>>().as_slice() {
+    let (internal, own): (Vec<_>, Vec<_>) = parts.map(|(id, _)| id).partition(|id| id.topic.is_internal());
+    let prefix = match [own, internal].concat().as_slice() {
         [] => return story,
         [only] => partition_first(*only),
+        [first, others @ ..] if others.len() > 2 => format!("{first} and {} others", others.len()),
         several => partition_list(several.iter().copied()),
     };
     Sentence::new().noun(Noun::Data, prefix).say(": ").then(without_partition(event, story))
