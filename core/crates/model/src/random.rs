@@ -17,6 +17,8 @@ pub enum Purpose {
     Partition,
     /// The id that a topic gets when it is created.
     TopicId,
+    /// The key of a generated record.
+    RecordKey,
 }
 
 /// A number below `bound` (0 if `bound` is 0), the same for the same arguments on every machine.
@@ -28,6 +30,7 @@ pub fn draw(seed: u64, entity: u64, purpose: Purpose, count: u64, bound: u64) ->
         Purpose::ElectionTimeout => 3,
         Purpose::Partition => 4,
         Purpose::TopicId => 5,
+        Purpose::RecordKey => 6,
     };
     let mut mixed = seed;
     for word in [entity, purpose, count] {

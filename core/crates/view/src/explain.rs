@@ -93,7 +93,7 @@ fn touched(world: &World, explanation: &Explanation, question: Question) -> Opti
         }
         Reason::LedBefore { broker, .. } => Some(Subject::Role(broker)),
         Reason::KnowsNoLeader(client) | Reason::AsksAnother { client, .. } => Some(Subject::Leader(client)),
-        Reason::OnTheWay(message) => Some(Subject::Message(message)),
+        Reason::OnTheWay(message) | Reason::QueuedBehind(message) => Some(Subject::Message(message)),
         Reason::NoOffset(consumer) | Reason::OffsetUnstable(consumer) => Some(Subject::Position(consumer)),
         Reason::InFlight { oldest, .. } => Some(Subject::Message(oldest)),
         Reason::NotPolled => match question {
@@ -102,6 +102,8 @@ fn touched(world: &World, explanation: &Explanation, question: Question) -> Opti
         },
         Reason::WithOthers(_)
         | Reason::InTheOpenBatch
+        | Reason::SendBlocked(_)
+        | Reason::NoProducerId
         | Reason::WillBeSentAgain
         | Reason::NoAnswerWanted
         | Reason::GivenUp(_)

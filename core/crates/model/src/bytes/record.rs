@@ -122,6 +122,13 @@ impl Record {
         varint::varint_len(as_length(length)) + length
     }
 
+    /// Its encoded size in a batch with this base offset and timestamp.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn encoded_len_in_batch(&self, offset: Offset, timestamp_ms: i64) -> usize {
+        self.encoded_len(Base { offset, timestamp_ms })
+    }
+
     /// How far the record stands behind the batch's base offset.
     pub(super) fn offset_delta(&self, base_offset: Offset) -> i32 {
         #[expect(clippy::cast_possible_truncation, reason = "a batch spans fewer than 2^31 offsets (Kafka's limit)")]

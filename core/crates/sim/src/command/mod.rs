@@ -122,6 +122,18 @@ pub enum Command {
         key: Option<String>,
         value: Option<String>,
     },
+    /// Calls `send` this many times, with generated records.
+    SendMany {
+        producer: ProducerIndex,
+        count: u32,
+        records: RecordTemplate,
+    },
+    /// Sends generated records at a steady rate. Replaces the producer's earlier traffic; a rate of 0 stops it.
+    Traffic {
+        producer: ProducerIndex,
+        rate: Rate,
+        records: RecordTemplate,
+    },
     /// `beginTransaction`, `commitTransaction` or `abortTransaction`.
     Transaction {
         producer: ProducerIndex,

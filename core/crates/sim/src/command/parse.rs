@@ -47,7 +47,8 @@ fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Comman
 }
 
 /// The commands that can be about a partition; without one, they are about t1-0.
-const HAVE_PARTITION: [&str; 15] = [
+const HAVE_PARTITION: [&str; 16] = [
+    "traffic",
     "send",
     "consumer",
     "seek",
@@ -66,7 +67,7 @@ const HAVE_PARTITION: [&str; 15] = [
 ];
 
 /// The commands that can be about a topic as a whole; without one, they are about t1.
-const HAVE_TOPIC: [&str; 3] = ["send", "consumer", "config"];
+const HAVE_TOPIC: [&str; 4] = ["traffic", "send", "consumer", "config"];
 
 fn topic_of(rest: &mut Arguments) -> Read<Option<TopicName>> {
     rest.take("topic", Expected::TopicName, TopicName::read)

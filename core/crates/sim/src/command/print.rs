@@ -51,6 +51,8 @@ impl fmt::Display for Command {
             }
             Command::Transaction { producer, step } => write!(f, "transaction {producer} {}", step.word()),
             Command::SendOffsets { producer, consumer } => write!(f, "add-offsets {producer} consumer={consumer}"),
+            Command::SendMany { producer, count, records } => write!(f, "send {producer} count={count}{records}"),
+            Command::Traffic { producer, rate, records } => write!(f, "traffic {producer} rate={rate}{records}"),
             Command::Flush { producer } => write!(f, "flush {producer}"),
             Command::Fetch { broker } => write!(f, "fetch {broker}"),
             Command::Poll { consumer } => write!(f, "poll {consumer}"),
@@ -165,7 +167,7 @@ impl fmt::Display for Schedule {
 }
 
 /// A key, value or name: bare where that reads back as the same text, else in quotes; null as the bare word.
-struct Value<'a>(Option<&'a str>);
+pub(super) struct Value<'a>(pub(super) Option<&'a str>);
 
 impl fmt::Display for Value<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

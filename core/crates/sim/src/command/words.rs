@@ -43,6 +43,7 @@ macro_rules! commands {
                 match self {
                     Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
                     Command::CommitOffset { .. } => "commit",
+                    Command::SendMany { .. } => "send",
                     $(Command::$variant { .. } => $word,)+
                 }
             }
@@ -79,9 +80,17 @@ commands! {
         example: "schedule auto",
         summary: "auto: messages arrive when due; hand: you deliver them",
     }
-    Send => "send" in Producers with SEND, TOPIC {
+    Send => "send" in Producers with SEND, RECORDS, TOPIC {
         example: "send p1 key=ada value=+50 partition=0 topic=t1",
-        summary: "gives a producer one record",
+        summary: "gives a producer one record, or many",
+        details: "Blocks for up to `max.block.ms` if the topic isn't in the producer's metadata or its buffer is full. \
+                  The script carries on, but that producer's later calls wait their turn.",
+    }
+    Traffic => "traffic" in Producers with TRAFFIC, RECORDS, TOPIC {
+        example: "traffic p1 rate=5 keys=20 hot=60 bytes=200",
+        summary: "makes a producer send records at a steady rate",
+        details: "Replaces the producer's earlier traffic. It pauses while the producer is blocked or down, and \
+                  between a transactional producer's transactions.",
     }
     Transaction => "transaction" in Producers {
         example: "transaction p1 begin",

@@ -13,13 +13,14 @@ impl EventKind {
         match self {
             EventKind::RecordAccumulated { .. }
             | EventKind::Acknowledged { .. }
-            | EventKind::SendFailed { .. }
             | EventKind::SendWillBeRetried { .. }
             | EventKind::SentWithoutAnswer { .. }
             | EventKind::FollowerSeen { .. } => true,
             EventKind::MetadataReplayed { record, .. } | EventKind::MetadataCopied { record, .. } => {
                 matches!(**record, MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. })
             }
+            EventKind::SendFailed { error, .. } => !error.is_raised_by_send(),
+            EventKind::Producer { event, .. } => event.is_of_partition(),
             // A member of a group gets its partitions later.
             EventKind::ConsumerAdded { settings, .. } if settings.member.is_some() => false,
             kind => kind.subjects().first().is_some_and(|subject| subject.is_of_partition()),
@@ -76,6 +77,7 @@ impl EventKind {
             | EventKind::MessageDelivered { message }
             | EventKind::MessageDropped { message } => message.is_quiet(),
             EventKind::Consumer(_, event) => event.is_bookkeeping(),
+            EventKind::Producer { event, .. } => event.is_bookkeeping(),
             EventKind::RequestParked { waiting, .. } => matches!(waiting.wants, Wants::Records { .. }),
             _ => false,
         }

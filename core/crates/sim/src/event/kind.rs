@@ -267,6 +267,10 @@ pub enum EventKind {
         ask_next: Option<LeaderEpoch>,
     },
 
+    Producer {
+        producer: ProducerIndex,
+        event: Box<super::ProducerEvent>,
+    },
     /// `send()` put a record into the open batch; no broker has it yet.
     RecordAccumulated {
         producer: ProducerIndex,

@@ -157,6 +157,7 @@ impl EventKind {
             | EventKind::StuckTo { producer, .. }
             | EventKind::ProducerTurned { producer, .. }
             | EventKind::FlushAsked { producer } => vec![Subject::Producer(*producer)],
+            EventKind::Producer { producer, event } => event.subjects(*producer),
             EventKind::TransactionTurned { id, .. } => vec![Subject::Transaction(*id)],
             EventKind::BatchHeld { broker, held } => {
                 vec![Subject::Waiting(*broker), Subject::Message(held.produced.request)]

@@ -138,7 +138,7 @@ fn feed_producer(world: &World, id: ProducerIndex, into: &mut Fingerprint) {
             TransactionAsk::Offsets(said) => said.feed(into),
         }
     }
-    for queue in world.queues(id) {
+    for queue in world.partition_views().filter_map(|partition| partition.queue(id)) {
         queue.open.iter().for_each(|send| send.name.feed(into));
         queue.asked.values().for_each(|sent| feed_batch(&sent.batch, into));
         // A batch that waits for its reply goes on differently from one that waits to be sent again.

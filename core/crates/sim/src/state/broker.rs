@@ -174,6 +174,8 @@ pub struct Duties {
     pub up_since: Tick,
     /// When its log cleaner has last finished a log; none since the process started.
     pub cleaned_at: Option<Tick>,
+    /// The controller has given this process a block of producer ids.
+    pub(crate) has_producer_id_block: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

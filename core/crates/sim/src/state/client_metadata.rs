@@ -1,7 +1,8 @@
 //! A client's cache of partition leaders (Kafka: `Metadata`).
 
 use super::asking::Asking;
-use crate::ids::{BrokerId, LeaderEpoch, PartitionId, Tick};
+use crate::ids::{BrokerId, LeaderEpoch, PartitionId, Tick, TopicName};
+use litemap::LiteMap;
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -10,6 +11,10 @@ pub(crate) struct ClientMetadata {
     leaders: RedBlackTreeMapSync<PartitionId, (Option<BrokerId>, LeaderEpoch)>,
     /// Partitions that the client won't use until it has refreshed its metadata.
     stale: RedBlackTreeSetSync<PartitionId>,
+    /// Only kept for producers. Includes partitions without a leader.
+    partition_counts: LiteMap<TopicName, u16>,
+    /// The topics that a producer has sent to.
+    used_topics: LiteMap<TopicName, ()>,
 }
 
 impl Default for ClientMetadata {
@@ -18,6 +23,8 @@ impl Default for ClientMetadata {
             refresh: MetadataRefresh::IDLE,
             leaders: RedBlackTreeMapSync::new_sync(),
             stale: RedBlackTreeSetSync::new_sync(),
+            partition_counts: LiteMap::new(),
+            used_topics: LiteMap::new(),
         }
     }
 }
@@ -40,6 +47,34 @@ impl ClientMetadata {
             (true, false) => _ = self.stale.remove_mut(&partition),
             _ => {}
         }
+    }
+
+    pub(crate) fn partition_count(&self, topic: TopicName) -> u16 {
+        self.partition_counts.get(&topic).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn add_partition(&mut self, partition: PartitionId) {
+        self.partition_counts.insert(partition.topic, self.partition_count(partition.topic).max(partition.index + 1));
+    }
+
+    /// Returns the partitions that are no longer listed.
+    pub(crate) fn replace_partitions(&mut self, listed: impl Iterator<Item = PartitionId>) -> Vec<PartitionId> {
+        let old = std::mem::take(&mut self.partition_counts);
+        listed.for_each(|partition| self.add_partition(partition));
+        let gone = |(topic, count)| (self.partition_count(topic)..count).map(move |index| PartitionId { topic, index });
+        old.into_iter().flat_map(gone).collect()
+    }
+
+    pub(crate) fn is_used(&self, topic: TopicName) -> bool {
+        self.used_topics.contains_key(&topic)
+    }
+
+    pub(crate) fn mark_used(&mut self, topic: TopicName) {
+        self.used_topics.insert(topic, ());
+    }
+
+    pub(crate) fn stale(&self) -> impl Iterator<Item = PartitionId> {
+        self.stale.iter().copied()
     }
 
     pub(crate) fn first_stale(&self) -> Option<PartitionId> {

@@ -321,6 +321,22 @@ pub enum ErrorCode {
     KafkaStorageError,
     /// The topic was deleted, and possibly created again.
     UnknownTopicId,
+    /// The batch exceeds the topic's `max.message.bytes`.
+    MessageTooLarge,
+    /// Raised by the producer, like those that follow: the record exceeds `max.request.size`.
+    RecordTooLarge,
+    /// The record exceeds `buffer.memory`.
+    RecordExceedsBuffer,
+    /// `batch.size` exceeds `buffer.memory`.
+    BatchExceedsBuffer,
+    /// No memory became free within `max.block.ms`.
+    BufferExhausted,
+    /// The topic or partition didn't appear in the metadata within `max.block.ms`.
+    MetadataTimeout,
+    /// `delivery.timeout.ms` ran out after the batch was sent, so it may have been stored.
+    DeliveryTimeout,
+    /// `delivery.timeout.ms` ran out before the batch was ever sent.
+    ExpiredUnsent,
 }
 
 impl ErrorCode {
@@ -344,7 +360,15 @@ impl ErrorCode {
             ErrorCode::ConcurrentTransactions => 51,
             ErrorCode::ProducerFenced => 90,
             ErrorCode::TransactionAbortable => 120,
-            ErrorCode::TransactionAborted => -1,
+            ErrorCode::MessageTooLarge => 10,
+            ErrorCode::TransactionAborted
+            | ErrorCode::RecordTooLarge
+            | ErrorCode::RecordExceedsBuffer
+            | ErrorCode::BatchExceedsBuffer
+            | ErrorCode::BufferExhausted
+            | ErrorCode::MetadataTimeout
+            | ErrorCode::DeliveryTimeout
+            | ErrorCode::ExpiredUnsent => -1,
             ErrorCode::NotCoordinator => 16,
             ErrorCode::IllegalGeneration => 22,
             ErrorCode::UnknownMemberId => 25,
@@ -368,8 +392,15 @@ impl ErrorCode {
                 | ErrorCode::InvalidProducerIdMapping
                 | ErrorCode::ProducerFenced
                 | ErrorCode::TransactionAbortable
-                | ErrorCode::TransactionAborted
-        )
+                | ErrorCode::MessageTooLarge
+        ) && self.code() >= 0
+    }
+
+    /// Whether `send()` itself fails with it, before the record is in any partition's batch.
+    #[must_use]
+    pub fn is_raised_by_send(self) -> bool {
+        use ErrorCode::{BatchExceedsBuffer, BufferExhausted, MetadataTimeout, RecordExceedsBuffer, RecordTooLarge};
+        matches!(self, BatchExceedsBuffer | BufferExhausted | MetadataTimeout | RecordExceedsBuffer | RecordTooLarge)
     }
 
     #[must_use]
@@ -400,6 +431,11 @@ impl ErrorCode {
             ErrorCode::StaleMemberEpoch => "STALE_MEMBER_EPOCH",
             ErrorCode::KafkaStorageError => "KAFKA_STORAGE_ERROR",
             ErrorCode::UnknownTopicId => "UNKNOWN_TOPIC_ID",
+            ErrorCode::MessageTooLarge => "MESSAGE_TOO_LARGE",
+            ErrorCode::RecordTooLarge | ErrorCode::RecordExceedsBuffer => "RecordTooLargeException",
+            ErrorCode::BatchExceedsBuffer => "IllegalArgumentException",
+            ErrorCode::BufferExhausted => "BufferExhaustedException",
+            ErrorCode::MetadataTimeout | ErrorCode::DeliveryTimeout | ErrorCode::ExpiredUnsent => "TimeoutException",
         }
     }
 }

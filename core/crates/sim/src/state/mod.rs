@@ -43,10 +43,15 @@ pub(crate) use metadata::bootstrap;
 #[doc(hidden)]
 pub use metadata::first_partitions;
 pub use metadata::{Image, MetadataRecord, RegisteredBroker, TopicId, Written};
+pub(crate) use network::UnansweredRequest;
 pub use network::{Network, OnTheWay};
 pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};
-pub use producer::{Again, Producer, Queue, Sent, Sticky};
+pub use producer::{
+    Again, BlockedOn, BlockedSend, BlockingCall, Call, Destination, Producer, Queue, SendCall, Sent, Sticky, Traffic,
+    UnsentRecords,
+};
+pub(crate) use producer::{Application, DrainedBatch, RecordAccumulator, max_batch_bytes};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
 pub use transaction::{

@@ -23,6 +23,16 @@ pub struct Network {
     pub on_the_way: LiteMap<MessageId, OnTheWay>,
     /// How many messages of a kind went each way so far.
     pub counts: LiteMap<(MessageKind, Endpoint, Endpoint), u32>,
+    /// Client requests that a broker has yet to respond to.
+    pub(crate) unanswered: LiteMap<MessageId, UnansweredRequest>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct UnansweredRequest {
+    /// Tells a client's connection from earlier ones on which the broker still has work.
+    pub connection: u32,
+    /// The broker is working on it.
+    pub is_read: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

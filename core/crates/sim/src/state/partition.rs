@@ -4,11 +4,8 @@ use super::broker::Replica;
 use super::consumer::Place;
 use super::ledger::Ledger;
 use super::metadata::{MetadataRecord, TopicId, Written};
-use super::producer::Queue;
 use crate::command::{LogSettings, TopicSettings};
-use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, ProducerIndex, Tick,
-};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, Tick};
 use crate::rules::election::Registration;
 use litemap::LiteMap;
 
@@ -18,7 +15,6 @@ pub struct PartitionState {
     pub replicas: LiteMap<BrokerId, Replica>,
     /// As each broker and each controller has it in its image.
     pub known: LiteMap<Endpoint, Known>,
-    pub queues: LiteMap<ProducerIndex, Queue>,
     pub places: LiteMap<ConsumerIndex, Place>,
     pub committed: LiteMap<GroupId, Offset>,
     pub committed_at: LiteMap<GroupId, Tick>,
@@ -96,15 +92,12 @@ impl PartitionState {
     pub fn awaits(&self, request: MessageId) -> bool {
         match request.from {
             Endpoint::Broker(id) => self.replicas.get(&id).is_some_and(|replica| replica.awaits(request)),
-            Endpoint::Producer(id) => self.queues.get(&id).is_some_and(|queue| queue.asked.contains_key(&request)),
-            Endpoint::Consumer(_) | Endpoint::Controller(_) => false,
+            Endpoint::Producer(_) | Endpoint::Consumer(_) | Endpoint::Controller(_) => false,
         }
     }
 
-    /// The requests of brokers and clients that are about it and wait for an answer.
+    /// The requests of brokers that are about it and wait for an answer.
     pub fn asked(&self) -> impl Iterator<Item = MessageId> {
-        let of_replicas = self.replicas.values().flat_map(|replica| replica.asked().map(|asked| asked.request));
-        let of_queues = self.queues.values().flat_map(|queue| queue.asked.keys().copied());
-        of_replicas.chain(of_queues)
+        self.replicas.values().flat_map(|replica| replica.asked().map(|asked| asked.request))
     }
 }

@@ -136,13 +136,24 @@ impl TransactionalProducer {
                 | TransactionError::NotCoordinator
                 | TransactionError::NotEnoughReplicas,
             ) => AfterAnswer::AskAgain,
-            Err(TransactionError::TransactionAbortable) if self.step != ProducerStep::Aborting => {
-                self.step = ProducerStep::AbortableError(TransactionError::TransactionAbortable);
+            Err(error) => self.request_failed(error),
+        }
+    }
+
+    /// A coordinator has returned an error that isn't retriable.
+    pub(crate) fn request_failed(&mut self, error: TransactionError) -> AfterAnswer {
+        match error {
+            TransactionError::TransactionAbortable if self.step != ProducerStep::Aborting => {
+                self.step = ProducerStep::AbortableError(error);
                 AfterAnswer::Failed
             }
-            Err(TransactionError::InvalidProducerEpoch) => self.fail(TransactionError::ProducerFenced),
-            Err(error) => self.fail(error),
+            TransactionError::InvalidProducerEpoch => self.fail(TransactionError::ProducerFenced),
+            _ => self.fail(error),
         }
+    }
+
+    pub(crate) fn contains(&self, partition: PartitionId) -> bool {
+        self.partitions.contains(&partition)
     }
 
     fn granted(&mut self, said: &TransactionRequest, identity: Option<ProducerIdAndEpoch>) -> AfterAnswer {

@@ -4,6 +4,7 @@ use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, Wor
 use crate::command::{Command, ConsumerSettings};
 use crate::event::{EventKind, Refusal};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
+use crate::state::{Call, Destination};
 use std::sync::Arc;
 
 impl World {
@@ -99,9 +100,15 @@ impl Acting<'_> {
             }
             Command::Mark { .. } | Command::Name { .. } => {}
             Command::Producer { id, settings } => self.add_producer(*id, *settings)?,
-            Command::Transaction { producer, step } => self.take_transaction_step(*producer, *step)?,
+            Command::Transaction { producer, step } => self.call_producer(*producer, Call::Transaction(*step))?,
             Command::SendOffsets { producer, consumer } => self.send_offsets(*producer, *consumer)?,
-            Command::Send { producer, key, value } => self.send_record(*producer, None, key.clone(), value.clone())?,
+            Command::Send { .. } | Command::SendMany { .. } | Command::Traffic { .. } => {
+                self.send_command(command, Destination { topic: self.partition.topic, partition: None })?
+            }
+            // A producer waits for a topic that doesn't exist.
+            Command::OnTopic { topic, command } if command.sends_records() => {
+                self.send_command(command, Destination { topic: *topic, partition: None })?
+            }
             Command::On { partition, command } => self.carry_out_on(*partition, command)?,
             Command::OnTopic { topic, command } => {
                 let first = PartitionId { topic: *topic, index: 0 };
@@ -113,7 +120,7 @@ impl Acting<'_> {
             Command::Topic { topic, partitions, replication_factor, settings } => {
                 self.create_partitions(*topic, *partitions, *replication_factor, *settings)?;
             }
-            Command::Flush { producer } => self.flush(*producer)?,
+            Command::Flush { producer } => self.call_producer(*producer, Call::Flush)?,
             Command::Fetch { broker } => self.fetch_now(*broker)?,
             Command::Consumer { id, settings } => self.add_consumer(*id, *settings)?,
             Command::Poll { consumer } => self.poll_now(*consumer)?,
@@ -226,13 +233,15 @@ impl Acting<'_> {
 
     /// A command that names a partition.
     fn carry_out_on(&mut self, partition: PartitionId, command: &Command) -> Result<(), Refusal> {
-        if !self.world.partitions.contains_key(&partition) {
+        let exists = self.world.partitions.contains_key(&partition);
+        if command.sends_records() && (exists || !self.world.has_topic(partition.topic)) {
+            return self
+                .send_command(command, Destination { topic: partition.topic, partition: Some(partition.index) });
+        }
+        if !exists {
             return Err(Refusal::NoSuchPartition(partition));
         }
         self.on(partition, |acting| match command {
-            Command::Send { producer, key, value } => {
-                acting.send_record(*producer, Some(partition.index), key.clone(), value.clone())
-            }
             Command::Consumer { id, settings } => {
                 acting.add_consumer(*id, ConsumerSettings { assigned: true, ..*settings })
             }

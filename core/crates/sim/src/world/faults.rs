@@ -46,7 +46,7 @@ impl Acting<'_> {
     /// A process dies. Of a broker's log stays what was written, or with a loss of power what lies below `keep`.
     pub(super) fn crash(&mut self, at: Endpoint, keep: Option<Offset>) -> Result<(), Refusal> {
         if let Endpoint::Producer(producer) = at {
-            return self.end_program(producer);
+            return self.crash_producer(producer);
         }
         if let Process::Down { .. } = self.world.machine(at)? {
             return Err(Refusal::NotRunning(at));

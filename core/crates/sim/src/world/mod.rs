@@ -144,6 +144,7 @@ impl World {
                 drop_next: LiteMap::new(),
                 on_the_way: LiteMap::new(),
                 counts: LiteMap::new(),
+                unanswered: LiteMap::new(),
             },
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),

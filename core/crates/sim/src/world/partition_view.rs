@@ -59,10 +59,10 @@ impl<'a> PartitionView<'a> {
         current.filter_map(|id| self.leading(*id)).max_by_key(|(_, leading)| leading.epoch)
     }
 
-    /// A producer's batches for this partition.
+    /// A copy of a producer's batches for this partition.
     #[must_use]
-    pub fn queue(self, id: ProducerIndex) -> Option<&'a Queue> {
-        self.state.queues.get(&id)
+    pub fn queue(self, id: ProducerIndex) -> Option<Queue> {
+        Some(self.world.producers.get(&id)?.copy_queue(self.id, self.leader_known(id.into())?))
     }
 
     /// A consumer's position and buffer, whether or not it is assigned this partition.

@@ -32,9 +32,8 @@ impl World {
             .map(|(id, _)| *id)
     }
 
-    /// Each of a producer's queues has the same settings.
     pub(super) fn producer_settings(&self, id: ProducerIndex) -> Option<ProducerSettings> {
-        self.queue(id, PartitionId::FIRST).map(|queue| queue.settings)
+        self.producers.get(&id).map(|producer| producer.settings)
     }
 
     /// All partitions in ascending order, including [deleted](PartitionView::is_deleted) ones.
@@ -90,15 +89,11 @@ impl World {
         Some(self.partition(partition).broker(id)?.known.min_in_sync())
     }
 
-    /// What a producer has for a partition.
-    pub(super) fn queue(&self, id: ProducerIndex, partition: PartitionId) -> Option<&Queue> {
-        self.partitions.get(&partition)?.queues.get(&id)
-    }
-
-    /// What a producer has for each partition.
+    /// Copies of a producer's queues for the partitions that have incomplete batches.
     #[doc(hidden)]
-    pub fn queues(&self, id: ProducerIndex) -> impl Iterator<Item = &Queue> {
-        self.partitions.values().filter_map(move |state| state.queues.get(&id))
+    pub fn queues(&self, id: ProducerIndex) -> impl Iterator<Item = Queue> {
+        let deques = self.producers.get(&id).into_iter().flat_map(|producer| producer.accumulator.deques());
+        deques.filter_map(move |(partition, _)| self.partition(*partition).queue(id))
     }
 
     /// Where a consumer is in a partition.

@@ -55,9 +55,6 @@ impl World {
             for ((_, broker), replica) in self.brokers.iter_mut().zip(state.replicas.values()) {
                 broker.replica.clone_from(replica);
             }
-            for ((_, producer), queue) in self.producers.iter_mut().zip(state.queues.values()) {
-                producer.queue.clone_from(queue);
-            }
             for ((_, consumer), place) in self.consumers.iter_mut().zip(state.places.values()) {
                 consumer.place.clone_from(place);
             }
@@ -73,9 +70,13 @@ impl World {
             consumer.place.fetch = consumer.fetcher.in_flight_for(self.shown.id);
             consumer.place.commit = consumer.commits.in_flight_for(self.shown.id);
         }
-        let producers = self.producers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.queue.leader));
+        for (id, producer) in self.producers.iter_mut() {
+            if let Some(metadata) = self.client_metadata.get(&Endpoint::from(*id)) {
+                producer.queue = producer.copy_queue(self.shown.id, metadata.leader(self.shown.id));
+            }
+        }
         let consumers = self.consumers.iter_mut().map(|(id, at)| (Endpoint::from(*id), &mut at.place.leader));
-        for (client, leader) in producers.chain(consumers) {
+        for (client, leader) in consumers {
             if let Some(metadata) = self.client_metadata.get(&client) {
                 *leader = metadata.leader(self.shown.id);
             }

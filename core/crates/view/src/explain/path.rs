@@ -32,6 +32,9 @@ pub(super) fn asked(world: &World, asked: Asked) -> Obstacle {
     if let Some(obstacle) = between(world, request.from, request.to) {
         return obstacle;
     }
+    if let Some(earlier) = queued_behind(world, request) {
+        return Obstacle::Parked { request: earlier, until: parked(world, earlier).flatten().unwrap_or(asked.give_up) };
+    }
     if let Some(message) = under_way(world, request) {
         return Obstacle::OnTheWay(message);
     }
@@ -39,6 +42,11 @@ pub(super) fn asked(world: &World, asked: Asked) -> Obstacle {
         Some(until) => Obstacle::Parked { request, until: until.unwrap_or(asked.give_up) },
         None => Obstacle::AwaitsAnswer { request, until: asked.give_up },
     }
+}
+
+/// The request that holds this one up on its connection. A script can deliver it regardless.
+pub(super) fn queued_behind(world: &World, request: MessageId) -> Option<MessageId> {
+    world.queued_behind(request).filter(|_| world.schedule == Schedule::Automatic)
 }
 
 /// The request or its answer is gone, and only its timeout is still in the way.

@@ -37,6 +37,12 @@ pub enum Reason {
     InTheOpenBatch,
     /// Its batch has failed, and goes again when its pause is over and a leader is known.
     WillBeSentAgain,
+    /// Its `send()` hasn't returned.
+    SendBlocked(crate::state::BlockedOn),
+    /// Its idempotent producer hasn't been given an id.
+    NoProducerId,
+    /// The broker is still working on this earlier request from the same connection.
+    QueuedBehind(MessageId),
     /// Its batch could go, but so many requests to the leader wait for an answer that none may be added.
     InFlight { waiting: usize, leader: BrokerId, oldest: MessageId },
     /// This message is on its way, or held.

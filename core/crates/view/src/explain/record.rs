@@ -1,6 +1,6 @@
 //! A record that its producer has not heard of, or that nobody can read.
 
-use super::path::{asked, blocked, hears_metadata, under_way};
+use super::path::{asked, blocked, hears_metadata, no_controller, queued_behind, under_way};
 use super::reason::{Explanation, Fate, Obstacle, Reason, Remedy};
 use super::{mark, reader, roles};
 use crate::command::Command;
@@ -28,6 +28,13 @@ pub(super) fn not_acknowledged(world: &World, record: RecordId) -> Explanation {
     }
     let known = world.producers.get(&record.producer).filter(|producer| record.count <= producer.given);
     let Some(producer) = known else { return Explanation::of(Reason::Unknown) };
+    if let Some(send) = producer.blocked_send().filter(|send| send.record == record) {
+        return blocked(
+            world,
+            Reason::SendBlocked(send.on),
+            Obstacle::Pauses { who: producer.id.into(), until: send.until },
+        );
+    }
     if producer.open.iter().any(|send| send.name == record) {
         return in_the_open_batch(world, producer);
     }
@@ -44,6 +51,11 @@ pub(super) fn not_acknowledged(world: &World, record: RecordId) -> Explanation {
         };
         return Explanation::of(reason);
     };
+    if let Some(earlier) = queued_behind(world, request)
+        && let Some((broker, mark)) = waits_at(world, earlier)
+    {
+        return at_broker(world, broker, mark).because(Reason::QueuedBehind(earlier));
+    }
     if let Some(told) = waits_for_others(world, request) {
         return told;
     }
@@ -57,6 +69,11 @@ fn in_the_open_batch(world: &World, producer: &Producer) -> Explanation {
     let who = Endpoint::Producer(producer.id);
     if producer.leader.usable().is_none() {
         return reader::knows_no_leader(world, who);
+    }
+    if producer.needs_producer_id() {
+        let reason = Reason::NoProducerId;
+        return no_controller(world)
+            .map_or(Explanation::of(reason.clone()), |obstacle| blocked(world, reason, obstacle));
     }
     if !producer.again.is_empty() {
         return sent_again(world, producer).because(Reason::InTheOpenBatch);
@@ -105,7 +122,7 @@ fn waits_for_answers(world: &World, producer: &Producer) -> Option<Explanation> 
     if world.room_in_flight(producer.id, leader) == Room::Free {
         return None;
     }
-    let asks = |queue: &Queue| {
+    let asks = |queue: Queue| {
         let asked = |(request, sent): (&MessageId, &Sent)| Asked { request: *request, give_up: sent.give_up };
         queue.asked.iter().map(asked).min_by_key(|asked| (asked.give_up, asked.request))
     };
@@ -141,6 +158,9 @@ fn at_broker(world: &World, id: BrokerId, wanted: Offset) -> Explanation {
 fn travels(world: &World, request: Asked, record: RecordId) -> Explanation {
     let obstacle = asked(world, request);
     let leader = roles::leader(world).map(|(leader, _)| leader.id);
+    if let Some(earlier) = queued_behind(world, request.request) {
+        return blocked(world, Reason::QueuedBehind(earlier), obstacle);
+    }
     let reason = match (request.request.to, leader, under_way(world, request.request)) {
         (Endpoint::Broker(asks), Some(leader), Some(message)) if message == request.request && asks != leader => {
             Reason::AsksAnother { client: request.request.from, asks, leader }

@@ -266,10 +266,11 @@ fn reader_marks(world: &World, broker: BrokerId, reference: Option<BrokerId>) ->
 }
 
 fn writer(world: &World, producer: &Producer) -> Actor {
+    let queues: Vec<Queue> = world.queues(producer.id).collect();
     Actor {
         id: Endpoint::Producer(producer.id),
         lines: words::producer_lines(world, producer),
-        pending: world.queues(producer.id).flat_map(Queue::open_batches).flat_map(pending).collect(),
+        pending: queues.iter().flat_map(Queue::open_batches).flat_map(pending).collect(),
         table: None,
     }
 }

@@ -171,7 +171,10 @@ pub(super) fn vanished(sight: &Sight) -> usize {
         let batches = partition.state.replicas.values().flat_map(|replica| replica.log.batches());
         known.extend(batches.flat_map(|batch| batch.names.iter().copied()));
         known.extend(partition.state.ledger.deleted.keys());
-        known.extend(partition.state.queues.values().flat_map(|queue| queue.records()));
+    }
+    for producer in world.producers.values() {
+        world.queues(producer.id).for_each(|queue| known.extend(queue.records()));
+        known.extend(producer.blocked_send().map(|blocked| blocked.record));
     }
     for travel in world.network.on_the_way.values() {
         for (_, body) in travel.message.parts() {

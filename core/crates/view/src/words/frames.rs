@@ -24,19 +24,22 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
     }
     let settings = producer.settings;
     let mut lines: Vec<Sentence> = belief(world, &producer.leader).into_iter().collect();
-    let queues = || world.queues(producer.id);
+    let queues: Vec<_> = world.queues(producer.id).collect();
     lines.push(Sentence::new().noun(Noun::Data, format!("{ACKS}{}", settings.acks)));
     let numbered = super::transactions::producer_lines(producer);
     // In scenes about replication, what each producer was told is the point.
     let counts_replies = numbered.is_empty() && world.partitions().len() == 1 && world.brokers.len() > 1;
     lines.extend(numbered);
-    let waiting: usize = queues().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
+    let waiting: usize = queues.iter().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
     if waiting > 0 {
         lines.push(Sentence::new().say(records(waiting)).say(" unacknowledged"));
     }
-    let again: usize = queues().flat_map(|queue| &queue.again).map(|again| again.batch.names.len()).sum();
+    let again: usize = queues.iter().flat_map(|queue| &queue.again).map(|again| again.batch.names.len()).sum();
     if again > 0 {
         lines.push(Sentence::new().say("will resend ").say(records(again)));
+    }
+    if producer.blocked_send().is_some() {
+        lines.push(Sentence::new().noun(Noun::Danger, "send() is blocked"));
     }
     let is_said = |name: &str| lines.iter().any(|line| line.to_string().ends_with(name));
     if let Some(error) = producer.failed.filter(|error| !is_said(error.name())) {

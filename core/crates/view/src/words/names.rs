@@ -75,11 +75,18 @@ pub(super) fn text(text: Option<&str>) -> &str {
     text.map_or("null", |text| if text.is_empty() { "\"\"" } else { text })
 }
 
-/// "ada +50": a record's key and value.
+/// "ada +50": a record's key and value. A long value is abbreviated.
 pub(super) fn key_and_value(key: Option<&str>, value: Option<&str>) -> String {
+    let value = match text(value) {
+        long if long.len() > 80 => {
+            let start: String = long.chars().take(16).collect();
+            format!("{}… ({} bytes)", start.trim_end_matches('_'), long.len())
+        }
+        short => short.to_owned(),
+    };
     match key {
-        Some(key) => format!("{key} {}", text(value)),
-        None => text(value).to_owned(),
+        Some(key) => format!("{key} {value}"),
+        None => value,
     }
 }
 

@@ -70,6 +70,9 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
     Some(match reason {
         Reason::Unknown => say.say("there is nothing with that name."),
         Reason::InTheOpenBatch => say.say("it is still in its producer's open batch, so no broker has it."),
+        Reason::SendBlocked(on) => say.say("its send() is blocked").then(super::producers::blocked_because(*on)),
+        Reason::NoProducerId => say.say("its producer is still waiting for a producer id."),
+        Reason::QueuedBehind(_) => say.say("the broker won't read it before replying to an earlier request."),
         Reason::WillBeSentAgain => say.say("its batch failed and will be sent again."),
         Reason::InFlight { waiting, leader, .. } => say
             .say("its producer is waiting for ")

@@ -3,8 +3,11 @@
 pub(super) mod options;
 pub(super) mod parse;
 mod print;
+mod records;
 
-use super::Acks;
+pub use records::{Keys, Rate, RecordTemplate, Values};
+
+use super::{Acks, Command};
 use crate::ids::TransactionalId;
 
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
@@ -37,6 +40,18 @@ pub struct ProducerSettings {
     pub transactional_id: Option<TransactionalId>,
     /// `transaction.timeout.ms`.
     pub transaction_timeout_ms: u32,
+    /// `max.request.size`.
+    pub max_request_size_bytes: u32,
+    /// `buffer.memory`.
+    pub buffer_memory_bytes: u64,
+    /// `max.block.ms`.
+    pub max_block_ms: i64,
+}
+
+impl Command {
+    pub(crate) fn sends_records(&self) -> bool {
+        matches!(self, Command::Send { .. } | Command::SendMany { .. } | Command::Traffic { .. })
+    }
 }
 
 impl ProducerSettings {
@@ -64,12 +79,15 @@ impl Default for ProducerSettings {
             idempotence: false,
             transactional_id: None,
             transaction_timeout_ms: 60_000,
+            max_request_size_bytes: 1_048_576,
+            buffer_memory_bytes: 33_554_432,
+            max_block_ms: 60_000,
         }
     }
 }
 
 /// What a program tells its transactional producer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionStep {
     Begin,
     Commit,
@@ -107,5 +125,8 @@ mod tests {
         assert_eq!(producer.acks.to_string(), default("producer/acks"));
         assert_eq!(producer.linger_ms.to_string(), default("producer/linger.ms"));
         assert_eq!(producer.batch_size_bytes.to_string(), default("producer/batch.size"));
+        assert_eq!(producer.max_request_size_bytes.to_string(), default("producer/max.request.size"));
+        assert_eq!(producer.buffer_memory_bytes.to_string(), default("producer/buffer.memory"));
+        assert_eq!(producer.max_block_ms.to_string(), default("producer/max.block.ms"));
     }
 }

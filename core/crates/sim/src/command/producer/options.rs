@@ -69,18 +69,46 @@ pub(crate) const PRODUCER: OptionSet = OptionSet {
             Value(|| producer().transaction_timeout_ms.to_string()),
             "How long a transaction can stay open before the coordinator aborts it.",
         ),
+        option(
+            "max.request.size",
+            Value(|| producer().max_request_size_bytes.to_string()),
+            "Size limit for a request, and so for a record.",
+        ),
+        option(
+            "buffer.memory",
+            Value(|| producer().buffer_memory_bytes.to_string()),
+            "Memory for incomplete batches. Each takes at least `batch.size`.",
+        ),
+        option(
+            "max.block.ms",
+            Value(|| producer().max_block_ms.to_string()),
+            "How long `send` waits for metadata or memory, and a transactional call for its result.",
+        ),
     ],
 };
 
-pub(crate) const SEND: OptionSet = untitled(&[
-    option("key", Described("null"), "The record's key."),
-    option("value", Described("null"), "The record's value; null is a tombstone."),
-    option(
-        "partition",
-        Described("chosen by the producer"),
-        "Bypasses the partitioner, which hashes the key or, without one, sticks to a partition for a batch.",
-    ),
-]);
+pub(crate) const SEND: OptionSet = untitled(&[option("count", Described("one record"), "How many records to send.")]);
+
+pub(crate) const TRAFFIC: OptionSet = untitled(&[option("rate", Required, "Records per second; 0 stops the traffic.")]);
+
+pub(crate) const RECORDS: OptionSet = OptionSet {
+    title: Some("Record options"),
+    note: "Unless `value` is set, `traffic` and a `send` with `count`, `keys`, `hot` or `bytes` number their values: \
+           `1:17` is the 17th record of `p1`.",
+    requires: "",
+    options: &[
+        option("key", Described("null"), "The key of every record."),
+        option("value", Described("null, or numbered"), "The value of every record; null is a tombstone."),
+        option("keys", Described("none, or 10 with `hot`"), "How many keys (`k1`, `k2`, …) to draw from, by the seed."),
+        option("hot", Described("an even spread"), "The percentage of records that get the key `k1`."),
+        option("bytes", Described("no padding"), "Pads or cuts each numbered value to this size."),
+        option(
+            "partition",
+            Described("chosen by the producer"),
+            "Bypasses the partitioner, which hashes the key or, without one, sticks to a partition for a batch.",
+        ),
+    ],
+};
 
 pub(crate) const ADD_OFFSETS: OptionSet =
     untitled(&[option("consumer", Required, "The consumer whose current positions are committed.")]);

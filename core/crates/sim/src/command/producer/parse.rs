@@ -1,14 +1,23 @@
 //! Parses the commands and options of producers.
 
-use super::{IN_FLIGHT, MAX_IN_FLIGHT, ProducerSettings, TransactionStep};
+use super::{IN_FLIGHT, Keys, MAX_IN_FLIGHT, ProducerSettings, Rate, RecordTemplate, TransactionStep, Values};
 use crate::command::parse::{Arguments, Read, named_consumer, producer, transactional_id};
-use crate::command::{Acks, Command, VERSION_WITH_IDEMPOTENCE};
+use crate::command::{Acks, Command, Expected, VERSION_WITH_IDEMPOTENCE};
+
+const MAX_COUNT: i64 = 1_000_000;
+const MAX_VALUE_BYTES: i64 = 64 << 20;
+const RATE: Expected = Expected::Rule("a number from 0 to 1000000, with up to three decimals");
 
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Option<Command>> {
     Ok(Some(match word {
         "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest, version)? },
-        "send" => Command::Send { producer: producer(rest)?, key: rest.text("key")?, value: rest.text("value")? },
+        "send" => send(rest)?,
+        "traffic" => Command::Traffic {
+            producer: producer(rest)?,
+            rate: rest.take("rate", RATE, Rate::parse)?.ok_or_else(|| rest.lacks("rate"))?,
+            records: records(rest)?,
+        },
         "transaction" => Command::Transaction {
             producer: producer(rest)?,
             step: rest.word(&TransactionStep::WORDS, TransactionStep::read)?,
@@ -17,6 +26,38 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32
         "flush" => Command::Flush { producer: producer(rest)? },
         _ => return Ok(None),
     }))
+}
+
+fn send(rest: &mut Arguments) -> Read<Command> {
+    let (producer, records) = (producer(rest)?, records(rest)?);
+    Ok(match (rest.number("count", 1, MAX_COUNT)?, records.keys, records.values) {
+        (None, Keys::Fixed(key), Values::Fixed(value)) => Command::Send { producer, key, value },
+        (None, Keys::Fixed(key), Values::Numbered { size_bytes: None }) => Command::Send { producer, key, value: None },
+        (count, keys, values) => {
+            Command::SendMany { producer, count: count.unwrap_or(1), records: RecordTemplate { keys, values } }
+        }
+    })
+}
+
+fn records(rest: &mut Arguments) -> Read<RecordTemplate> {
+    let conflicts = [
+        ("key", "keys", "`key` or `keys`, not both"),
+        ("key", "hot", "`key` or `hot`, not both"),
+        ("value", "bytes", "`value` or `bytes`, not both"),
+    ];
+    for (fixed, generated, rule) in conflicts {
+        if rest.has(fixed) && rest.has(generated) {
+            rest.take(generated, Expected::Rule(rule), |_| None::<()>)?;
+        }
+    }
+    let has_value = rest.has("value");
+    let (key, value) = (rest.text("key")?, rest.text("value")?);
+    let keys = match (rest.number("keys", 1, MAX_COUNT)?, rest.number("hot", 0, 100)?) {
+        (None, None) => Keys::Fixed(key),
+        (count, hot) => Keys::Random { count: count.unwrap_or(10), hot_percent: hot.unwrap_or(0) },
+    };
+    let size_bytes = rest.number("bytes", 0, MAX_VALUE_BYTES)?;
+    Ok(RecordTemplate { keys, values: if has_value { Values::Fixed(value) } else { Values::Numbered { size_bytes } } })
 }
 
 fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSettings> {
@@ -58,6 +99,11 @@ fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSetting
         transaction_timeout_ms: rest
             .number("transaction.timeout.ms", 1, i64::from(i32::MAX))?
             .unwrap_or(default.transaction_timeout_ms),
+        max_request_size_bytes: rest
+            .number("max.request.size", 0, i32::MAX.into())?
+            .unwrap_or(default.max_request_size_bytes),
+        buffer_memory_bytes: rest.number("buffer.memory", 0, i64::MAX)?.unwrap_or(default.buffer_memory_bytes),
+        max_block_ms: rest.number("max.block.ms", 0, i64::MAX)?.unwrap_or(default.max_block_ms),
     })
 }
 

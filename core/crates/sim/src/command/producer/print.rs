@@ -1,6 +1,7 @@
 //! Prints a producer's settings as a script spells them.
 
-use super::{IN_FLIGHT, ProducerSettings};
+use super::{IN_FLIGHT, Keys, ProducerSettings, RecordTemplate, Values};
+use crate::command::print::Value;
 use std::fmt;
 
 /// What is seldom chosen is printed where it is.
@@ -21,8 +22,31 @@ impl fmt::Display for ProducerSettings {
             ("metadata.max.age.ms", self.metadata_max_age_ms, default.metadata_max_age_ms),
             (IN_FLIGHT, self.max_in_flight, default.max_in_flight),
             ("transaction.timeout.ms", self.transaction_timeout_ms, default.transaction_timeout_ms),
+            ("max.request.size", self.max_request_size_bytes, default.max_request_size_bytes),
         ];
+        if self.buffer_memory_bytes != default.buffer_memory_bytes {
+            write!(f, " buffer.memory={}", self.buffer_memory_bytes)?;
+        }
+        if self.max_block_ms != default.max_block_ms {
+            write!(f, " max.block.ms={}", self.max_block_ms)?;
+        }
         let mut chosen = seldom.into_iter().filter(|(_, value, default)| value != default);
         chosen.try_for_each(|(name, value, _)| write!(f, " {name}={value}"))
+    }
+}
+
+/// Each option is preceded by a space.
+impl fmt::Display for RecordTemplate {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.keys {
+            Keys::Fixed(None) => {}
+            Keys::Fixed(key) => write!(f, " key={}", Value(key.as_deref()))?,
+            Keys::Random { count, hot_percent: 0 } => write!(f, " keys={count}")?,
+            Keys::Random { count, hot_percent } => write!(f, " keys={count} hot={hot_percent}")?,
+        }
+        match &self.values {
+            Values::Fixed(value) => write!(f, " value={}", Value(value.as_deref())),
+            Values::Numbered { size_bytes } => size_bytes.map_or(Ok(()), |size| write!(f, " bytes={size}")),
+        }
     }
 }

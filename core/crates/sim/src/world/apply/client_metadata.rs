@@ -36,6 +36,9 @@ impl World {
             }
             (known.leader, known.epoch, known.stale, known.answered) = (leader, epoch, false, now);
         });
+        if let Endpoint::Producer(_) = client {
+            self.client_metadata.entry(client).or_default().add_partition(partition);
+        }
         if let Endpoint::Consumer(id) = client
             && fences
             && is_new
@@ -44,11 +47,15 @@ impl World {
         }
     }
 
-    /// Gives a client the current leader without a request, and resets its metadata refresh.
-    pub(in crate::world) fn reset_leader(&mut self, partition: PartitionId, client: Endpoint) {
+    pub(super) fn reset_topic_id(&mut self, partition: PartitionId, client: Endpoint) {
         if self.partition(partition).state.client_topic_ids.contains_key(&client) {
             self.partition_mut(partition).client_topic_ids.remove(&client);
         }
+    }
+
+    /// Gives a client the current leader without a request, and resets its metadata refresh.
+    pub(in crate::world) fn reset_leader(&mut self, partition: PartitionId, client: Endpoint) {
+        self.reset_topic_id(partition, client);
         let known = self.partition(partition).first_known();
         self.at_client(partition, client, |at| *at = known);
     }
@@ -66,7 +73,7 @@ impl World {
         metadata.set_leader(partition, known);
         let known = known.with_refresh(MetadataRefresh::IDLE);
         match client {
-            Endpoint::Producer(id) => self.at_queue(partition, id, |at| at.leader = known),
+            Endpoint::Producer(id) => self.at_accumulator(id, |accumulator| accumulator.set_leader(partition, known)),
             Endpoint::Consumer(id) => self.at_place(partition, id, |at| at.leader = known),
             Endpoint::Broker(_) | Endpoint::Controller(_) => {}
         }

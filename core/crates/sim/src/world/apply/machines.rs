@@ -110,6 +110,7 @@ impl World {
         let clock = self.quorum_clock();
         match at {
             Endpoint::Broker(id) => {
+                self.network.unanswered.retain(|request, state| request.to != at || !state.is_read);
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
                 let expiration_ms = self.producer_id_expiration_ms();
                 self.for_each_partition(|world, partition| {
@@ -121,7 +122,7 @@ impl World {
                 at.voter = at.voter.restarted(at.log_epoch(), clock);
             }),
             Endpoint::Consumer(id) => self.start_consumer(id),
-            Endpoint::Producer(id) => self.at_producer(id, |at| at.ended = false),
+            Endpoint::Producer(id) => self.start_producer(id),
         }
     }
 
@@ -312,6 +313,7 @@ impl Broker {
                 next_checkpoint: Tick::ZERO,
                 up_since: Tick::ZERO,
                 cleaned_at: None,
+                has_producer_id_block: false,
             },
             answered: Vec::new(),
             groups: LiteMap::new(),
@@ -348,6 +350,7 @@ impl Broker {
         self.duties.next_checkpoint = now.plus_ms(MARK_CHECKPOINT_INTERVAL_MS);
         self.duties.up_since = now;
         self.duties.cleaned_at = None;
+        self.duties.has_producer_id_block = false;
     }
 }
 

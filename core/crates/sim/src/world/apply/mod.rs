@@ -9,6 +9,7 @@ mod machines;
 mod partitions;
 mod parts;
 mod producer;
+mod producer_metadata;
 mod routine;
 mod transit;
 
@@ -17,7 +18,7 @@ use super::{History, Premise, World};
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::groups::GroupTurn;
-use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageKind, Offset, PartitionId, ProducerId};
+use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageKind, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::isr::Isr;
 use crate::rules::replica::Follower;
@@ -85,6 +86,7 @@ impl World {
             EventKind::MessageDelivered { message } => self.arrive(partition, message),
             EventKind::MessageDropped { message } => {
                 self.network.forget(message.id);
+                self.network.unanswered.remove(&message.id);
                 self.network.drop_next.remove(&(message.id.kind, message.id.from, message.id.to));
             }
             EventKind::RequestGivenUp { request, retry_at, .. } => self.give_up(partition, *request, *retry_at),
@@ -202,7 +204,7 @@ impl World {
             EventKind::TransactionTurned { broker, id, coordinated, .. } => {
                 let ids = coordinated.transaction.metadata();
                 let last = ids.producer.id.max(ids.next_producer);
-                self.next_producer_id = self.next_producer_id.max(ProducerId(last.0 + 1));
+                self.claim_producer_id(*broker, last);
                 self.at_broker(*broker, |at| _ = at.transactions.insert(*id, Arc::clone(coordinated)));
             }
             EventKind::BatchHeld { broker, held } => {
@@ -218,7 +220,8 @@ impl World {
                 at.held.retain(|held| held.produced.request != *request);
                 at.waiting.retain(|waiting| waiting.request != *request);
             }),
-            EventKind::ProducerAdded { .. }
+            EventKind::Producer { .. }
+            | EventKind::ProducerAdded { .. }
             | EventKind::ProducerIdAssigned { .. }
             | EventKind::ProducerTurned { .. }
             | EventKind::ProducerEnded { .. }

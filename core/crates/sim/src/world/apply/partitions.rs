@@ -2,8 +2,7 @@
 
 use crate::ids::{BrokerId, Endpoint, PartitionId};
 use crate::pairs::map_of;
-use crate::rules::producer_sequences::Sequences;
-use crate::state::{Disk, Known, LeaderKnown, Ledger, MetadataRecord, PartitionState, Place, Queue, Replica};
+use crate::state::{Disk, Known, LeaderKnown, Ledger, MetadataRecord, PartitionState, Place, Replica};
 use crate::world::{Premise, World};
 
 impl World {
@@ -24,7 +23,7 @@ impl World {
         }
     }
 
-    /// An empty partition. Disk speeds, producer settings and ids, and broken premises come from the first partition.
+    /// An empty partition. Disk speeds and broken premises come from the first partition.
     pub(super) fn new_partition(&self, known: &Known) -> PartitionState {
         let first = self.partition(PartitionId::FIRST).state;
         let nodes = self.brokers.keys().copied().map(Endpoint::Broker);
@@ -33,14 +32,9 @@ impl World {
             let slow_ms = first.replicas.get(id).map_or(0, |replica| replica.disk.slow_ms);
             Replica { disk: Disk { slow_ms, ..Disk::default() }, ..Replica::default() }
         };
-        let queue = |like: &Queue| Queue {
-            sequences: Sequences::of(like.sequences.producer),
-            ..Queue::new(like.settings, LeaderKnown::UNKNOWN)
-        };
         PartitionState {
             replicas: map_of(self.brokers.keys().map(|id| (*id, replica(id)))),
             known: map_of(nodes.map(|node| (node, known.clone()))),
-            queues: map_of(first.queues.iter().map(|(id, like)| (*id, queue(like)))),
             places: map_of(self.consumers.keys().map(|id| (*id, Place::new(LeaderKnown::UNKNOWN)))),
             ledger: Ledger { given_up: first.ledger.given_up, ..Ledger::default() },
             ..PartitionState::default()

@@ -1,62 +1,60 @@
 //! Applies the events of producers.
 
 use crate::command::{Acks, ProducerSettings};
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, Tick};
-use crate::state::{Again, Asked, LeaderKnown, Producer, Queue, Sent, StoredBatch};
+use crate::state::{
+    Application, Asking, ErrorCode, LeaderKnown, PendingSend, Producer, Queue, RecordAccumulator, Transacting,
+};
 use crate::world::{Premise, World};
 use litemap::LiteMap;
 use std::sync::Arc;
 
 impl World {
     pub(super) fn apply_to_producer(&mut self, partition: PartitionId, kind: &EventKind) {
+        let now = self.tick;
         match kind {
-            EventKind::StuckTo { producer, sticky } => {
-                let topic = partition.topic;
-                self.at_producer(*producer, |at| {
-                    at.sticky.insert(topic, *sticky);
-                });
-            }
             EventKind::ProducerAdded { producer, settings } => self.add_producer(*producer, *settings),
+            EventKind::ProducerEnded { producer, .. } => {
+                self.at_producer(*producer, Producer::crash);
+                self.at_client(partition, (*producer).into(), |known| known.asks = Asking::Idle);
+            }
             EventKind::ProducerIdAssigned { producer, identity } => {
-                self.assign_producer_id(partition, *producer, *identity)
+                if identity.id >= self.next_producer_id
+                    && let Some(issuer) = self.producer_id_issuer()
+                {
+                    self.claim_producer_id(issuer, identity.id);
+                }
+                self.at_producer(*producer, |it| it.had = *identity);
+                self.at_accumulator(*producer, |it| it.set_identity(partition, *identity));
             }
             EventKind::ProducerTurned { producer, transacting, .. } => {
-                self.at_producer(*producer, |at| at.transacting = Some(Arc::clone(transacting)));
+                self.at_producer(*producer, |it| it.set_transacting(transacting, now));
             }
-            EventKind::ProducerEnded { producer, .. } => {
-                self.at_producer(*producer, Producer::start_anew);
-                self.for_each_partition(|world, partition| {
-                    world.at_queue(partition, *producer, |at| *at = Queue::new(at.settings, at.leader))
-                });
+            EventKind::RecordAccumulated { producer, record } => self.accumulate(partition, *producer, record),
+            EventKind::StuckTo { producer, sticky } => {
+                self.at_producer(*producer, |it| _ = it.sticky.insert(partition.topic, *sticky));
             }
-            EventKind::RecordAccumulated { producer, record } => {
-                self.at_queue(partition, *producer, |at| at.open.push(record.clone()));
-                self.at_producer(*producer, |at| {
-                    at.given = record.name.count;
-                    at.ended = false;
-                    at.failed = None;
-                });
-            }
-            EventKind::FlushAsked { producer } => self.for_each_partition(|world, partition| {
-                world.at_queue(partition, *producer, |at| at.flushing = !at.open.is_empty());
-            }),
+            EventKind::FlushAsked { producer } => self.at_accumulator(*producer, RecordAccumulator::begin_flush),
             EventKind::Acknowledged { producer, records, base } => {
-                self.acknowledge(partition, *producer, records, *base)
-            }
-            EventKind::SendFailed { producer, records, error } => {
-                let now = self.tick;
-                self.at_queue(partition, *producer, |at| at.give_up(records, now));
-                self.at_producer(*producer, |at| {
-                    at.failed = Some(*error);
-                    at.given_up += records.len();
-                });
+                let acknowledged = &mut self.partition_mut(partition).ledger.acknowledged;
+                for (offset, record) in (base.0..).zip(records) {
+                    acknowledged.insert_mut(*record, Offset(offset));
+                }
+                self.at_accumulator(*producer, |it| it.complete(partition, records));
+                self.at_producer(*producer, |it| it.failed = None);
             }
             EventKind::SentWithoutAnswer { producer, records } => {
-                self.at_queue(partition, *producer, |at| at.forget(records));
+                self.at_accumulator(*producer, |it| it.complete(partition, records));
+            }
+            EventKind::SendFailed { producer, records, error } => {
+                self.at_producer(*producer, |it| it.fail(partition, records, *error));
             }
             EventKind::SendWillBeRetried { producer, again, .. } => {
-                self.at_queue(partition, *producer, |at| at.send_again(again));
+                self.at_accumulator(*producer, |it| it.reenqueue(partition, again));
+            }
+            EventKind::Producer { producer, event } => {
+                self.at_producer(*producer, |it| it.apply(partition, event, now))
             }
             _ => {}
         }
@@ -68,121 +66,107 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn at_queue(
-        &mut self,
-        partition: PartitionId,
-        id: ProducerIndex,
-        change: impl FnOnce(&mut Queue),
-    ) {
-        if let Some(queue) = self.partition_mut(partition).queues.get_mut(&id) {
-            change(queue);
-        }
+    pub(super) fn at_accumulator(&mut self, id: ProducerIndex, change: impl FnOnce(&mut RecordAccumulator)) {
+        self.at_producer(id, |producer| change(Arc::make_mut(&mut producer.accumulator)));
     }
 
-    #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
-    pub(super) fn add_producer(&mut self, id: ProducerIndex, settings: ProducerSettings) {
+    #[cfg_attr(test, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
+    fn add_producer(&mut self, id: ProducerIndex, settings: ProducerSettings) {
         if settings.acks != Acks::All {
             self.give_up_premise(Premise::AcksAll);
         }
-        let queue = Queue::new(settings, LeaderKnown::UNKNOWN);
-        // Names of records are never used again.
-        let given = self.producers.get(&id).map_or(0, |ended| ended.given);
-        let had = self.producers.get(&id).map_or(ProducerIdAndEpoch::NONE, |ended| ended.had);
-        let given_up = self.producers.get(&id).map_or(0, |ended| ended.given_up);
-        let (sticky, ended, failed) = (LiteMap::new(), false, None);
-        let transacting = None;
-        self.producers.insert(id, Producer { id, given, queue, sticky, ended, failed, given_up, had, transacting });
-        self.for_each_partition(|world, partition| {
-            world.partition_mut(partition).queues.insert(id, Queue::new(settings, LeaderKnown::UNKNOWN));
-            world.reset_leader(partition, id.into());
-        });
+        let accumulator = Arc::new(RecordAccumulator::new(settings));
+        let producer = match self.producers.remove(&id) {
+            Some(crashed) => Producer { settings, accumulator, ..crashed },
+            None => Producer {
+                id,
+                settings,
+                given: 0,
+                queue: Queue::new(settings, LeaderKnown::UNKNOWN),
+                sticky: LiteMap::new(),
+                ended: false,
+                failed: None,
+                given_up: 0,
+                had: ProducerIdAndEpoch::NONE,
+                transacting: None,
+                accumulator,
+                application: Arc::default(),
+            },
+        };
+        self.producers.insert(id, producer);
+        self.start_producer(id);
     }
 
-    pub(super) fn acknowledge(
-        &mut self,
-        partition: PartitionId,
-        producer: ProducerIndex,
-        records: &[RecordId],
-        base: Offset,
-    ) {
-        for (offset, record) in (base.0..).zip(records) {
-            self.partition_mut(partition).ledger.acknowledged.insert_mut(*record, Offset(offset));
-        }
-        self.at_queue(partition, producer, |at| at.confirm(records));
-        self.at_producer(producer, |at| at.failed = None);
+    pub(super) fn start_producer(&mut self, id: ProducerIndex) {
+        self.at_producer(id, |producer| producer.ended = false);
+        self.bootstrap_metadata(id);
+    }
+
+    fn accumulate(&mut self, partition: PartitionId, id: ProducerIndex, record: &PendingSend) {
+        let metadata = self.client_metadata.entry(id.into()).or_default();
+        let mut leader = metadata.leader(partition);
+        leader.stale |= leader.leader.is_none();
+        metadata.set_leader(partition, leader);
+        metadata.mark_used(partition.topic);
+        self.at_accumulator(id, |accumulator| accumulator.append(partition, leader, record));
+        self.at_producer(id, |producer| {
+            producer.finish_send();
+            producer.failed = None;
+        });
     }
 }
 
 impl Producer {
-    /// Its program ended: all that was in its memory is gone.
-    pub(in crate::world) fn start_anew(&mut self) {
-        self.sticky = LiteMap::new();
-        self.ended = true;
-        self.failed = None;
-        self.transacting = None;
+    fn application_mut(&mut self) -> &mut Application {
+        Arc::make_mut(&mut self.application)
     }
-}
 
-impl Queue {
-    /// The batch was sent: the open one, or one that had failed.
-    pub(in crate::world) fn ask(&mut self, asked: Asked, batch: &Arc<StoredBatch>) {
-        let failed = self.again.iter().position(|again| again.batch.names == batch.names);
-        let attempts = match failed {
-            Some(at) => self.again.remove(at).attempts,
-            None => {
-                self.take_out(&batch.names);
-                if self.sequences.is_idempotent() {
-                    self.sequences.sent(batch.batch.last_sequence());
-                }
-                0
+    fn apply(&mut self, partition: PartitionId, event: &ProducerEvent, now: Tick) {
+        match event {
+            ProducerEvent::CallQueued(call) => self.application_mut().calls.enqueue_mut(call.clone()),
+            ProducerEvent::CallDequeued => self.application_mut().pop_call(),
+            ProducerEvent::SendBlocked(blocked) => {
+                self.given = blocked.record.count;
+                self.application_mut().blocked = Some(*blocked);
             }
-        };
-        self.asked.insert(asked.request, Sent { give_up: asked.give_up, batch: Arc::clone(batch), attempts });
-    }
-
-    /// It failed, and goes before all that was not sent yet; of an idempotent producer in the order of the numbers.
-    pub(in crate::world) fn send_again(&mut self, again: &Again) {
-        self.forget(&again.batch.names);
-        let number = |again: &Again| again.batch.batch.base_sequence;
-        let place = self.again.partition_point(|other| number(other) < number(again));
-        self.again.insert(place, again.clone());
-    }
-
-    /// These records are in the log.
-    pub(in crate::world) fn confirm(&mut self, records: &[RecordId]) {
-        if let Some((last, _)) = self.under_way(records) {
-            self.sequences.confirm(last);
+            ProducerEvent::CallTimedOut { .. } => self.application_mut().call_deadline = None,
+            ProducerEvent::TrafficSet(traffic) => self.application_mut().traffic.clone_from(traffic),
+            ProducerEvent::TrafficDue => self.application_mut().queue_traffic(now),
+            ProducerEvent::BatchSplit(parts) => Arc::make_mut(&mut self.accumulator).reenqueue_split(partition, parts),
+            ProducerEvent::ProducerIdUnavailable | ProducerEvent::RejectedSilently { .. } => {}
         }
-        self.forget(records);
     }
 
-    /// The producer has told its program that they failed. If their time ran out while they were sent again, they may
-    /// be in the log.
-    pub(in crate::world) fn give_up(&mut self, records: &[RecordId], now: Tick) {
-        if let Some((last, true)) = self.under_way(records).filter(|_| self.delivery_over_at() <= Some(now)) {
-            self.sequences.give_up(last);
+    /// Everything in memory is lost. The traffic resumes after a restart.
+    fn crash(&mut self) {
+        (self.ended, self.failed, self.transacting) = (true, None, None);
+        self.sticky.clear();
+        self.accumulator = Arc::new(RecordAccumulator::new(self.settings));
+        self.application = Arc::new(Application { traffic: self.traffic().cloned(), ..Application::default() });
+    }
+
+    fn finish_send(&mut self) {
+        self.given = self.current_record().count;
+        if !self.application.calls.is_empty() {
+            self.application_mut().finish_send();
         }
-        self.forget(records);
     }
 
-    /// The last number of a batch that was sent by an idempotent producer, and whether it had failed before.
-    fn under_way(&self, records: &[RecordId]) -> Option<(i32, bool)> {
-        let sent = self.asked.values().map(|sent| (&sent.batch, sent.attempts > 0));
-        let mut all = sent.chain(self.again.iter().map(|again| (&again.batch, true)));
-        let (batch, has_failed) = all.find(|(batch, _)| batch.names == records)?;
-        self.sequences.is_idempotent().then(|| (batch.batch.last_sequence(), has_failed))
+    fn fail(&mut self, partition: PartitionId, records: &[RecordId], error: ErrorCode) {
+        if records == [self.current_record()] {
+            self.finish_send();
+        } else {
+            Arc::make_mut(&mut self.accumulator).fail(partition, records, error);
+        }
+        self.failed = Some(error);
+        self.given_up += records.len();
     }
 
-    /// Nothing is waited for any more about these records.
-    pub(in crate::world) fn forget(&mut self, records: &[RecordId]) {
-        self.asked.retain(|_, sent| sent.batch.names != records);
-        self.again.retain(|again| again.batch.names != records);
-        self.take_out(records);
-    }
-
-    /// These records are in no open batch any more. What was flushed is gone once none is left.
-    fn take_out(&mut self, records: &[RecordId]) {
-        self.open.retain(|send| !records.contains(&send.name));
-        self.flushing &= !self.open.is_empty();
+    fn set_transacting(&mut self, transacting: &Arc<Transacting>, now: Tick) {
+        let call = transacting.blocking_call();
+        if call != self.transacting.as_ref().and_then(|old| old.blocking_call()) {
+            self.application_mut().call_deadline = call.map(|_| now.plus_ms(self.settings.max_block_ms));
+        }
+        self.transacting = Some(Arc::clone(transacting));
     }
 }

@@ -20,6 +20,7 @@ impl World {
         let id = message.id;
         let sent = self.tick;
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
+        self.track_connection(partition, message);
         let topic_ids = self.topic_ids_in(id);
         self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
@@ -51,7 +52,7 @@ impl World {
         let sent = self.tick;
         match (body, id.from) {
             (Body::Produce { batch, .. }, Endpoint::Producer(producer)) => {
-                self.at_queue(partition, producer, |at| at.ask(asked, batch));
+                self.at_accumulator(producer, |accumulator| accumulator.drain(partition, asked, batch));
             }
             (Body::Metadata, client) => {
                 let after = |other: &BrokerId| Endpoint::Broker(*other) > id.to;
@@ -113,6 +114,12 @@ impl World {
     /// The message is there; an answer ends the waiting for it.
     pub(in crate::world) fn arrive(&mut self, partition: PartitionId, message: &Message) {
         self.network.forget(message.id);
+        if let Some(request) = self.network.unanswered.get_mut(&message.id) {
+            request.is_read = true;
+        }
+        if let (MessageKind::MetadataResponse, Endpoint::Producer(producer)) = (message.id.kind, message.id.to) {
+            self.update_topics(producer, message);
+        }
         if let Endpoint::Consumer(consumer) = message.id.to
             && message.id.kind != MessageKind::MetadataResponse
         {

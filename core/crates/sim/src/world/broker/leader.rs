@@ -105,6 +105,7 @@ impl Acting<'_> {
         match self.ask_first(id, produced) {
             First::Append => self.append_and_answer(id, produced, false),
             First::Waits => {}
+            First::Refuse(error) if produced.acks == Acks::None => self.close_after_error(id, produced, error),
             First::Refuse(error) => self.answer_produce(id, produced.request, produced.acks, Err(error)),
         }
     }
@@ -114,6 +115,7 @@ impl Acting<'_> {
         let Produced { request, acks, timeout_ms, .. } = *produced;
         let checked = produced.offsets.as_deref().map_or(Ok(()), |said| self.check_txn_commit(id, said));
         match checked.and_then(|()| self.take_guarded_batch(id, &produced.batch, acks, is_guarded)) {
+            Err(error) if acks == Acks::None => self.close_after_error(id, produced, error),
             Err(error) => self.answer_produce(id, request, acks, Err(error)),
             Ok((base, answer)) => {
                 match answer {
@@ -150,7 +152,7 @@ impl Acting<'_> {
                 }
                 Ok((base, Answer::Now | Answer::Committed)) => answers.push((*partition, Ok(base))),
                 Err(error) if *acks != Acks::None => answers.push((*partition, Err(error))),
-                Err(_) => {}
+                Err(error) => self.on(*partition, |acting| acting.close_after_error(id, &produced, error)),
             }
         }
         if waits.is_empty() && !is_held {
@@ -196,6 +198,11 @@ impl Acting<'_> {
             self.report_if_below_min_isr(id);
             return Err(ErrorCode::NotEnoughReplicas);
         };
+        // A client's batch. What coordinators write, markers included, isn't checked.
+        let is_checked = !self.partition.topic.is_internal() && !sent.batch.attributes.is_control();
+        if is_checked && sent.batch.encoded_len() > self.view().max_message_bytes(id) as usize {
+            return Err(ErrorCode::MessageTooLarge);
+        }
         let is_compacted = leader.known.log.is_some_and(|settings| settings.cleanup.compacts());
         if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
             return Err(ErrorCode::InvalidRecord);

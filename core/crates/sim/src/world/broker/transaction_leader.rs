@@ -198,6 +198,16 @@ impl Acting<'_> {
         First::Waits
     }
 
+    /// A request got no answer.
+    pub(in crate::world) fn transaction_not_heard(&mut self, request: MessageId) {
+        if let Endpoint::Broker(at) = request.from {
+            let unheard = Err(TransactionError::CoordinatorNotAvailable);
+            for partition in self.world.partitions() {
+                self.on(partition, |acting| acting.coordinator_answered(at, request, unheard));
+            }
+        }
+    }
+
     /// The coordinator has answered a leader, or can't: the batch is appended, or refused.
     pub(in crate::world) fn coordinator_answered(
         &mut self,

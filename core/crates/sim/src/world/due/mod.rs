@@ -37,6 +37,12 @@ pub(super) enum Due {
     SendAgain(ProducerIndex),
     /// delivery.timeout.ms is over.
     DeliveryOver(ProducerIndex),
+    /// A producer's application sends its traffic, or returns from a blocked `send()`.
+    ProducerCall(ProducerIndex),
+    /// A transactional call has waited for `max.block.ms`.
+    MaxBlock(ProducerIndex),
+    /// A broker can now give an idempotent producer its id.
+    InitProducerId(ProducerIndex),
     /// A waiting request is answered with what there is.
     WaitOver {
         broker: BrokerId,
@@ -219,7 +225,10 @@ impl World {
     fn due_messages(&self, soonest: &mut Soonest) {
         for travel in self.network.on_the_way.values().filter(|_| self.runs_by_itself()) {
             let link = travel.message.link();
-            if !self.network.held.contains_key(&link) && self.process(link.to) != Process::Frozen {
+            if !self.network.held.contains_key(&link)
+                && self.process(link.to) != Process::Frozen
+                && self.queued_behind(travel.message.id).is_none()
+            {
                 let due = travel.due.max(self.polls_for(&travel.message));
                 soonest.offer(due, Due::Delivery { sent: travel.sent, message: travel.message.id });
             }
@@ -331,9 +340,11 @@ impl Acting<'_> {
         self.trigger = self.view().set_off_by(due);
         match due {
             Due::Delivery { message, .. } => self.deliver(message),
-            Due::Linger(producer) => self.send_if_ready(producer),
-            Due::SendAgain(producer) => self.send_again(producer),
-            Due::DeliveryOver(producer) => self.delivery_time_over(producer),
+            Due::ProducerCall(producer) => self.run_application(producer),
+            Due::MaxBlock(producer) => self.time_out_call(producer),
+            Due::InitProducerId(producer) => self.init_producer_id(producer),
+            Due::Linger(producer) | Due::SendAgain(producer) => self.send_ready_batches(producer),
+            Due::DeliveryOver(producer) => self.expire_batches(producer),
             Due::WaitOver { broker, request } => self.wait_over(broker, request),
             Due::BackOff(broker) => {
                 self.emit(EventKind::BackOffEnded { broker });
@@ -358,7 +369,7 @@ impl Acting<'_> {
             Due::Member(consumer) => self.on_member_timer(consumer),
             Due::Commit(consumer) => self.run_commits(consumer),
             Due::GroupTime { broker, group } => self.group_time(broker, group),
-            Due::Transacting(producer) => self.transacting_acts(producer),
+            Due::Transacting(producer) => self.advance_transaction(producer),
             Due::TransactionExpiry { broker, id } => self.expire_transactional_id(broker, id),
             Due::TransactionTime { broker, id } => self.transaction_time(broker, id),
             Due::OffsetStable(consumer) => self.init_stable_positions(consumer),
@@ -391,8 +402,12 @@ impl PartitionView<'_> {
             Due::Delivery { message, .. } => Subject::Message(message),
             Due::Linger(producer) | Due::SendAgain(producer) | Due::DeliveryOver(producer) => {
                 // Its last record for this partition, not for any.
-                let newest = self.queue(producer).and_then(|queue| queue.open.last());
-                newest.map_or(Subject::Producer(producer), |send| Subject::Record(send.name))
+                let newest = self
+                    .world
+                    .producers
+                    .get(&producer)
+                    .and_then(|it| it.accumulator.open_batch(self.id)?.records.last());
+                newest.map_or(Subject::Producer(producer), |(record, _)| Subject::Record(*record))
             }
             Due::WaitOver { request, .. } | Due::TimeOut(request) | Due::MetadataWaitOver { request, .. } => {
                 Subject::Message(request)
@@ -409,7 +424,10 @@ impl PartitionView<'_> {
             Due::OffsetExpiry(broker) => Subject::Process(broker.into()),
             Due::Member(consumer) | Due::Commit(consumer) => Subject::Member(consumer),
             Due::GroupTime { group, .. } => Subject::Group(group),
-            Due::Transacting(producer) => Subject::Producer(producer),
+            Due::Transacting(producer)
+            | Due::ProducerCall(producer)
+            | Due::MaxBlock(producer)
+            | Due::InitProducerId(producer) => Subject::Producer(producer),
             Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),
             Due::OffsetStable(consumer) => Subject::Position(consumer),
             Due::AskIsr(_) => Subject::Isr,

@@ -3,9 +3,9 @@
 use super::{Due, Soonest};
 use crate::command::{LogSettings, Script};
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
+use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
 use crate::rules::unasked_election::next_election_check;
-use crate::state::{Asking, Broker, PartitionState, Process, Queue, Replica, Role};
+use crate::state::{Asking, Broker, PartitionState, Process, Replica, Role};
 use crate::timeline::Run;
 use crate::world::World;
 use crate::world::partition_view::ControllerView;
@@ -24,9 +24,6 @@ impl World {
 
     /// What is due in a partition.
     fn due_in_partition(&self, state: &PartitionState, soonest: &mut Soonest) {
-        for (id, queue) in &state.queues {
-            due_at_queue(self, *id, queue, soonest);
-        }
         for (id, replica) in &state.replicas {
             if let Some(broker) = self.brokers.get(id).filter(|broker| broker.process == Process::Up) {
                 let log = state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log);
@@ -83,27 +80,6 @@ impl World {
         if acts && soonest.could_be(at) && controller.unasked_election(self.topic.elr).is_some() {
             soonest.offer(at, Due::Elect(controller.id));
         }
-    }
-}
-
-fn due_at_queue(world: &World, id: ProducerIndex, queue: &Queue, soonest: &mut Soonest) {
-    if queue.open.is_empty() && queue.again.is_empty() && queue.asked.is_empty() {
-        return;
-    }
-    let has_room = |leader: BrokerId| queue.has_room() && !world.is_crowded(id, leader);
-    if queue.leader.usable().is_some_and(has_room) {
-        match (queue.again.first(), queue.open.first()) {
-            (Some(again), _) => soonest.offer(queue.may_send_again_at(again), Due::SendAgain(id)),
-            (None, Some(first)) => {
-                let linger_ms = i64::from(queue.settings.linger_ms);
-                soonest.offer(first.timestamp.plus_ms(linger_ms), Due::Linger(id));
-            }
-            (None, None) => {}
-        }
-    }
-    soonest.offer_if(queue.delivery_over_at(), Due::DeliveryOver(id));
-    for (request, sent) in queue.asked.iter() {
-        soonest.offer(sent.give_up, Due::TimeOut(*request));
     }
 }
 

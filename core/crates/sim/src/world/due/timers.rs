@@ -6,11 +6,11 @@
 use super::Due;
 use super::queue::DueQueue;
 use crate::command::LogSettings;
-use crate::ids::{BrokerId, ControllerId, Endpoint, ProducerIndex, Tick};
+use crate::ids::{BrokerId, ControllerId, Endpoint, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
 use crate::rules::retention::next_retention_check;
 use crate::rules::unasked_election::{next_election_check, unasked_election};
-use crate::state::{Asking, PartitionState, Process, Queue, Replica, Role};
+use crate::state::{Asking, PartitionState, Process, Replica, Role};
 use crate::world::{PartitionView, World};
 
 /// The deadline of a timer that waits only for its gate.
@@ -26,7 +26,6 @@ pub(super) struct Timer {
 /// What must hold outside a partition before one of its timers can fire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gate {
-    Open,
     BrokerUp(BrokerId),
     /// The broker is up, and the schedule is automatic.
     BrokerWorking(BrokerId),
@@ -42,8 +41,6 @@ pub(super) enum Gate {
         follower: BrokerId,
         leader: BrokerId,
     },
-    /// The producer may send this broker another request.
-    Connection(ProducerIndex, BrokerId),
     Check(Check),
 }
 
@@ -63,14 +60,12 @@ impl Gate {
         let up = |id| world.brokers.get(&id).filter(|broker| broker.process == Process::Up);
         let working = |id| up(id).filter(|_| automatic);
         match self {
-            Gate::Open => Some(now),
             Gate::BrokerUp(id) | Gate::FetchInFlight { follower: id, .. } => up(id).map(|_| now),
             Gate::BrokerWorking(id) => working(id).map(|_| now),
             Gate::ControllerLink(id) => (up(id).is_some() && world.has_controllers()).then_some(now),
             Gate::FetcherIdle { follower, leader } => (working(follower).is_some()
                 && !queue.has_timers(Gate::FetchInFlight { follower, leader }))
             .then_some(now),
-            Gate::Connection(producer, broker) => (!world.is_crowded(producer, broker)).then_some(now),
             Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
             Gate::Check(Check::ProducerExpiry(id)) => Some(world.next_producer_id_check(working(id)?, now)),
@@ -100,9 +95,6 @@ impl PartitionView<'_> {
 
 pub(super) fn timers_of(state: &PartitionState) -> Vec<Timer> {
     let mut timers = Timers(Vec::with_capacity(16));
-    for (id, queue) in &state.queues {
-        timers.add_producer(*id, queue);
-    }
     for (id, replica) in &state.replicas {
         timers.add_replication(*id, replica);
         timers.add_cleanup(*id, replica, state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log));
@@ -122,23 +114,6 @@ struct Timers(Vec<Timer>);
 impl Timers {
     fn add(&mut self, gate: Gate, at: Tick, due: Due) {
         self.0.push(Timer { gate, at, due });
-    }
-
-    fn add_producer(&mut self, id: ProducerIndex, queue: &Queue) {
-        if let Some(leader) = queue.leader.usable().filter(|_| queue.has_room()) {
-            let gate = Gate::Connection(id, leader);
-            if let Some(retry) = queue.again.first() {
-                self.add(gate, queue.may_send_again_at(retry), Due::SendAgain(id));
-            } else if let Some(first) = queue.open.first() {
-                self.add(gate, first.timestamp.plus_ms(queue.settings.linger_ms.into()), Due::Linger(id));
-            }
-        }
-        if let Some(at) = queue.delivery_over_at() {
-            self.add(Gate::Open, at, Due::DeliveryOver(id));
-        }
-        for (request, sent) in &queue.asked {
-            self.add(Gate::Open, sent.give_up, Due::TimeOut(*request));
-        }
     }
 
     fn add_replication(&mut self, id: BrokerId, replica: &Replica) {

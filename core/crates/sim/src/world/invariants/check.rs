@@ -317,7 +317,7 @@ impl<'a> PartitionView<'a> {
     }
 
     fn acks_of(&self, record: RecordId) -> Option<Acks> {
-        self.queue(record.producer).map(|queue| queue.settings.acks)
+        self.world.producer_settings(record.producer).map(|settings| settings.acks)
     }
 
     /// A promise about an acknowledged record, held against the leader.

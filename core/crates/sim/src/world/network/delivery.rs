@@ -61,7 +61,7 @@ impl Acting<'_> {
             body => self.arrived(id, body),
         }
         if let Some(producer) = waits_for_room {
-            self.on_each(|acting| acting.send_again(producer));
+            self.send_all_ready_batches(producer);
         }
     }
 
@@ -114,13 +114,16 @@ impl Acting<'_> {
     fn arrived_at_producer(&mut self, producer: ProducerIndex, body: &Body) {
         match body {
             Body::ProduceResponse { request, answer } => {
-                self.produce_answered(producer, *request, *answer);
-                if matches!(answer, Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicId)) {
+                self.complete_batch(producer, *request, *answer);
+                if matches!(
+                    answer,
+                    Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicId | ErrorCode::KafkaStorageError)
+                ) {
                     self.doubt_leader(Endpoint::Producer(producer));
                 }
             }
-            Body::TransactionResponse { answer, .. } => self.transaction_answered(producer, *answer),
-            Body::TxnOffsetCommitResponse { answer, .. } => self.txn_offsets_answered(producer, *answer),
+            Body::TransactionResponse { answer, .. } => self.handle_transaction_response(producer, *answer),
+            Body::TxnOffsetCommitResponse { answer, .. } => self.handle_txn_offsets_response(producer, *answer),
             Body::MetadataResponse { request, leader, leader_epoch } => {
                 self.leaders_told(*request, &[(self.partition, *leader, *leader_epoch)]);
             }

@@ -1,5 +1,6 @@
 //! Sending messages, waiting for responses, and finding the leader.
 
+mod connections;
 mod delivery;
 mod requests;
 mod sending;

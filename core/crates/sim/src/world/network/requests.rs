@@ -102,6 +102,15 @@ impl Body {
 }
 
 impl World {
+    /// The partitions for which a client awaits the response, or `None` if the request isn't about partitions.
+    fn client_request_partitions(&self, request: MessageId) -> Option<Vec<PartitionId>> {
+        let (MessageKind::Produce, Endpoint::Producer(id)) = (request.kind, request.from) else {
+            return self.consumer_request_partitions(request);
+        };
+        let in_flight = self.producers.get(&id)?.accumulator.in_flight.get(request);
+        Some(in_flight.into_iter().flat_map(|in_flight| &in_flight.partitions).copied().collect())
+    }
+
     /// How long the sender of a request waits for its answer.
     pub(in crate::world) fn patience_ms(&self, request: MessageId) -> i64 {
         match (request.from, request.kind) {
@@ -139,9 +148,15 @@ impl Asking {
 }
 
 impl Acting<'_> {
-    /// A request's time is up: its sender no longer waits for it.
+    /// A client closes the connection, which fails its other requests too (`NetworkClient.handleTimedOutRequests`).
     pub(in crate::world) fn time_out(&mut self, request: MessageId) {
+        let others = self.sharing_connection(request);
         self.give_up(request, ErrorCode::RequestTimedOut);
+        for other in others {
+            if let Some(partition) = self.view().awaited_in(other) {
+                self.on(partition, |acting| acting.give_up(other, ErrorCode::RequestTimedOut));
+            }
+        }
     }
 
     /// The connection that a request was sent on is gone.
@@ -173,7 +188,7 @@ impl Acting<'_> {
             Endpoint::Producer(producer) => {
                 if request.kind == MessageKind::Produce {
                     for partition in partitions {
-                        self.on(partition, |acting| acting.produce_answered(producer, request, Err(error)));
+                        self.on(partition, |acting| acting.complete_batch(producer, request, Err(error)));
                     }
                 }
             }
@@ -201,7 +216,7 @@ impl Acting<'_> {
 impl PartitionView<'_> {
     /// The partitions about which the sender of a request waits for its answer, ascending.
     pub(in crate::world) fn awaiting(&self, request: MessageId) -> Vec<PartitionId> {
-        if let Some(partitions) = self.world.consumer_request_partitions(request) {
+        if let Some(partitions) = self.world.client_request_partitions(request) {
             return partitions;
         }
         let others = self.others().filter(|other| other.state.awaits(request)).map(|other| other.id);
@@ -215,7 +230,7 @@ impl PartitionView<'_> {
     /// The partition that the request is about, if its sender still waits for the answer: a time-out or a
     /// restart may have come first.
     pub(in crate::world) fn awaited_in(&self, request: MessageId) -> Option<PartitionId> {
-        if let Some(partitions) = self.world.consumer_request_partitions(request) {
+        if let Some(partitions) = self.world.client_request_partitions(request) {
             return partitions.iter().find(|id| **id == self.id).or(partitions.first()).copied();
         }
         if self.awaits_here(request) {
@@ -257,7 +272,7 @@ impl PartitionView<'_> {
             broker.replica.asked().chain(broker.node.asked_of_duty()).chain(broker.node.asked_of_markers())
         });
         let of_producers = self.world.producers.values().flat_map(|producer| {
-            let sent = self.queue(producer.id).into_iter().flat_map(|queue| queue.asked.keys().copied());
+            let sent = producer.accumulator.in_flight.iter().map(|(request, _)| *request);
             let of_transaction = producer.transacting.as_ref().and_then(|at| at.asking.request());
             sent.chain(self.world.metadata_refresh(producer.id.into()).request.request()).chain(of_transaction)
         });

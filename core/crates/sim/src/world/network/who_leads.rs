@@ -68,10 +68,9 @@ impl Acting<'_> {
         if !helps {
             let until = Some(self.world.tick.plus_ms(retry_backoff_ms(in_vain)));
             self.emit(EventKind::AskLater { request, until });
-        } else if let Endpoint::Producer(id) = client {
-            for (partition, ..) in told {
-                self.on(*partition, |acting| acting.send_again(id));
-            }
+        }
+        if let Endpoint::Producer(id) = client {
+            self.handle_producer_metadata(id);
         }
     }
 
@@ -141,7 +140,7 @@ impl PartitionView<'_> {
         if !self.world.brokers.keys().any(|id| self.world.accepts_connections(*id)) {
             return Vec::new();
         }
-        let producers = self.world.producers.keys().map(|id| Endpoint::Producer(*id));
+        let producers = self.world.producers.values().filter(|it| !it.ended).map(|it| Endpoint::Producer(it.id));
         let clients = producers.chain(self.world.consumers.keys().map(|id| Endpoint::Consumer(*id)));
         let knows = |client: &Endpoint| self.leader_known(*client).is_some_and(|known| known.usable() == Some(leader));
         clients.filter(|client| self.world.process(*client) == Process::Up).filter(knows).collect()

@@ -1,58 +1,169 @@
-//! The calls that an application makes (Kafka: `KafkaProducer`).
+//! The calls that an application makes, in order (Kafka: `KafkaProducer`).
 
-use crate::command::ProducerSettings;
-use crate::event::{EventKind, Refusal};
-use crate::ids::ProducerIndex;
-use crate::world::Acting;
+use crate::command::{Command, Keys, ProducerSettings, Rate, RecordTemplate, Values};
+use crate::event::{EventKind, ProducerEvent, Refusal};
+use crate::ids::{ProducerIndex, Tick, TopicName};
+use crate::state::{BlockedOn, Call, Destination, SendCall, Traffic};
+use crate::world::{Acting, ErrorCode, Producer, World};
+use std::sync::Arc;
+
+impl World {
+    /// When the application next calls its producer, or returns from a blocked `send()`.
+    pub(in crate::world) fn application_due(&self, producer: &Producer) -> Option<Tick> {
+        if let Some(blocked) = producer.blocked_send() {
+            let can_continue = match blocked.on {
+                BlockedOn::Metadata(to) => self.partition_count_for(producer.id, to).is_some(),
+                BlockedOn::Memory { bytes } => producer.accumulator.pool.can_allocate(bytes),
+            };
+            Some(if can_continue { self.tick } else { blocked.until })
+        } else if producer.application.calls.is_empty() {
+            producer
+                .traffic()
+                .filter(|_| producer.check_can_send().is_ok())
+                .map(|traffic| traffic.next_send_at(self.tick))
+        } else {
+            Some(self.tick)
+        }
+    }
+}
 
 impl Acting<'_> {
+    pub(in crate::world) fn emit_producer(&mut self, producer: ProducerIndex, event: ProducerEvent) {
+        self.emit_then(EventKind::Producer { producer, event: Box::new(event) });
+    }
+
     pub(in crate::world) fn add_producer(
         &mut self,
         id: ProducerIndex,
         settings: ProducerSettings,
     ) -> Result<(), Refusal> {
-        if self.world.producers.get(&id).is_some_and(|there| !there.ended) {
+        if self.world.producers.get(&id).is_some_and(|existing| !existing.ended) {
             return Err(Refusal::ProducerExists(id));
         }
-        if let Some(transactional_id) = settings.transactional_id
-            && self.world.partition_of_transaction(transactional_id).is_none()
-        {
+        if settings.transactional_id.is_some() && !self.world.expects_topic(TopicName::TRANSACTIONS) {
             return Err(Refusal::NoTransactions);
         }
         self.emit(EventKind::ProducerAdded { producer: id, settings });
-        self.ask_for_producer_id(id);
+        self.init_producer_id(id);
         Ok(())
     }
 
-    pub(in crate::world) fn flush(&mut self, id: ProducerIndex) -> Result<(), Refusal> {
-        self.world.producer(id)?;
-        self.emit_then(EventKind::FlushAsked { producer: id });
-        self.on_each(|acting| acting.send_if_ready(id));
+    /// Requests that it has already sent still arrive.
+    pub(in crate::world) fn crash_producer(&mut self, id: ProducerIndex) -> Result<(), Refusal> {
+        let producer = self.world.producer(id)?;
+        let unsent = producer.accumulator.deques().flat_map(|(_, deque)| deque.unsent.record_ids());
+        let unsent = unsent.chain(producer.blocked_send().map(|blocked| blocked.record)).collect();
+        self.emit(EventKind::ProducerEnded { producer: id, unsent });
         Ok(())
     }
 
-    /// What a producer has sent arrives all the same; the answers find nobody.
-    pub(in crate::world) fn end_program(&mut self, producer: ProducerIndex) -> Result<(), Refusal> {
-        self.world.producer(producer)?;
-        let open = self.world.queues(producer).flat_map(|queue| &queue.open);
-        let unsent = open.map(|send| send.name).collect();
-        self.emit(EventKind::ProducerEnded { producer, unsent });
-        Ok(())
-    }
-
-    pub(in crate::world) fn send_record(
-        &mut self,
-        id: ProducerIndex,
-        partition: Option<u16>,
-        key: Option<String>,
-        value: Option<String>,
-    ) -> Result<(), Refusal> {
-        self.world.producer(id)?;
-        self.world.may_send(id)?;
-        match partition {
-            Some(_) => self.send_here(id, key, value),
-            None => self.send_to_topic(id, key, value),
+    /// Sending restarts a crashed application, unless it is transactional.
+    fn restart_if_crashed(&mut self, id: ProducerIndex) -> Result<(), Refusal> {
+        let producer = self.world.producer(id)?;
+        if producer.ended {
+            producer.check_can_send()?;
+            self.emit_then(EventKind::Started { at: id.into() });
+            self.init_producer_id(id);
         }
         Ok(())
+    }
+
+    /// Carries out a command for which [`Command::sends_records`] holds.
+    pub(in crate::world) fn send_command(&mut self, command: &Command, to: Destination) -> Result<(), Refusal> {
+        let (id, records, count) = match command {
+            Command::Send { producer, key, value } => {
+                let record = RecordTemplate { keys: Keys::Fixed(key.clone()), values: Values::Fixed(value.clone()) };
+                (*producer, record, 1)
+            }
+            Command::SendMany { producer, count: count @ 1.., records } => (*producer, records.clone(), *count),
+            Command::Traffic { producer, rate, records } => return self.set_traffic(*producer, to, *rate, records),
+            _ => return Ok(()),
+        };
+        self.restart_if_crashed(id)?;
+        self.call_producer(id, Call::Send(SendCall { to, records: Arc::new(records), count }))
+    }
+
+    fn set_traffic(
+        &mut self,
+        id: ProducerIndex,
+        to: Destination,
+        rate: Rate,
+        records: &RecordTemplate,
+    ) -> Result<(), Refusal> {
+        self.world.producer(id)?;
+        let (records, now) = (Arc::new(records.clone()), self.world.tick);
+        let traffic = (rate.thousandths > 0).then_some(Traffic { to, records, rate, started: now, last_sent: now });
+        if traffic.is_some() {
+            self.restart_if_crashed(id)?;
+        }
+        self.emit_producer(id, ProducerEvent::TrafficSet(traffic));
+        Ok(())
+    }
+
+    /// Makes the call now, or queues it behind a blocked `send()`.
+    pub(in crate::world) fn call_producer(&mut self, id: ProducerIndex, call: Call) -> Result<(), Refusal> {
+        if self.world.producer(id)?.application.calls.is_empty() {
+            return self.make_call(id, call);
+        }
+        self.emit_producer(id, ProducerEvent::CallQueued(call));
+        Ok(())
+    }
+
+    fn make_call(&mut self, id: ProducerIndex, call: Call) -> Result<(), Refusal> {
+        match &call {
+            Call::Send(send) => {
+                self.world.producer(id)?.check_can_send()?;
+                if send.count > 1 || self.try_send(id, send).is_err() {
+                    self.emit_producer(id, ProducerEvent::CallQueued(call));
+                    self.run_queued_calls(id);
+                }
+            }
+            Call::Flush => {
+                self.emit_then(EventKind::FlushAsked { producer: id });
+                self.on_each_deque(id, |acting| acting.send_new_batches(id));
+            }
+            Call::Transaction(step) => self.take_transaction_step(id, *step)?,
+            Call::SendOffsets(offsets) => self.enqueue_offsets(id, offsets)?,
+        }
+        Ok(())
+    }
+
+    /// Handles [`World::application_due`].
+    pub(in crate::world) fn run_application(&mut self, id: ProducerIndex) {
+        if self.world.producers.get(&id).is_some_and(|producer| producer.application.calls.is_empty()) {
+            self.emit_producer(id, ProducerEvent::TrafficDue);
+        }
+        self.run_queued_calls(id);
+    }
+
+    /// Works through the queued calls until one blocks.
+    pub(super) fn run_queued_calls(&mut self, id: ProducerIndex) {
+        let trigger = self.trigger;
+        while let Some(producer) = self.world.producers.get(&id)
+            && let Some(call) = producer.application.calls.peek().cloned()
+            && !self.is_full()
+        {
+            self.trigger = trigger;
+            match &call {
+                Call::Send(send) if producer.check_can_send().is_ok() => {
+                    if self.try_send(id, send).is_err_and(|on| self.block_send(id, on)) {
+                        return;
+                    }
+                }
+                // The transaction has failed in the meantime, which ends a series of sends.
+                Call::Send(_) if producer.blocked_send().is_some() => {
+                    self.reject_send(id, ErrorCode::TransactionAbortable)
+                }
+                Call::Send(_) if producer.application.sends_done > 0 => {
+                    self.emit_producer(id, ProducerEvent::CallDequeued)
+                }
+                _ => {
+                    self.emit_producer(id, ProducerEvent::CallDequeued);
+                    if let Err(refusal) = self.make_call(id, call) {
+                        self.emit(EventKind::Refused(refusal));
+                    }
+                }
+            }
+        }
     }
 }

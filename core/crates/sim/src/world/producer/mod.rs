@@ -1,9 +1,10 @@
 //! Producers, and the coordinator of their transactions.
 
-mod accumulator;
 mod api;
 mod partitioner;
-mod produce;
+mod producer_id;
 pub(super) mod producers;
-mod transacting;
+mod send;
+mod sender;
+mod transaction_manager;
 mod transactions;

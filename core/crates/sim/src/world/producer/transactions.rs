@@ -107,6 +107,10 @@ impl Acting<'_> {
         }
         let (mut desk, now) = (self.world.desk(), self.world.tick);
         let known = self.world.coordinated_transaction(at, id).map(|known| &known.transaction);
+        let needs_new_id = known.is_none() && matches!(said, TransactionRequest::InitProducerId(_));
+        if needs_new_id && !self.world.can_issue_producer_id(at) {
+            return self.answer_transaction(at, request, Err(TransactionError::CoordinatorNotAvailable));
+        }
         let current = known.map(|known| known.metadata().producer).filter(|_| !self.world.topic.fences.producer_epoch);
         let blind = current.map(|current| said.in_epoch_of(current));
         let said = blind.as_ref().unwrap_or(said);

@@ -1,0 +1,87 @@
+//! A producer's state, in the parts that the Java client has.
+
+mod accumulator;
+mod application;
+mod batch;
+mod deque;
+mod in_flight;
+mod queue;
+
+pub(crate) use accumulator::RecordAccumulator;
+pub(crate) use application::Application;
+pub use application::{BlockedOn, BlockedSend, BlockingCall, Call, Destination, SendCall, Traffic};
+pub(crate) use batch::{DrainedBatch, max_batch_bytes};
+pub use queue::{Again, Queue, Sent, UnsentRecords};
+
+use super::message::ErrorCode;
+use super::transaction::Transacting;
+use crate::command::ProducerSettings;
+use crate::ids::{ProducerIdAndEpoch, ProducerIndex, RecordId, TopicName};
+use litemap::LiteMap;
+use std::sync::Arc;
+
+/// A `KafkaProducer` and the application that calls it. Dereferences to its batches for the shown partition.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Producer {
+    pub id: ProducerIndex,
+    pub settings: ProducerSettings,
+    /// Calls of `send()` so far, across restarts.
+    pub given: u32,
+    #[cfg_attr(test, deprecated = "use `accumulator`")]
+    pub queue: Queue,
+    /// Where keyless records currently go, for each topic with several partitions.
+    pub sticky: LiteMap<TopicName, Sticky>,
+    /// The application has crashed and hasn't restarted.
+    pub ended: bool,
+    /// The last send's error, until another record is accepted or acknowledged.
+    pub failed: Option<ErrorCode>,
+    /// How many records have failed, across restarts.
+    pub given_up: usize,
+    /// Its most recent producer id and epoch, even after a crash.
+    pub had: ProducerIdAndEpoch,
+    /// The transaction manager, if it has a `transactional.id`.
+    pub transacting: Option<Arc<Transacting>>,
+    pub(crate) accumulator: Arc<RecordAccumulator>,
+    pub(crate) application: Arc<Application>,
+}
+
+impl Producer {
+    /// The `send()` call that the application is stuck in.
+    #[must_use]
+    pub fn blocked_send(&self) -> Option<BlockedSend> {
+        self.application.blocked
+    }
+
+    /// Its steady traffic, even while that is paused.
+    #[must_use]
+    pub fn traffic(&self) -> Option<&Traffic> {
+        self.application.traffic.as_ref()
+    }
+
+    /// Whether it is idempotent and can't send until it has a producer id.
+    #[must_use]
+    pub fn needs_producer_id(&self) -> bool {
+        !self.ended && self.settings.idempotence && self.accumulator.identity() == ProducerIdAndEpoch::NONE
+    }
+
+    /// The record of the `send()` that is blocked, or else of the next one.
+    pub(crate) fn current_record(&self) -> RecordId {
+        let next = RecordId { producer: self.id, count: self.given + 1 };
+        self.blocked_send().map_or(next, |blocked| blocked.record)
+    }
+
+    /// While a `send()` waits for memory, no batch lingers.
+    pub(crate) fn is_buffer_exhausted(&self) -> bool {
+        self.blocked_send().is_some_and(|blocked| matches!(blocked.on, BlockedOn::Memory { .. }))
+    }
+}
+
+/// The partition that a producer sticks to for keyless records (KIP-794).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Sticky {
+    pub index: u16,
+    /// Bytes appended since the partition was drawn.
+    pub produced_bytes: u64,
+    /// How many partitions have been drawn.
+    pub draws: u32,
+}
