@@ -298,7 +298,15 @@ fn next(draws: &mut Draws, world: &World) -> Command {
         10 => Command::Step { count: 1 + draws.number(6) },
         11 => Command::Fetch { broker },
         12 => Command::Poll { consumer },
-        13 => Command::Commit { consumer },
+        13 => match draws.below(12) {
+            0 => Command::CommitOffset { consumer, offset: Offset(i64::from(draws.number(12))) },
+            1 => Command::Work { consumer, ms: draws.number(200) },
+            2 if world.consumers.get(&consumer).is_some_and(|at| at.process() == Process::Up) => {
+                Command::Close { consumer }
+            }
+            2 => Command::Start { at: consumer.into() },
+            _ => Command::Commit { consumer },
+        },
         14 => match draws.below(3) {
             0 => Command::Seek { consumer, offset: Offset(i64::from(draws.number(12))) },
             1 => Command::Deploy { consumer, program: program(draws) },

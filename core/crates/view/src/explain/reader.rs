@@ -1,10 +1,11 @@
 //! A consumer that gets nothing, and a client that does not know whom to ask.
 
-use super::path::{asked, blocked, hears_metadata};
+use super::path::{asked, blocked, hears_metadata, stopped};
 use super::reason::{Explanation, Obstacle, Reason, Remedy};
 use super::{mark, record, roles, transaction};
 use crate::command::{Command, Polls, Schedule};
 use crate::ids::{ConsumerIndex, Endpoint, MessageKind, Offset};
+use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::world::{Asking, Broker, Consumer, Leading, World};
 
 pub(super) fn reads_nothing(world: &World, id: ConsumerIndex) -> Explanation {
@@ -71,6 +72,9 @@ fn polls(world: &World, consumer: &Consumer) -> Explanation {
 
 fn next_poll(world: &World, consumer: &Consumer) -> Obstacle {
     let (who, until) = (Endpoint::Consumer(consumer.id), consumer.busy_until);
+    if let Some(obstacle) = stopped(world, who) {
+        return obstacle;
+    }
     let in_a_loop = consumer.settings.polls == Polls::InALoop && world.schedule == Schedule::Automatic;
     if in_a_loop && until > world.tick {
         return Obstacle::Busy { who, until };
@@ -80,19 +84,25 @@ fn next_poll(world: &World, consumer: &Consumer) -> Obstacle {
 
 /// Where the consumer's fetch is.
 fn fetch(world: &World, consumer: &Consumer) -> Obstacle {
-    consumer.fetch.map_or_else(|| next_poll(world, consumer), |request| asked(world, request))
+    match consumer.leader.leader.map(|leader| consumer.fetch_status(leader)) {
+        Some(Asking::Asked(request)) => asked(world, request),
+        Some(Asking::BackOff { until }) if until > world.tick => Obstacle::Pauses { who: consumer.id.into(), until },
+        _ => next_poll(world, consumer),
+    }
 }
 
 /// A client asks one broker after the other who leads.
 pub(super) fn knows_no_leader(world: &World, client: Endpoint) -> Explanation {
-    let asks = world.leader_known(client).map(|known| known.asks);
-    let obstacle = match asks {
+    let known = world.leader_known(client);
+    let refresh_at = known.map_or(world.tick, |known| known.answered.plus_ms(RETRY_BACKOFF_MS));
+    let obstacle = match known.map(|known| known.asks) {
+        Some(Asking::Idle) if refresh_at > world.tick => Obstacle::Pauses { who: client, until: refresh_at },
         Some(Asking::Asked(request)) => asked(world, request),
         Some(Asking::BackOff { until }) => Obstacle::Pauses { who: client, until },
         _ => Obstacle::NotAsked { who: client, kind: MessageKind::Metadata },
     };
     match roles::leader(world) {
         None => roles::no_leader(world),
-        Some(_) => blocked(world, Reason::KnowsNoLeader(client), obstacle),
+        Some(_) => blocked(world, Reason::KnowsNoLeader(client), stopped(world, client).unwrap_or(obstacle)),
     }
 }

@@ -41,6 +41,10 @@ fn no_replica(world: &World, leader: &Broker, id: BrokerId) -> Explanation {
         let reason = Reason::LeaderHasNotSeen { leader: leader.id, broker: id };
         return blocked(world, reason, hears_metadata(world, leader.id));
     }
+    if !controller.image.brokers.contains_key(&id) {
+        return blocked(world, Reason::NoReplica(id), super::path::registers(world, id));
+    }
+    replicas.retain(|replica| controller.image.brokers.contains_key(replica));
     replicas.push(id);
     Explanation::of(Reason::NoReplica(id)).or(Some(Remedy::Do(Command::Reassign { replicas })))
 }

@@ -10,7 +10,7 @@ pub(crate) use fetcher::{Fetcher, InFlightFetch};
 pub(crate) use subscription::{FetchState, SubscriptionState};
 pub use subscription::{Place, ResetCause};
 
-use super::{Asked, LeaderKnown, Process};
+use super::{Asked, Asking, LeaderKnown, Process};
 use crate::command::{ConsumerSettings, Polls};
 use crate::groups::member::Member;
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, MessageId, Names, Offset, PartitionId, Tick, TopicName};
@@ -120,6 +120,17 @@ impl Consumer {
     #[must_use]
     pub fn process(&self) -> Process {
         self.process
+    }
+
+    /// The state of its fetches from a broker: in flight, backing off, or free to be sent.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fetch_status(&self, broker: BrokerId) -> Asking {
+        match (self.fetcher.in_flight.get(&broker), self.fetcher.backoff_until) {
+            (Some(fetch), _) => Asking::Asked(fetch.request),
+            (None, Some(until)) => Asking::BackOff { until },
+            (None, None) => Asking::Idle,
+        }
     }
 
     pub(crate) fn set_process(&mut self, process: Process) {
