@@ -1,6 +1,6 @@
 //! A consumer that gets nothing, and a client that does not know whom to ask.
 
-use super::path::{asked, blocked, hears_metadata, stopped};
+use super::path::{asked, between, blocked, hears_metadata, stopped};
 use super::reason::{Explanation, Obstacle, Reason, Remedy};
 use super::{mark, record, roles, transaction};
 use crate::command::{Command, Polls, Schedule};
@@ -21,6 +21,17 @@ pub(super) fn reads_nothing(world: &World, id: ConsumerIndex) -> Explanation {
     }
     if !consumer.next_records().is_empty() {
         return polls(world, consumer);
+    }
+    if consumer.place.awaits_reset()
+        && let Some((leader, leading)) = roles::leader(world)
+    {
+        if let Some(obstacle) = between(world, client, leader.id.into()) {
+            return blocked(world, Reason::KnowsNoLeader(client), obstacle);
+        }
+        // A new leader withholds its latest offset until its high watermark has caught up (KIP-207).
+        if leader.high_watermark < leading.epoch_start {
+            return mark::mark_below(world, leader, leading, leading.epoch_start);
+        }
     }
     let Some(asks) = consumer.leader.usable() else { return knows_no_leader(world, client) };
     match (world.leading(asks), roles::leader(world)) {

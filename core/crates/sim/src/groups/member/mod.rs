@@ -245,7 +245,9 @@ impl Member {
 
     /// `KafkaConsumer.groupMetadata()`. A member that has been removed still reports its old id and generation, which
     /// is how the coordinator can refuse its offsets in a transaction.
-    pub(crate) fn group_metadata(&self) -> &Who {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn group_metadata(&self) -> &Who {
         &self.group_metadata
     }
 

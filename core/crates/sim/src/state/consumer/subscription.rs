@@ -144,6 +144,13 @@ impl Place {
         self.asked().any(|asked| asked.request == request)
     }
 
+    /// Whether `position` means nothing yet, because the leader has to supply one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn awaits_reset(&self) -> bool {
+        matches!(self.state, FetchState::AwaitReset(_))
+    }
+
     pub(crate) fn state(&self) -> FetchState {
         self.state
     }

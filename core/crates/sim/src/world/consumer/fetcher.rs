@@ -45,7 +45,7 @@ impl Acting<'_> {
         };
         if may_send(self.world) {
             let places = self.world.places_led_by(id, leader);
-            let resets = places.filter(|(_, place)| matches!(place.state(), FetchState::AwaitReset(_)));
+            let resets = places.filter(|(_, place)| place.awaits_reset());
             let resets: Vec<_> = resets.map(|(partition, _)| partition).collect();
             self.for_partitions(resets, |acting| acting.retry_reset(id));
         }

@@ -174,7 +174,7 @@ impl Acting<'_> {
                 Act::Ask(request) => self.send_group_request(id, request),
                 Act::Revoke(partitions) => self.revoke(id, partitions, false),
                 Act::Lose(partitions) => self.revoke(id, partitions, true),
-                Act::Assign(partitions) => self.for_partitions(partitions, |acting| acting.init_position(id)),
+                Act::Assign(partitions) => self.init_positions(id, &partitions),
             }
         }
     }

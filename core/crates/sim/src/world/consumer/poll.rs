@@ -6,7 +6,7 @@
 use crate::command::Polls;
 use crate::event::{EventKind, Refusal};
 use crate::format::readable;
-use crate::ids::{ConsumerIndex, Offset};
+use crate::ids::{BrokerId, ConsumerIndex, Offset};
 use crate::rules::fold::{Fold, Program, fold};
 use crate::state::{Consumer, StoredBatch};
 use crate::world::{Acting, World};
@@ -64,6 +64,17 @@ impl Acting<'_> {
         }
     }
 
+    /// A manual poll that had to validate its positions first goes on to fetch. A loop does so in its next step.
+    pub(super) fn resume_manual_poll(&mut self, id: ConsumerIndex, leader: BrokerId) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        // Once it has returned records from another broker, the poll is over.
+        let is_waiting = consumer.fetcher.poll_capacity == consumer.settings.max_poll_records;
+        let first = consumer.subscription.led_by(leader).next();
+        if consumer.settings.polls == Polls::ByHand && is_waiting && self.world.runs_by_itself() {
+            self.for_partitions(first, |acting| acting.send_to_leader(id));
+        }
+    }
+
     fn poll_for_fetches(&mut self, id: ConsumerIndex) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         if self.collect_fetch(id, consumer.settings.max_poll_records) == 0 {
@@ -80,7 +91,10 @@ impl Acting<'_> {
             self.trigger = trigger;
             collected += self.on(partition, |acting| {
                 let count = acting.return_records(id, max_records - collected);
-                acting.skip_hidden_records(id);
+                // A full poll stops right after its last record.
+                if collected + count < max_records {
+                    acting.skip_hidden_records(id);
+                }
                 count
             });
         }
@@ -106,7 +120,7 @@ impl Acting<'_> {
 
     /// Moves the position past the markers and aborted records at the end of a response.
     fn skip_hidden_records(&mut self, id: ConsumerIndex) {
-        if let Some(place) = self.view().place(id).filter(|at| at.is_buffered() && at.buffered_records(1).is_empty()) {
+        if let Some(place) = self.view().place(id).filter(|at| at.is_buffered()) {
             self.emit(EventKind::RecordsSkipped { consumer: id, from: place.position, to: place.buffer_end });
         }
     }

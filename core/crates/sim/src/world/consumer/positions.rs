@@ -9,6 +9,7 @@ use crate::rules::latest_offset::{Asker, LatestOffset, LeaderLog, latest_offset}
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::state::{Consumer, FetchState, ResetCause};
 use crate::world::{Acting, ErrorCode, NoOffset, PartitionView, Process, World};
+use std::collections::BTreeSet;
 
 /// The result of looking for a position.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -83,10 +84,16 @@ impl PartitionView<'_> {
 }
 
 impl World {
-    /// Partitions that were waiting for a transaction that has now ended.
+    /// The partitions that were waiting for transactions, once all of those have ended.
     pub(in crate::world) fn stable_partitions(&self, consumer: &Consumer) -> impl Iterator<Item = PartitionId> {
-        let waiting = Some(&consumer.subscription.initializing).filter(|waiting| !waiting.is_empty());
-        waiting.into_iter().flatten().copied().filter(|partition| !self.is_unstable(consumer.id, *partition))
+        let waiting = &consumer.subscription.initializing;
+        let is_stable = !waiting.is_empty() && !self.any_unstable(consumer.id, waiting);
+        is_stable.then_some(waiting).into_iter().flatten().copied()
+    }
+
+    /// One unstable offset holds up all partitions in an `OffsetFetch`, because the whole request is retried.
+    fn any_unstable<'a>(&self, id: ConsumerIndex, partitions: impl IntoIterator<Item = &'a PartitionId>) -> bool {
+        partitions.into_iter().any(|partition| self.is_unstable(id, *partition))
     }
 
     /// Whether a new process could look up all its positions right now.
@@ -118,11 +125,16 @@ impl Acting<'_> {
         }
     }
 
+    pub(super) fn init_positions(&mut self, id: ConsumerIndex, added: &BTreeSet<PartitionId>) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let unstable = self.world.any_unstable(id, added.iter().chain(&consumer.subscription.initializing));
+        self.for_partitions(added.iter().copied(), |acting| acting.init_position(id, unstable));
+    }
+
     /// Starts at the committed offset, or else where `auto.offset.reset` says.
-    pub(super) fn init_position(&mut self, id: ConsumerIndex) {
+    fn init_position(&mut self, id: ConsumerIndex, unstable: bool) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         let lookup = self.view().initial_position(consumer);
-        let unstable = self.world.is_unstable(id, self.partition);
         let assigned = EventKind::PartitionAssigned { consumer: id, position: lookup.offset_or_zero(), unstable };
         if unstable {
             self.emit(assigned);
@@ -134,13 +146,14 @@ impl Acting<'_> {
     pub(in crate::world) fn init_stable_positions(&mut self, id: ConsumerIndex) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         let stable: Vec<_> = self.world.stable_partitions(consumer).collect();
-        self.for_partitions(stable, |acting| acting.init_position(id));
+        self.for_partitions(stable, |acting| acting.init_position(id, false));
     }
 
     /// A new process without a group looks up its partitions and positions. A member has to join first.
     pub(in crate::world) fn resume_reading(&mut self, id: ConsumerIndex) {
         let Some(topic) = self.world.consumers.get(&id).map(|consumer| consumer.subscription.topic) else { return };
         let partitions: Vec<_> = self.world.partitions_of(topic).collect();
+        let unstable = self.world.any_unstable(id, &self.world.assignment(id));
         self.for_partitions(partitions, |acting| {
             let Some(consumer) = acting.view().consumer(id).filter(|consumer| consumer.assigned) else {
                 return acting.on_partition_discovered(id);
@@ -148,9 +161,9 @@ impl Acting<'_> {
             let lookup = acting.view().initial_position(consumer.node);
             let (from, to) = (consumer.position, lookup.offset_or_zero());
             let restarted = EventKind::ConsumerRestarted { consumer: id, from, to };
-            if acting.world.is_unstable(id, acting.partition) {
+            if unstable {
                 acting.emit(restarted);
-                acting.init_position(id);
+                acting.init_position(id, true);
             } else {
                 acting.emit_position(id, lookup, ResetCause::NoCommittedOffset, restarted);
             }
@@ -174,7 +187,7 @@ impl Acting<'_> {
         match cause {
             _ if self.view().reset_position(id, settings) == Lookup::Unavailable => self.doubt_leader(id.into()),
             ResetCause::FirstRead => self.start_reading(id, settings),
-            ResetCause::NoCommittedOffset => self.init_position(id),
+            ResetCause::NoCommittedOffset => self.init_position(id, false),
             ResetCause::OutOfRange => self.on_out_of_range(id),
         }
     }
