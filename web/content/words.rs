@@ -297,6 +297,7 @@ pub(crate) mod drawer {
     pub(crate) const OF_YOURS: &str = "This tab only shows run B.";
     pub(crate) const DIFFERENCES: &str = "Differences";
     pub(crate) const ROUTINE: &str = "Show routine events";
+    pub(crate) const WHAT_WENT_WRONG: &str = "What went wrong in this run";
     pub(crate) const NOTHING_YET: &str = "Nothing has happened yet.";
     pub(crate) const BECAUSE: &str = "because";
     pub(crate) const RESTS_ON: &str = "which depended on";

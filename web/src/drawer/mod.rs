@@ -8,6 +8,7 @@ mod reveal;
 mod script;
 mod space_time;
 mod story;
+mod summary;
 mod tabs;
 mod why;
 

@@ -64,7 +64,8 @@ fn write_findings_match_the_goals() {
     let choices = [
         "send p1 key=k# value=#;wait 50",
         "send p2 key=k# value=#;wait 50",
-        "drop-next produce p1-1;drop-next produce p2-2;send p1 partition=0 value=a#;send p2 partition=1 value=b#;wait 600",
+        "drop-next produce p1-1;drop-next produce p2-2;\
+         send p1 partition=0 value=a#;send p2 partition=1 value=b#;wait 600",
         "drop-next produce-response 2-p3;send p3 partition=1 value=#;wait 900",
         "hold 1-2;send p1 partition=0 value=#;wait 50;fence 1;wait 50;release 1-2;wait 500",
         "wait 400;send p1 value=#;crash p1",
