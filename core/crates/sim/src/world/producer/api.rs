@@ -146,13 +146,13 @@ impl Acting<'_> {
             self.trigger = trigger;
             match &call {
                 Call::Send(send) if producer.check_can_send().is_ok() => {
-                    if self.try_send(id, send).is_err_and(|on| self.block_send(id, on)) {
+                    if self.try_send(id, send).is_err_and(|on| self.block_send(id, send.to, on)) {
                         return;
                     }
                 }
                 // The transaction has failed in the meantime, which ends a series of sends.
-                Call::Send(_) if producer.blocked_send().is_some() => {
-                    self.reject_send(id, ErrorCode::TransactionAbortable)
+                Call::Send(send) if producer.blocked_send().is_some() => {
+                    self.reject_send(id, send.to, ErrorCode::TransactionAbortable)
                 }
                 Call::Send(_) if producer.application.sends_done > 0 => {
                     self.emit_producer(id, ProducerEvent::CallDequeued)

@@ -6,6 +6,13 @@ use crate::rules::linger::write_limit;
 use crate::state::{BlockedOn, BlockedSend, Destination, PendingSend, SendCall, max_batch_bytes, record};
 use crate::world::{Acting, ErrorCode, World};
 
+impl Destination {
+    /// What events name before the partitioner has run. It may not exist.
+    fn nominal_partition(self) -> PartitionId {
+        PartitionId { topic: self.topic, index: self.partition.unwrap_or(0) }
+    }
+}
+
 impl World {
     /// The topic's partition count in the producer's metadata, if that includes the destination.
     pub(super) fn partition_count_for(&self, id: ProducerIndex, to: Destination) -> Option<u16> {
@@ -39,7 +46,7 @@ impl Acting<'_> {
             (u64::from(buffer_bytes) > settings.buffer_memory_bytes, ErrorCode::BatchExceedsBuffer),
         ];
         if let Some((_, error)) = limits.into_iter().find(|(is_exceeded, _)| *is_exceeded) {
-            self.reject_send(id, error);
+            self.reject_send(id, call.to, error);
             return Ok(());
         }
 
@@ -63,13 +70,13 @@ impl Acting<'_> {
     }
 
     /// Blocks the current `send()`, or fails it once `max.block.ms` is over. Returns whether it is still blocked.
-    pub(super) fn block_send(&mut self, id: ProducerIndex, on: BlockedOn) -> bool {
+    pub(super) fn block_send(&mut self, id: ProducerIndex, to: Destination, on: BlockedOn) -> bool {
         let Some(producer) = self.world.producers.get(&id) else { return true };
         let (before, now) = (producer.blocked_send(), self.world.tick);
         let until = before.map_or(now.plus_ms(producer.settings.max_block_ms), |blocked| blocked.until);
         let blocked = BlockedSend { record: producer.current_record(), on, until };
         if before != Some(blocked) {
-            self.emit_producer(id, ProducerEvent::SendBlocked(blocked));
+            self.on(to.nominal_partition(), |acting| acting.emit_producer(id, ProducerEvent::SendBlocked(blocked)));
             match on {
                 BlockedOn::Metadata(_) => self.ask_who_leads(id.into()),
                 // The sender's timers see that the buffer is exhausted.
@@ -78,16 +85,17 @@ impl Acting<'_> {
         }
         match on {
             _ if now < until => return true,
-            BlockedOn::Metadata(_) => self.reject_send(id, ErrorCode::MetadataTimeout),
-            BlockedOn::Memory { .. } => self.reject_send(id, ErrorCode::BufferExhausted),
+            BlockedOn::Metadata(_) => self.reject_send(id, to, ErrorCode::MetadataTimeout),
+            BlockedOn::Memory { .. } => self.reject_send(id, to, ErrorCode::BufferExhausted),
         }
         false
     }
 
     /// Fails the current `send()`, whose record isn't in any batch.
-    pub(super) fn reject_send(&mut self, id: ProducerIndex, error: ErrorCode) {
+    pub(super) fn reject_send(&mut self, id: ProducerIndex, to: Destination, error: ErrorCode) {
         let Some(producer) = self.world.producers.get(&id) else { return };
-        self.emit(EventKind::SendFailed { producer: id, records: vec![producer.current_record()], error });
+        let failed = EventKind::SendFailed { producer: id, records: vec![producer.current_record()], error };
+        self.on(to.nominal_partition(), |acting| acting.emit(failed));
         // That one is no `ApiException`, so the transaction manager never sees it.
         if error != ErrorCode::BatchExceedsBuffer {
             self.fail_transaction(id, error);
