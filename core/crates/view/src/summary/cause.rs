@@ -19,15 +19,15 @@ pub enum Cause {
     /// The record counted as committed, but the new leader never had it.
     CommittedTooEarly { rule: CommitRule, min_in_sync: u8 },
     /// A broker lost its unflushed records, and then led the partition.
-    PowerLoss { broker: BrokerId, acks: Acks, min_in_sync: u8 },
+    PowerLoss { broker: BrokerId, acks: Acks, min_in_sync: u8, replicas: usize },
     /// A broker's replica was erased, and then it led the partition.
-    ReplicaErased { broker: BrokerId, acks: Acks, min_in_sync: u8 },
+    ReplicaErased { broker: BrokerId, acks: Acks, min_in_sync: u8, replicas: usize },
     /// A broker truncated its log, and then led the partition.
     Truncated { broker: BrokerId, rule: TruncationRule },
     /// An `acks=0` request didn't arrive.
     RequestDropped,
     /// An `acks=0` request arrived, but the broker didn't append it.
-    RequestRejected { broker: Endpoint },
+    RequestRejected { broker: BrokerId, error: ErrorCode },
     /// The record was still in the producer's buffer.
     ProducerCrashed { linger_ms: u32 },
 
@@ -41,6 +41,18 @@ pub enum Cause {
     OutOfSequence { sent: i32, expected: i32 },
     /// A compacted topic got a record without a key.
     MissingKey,
+    /// The producer rejected a record for its size.
+    RequestTooLarge { max_bytes: u32 },
+    /// The broker rejected a batch for its size.
+    BatchTooLarge { max_bytes: u32 },
+    /// The record's batch wouldn't fit even into an empty buffer.
+    LargerThanBuffer { buffer_memory_bytes: u64 },
+    /// `send()` timed out waiting for memory.
+    BufferFull { buffer_memory_bytes: u64, max_block_ms: i64 },
+    /// `send()` timed out waiting for metadata.
+    NoMetadata { topic: TopicName, max_block_ms: i64 },
+    /// The record was still unsent when its transaction failed.
+    TransactionFailed,
     /// An error that can't be retried.
     NotRetriable(ErrorCode),
 
@@ -117,6 +129,8 @@ pub enum Cause {
     DelayedEndTxn { version: i8 },
     /// A producer came back after its coordinator had forgotten it.
     TransactionalIdExpired { expiration_ms: u32 },
+    /// A transactional call timed out waiting for a coordinator.
+    CallTimedOut { max_block_ms: i64 },
     /// A transactional producer has to be closed.
     FatalError(TransactionError),
     /// The range assignor left members idle while another has several partitions.
@@ -157,6 +171,9 @@ impl Cause {
                 settings!["min.insync.replicas" = min_in_sync]
             }
             CommittedTooEarly { rule, .. } => settings!["commit-rule" = rule.word()],
+            PowerLoss { replicas: 1, .. } | ReplicaErased { replicas: 1, .. } | NoLeader { replicas: 1, .. } => {
+                settings!["replication.factor" = 1]
+            }
             PowerLoss { acks, min_in_sync, .. } | ReplicaErased { acks, min_in_sync, .. } => {
                 settings!["acks" = acks, "min.insync.replicas" = min_in_sync]
             }
@@ -166,6 +183,13 @@ impl Cause {
             DeliveryTimeout { timeout_ms, .. } => settings!["delivery.timeout.ms" = timeout_ms],
             RetriesExhausted { retries, .. } => settings!["retries" = retries],
             OutOfSequence { .. } | NoProducerId => settings!["enable.idempotence" = true],
+            RequestTooLarge { max_bytes } => settings!["max.request.size" = max_bytes],
+            BatchTooLarge { max_bytes } => settings!["max.message.bytes" = max_bytes],
+            LargerThanBuffer { buffer_memory_bytes } => settings!["buffer.memory" = buffer_memory_bytes],
+            BufferFull { buffer_memory_bytes, max_block_ms } => {
+                settings!["buffer.memory" = buffer_memory_bytes, "max.block.ms" = max_block_ms]
+            }
+            NoMetadata { max_block_ms, .. } | CallTimedOut { max_block_ms } => settings!["max.block.ms" = max_block_ms],
             MissingKey => settings!["cleanup.policy" = "compact"],
             Retried { idempotence } => settings!["enable.idempotence" = idempotence],
             Overtaken { idempotence, max_in_flight } => {
@@ -190,7 +214,6 @@ impl Cause {
             NoPosition(_) => settings!["auto.offset.reset" = OffsetReset::None],
             RetentionTime { ms } => settings!["retention.ms" = ms],
             RetentionSize { bytes } => settings!["retention.bytes" = bytes],
-            NoLeader { replicas: 1, .. } => settings!["replication.factor" = 1],
             NoLeader { replicas, unclean_elections } => {
                 settings!["replication.factor" = replicas, "unclean.leader.election.enable" = unclean_elections]
             }
@@ -223,6 +246,7 @@ impl Cause {
             UncleanElection { .. }
             | NotRetriable(_)
             | KeyMoved
+            | TransactionFailed
             | TopicRecreated
             | DiskFull { .. }
             | MemberExpelled { .. }

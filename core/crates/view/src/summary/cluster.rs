@@ -22,6 +22,7 @@ pub(super) struct Partition {
     pub changed: Option<Stamp>,
     /// The last broker to take over, and when it did.
     leader: Option<(BrokerId, Stamp)>,
+    replicas: usize,
     /// An unclean election whose winner hasn't taken over yet, and the one that gave the partition its leader.
     pending_unclean: Option<Reason>,
     unclean: Option<Reason>,
@@ -46,6 +47,7 @@ impl Partition {
 pub(super) struct Topic {
     pub settings: TopicSettings,
     log: LogSettings,
+    max_message_bytes: Option<u32>,
     /// When it last got a new partition.
     pub grown: Option<Stamp>,
     /// If it was ever deleted: its current id, and the brokers that have learned of the deletion.
@@ -57,6 +59,7 @@ pub(super) struct Cluster {
     pub partitions: BTreeMap<PartitionId, Partition>,
     topics: BTreeMap<TopicName, Topic>,
     pub offsets_retention_minutes: u32,
+    default_max_message_bytes: u32,
     commit_rule: CommitRule,
     truncation_rule: TruncationRule,
     /// The processes that are down or frozen.
@@ -73,6 +76,10 @@ impl Cluster {
         self.topics.get(&name).copied().unwrap_or_default()
     }
 
+    pub(super) fn max_message_bytes(&self, topic: TopicName) -> u32 {
+        self.topic(topic).max_message_bytes.unwrap_or(self.default_max_message_bytes)
+    }
+
     fn partition(&mut self, event: &Event) -> &mut Partition {
         self.partitions.entry(partition_of(event)).or_default()
     }
@@ -81,7 +88,14 @@ impl Cluster {
         let at = Stamp::from(event);
         match &event.kind {
             EventKind::ClusterStarted(cluster) => {
-                let topic = Topic { settings: cluster.topic, log: cluster.log.unwrap_or_default(), ..Topic::default() };
+                let topic = Topic {
+                    settings: cluster.topic,
+                    log: cluster.log.unwrap_or_default(),
+                    max_message_bytes: cluster.max_message_bytes,
+                    ..Topic::default()
+                };
+                let inherited = cluster.max_message_bytes.filter(|_| cluster.broker.topic_defaults);
+                self.default_max_message_bytes = inherited.unwrap_or(cluster.broker.message_max_bytes);
                 self.offsets_retention_minutes = cluster.broker.offsets_retention_minutes;
                 self.topics.insert(TopicName::FIRST, topic);
             }
@@ -162,6 +176,7 @@ impl Cluster {
                 partition.log.replica(*broker).recover(leading.epoch_start);
                 let change = partition.log.follow(*broker, leading.epoch, at)?;
                 (partition.leader, partition.unclean) = (Some((*broker, at)), partition.pending_unclean.take());
+                partition.replicas = 1 + leading.followers.len();
                 return Some(change);
             }
             EventKind::LogTruncated { broker, from, to, .. } => {
@@ -199,6 +214,8 @@ impl Cluster {
         match record {
             MetadataRecord::Config(settings) => topic.settings = *settings,
             MetadataRecord::LogConfig(settings) => topic.log = *settings,
+            MetadataRecord::MaxMessageBytes(bytes) => topic.max_message_bytes = Some(*bytes),
+            MetadataRecord::RemoveTopic { .. } => *topic = Topic { deletion: topic.deletion, ..Topic::default() },
             MetadataRecord::Partition(_) => {
                 topic.grown = Some(event.into());
                 self.partition(event).changed = Some(event.into());
@@ -219,11 +236,11 @@ impl Cluster {
     pub(super) fn why_missing(&self, id: PartitionId, record: RecordId, acks: Acks) -> Option<Reason> {
         let partition = self.partitions.get(&id)?;
         let (broker, elected) = partition.leader?;
-        let min_in_sync = self.topic(id.topic).settings.min_in_sync;
+        let (min_in_sync, replicas) = (self.topic(id.topic).settings.min_in_sync, partition.replicas);
         let removal = partition.log.replicas.get(&broker).and_then(|replica| replica.removed.get(&record));
         Some(match (removal.copied(), partition.unclean) {
-            (Some((Removal::PowerLoss, at)), _) => Cause::PowerLoss { broker, acks, min_in_sync }.at(at),
-            (Some((Removal::Erased, at)), _) => Cause::ReplicaErased { broker, acks, min_in_sync }.at(at),
+            (Some((Removal::PowerLoss, at)), _) => Cause::PowerLoss { broker, acks, min_in_sync, replicas }.at(at),
+            (Some((Removal::Erased, at)), _) => Cause::ReplicaErased { broker, acks, min_in_sync, replicas }.at(at),
             (_, Some(unclean)) => unclean,
             (Some((Removal::Truncated, at)), _) => Cause::Truncated { broker, rule: self.truncation_rule }.at(at),
             _ if acks != Acks::All => Cause::NotReplicated { acks }.at(elected),

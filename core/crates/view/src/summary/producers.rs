@@ -5,7 +5,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::log::LogChange;
 use super::{Cause, Client, Counts, FindingKind, partition_of};
 use crate::command::{Acks, ProducerSettings};
-use crate::event::{ClusterEvent, Event, EventKind, PendingSend};
+use crate::event::{ClusterEvent, Event, EventKind, PendingSend, ProducerEvent};
 use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::world::{Body, ErrorCode, Message};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +26,9 @@ enum Outcome {
 
 #[derive(Clone, Debug)]
 struct Record {
+    /// Only its topic is known until the record is `accumulated`.
     partition: PartitionId,
+    accumulated: bool,
     settings: Arc<ProducerSettings>,
     created: Stamp,
     outcome: Outcome,
@@ -46,6 +48,8 @@ pub(super) struct Producers {
     records: BTreeMap<RecordId, Record>,
     pending: BTreeSet<RecordId>,
     acknowledged: usize,
+    /// When each producer last failed to get a producer id.
+    pub id_unavailable: BTreeMap<ProducerIndex, Stamp>,
     /// A producer's records in a log that came after all its earlier ones. Truncation pops them.
     in_order: BTreeMap<(PartitionId, ProducerIndex), Vec<(Offset, RecordId)>>,
     /// Each key's first partition, and when it was sent there.
@@ -76,11 +80,9 @@ impl Producers {
                     });
                 }
             }
-            EventKind::MessageDropped { message } => self.left_network(message, Cause::RequestDropped.at(event)),
-            // An append follows in the same handler, unless the broker rejects the batch.
-            EventKind::MessageDelivered { message } => {
-                self.left_network(message, Cause::RequestRejected { broker: message.id.to }.at(event));
-            }
+            EventKind::MessageDropped { message } => self.left_network(message, Some(Cause::RequestDropped.at(event))),
+            EventKind::MessageDelivered { message } => self.left_network(message, None),
+            EventKind::Producer { producer, event: detail } => self.push_detail(event, *producer, detail),
             EventKind::BatchAppended { batch, .. } if cluster.is_in_deleted_log(event) => {
                 for id in &batch.names {
                     self.missing.remove(id);
@@ -120,16 +122,42 @@ impl Producers {
         }
     }
 
+    fn push_detail(&mut self, event: &Event, producer: ProducerIndex, detail: &ProducerEvent) {
+        match *detail {
+            ProducerEvent::SendBlocked(blocked) => self.create(event, blocked.record),
+            ProducerEvent::ProducerIdUnavailable => _ = self.id_unavailable.insert(producer, event.into()),
+            ProducerEvent::RejectedSilently { broker, ref records, error } => {
+                for id in records {
+                    self.missing.insert(*id, Cause::RequestRejected { broker, error }.at(event));
+                    self.update(*id, |_| ());
+                }
+            }
+            _ => {}
+        }
+    }
+
     pub(super) fn settings(&self, producer: ProducerIndex) -> Arc<ProducerSettings> {
         self.settings.get(&producer).cloned().unwrap_or_default()
     }
 
     fn create(&mut self, event: &Event, id: RecordId) {
         let (partition, settings) = (partition_of(event), self.settings(id.producer));
+        let accumulated = matches!(event.kind, EventKind::RecordAccumulated { .. });
         let (created, outcome) = (event.into(), Outcome::Pending);
-        let new =
-            Record { partition, settings, created, outcome, sequence: None, in_transit: 0, copies: 0, retry: None };
-        self.records.entry(id).or_insert(new).partition = partition;
+        let new = Record {
+            partition,
+            accumulated,
+            settings,
+            created,
+            outcome,
+            sequence: None,
+            in_transit: 0,
+            copies: 0,
+            retry: None,
+        };
+        if accumulated || !self.records.contains_key(&id) {
+            self.records.insert(id, new);
+        }
         self.pending.insert(id);
     }
 
@@ -163,10 +191,10 @@ impl Producers {
         }
     }
 
-    fn left_network(&mut self, message: &Message, reason: Reason) {
+    fn left_network(&mut self, message: &Message, dropped: Option<Reason>) {
         for (id, _) in produced(message) {
             if self.records.get(&id).is_some_and(|record| record.settings.acks == Acks::None) {
-                self.missing.insert(id, reason);
+                self.missing.extend(dropped.map(|reason| (id, reason)));
             }
             self.update(id, |record| record.in_transit = record.in_transit.saturating_sub(1));
         }
@@ -185,7 +213,7 @@ impl Producers {
         let loss = match record.outcome {
             _ if record.copies > 0 => None,
             Outcome::Acknowledged | Outcome::Forgotten => self.missing.get(&id).copied(),
-            Outcome::Orphaned(crash) if record.in_transit == 0 => {
+            Outcome::Orphaned(crash) if record.accumulated && record.in_transit == 0 => {
                 Some(Cause::ProducerCrashed { linger_ms: record.settings.linger_ms }.at(crash))
             }
             _ => None,
@@ -235,11 +263,24 @@ impl Producers {
     /// Why the batch that begins with this record failed. Aborting a transaction isn't a failure.
     fn why_failed(&self, event: &Event, id: RecordId, error: ErrorCode, cluster: &Cluster) -> Option<Reason> {
         let record = self.records.get(&id)?;
-        let timeout_ms = record.settings.delivery_timeout_ms;
-        let expired = error.may_pass() && event.tick >= record.created.tick.plus_ms(timeout_ms.into());
+        let ProducerSettings { delivery_timeout_ms: timeout_ms, buffer_memory_bytes, max_block_ms, .. } =
+            *record.settings;
+        let expired = matches!(error, ErrorCode::DeliveryTimeout | ErrorCode::ExpiredUnsent);
         let (error, at) = record.retry.filter(|_| expired).unwrap_or((error, event.into()));
         Some(match error {
             ErrorCode::TransactionAborted => return None,
+            _ if record.accumulated && record.sequence.is_none() && !expired => Cause::TransactionFailed.at(at),
+            ErrorCode::RecordTooLarge => {
+                Cause::RequestTooLarge { max_bytes: record.settings.max_request_size_bytes }.at(at)
+            }
+            ErrorCode::MessageTooLarge => {
+                Cause::BatchTooLarge { max_bytes: cluster.max_message_bytes(record.partition.topic) }.at(at)
+            }
+            ErrorCode::RecordExceedsBuffer | ErrorCode::BatchExceedsBuffer => {
+                Cause::LargerThanBuffer { buffer_memory_bytes }.at(at)
+            }
+            ErrorCode::BufferExhausted => Cause::BufferFull { buffer_memory_bytes, max_block_ms }.at(at),
+            ErrorCode::MetadataTimeout => Cause::NoMetadata { topic: record.partition.topic, max_block_ms }.at(at),
             ErrorCode::InvalidRecord => Cause::MissingKey.at(at),
             ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend => {
                 let min_in_sync = cluster.topic(record.partition.topic).settings.min_in_sync;
@@ -263,7 +304,9 @@ impl Producers {
     /// For each producer and partition, how many records are pending and when the oldest was created.
     pub(super) fn backlogs(&self) -> BTreeMap<(ProducerIndex, PartitionId), (usize, Stamp)> {
         let mut backlogs = BTreeMap::new();
-        for (id, record) in self.pending.iter().filter_map(|id| self.records.get_key_value(id)) {
+        for (id, record) in
+            self.pending.iter().filter_map(|id| self.records.get_key_value(id).filter(|(_, record)| record.accumulated))
+        {
             backlogs.entry((id.producer, record.partition)).or_insert((0, record.created)).0 += 1;
         }
         backlogs
@@ -293,7 +336,9 @@ impl Producers {
                     Failed if record.copies > 0 => FailedButStored,
                     kind => kind,
                 };
-                findings.add(kind, Client::Producer(id.producer), *reason, (record.partition, 1));
+                let finding = findings.entry(kind, Some(Client::Producer(id.producer)), *reason);
+                finding.records += 1;
+                finding.partitions.extend(record.accumulated.then_some(record.partition));
             }
         }
         self.moved_keys.iter().for_each(|(partition, reason)| findings.warn(None, *reason, Some(*partition)));

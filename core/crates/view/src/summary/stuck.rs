@@ -3,7 +3,7 @@
 use super::finding::{Findings, Reason, Stamp};
 use super::{Cause, Client, FindingKind, Summarizer};
 use crate::command::{Acks, Link};
-use crate::ids::{Endpoint, GroupId, Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, TopicName};
+use crate::ids::{Endpoint, GroupId, Offset, PartitionId, ProducerIndex, TopicName};
 use crate::state::Known;
 use crate::world::{Consumer, PartitionView, Process, World};
 use std::collections::BTreeMap;
@@ -30,14 +30,9 @@ impl Summarizer {
 
     fn producer_blocker(&self, partition: PartitionView<'_>, id: ProducerIndex, oldest: Stamp) -> Option<Reason> {
         let (world, settings) = (partition.world, self.producers.settings(id));
-        if settings.idempotence
-            && world.producers.get(&id)?.had == ProducerIdAndEpoch::NONE
-            && world.active_controller().is_none()
-        {
-            let faults = world.controllers.keys().filter_map(|id| self.cluster.not_running.get(&(*id).into()));
-            if let Some(fault) = faults.max() {
-                return Some(Cause::NoProducerId.at(*fault));
-            }
+        let lacks_id = world.producers.get(&id)?.needs_producer_id() && world.active_controller().is_none();
+        if let Some(at) = self.producers.id_unavailable.get(&id).filter(|_| lacks_id) {
+            return Some(Cause::NoProducerId.at(*at));
         }
         self.partition_blocker(partition, id.into(), settings.acks == Acks::All, oldest)
             .or_else(|| self.transaction_coordinator_blocker(world, id))

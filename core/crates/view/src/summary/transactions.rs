@@ -2,7 +2,7 @@
 
 use super::finding::{Findings, Reason, Stamp};
 use super::{Cause, Client};
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
 use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, ProducerIndex, TransactionalId};
 use crate::transactions::{ProducerStep, TransactionError, TransactionMetadata, TransactionRequest, TransactionState};
 use crate::world::{Body, Message};
@@ -56,6 +56,11 @@ impl Transactions {
             EventKind::Cluster(ClusterEvent::TransactionalIdExpired { id, expiration_ms, .. }) => {
                 let cause = Cause::TransactionalIdExpired { expiration_ms: *expiration_ms };
                 self.transactions.entry(*id).or_default().expired = Some(cause.at(event));
+            }
+            EventKind::Producer { producer, event: detail } => {
+                if let ProducerEvent::CallTimedOut { max_block_ms, .. } = **detail {
+                    self.warnings.push((*producer, Cause::CallTimedOut { max_block_ms }.at(event)));
+                }
             }
             EventKind::TransactionTurned { id, coordinated, .. } => {
                 self.state_changed(event, *id, coordinated.transaction.metadata());

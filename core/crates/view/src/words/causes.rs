@@ -26,8 +26,8 @@ pub(super) fn explain(cause: Cause) -> String {
             format!("Broker {broker} truncated its log, and became the leader without catching up.")
         }
         RequestDropped => "The request never arrived, and the producer doesn't wait for replies.".into(),
-        RequestRejected { broker } => {
-            format!("The write was rejected by {}, but the producer doesn't wait for replies.", endpoint_name(broker))
+        RequestRejected { broker, error } => {
+            format!("Broker {broker} rejected the write ({}), but the producer gets no replies.", error.name())
         }
         ProducerCrashed { .. } => "The producer crashed before it had delivered everything in its buffer.".into(),
 
@@ -49,6 +49,14 @@ pub(super) fn explain(cause: Cause) -> String {
             if sent < expected { "a later batch was written first" } else { "an earlier batch is missing" }
         ),
         MissingKey => "A compacted topic rejects any batch that has a record without a key (INVALID_RECORD).".into(),
+        RequestTooLarge { .. } => "The producer rejects any record that is too large for a request.".into(),
+        BatchTooLarge { .. } => "The batch was larger than the topic allows (MESSAGE_TOO_LARGE).".into(),
+        LargerThanBuffer { .. } => "The batch would have been larger than the producer's whole buffer.".into(),
+        BufferFull { .. } => {
+            "Its buffer was full of undelivered batches, and send() timed out waiting for room.".into()
+        }
+        NoMetadata { topic, .. } => format!("It timed out in send(), waiting for the metadata of topic {topic}."),
+        TransactionFailed => "Its transaction had already failed, so it discarded what it hadn't sent.".into(),
         NotRetriable(error) => format!("The write failed with {}, which can't be retried.", error.name()),
 
         Retried { idempotence: false } => {
@@ -128,6 +136,7 @@ pub(super) fn explain(cause: Cause) -> String {
             "Its transactional id expired after {} without use, so it got the fatal error INVALID_PRODUCER_ID_MAPPING.",
             duration(expiration_ms.into())
         ),
+        CallTimedOut { .. } => "A transactional call timed out before it could complete.".into(),
         FatalError(error) => {
             let why = match error {
                 TransactionError::ProducerFenced | TransactionError::InvalidProducerEpoch => {

@@ -90,6 +90,7 @@ fn headline(finding: &Finding) -> (&'static str, String) {
             ("Lost", format!("{records} from {client} {is} missing from {place}, and no error was reported."))
         }
         FindingKind::Skipped => ("Skipped", format!("{subject} never processed {records} in {place}.")),
+        FindingKind::Failed if place.is_empty() => ("Failed", format!("{subject} couldn't send {records}.")),
         FindingKind::Failed => ("Failed", format!("{subject} couldn't write {records} to {place}.")),
         FindingKind::FailedButStored => {
             ("Failed", format!("{subject} gave up on {records}, which {is} in {place} anyway."))

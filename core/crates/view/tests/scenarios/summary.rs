@@ -171,8 +171,10 @@ fn a_retry_loop_is_folded_with_its_count_and_time_span() {
 #[test]
 fn more_traffic_makes_the_story_no_longer_and_hides_no_fault() {
     let story = |seconds: usize| {
-        let round = format!("{}freeze 2\nthaw 2\n", "send p1 key=ada value=1\nwait 100\n".repeat(seconds * 10));
-        folded(&format!("cluster brokers=2 partitions=2\nproducer p1\nconsumer c1\n{}", round.repeat(3)))
+        let rounds = format!("wait {seconds}s\nfreeze 2\nthaw 2\n").repeat(3);
+        folded(&format!(
+            "cluster brokers=2 partitions=2\nproducer p1\nconsumer c1\ntraffic p1 rate=10 keys=1\n{rounds}"
+        ))
     };
     let (short, long) = (story(2), story(6));
     assert_eq!(short.lines().count(), long.lines().count(), "{long}");
