@@ -136,7 +136,7 @@ impl Acting<'_> {
         self.update_member(id, |member| member.not_heard(retry_at));
     }
 
-    /// A metadata response lists these partitions. A broker that is behind omits some, but only deleted ones are dropped.
+    /// A metadata response lists these partitions. Those that it omits are only dropped if they were deleted.
     pub(in crate::world) fn on_member_metadata(
         &mut self,
         id: ConsumerIndex,

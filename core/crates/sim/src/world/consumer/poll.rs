@@ -6,10 +6,10 @@
 use crate::command::Polls;
 use crate::event::{EventKind, Refusal};
 use crate::format::readable;
-use crate::ids::{BrokerId, ConsumerIndex, Offset};
+use crate::ids::{ConsumerIndex, Offset};
 use crate::rules::fold::{Fold, Program, fold};
 use crate::state::{Consumer, StoredBatch};
-use crate::world::{Acting, World};
+use crate::world::{Acting, Message, World};
 
 impl World {
     /// How many records the application would take right now: none unless it is waiting inside `poll()`.
@@ -64,14 +64,15 @@ impl Acting<'_> {
         }
     }
 
-    /// A manual poll that had to validate its positions first goes on to fetch. A loop does so in its next step.
-    pub(super) fn resume_manual_poll(&mut self, id: ConsumerIndex, leader: BrokerId) {
+    /// A manual poll that had to validate its positions first goes on to fetch. A truncation or an error ends it.
+    pub(super) fn resume_manual_poll(&mut self, id: ConsumerIndex, validation: &Message) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         // Once it has returned records from another broker, the poll is over.
         let is_waiting = consumer.fetcher.poll_capacity == consumer.settings.max_poll_records;
-        let first = consumer.subscription.led_by(leader).next();
-        if consumer.settings.polls == Polls::ByHand && is_waiting && self.world.runs_by_itself() {
-            self.for_partitions(first, |acting| acting.send_to_leader(id));
+        let mut places = validation.parts().filter_map(|(partition, _)| self.world.place(id, partition));
+        let is_valid = places.all(|place| !place.validates && place.position_epoch.is_some());
+        if consumer.settings.polls == Polls::ByHand && is_waiting && is_valid && self.world.runs_by_itself() {
+            self.send_to_leader(id);
         }
     }
 

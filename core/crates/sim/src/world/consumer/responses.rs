@@ -41,7 +41,7 @@ impl Acting<'_> {
                         self.on(partition, |acting| acting.on_validation_response(id, broker, answer));
                     }
                 }
-                self.resume_manual_poll(id, broker);
+                self.resume_manual_poll(id, message);
             }
         }
     }
