@@ -20,9 +20,9 @@ impl Refusals {
         let mut refusals = Refusals::default();
         let names = run.end().names();
         let mut failed: BTreeSet<String> = unparsed.iter().map(|line| subject(line)).collect();
-        for performed in run.performed() {
-            let Some(event) = run.events()[performed.from..performed.to].last() else { continue };
+        for (index, event) in run.events().iter().enumerate() {
             let EventKind::Refused(refusal) = event.kind else { continue };
+            let Some(performed) = run.performed_at(index + 1) else { continue };
             if missing(refusal).is_some_and(|missing| failed.contains(&names.resolve(missing))) {
                 refusals.consequences.insert(event.id);
             } else if let Some((.., repeats)) =

@@ -127,7 +127,7 @@ fn request_words(kind: MessageKind) -> &'static str {
         MessageKind::Fetch => "fetch",
         MessageKind::OffsetCommit => "commit",
         MessageKind::BrokerRegistration => "registration",
-        MessageKind::BrokerHeartbeat => "heartbeat",
+        MessageKind::BrokerHeartbeat | MessageKind::GroupHeartbeat => "heartbeat",
         MessageKind::FetchMetadata => "metadata fetch",
         _ => "request",
     }
