@@ -47,14 +47,14 @@ fn a_follower_that_falls_behind() {
         &run,
         "held",
         &expect![[r#"
-        ActiveControllerCount 1: k1 1
-        ActiveBrokerCount 3: k1 3
-        LeaderCount 1: 1 1, 2 0, 3 0
-        ProducePurgatorySize 2: 1 2, 2 0, 3 0
-        FetchPurgatorySize 1: 1 1, 2 0, 3 0
-        MessagesIn 3: 1 3, 2 0, 3 0
-        LastAppliedRecordOffset 8: 1 8, 2 8, 3 8
-    "#]],
+            ActiveControllerCount 1: k1 1
+            ActiveBrokerCount 3: k1 3
+            LeaderCount 1: 1 1, 2 0, 3 0
+            ProducePurgatorySize 1: 1 1, 2 0, 3 0
+            FetchPurgatorySize 1: 1 1, 2 0, 3 0
+            MessagesIn 2: 1 2, 2 0, 3 0
+            LastAppliedRecordOffset 8: 1 8, 2 8, 3 8
+        "#]],
     );
     check(
         &run,
@@ -68,7 +68,7 @@ fn a_follower_that_falls_behind() {
             LeaderCount 1: 1 1, 2 0, 3 0
             FetchPurgatorySize 1: 1 1, 2 0, 3 0
             MessagesIn 3: 1 3, 2 0, 3 0
-            ProduceExpires 2: 1 2, 2 0, 3 0
+            ProduceExpires 1: 1 1, 2 0, 3 0
             LastAppliedRecordOffset 9: 1 9, 2 9, 3 9
             RecordErrors 2: p1 2
         "#]],
@@ -84,7 +84,7 @@ fn a_follower_that_falls_behind() {
             LeaderCount 1: 1 1, 2 0, 3 0
             FetchPurgatorySize 2: 1 2, 2 0, 3 0
             MessagesIn 3: 1 3, 2 0, 3 0
-            ProduceExpires 2: 1 2, 2 0, 3 0
+            ProduceExpires 1: 1 1, 2 0, 3 0
             LastAppliedRecordOffset 10: 1 10, 2 10, 3 10
             RecordErrors 2: p1 2
         "#]],

@@ -3,7 +3,10 @@
 //! They are for tests that ask of thousands of runs what must hold in each one.
 
 use crate::command::TransactionStep;
-use crate::command::{Acks, ClusterSettings, Command, ConsumerSettings, ElectionType, Link, OffsetReset, Polls};
+use crate::command::{
+    Acks, ClusterSettings, Command, ConsumerSettings, ElectionType, Keys, Link, OffsetReset, Polls, Rate,
+    RecordTemplate, Values,
+};
 use crate::command::{
     CleanupPolicy, LogChange, LogSettings, MAX_IN_FLIGHT, ProducerSettings, Schedule, Script, TopicChange,
 };
@@ -274,6 +277,17 @@ fn operation(draws: &mut Draws, broker: BrokerId, brokers: u8) -> Command {
     }
 }
 
+/// A bulk send or slow traffic. Some of the records are too large to send.
+fn generated_records(draws: &mut Draws, producer: ProducerIndex) -> Command {
+    let keys = Keys::Random { count: 1 + draws.number(5), hot_percent: 30 * draws.small(3) };
+    let size_bytes = [None, Some(10), Some(40), Some(2_000_000)][usize::from(draws.small(4))];
+    let records = RecordTemplate { keys, values: Values::Numbered { size_bytes } };
+    match draws.below(4) {
+        0 => Command::Traffic { producer, rate: Rate { thousandths: 100 * draws.number(3) }, records },
+        _ => Command::SendMany { producer, count: 1 + draws.number(8), records },
+    }
+}
+
 fn next(draws: &mut Draws, world: &World) -> Command {
     if draws.below(3) == 0 {
         return fault(draws, world);
@@ -289,6 +303,7 @@ fn next(draws: &mut Draws, world: &World) -> Command {
             let send = Command::Send { producer, key, value };
             match draws.below(12) {
                 0 if has_other_topic(world) => Command::OnTopic { topic: other_topic(), command: Box::new(send) },
+                1 => generated_records(draws, producer),
                 _ => send,
             }
         }

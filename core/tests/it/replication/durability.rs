@@ -158,7 +158,7 @@ fn a_record_that_cannot_be_delivered_fails_when_its_time_is_over() {
         }
         script.push(Command::Wait { ms: 25_000 });
     });
-    assert_eq!(told.failed(), [ErrorCode::RequestTimedOut]);
+    assert_eq!(told.failed(), [ErrorCode::DeliveryTimeout]);
     let failed = told.first_after("one", |kind| matches!(kind, EventKind::SendFailed { .. }));
     assert_eq!(failed, Some(20_000));
     let tries = told.run.events().iter().filter(|event| matches!(event.kind, EventKind::SendWillBeRetried { .. }));

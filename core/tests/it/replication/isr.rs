@@ -39,12 +39,13 @@ fn a_record_is_committed_by_the_second_fetch_and_told_by_the_third() {
 #[test]
 fn a_slow_follower_holds_the_mark_until_the_isr_goes_on_without_it() {
     let told = tell("04-s2-slow");
-    assert_eq!(told.ends("mark-stands")[0], (3, 1));
-    assert_eq!(told.failed(), [ErrorCode::RequestTimedOut; 2]);
+    assert_eq!(told.ends("mark-stands")[0], (2, 1));
+    // The later writes wait behind the first, whose timeout closes the connection.
+    assert_eq!(told.failed(), [ErrorCode::RequestTimedOut; 3]);
     let out = told.first_after("cut", goes_on_without(3)).expect("it is taken out");
     assert!((30_000..=45_000).contains(&out), "after {out} ms");
     assert_eq!(told.ends("out"), [(4, 4), (4, 4), (2, 1)]);
-    assert_eq!(told.acknowledged().last().map(|(_, base)| *base), Some(Offset(3)));
+    assert_eq!(told.acknowledged().last().map(|(_, base)| *base), Some(Offset(0)));
     // It never died: it was not fenced, no leader was elected.
     assert!(!told.run.events().iter().any(|event| matches!(event.kind, EventKind::BecameLeader { .. })));
     let back = first_isr_after(&told, "healed").expect("it joins again");

@@ -11,6 +11,7 @@
 
 mod cluster;
 mod language;
+mod producer;
 mod summary;
 
 use kafka_lab_sim::command::Script;

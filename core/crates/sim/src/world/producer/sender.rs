@@ -11,7 +11,7 @@ use crate::world::{Acting, Again, Body, ErrorCode, Part, PartitionView, Producer
 use litemap::LiteMap;
 
 /// How many requests a connection's socket buffers hold. Nothing else slows down a producer with `acks=0`.
-const SOCKET_BUFFER_REQUESTS: usize = 100;
+const SOCKET_BUFFER_REQUESTS: usize = 256;
 
 impl World {
     /// How many produce requests await a response, by broker.
