@@ -2,7 +2,8 @@
 
 use crate::command::Expected;
 use crate::command::reference::{
-    CLUSTER_DEFAULTS, aliases, CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, format_ms, parameters,
+    CLUSTER_DEFAULTS, CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, aliases, format_ms,
+    parameters,
 };
 use crate::goal::reference::{QUANTITIES, QuantityDoc};
 use crate::ids::MessageKind;
@@ -20,9 +21,11 @@ pub(super) fn reference() -> String {
         "Words in capitals are [names](#names) or values. `[…]` stands for optional `name=value` pairs.".to_owned(),
     ];
     blocks.extend(commands());
-blocks.push("### Other names for options".to_owned());
-blocks.push("The `log.*` names turn on `topic.defaults`. Milliseconds override minutes, which override hours.".into());
-blocks.push(alias_table());
+    blocks.push("### Other names for options".to_owned());
+    blocks.push(
+        "The `log.*` names turn on `topic.defaults`. Milliseconds override minutes, which override hours.".into(),
+    );
+    blocks.push(alias_table());
     blocks.push("### Message kinds".to_owned());
     blocks.push(code_list(MessageKind::ALL.iter().map(|kind| kind.word())));
     blocks.push("## Quantities".to_owned());
@@ -67,8 +70,8 @@ fn command_row(command: &CommandDoc) -> [String; 3] {
     let (initial, rest) = command.help.says.split_at(1);
     let mut description = vec![format!("{}{rest}.", initial.to_uppercase()), command.details.to_owned()];
     for parameter in parameters(command.help.usage).iter().filter(|parameter| parameter.name.is_none()) {
-let name = placeholder(parameter.expected);
-syntax.push(if parameters(command.help.word).is_empty() { name } else { format!("[{name}]") });
+        let name = placeholder(parameter.expected);
+        syntax.push(if parameters(command.help.word).is_empty() { name } else { format!("[{name}]") });
         if let Expected::Number { .. } | Expected::Duration { .. } = parameter.expected {
             description.push(format!("{} is {}.", placeholder(parameter.expected), values(parameter.expected)));
         }
@@ -101,15 +104,15 @@ fn option_row(command: &CommandDoc, set: &OptionSet, option: &OptionDoc) -> [Str
         DefaultValue::Value(value) => code(&value()),
         DefaultValue::Described(text) => text.to_owned(),
     };
-let changed = CLUSTER_DEFAULTS.iter().find(|(name, _)| *name == option.name);
-let default = changed.map_or(default.clone(), |(_, value)| format!("`{value}`; before version 3, {default}"));
-[code(option.name), option.values.map_or_else(|| values(expected), str::to_owned), default, option.meaning.into()]
+    let changed = CLUSTER_DEFAULTS.iter().find(|(name, _)| *name == option.name);
+    let default = changed.map_or(default.clone(), |(_, value)| format!("`{value}`; before version 3, {default}"));
+    [code(option.name), option.values.map_or_else(|| values(expected), str::to_owned), default, option.meaning.into()]
 }
 
 fn alias_table() -> String {
-let words = REFERENCE.iter().map(|command| command.help.word);
-let rows = words.flat_map(|word| aliases(word).map(move |(alias, option)| [word, alias, option].map(code)));
-table(["Command", "Kafka's name", "Sets"], rows)
+    let words = REFERENCE.iter().map(|command| command.help.word);
+    let rows = words.flat_map(|word| aliases(word).map(move |(alias, option)| [word, alias, option].map(code)));
+    table(["Command", "Kafka's name", "Sets"], rows)
 }
 
 fn values(expected: Expected) -> String {

@@ -5,9 +5,11 @@ use kafka_lab_model::ids::names::MARKER;
 use kafka_lab_model::ids::{PartitionId, TopicName};
 use kafka_lab_sim::command::reference::{CommandDoc, LINES_MAX, aliases};
 use kafka_lab_sim::command::{Command, Known, Script, complete_with_names};
+use kafka_lab_sim::sample;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::{Window, of_world};
-use kafka_lab_view::words::{describe, story};
+use kafka_lab_view::summary::Summary;
+use kafka_lab_view::words::{describe, describe_summary, story};
 
 const NAMED: &str = include_str!("scripts/language/names.lab");
 
@@ -222,5 +224,21 @@ fn names_are_completed() {
         ("producer p1 enable.i", "enable.idempotence="),
     ] {
         assert_eq!(complete_with_names(line, &known, run.end().names()).join(" "), expected, "{line}");
+    }
+}
+
+#[test]
+fn random_scripts_work_with_names() {
+    for seed in 0..8 {
+        let numbered = sample::script(seed, 40).to_string();
+        let renames = [("p1", "shop"), ("c1", "mail-1"), ("g1", "billing"), ("x1", "pay")];
+        let text = renames.iter().fold(numbered, |text, (id, name)| text.replace(id, name));
+        let script = Script::of(seed, commands(&text));
+        assert_prints_back(&script);
+        let run = Run::play_at_most(&script, 5_000);
+        let last = [describe(&of_world(run.end(), Window::ALL)), describe_summary(&run, &Summary::of(&run, run.len()))];
+        for text in run.events().iter().map(|event| story(event).to_string()).chain(last) {
+            assert!(!text.contains(MARKER), "seed {seed}: {text}");
+        }
     }
 }

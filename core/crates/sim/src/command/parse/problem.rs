@@ -128,10 +128,6 @@ impl Problem {
                 format!("found `{found}`, which isn't an option; did you mean `{name}`?")
             }
             Expected::KnownOption { nearest: None } => format!("found `{found}`, which isn't an option"),
-            Expected::CommandWord => {
-                let word = nearest(found, WORDS.iter().copied().chain(["version", "seed"]))?;
-                format!("found `{found}`, which isn't a command; did you mean `{word}`?")
-            }
             Expected::SingleValue => format!("`{found}` repeats a setting that is already on this line"),
             Expected::Prerequisite(name) => format!("`{found}` only applies together with `{name}=…`"),
             Expected::FewerLines => format!(
@@ -150,7 +146,10 @@ impl fmt::Display for Problem {
             (Some(advice), _) => f.write_str(&advice),
             (None, "") => write!(f, "the line ends here; expected {}", self.expected),
             (None, found) => write!(f, "found `{found}`; expected {}", self.expected),
-        }
+        }?;
+        let commands = WORDS.iter().copied().chain(["version", "seed"]);
+        let meant = nearest(&self.found, commands).filter(|_| self.expected == Expected::CommandWord);
+        meant.map_or(Ok(()), |word| write!(f, "; did you mean `{word}`?"))
     }
 }
 
@@ -168,7 +167,7 @@ impl fmt::Display for Expected {
                     i64::MAX => write!(f, "a time of {} or more", format_ms(*least))?,
                     most => write!(f, "a time from {} to {}", format_ms(*least), format_ms(most))?,
                 }
-                f.write_str(", in milliseconds or with a unit (ms, s, m, h, d)")
+                f.write_str(" (units: ms, s, m, h, d)")
             }
             Expected::Ratio => f.write_str("a number from 0 to 1, such as 0.5"),
             Expected::OneOf(words) => write!(f, "{}", words.join(" or ")),
@@ -176,9 +175,7 @@ impl fmt::Display for Expected {
             Expected::ConsumerName => f.write_str("a consumer, such as c1 or a name from an earlier line"),
             Expected::BrokerNumber => write!(f, "a broker number from 1 to {MAX_BROKERS}"),
             Expected::BrokerList => f.write_str("comma-separated broker numbers, without repeats, such as 2,3,1"),
-            Expected::MachineName => {
-                f.write_str("a broker number, a controller such as k1, or a group member such as c1")
-            }
+            Expected::MachineName => f.write_str("a broker number, a controller such as k1, or a consumer such as c1"),
             Expected::ProcessName => f.write_str("a broker number, a controller such as k1, or a client such as p1"),
             Expected::GroupName => f.write_str("a consumer group, such as g1"),
             Expected::TransactionalId => f.write_str("a transactional id, such as x1"),
