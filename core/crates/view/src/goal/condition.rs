@@ -243,10 +243,13 @@ mod tests {
     #[test]
     fn what_is_written_is_read_again() {
         for line in ["wrong-rows c1 = 0", "log-end 1 = at-start", "position c1 >= parted c1.c2", "runs c2 orders"] {
-            assert_eq!(Condition::parse(line).map(|condition| condition.to_string()).as_deref(), Some(line));
+            assert_eq!(
+                Condition::parse(line, &Names::default()).map(|condition| condition.to_string()).as_deref(),
+                Some(line)
+            );
         }
         for line in ["", "wrong-rows c1", "wrong-rows c1 = many", "runs c1 excel", "lag 1 = 0", "1 = 1"] {
-            assert_eq!(Condition::parse(line), None, "{line}");
+            assert_eq!(Condition::parse(line, &Names::default()), None, "{line}");
         }
     }
 

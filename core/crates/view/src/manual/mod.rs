@@ -85,6 +85,7 @@ fn setup(word: &str) -> &'static str {
         "start" | "wipe" => "crash 2",
         "register" => "crash 2\nstart 2",
         "thaw" => "freeze 2",
+        "free-disk" => "fill-disk 2",
         "elect" => "reassign 2,3,1",
         "delete-records" => "producer p1\nsend p1\nsend p1\nsend p1\nsend p1\nsend p1\nwait 500",
         "deliver" | "drop" => "wait 1200\nhold 2-1\nwait 600",
