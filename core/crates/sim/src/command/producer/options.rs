@@ -28,7 +28,7 @@ pub(crate) const PRODUCER: OptionSet = OptionSet {
         option(
             "retries",
             Value(|| producer().retries.to_string()),
-            "How often a failed batch is resent. Defaults to the maximum in version 2, and for an idempotent \
+            "How often a failed batch is resent. Defaults to the maximum from version 2, and for an idempotent \
              producer.",
         ),
         option(
@@ -51,12 +51,12 @@ pub(crate) const PRODUCER: OptionSet = OptionSet {
             IN_FLIGHT,
             Value(|| producer().max_in_flight.to_string()),
             "Limit on unanswered requests per broker. To go above the default, idempotence must be off (explicitly, \
-             in version 2).",
+             from version 2).",
         ),
         option(
             "enable.idempotence",
             Value(|| producer().idempotence.to_string()),
-            "Lets brokers discard duplicate batches. Needs `acks=all` and retries. On by default in version 2.",
+            "Lets brokers discard duplicate batches. Needs `acks=all` and retries. On by default from version 2.",
         ),
         option(
             "transactional.id",

@@ -12,8 +12,8 @@ fn log() -> LogSettings {
 
 pub(crate) const TOPIC_SETTINGS: OptionSet = OptionSet {
     title: Some("Topic settings"),
-    note: "Your topics aren't rolled, expired or compacted until the script sets `cleanup.policy` or one of the \
-           settings listed after it. The defaults of the others then apply too.",
+    note: "Without `topic.defaults`, which version 3 turns on, a topic isn't rolled, expired or compacted until the \
+           script sets `cleanup.policy` or a setting listed after it. The defaults of the others then apply too.",
     requires: "",
     options: &[
         option(
