@@ -19,6 +19,7 @@
 //! picture, where the two parted, how many lines its script has, and the script. Most of their lines are the same, so
 //! the link grows by little.
 
+mod idle;
 mod picture;
 mod place;
 
@@ -160,7 +161,8 @@ const NOT_PARTED: &str = "-";
 /// A line with the moment and its picture, then the script, with checksums on the way.
 fn write_run(word: &str, at: At<'_>, more: &str, text: &mut String) {
     let At { run, moment } = at;
-    text.push_str(&format!("{word} {} {:08x}{more}\n", Place::of(run, moment), picture(&run.world_at(moment))));
+    let marker = if idle::may_skip(&run.script()) { idle::MARKER } else { "" };
+    text.push_str(&format!("{word} {} {:08x}{more}{marker}\n", Place::of(run, moment), picture(&run.world_at(moment))));
     let script = run.script().to_string();
     let lines = script.lines().count();
     for (index, line) in script.lines().enumerate() {
@@ -355,7 +357,10 @@ fn read_run(
         Place::Events(_) => (after_command(rest, seen).unwrap_or(place), None),
         Place::Command { .. } => (place, u32::try_from(seen).ok()),
     };
-    Some(Shared { script: parsed.script, place, picture, beside: None })
+    let mut script = parsed.script;
+    let is_older = idle::may_skip(&script) && !first.ends_with(idle::MARKER);
+    let place = if is_older { idle::pin(&mut script, place) } else { place };
+    Some(Shared { script, place, picture, beside: None })
 }
 
 /// Of a run in format 1, the last command after which the world had this hash, if its comments tell.

@@ -11,6 +11,7 @@ pub(crate) fn moves(script: &Script) -> usize {
         let before = ended.take();
         match command {
             Command::Wait { .. }
+            | Command::WaitSteps { .. }
             | Command::Step { .. }
             | Command::Mark { .. }
             | Command::Name { .. }

@@ -313,6 +313,11 @@ pub enum Command {
     Wait {
         ms: u32,
     },
+    /// The first steps of a wait. Unlike `Step`, it skips idle time exactly as the whole wait would.
+    WaitSteps {
+        ms: u32,
+        steps: u32,
+    },
     /// The next due things happen, this many of them, however far away they are.
     Step {
         count: u32,

@@ -152,8 +152,11 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
         "release" => Command::Release { link: link(rest)? },
         "deliver" => Command::Deliver { message: message(rest)? },
         "drop" => Command::Drop { message: message(rest)? },
-        "wait" => Command::Wait { ms: rest.bare_duration(0, WAIT_MOST_MS)? },
-        "step" => Command::Step { count: rest.bare_number(1, 100_000)? },
+        "wait" => {
+            let ms = rest.bare_duration(0, WAIT_MOST_MS)?;
+            rest.number("steps", 1, 2_000_000)?.map_or(Command::Wait { ms }, |steps| Command::WaitSteps { ms, steps })
+        }
+        "step" => Command::Step { count: rest.bare_number(1, 2_000_000)? },
         "name" => names::declaration(rest)?,
         "mark" => Command::Mark { name: rest.fits(Expected::Text, |text| Some(text.to_owned()))? },
         _ => return Err(rest.problem_at_verb(Expected::CommandWord)),

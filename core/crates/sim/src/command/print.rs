@@ -114,6 +114,7 @@ impl fmt::Display for Command {
             Command::Deliver { message } => write!(f, "deliver {message}"),
             Command::Drop { message } => write!(f, "drop {message}"),
             Command::Wait { ms } => write!(f, "wait {ms}"),
+            Command::WaitSteps { ms, steps } => write!(f, "wait {ms} steps={steps}"),
             Command::Step { count } => write!(f, "step {count}"),
             Command::On { partition, command } => write!(f, "{command} partition={partition}"),
             Command::OnTopic { topic, command } => write!(f, "{command} topic={topic}"),

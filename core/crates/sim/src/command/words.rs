@@ -41,6 +41,7 @@ macro_rules! commands {
             #[must_use]
             pub fn word(&self) -> &'static str {
                 match self {
+                    Command::WaitSteps { .. } => "wait",
                     Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
                     Command::CommitOffset { .. } => "commit",
                     Command::SendMany { .. } => "send",
@@ -322,7 +323,7 @@ commands! {
         example: "drop fetch.2-1.4",
         summary: "drops one message",
     }
-    Wait => "wait" in Time {
+    Wait => "wait" in Time with WAIT {
         example: "wait 500",
         summary: "lets time pass: milliseconds, or 5s, 10m, 2h, 7d",
     }

@@ -35,7 +35,6 @@ impl EventKind {
             | EventKind::NetworkSet { .. }
             | EventKind::LinkSet { .. }
             | EventKind::ScheduleSet(_)
-            | EventKind::Routine(_)
             | EventKind::RecordsFetched { .. }
             | EventKind::SentWithoutAnswer { .. }
             | EventKind::BackOffEnded { .. }
@@ -76,6 +75,9 @@ impl EventKind {
             EventKind::MessageSent { message, .. }
             | EventKind::MessageDelivered { message }
             | EventKind::MessageDropped { message } => message.is_quiet(),
+            // The story shows commits, so it has to say that some are left out.
+            EventKind::Routine(super::RoutineEvent::Postponed(postponement)) => postponement.commits() == 0,
+            EventKind::Routine(_) => true,
             EventKind::Consumer(_, event) => event.is_bookkeeping(),
             EventKind::Producer { event, .. } => event.is_bookkeeping(),
             EventKind::RequestParked { waiting, .. } => matches!(waiting.wants, Wants::Records { .. }),

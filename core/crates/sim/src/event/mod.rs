@@ -16,5 +16,6 @@ pub use entry::{Event, PendingSend};
 pub use kind::EventKind;
 pub use producer::ProducerEvent;
 pub use refusal::Refusal;
-pub use routine::RoutineEvent;
+pub(crate) use routine::{Appended, Postponed, Route};
+pub use routine::{Postponement, RoutineEvent};
 pub use subject::Subject;

@@ -239,6 +239,16 @@ impl Coordinated {
         self.empty_since = is_empty.then(|| self.empty_since.unwrap_or(now));
     }
 
+    /// Accounts for heartbeats that would have kept a member's session alive for this long.
+    pub(crate) fn skip_heartbeats(&mut self, member: &str, ms: i64, count: u32) {
+        self.asked += Request::from(count);
+        let deadline = match &mut self.group {
+            EitherGroup::Classic(group) => group.session_deadline_mut(member),
+            EitherGroup::Consumer(group) => group.session_deadline_mut(member),
+        };
+        deadline.into_iter().for_each(|deadline| deadline.0 += ms);
+    }
+
     /// Since when nobody is in it.
     #[must_use]
     pub fn empty_since(&self) -> Option<Tick> {

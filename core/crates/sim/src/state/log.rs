@@ -15,6 +15,8 @@ pub struct ReplicaLog {
     pub(crate) batches: Shared<Offset, Arc<StoredBatch>>,
     pub log_start: Offset,
     pub segments: Segments,
+    /// The gap to leave before the next batch.
+    pub(crate) skipped_offsets: i64,
 }
 
 impl ReplicaLog {
@@ -92,7 +94,14 @@ impl ReplicaLog {
         self.segments.replace(cleaned);
     }
 
+    /// Accounts for records that aren't stored.
+    pub(crate) fn skip(&mut self, records: u64, bytes: u64) {
+        self.skipped_offsets = self.skipped_offsets.saturating_add_unsigned(records);
+        self.segments.active.size_bytes += bytes;
+    }
+
     pub(crate) fn push(&mut self, batch: Arc<StoredBatch>) {
+        self.skipped_offsets = 0;
         self.segments.write(&batch);
         self.batches.insert_mut(batch.last_offset(), batch);
     }

@@ -22,6 +22,8 @@ pub struct PartitionState {
     pub(crate) committed_epochs: LiteMap<GroupId, (Offset, Option<LeaderEpoch>)>,
     pub deleted_below: Offset,
     pub ledger: Ledger,
+    /// Its log has gaps where an idle group's commits were skipped.
+    pub(crate) has_skipped_commits: bool,
     /// The topic's id according to the committed metadata. While it is deleted, the id of its successor.
     pub(crate) topic_id: TopicId,
     /// A deleted partition stays in the world, because brokers and clients only learn of the deletion later.

@@ -1,7 +1,7 @@
 //! One run: its events, and every world on the way.
 
 use crate::command::{Command, Script, ScriptLine};
-use crate::event::Event;
+use crate::event::{Event, EventKind, RoutineEvent};
 use crate::world::{HISTORY_MIB_MAX, Recording, World};
 use std::sync::Arc;
 
@@ -50,7 +50,17 @@ impl Run {
     /// As [`Run::play`], with another bound on the number of events.
     #[must_use]
     pub fn play_at_most(script: &Script, events_most: usize) -> Self {
-        let world = World::new(script.seed);
+        Run::play_in(World::new(script.seed), script, events_most)
+    }
+
+    /// Like [`Run::play_at_most`], but plays every heartbeat of a quiet cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn play_without_skipping(script: &Script, events_most: usize) -> Self {
+        Run::play_in(World::new(script.seed).without_skipping(), script, events_most)
+    }
+
+    fn play_in(world: World, script: &Script, events_most: usize) -> Self {
         let snapshots = vec![world.clone()];
         let recording = Recording { events: Vec::new(), steps: Vec::new(), events_most, snapshots };
         let mut run = Run { seed: script.seed, recording, performed: Vec::new(), end: world };
@@ -209,9 +219,21 @@ impl Run {
             Command::Step { count } => {
                 Some(count.saturating_sub(steps)).filter(|count| *count > 0).map(|count| Command::Step { count })
             }
+            Command::WaitSteps { .. } => {
+                let left = self.world_at(performed.to).tick.0 - self.world_at(moment).tick.0;
+                Some(Command::Wait { ms: u32::try_from(left).unwrap_or(0) })
+            }
             _ => None,
         };
-        (Command::Step { count: steps }, after)
+        let skips = |event: &Arc<Event>| matches!(event.kind, EventKind::Routine(RoutineEvent::Postponed(_)));
+        match performed.line.command {
+            Command::Wait { ms } | Command::WaitSteps { ms, .. }
+                if self.events()[performed.from..moment].iter().any(skips) =>
+            {
+                (Command::WaitSteps { ms, steps }, after)
+            }
+            _ => (Command::Step { count: steps }, after),
+        }
     }
 }
 

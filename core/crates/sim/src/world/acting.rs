@@ -92,7 +92,8 @@ impl Acting<'_> {
                 let message = self.world.is_on_the_way(*message)?;
                 self.emit(EventKind::MessageDropped { message });
             }
-            Command::Wait { ms } => self.wait(*ms),
+            Command::Wait { ms } => self.wait(*ms, None),
+            Command::WaitSteps { ms, steps } => self.wait(*ms, Some(*steps)),
             Command::Step { count } => {
                 if !self.step(*count) {
                     return Err(Refusal::NothingDue);

@@ -71,7 +71,7 @@ impl Harness {
     /// Everything that is due until then happens.
     pub fn wait_until(&mut self, until: Tick) {
         let ms = u32::try_from(until.0 - self.world.tick.0).unwrap_or(0);
-        self.act(|acting| acting.wait(ms));
+        self.act(|acting| acting.wait(ms, None));
     }
 
     /// Sets the clock. No timer fires.

@@ -20,6 +20,7 @@ mod equality;
 mod faults;
 #[doc(hidden)]
 pub mod harness;
+mod idle;
 mod invariants;
 mod network;
 mod partition_map;
@@ -42,6 +43,7 @@ pub use crate::state::{
 pub use broker::cleaning::CLEANING_MS;
 pub use consumer::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use consumer::readers::Turn;
+pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
 pub use partition_view::{BrokerView, PartitionView};
@@ -109,6 +111,8 @@ struct History {
     recorded_bytes: u64,
     /// See [`World::without_causes`].
     skips_causes: bool,
+    /// See [`World::without_skipping`].
+    plays_idle_time: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.
     touched: RedBlackTreeMapSync<(Subject, PartitionId), EventId>,
     readers: consumer::readers::Readers,

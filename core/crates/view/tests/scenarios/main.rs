@@ -10,6 +10,7 @@
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
 mod cluster;
+mod idle;
 mod language;
 mod producer;
 mod summary;

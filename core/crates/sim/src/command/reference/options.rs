@@ -39,6 +39,12 @@ pub(crate) const CRASH: OptionSet = untitled(&[option(
          wasn't flushed.",
 )]);
 
+pub(crate) const WAIT: OptionSet = untitled(&[option(
+    "steps",
+    Described("all"),
+    "Stops after this many steps. Forks use it to cut a long wait short.",
+)]);
+
 pub(crate) const SLOW_DISK: OptionSet = untitled(&[option("ms", Required, "Delay per write; 0 restores the disk.")]);
 
 pub(crate) const CLOCK: OptionSet =

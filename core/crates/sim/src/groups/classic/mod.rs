@@ -229,6 +229,10 @@ impl ClassicGroup {
         self.now = to;
     }
 
+    pub(crate) fn session_deadline_mut(&mut self, member: &str) -> Option<&mut Tick> {
+        self.members.get_mut(member)?.expires.as_mut()
+    }
+
     fn is_now(&mut self, state: GroupState) {
         if self.state != state {
             (self.state, self.since) = (state, self.now);

@@ -85,7 +85,12 @@ impl ClassicGroup {
         if self.state == GroupState::CompletingRebalance {
             return Err(GroupError::RebalanceInProgress);
         }
+        // While the member's heartbeats are being skipped, its deadline is already further ahead.
+        let earlier = self.session_deadline_mut(who.member).copied();
         self.hear_from(who.member);
+        if let Some((deadline, earlier)) = self.session_deadline_mut(who.member).zip(earlier) {
+            *deadline = earlier.max(*deadline);
+        }
         Ok(())
     }
 

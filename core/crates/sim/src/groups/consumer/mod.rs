@@ -178,6 +178,10 @@ impl ConsumerGroup {
         self.now = to;
     }
 
+    pub(crate) fn session_deadline_mut(&mut self, member: &str) -> Option<&mut Tick> {
+        self.members.get_mut(member)?.session_until.as_mut()
+    }
+
     /// What was due could not be done: the timers ring again.
     pub fn look_again(&mut self, now: Tick) {
         let retry_at = now.plus_ms(TIMER_RETRY_MS);

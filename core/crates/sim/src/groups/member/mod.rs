@@ -230,6 +230,13 @@ impl Member {
         self.assigned_for.iter().flatten().any(has_changed)
     }
 
+    pub(crate) fn postpone_heartbeat(&mut self, ms: i64) {
+        self.next.0 += ms;
+        if self.is_classic() {
+            self.session_started.0 += ms;
+        }
+    }
+
     /// How many processes it has had.
     #[must_use]
     pub fn starts(&self) -> u32 {

@@ -8,6 +8,7 @@ mod consumer_requests;
 mod machines;
 mod partitions;
 mod parts;
+mod postpone;
 mod producer;
 mod producer_metadata;
 mod routine;

@@ -7,6 +7,7 @@ use crate::world::World;
 impl World {
     pub(super) fn apply_routine(&mut self, event: &RoutineEvent) {
         match event {
+            RoutineEvent::Postponed(postponement) => self.postpone(postponement),
             RoutineEvent::FollowerSeen { leader, follower, partitions } => {
                 for partition in partitions {
                     self.at_replica_now(*partition, *leader, |replica, now_ms| {

@@ -193,6 +193,7 @@ impl Acting<'_> {
         let records = i64::try_from(sent.names.len()).unwrap_or(i64::MAX);
         let before = self.view().partition_at(leader, leading);
         let mut after = before.clone();
+        after.log_end = after.log_end.plus(leader.log.skipped_offsets);
         let appended = after.append(acks, records, self.world.now_at(leader.node));
         let Ok(base) = appended else {
             self.report_if_below_min_isr(id);

@@ -182,7 +182,7 @@ impl Acting<'_> {
         let Some(broker) = self.world.brokers.get(&id) else { return };
         let now = self.world.tick;
         let (isr_due, checkpoint_due) = (broker.duties.next_isr_check <= now, broker.duties.next_checkpoint <= now);
-        let every_ms = i64::from(self.world.topic.lag_max_ms / 2).max(1);
+        let every_ms = self.world.isr_check_interval_ms();
         let next_isr_check = if isr_due { now.plus_ms(every_ms) } else { broker.duties.next_isr_check };
         let next_checkpoint =
             if checkpoint_due { now.plus_ms(MARK_CHECKPOINT_INTERVAL_MS) } else { broker.duties.next_checkpoint };
@@ -215,6 +215,10 @@ impl Acting<'_> {
 }
 
 impl crate::world::World {
+    pub(in crate::world) fn isr_check_interval_ms(&self) -> i64 {
+        i64::from(self.topic.lag_max_ms / 2).max(1)
+    }
+
     /// Whom a broker tries when its controller turns it away or is gone: the next one in the list that it can connect
     /// to; none if all are gone.
     pub(in crate::world) fn next_controller(&self, id: BrokerId) -> Option<ControllerId> {

@@ -293,22 +293,29 @@ impl World {
 }
 
 impl Acting<'_> {
-    fn next_due(&mut self) -> Option<(Tick, Due, PartitionId)> {
+    pub(super) fn next_due(&mut self) -> Option<(Tick, Due, PartitionId)> {
         self.world.due_queue.update(&self.world.partitions);
         self.world.next_due(self.partition)
     }
 
-    /// What is due up to then happens; then it is then.
-    pub(super) fn wait(&mut self, ms: u32) {
+    /// What is due up to then happens; then it is then. With `steps`, it stops after that many.
+    pub(super) fn wait(&mut self, ms: u32, steps: Option<u32>) {
         let asked = self.trigger;
         let until = self.world.tick.plus_ms(i64::from(ms));
-        while let Some((tick, due, partition)) = self.next_due()
-            && tick <= until
-        {
-            if self.is_full() {
+        let last_step = steps.map(|steps| self.recording.steps.len() + steps as usize);
+        let mut next_skip = self.world.may_skip(ms).then_some(self.world.tick);
+        loop {
+            if last_step == Some(self.recording.steps.len()) {
                 return;
             }
-            self.happen(tick, due, partition);
+            let Some((tick, due, partition)) = self.next_due().filter(|(tick, ..)| *tick <= until) else { break };
+            if self.is_full() {
+                return;
+            } else if next_skip.is_some_and(|at| at <= self.world.tick) {
+                next_skip = Some(self.skip_idle_time(until));
+            } else {
+                self.happen(tick, due, partition);
+            }
         }
         let left = until.0 - self.world.tick.0;
         if left > 0 {
@@ -330,7 +337,7 @@ impl Acting<'_> {
         true
     }
 
-    fn happen(&mut self, tick: Tick, due: Due, partition: PartitionId) {
+    pub(super) fn happen(&mut self, tick: Tick, due: Due, partition: PartitionId) {
         self.world.tick = tick;
         self.on(partition, |acting| acting.happen_here(due));
         self.end_step();

@@ -240,7 +240,7 @@ impl<'a> PartitionView<'a> {
 
     /// Whether a cleaning has taken records, so that offsets may be missing.
     pub(in crate::world) fn has_gaps(&self) -> bool {
-        !self.state.ledger.cleaned.is_empty()
+        !self.state.ledger.cleaned.is_empty() || self.state.has_skipped_commits
     }
 
     fn check_leaders(&self) -> Option<Violation> {

@@ -62,7 +62,9 @@ impl Acting<'_> {
         let latency_ms = if link.from == link.to { 0 } else { latency_ms };
         let late_ms = i64::from(latency_ms) + i64::from(disk_ms) + i64::try_from(jitter_ms).unwrap_or(0);
         let due = self.world.tick.plus_ms(late_ms);
-        let before = network.on_the_way.values().filter(|other| other.message.link() == link);
+        // A postponed loop's message counts as not yet sent.
+        let sent = network.on_the_way.values().filter(|other| other.sent <= self.world.tick);
+        let before = sent.filter(|other| other.message.link() == link);
         before.map(|other| other.due).fold(due, Tick::max)
     }
 }

@@ -1,0 +1,89 @@
+//! Skips idle time.
+//!
+//! A quiet cluster only runs loops: fetches, heartbeats, auto-commits. Once a loop has been seen to repeat, it is
+//! postponed by a whole number of its periods, so that it resumes in the phase that it would have had anyway. Every
+//! other timer keeps running. If one of them does real work, the attempt is rolled back and repeated with that time as
+//! its end. So there is no list of deadlines to keep complete.
+
+mod loops;
+mod period;
+mod watcher;
+
+use super::{Acting, World};
+use crate::event::{EventKind, RoutineEvent};
+use crate::ids::Tick;
+use watcher::Watcher;
+
+/// Shorter waits are always played in full.
+#[doc(hidden)]
+pub const SKIPPING_WAIT_MS_MIN: u32 = 120_000;
+/// The shortest stretch within a wait that is worth skipping.
+const SKIP_MS_MIN: i64 = 30_000;
+/// How long the cluster gets to settle after real work.
+const SETTLE_MS: i64 = 3_000;
+
+enum Attempt {
+    Skipped,
+    NothingRepeats,
+    InterruptedAt(Tick),
+}
+
+impl World {
+    /// A world that plays every heartbeat.
+    pub(crate) fn without_skipping(mut self) -> Self {
+        self.history.plays_idle_time = true;
+        self
+    }
+
+    /// With jitter, no loop has a period.
+    pub(super) fn may_skip(&self, wait_ms: u32) -> bool {
+        let is_periodic = self.runs_by_itself() && self.network.jitter_ms == 0;
+        is_periodic && wait_ms >= SKIPPING_WAIT_MS_MIN && !self.history.plays_idle_time
+    }
+}
+
+impl Acting<'_> {
+    /// Skips towards `until`, as far as the cluster stays quiet, in a single step. Returns when to try again.
+    pub(super) fn skip_idle_time(&mut self, mut until: Tick) -> Tick {
+        while until.0 - self.world.tick.0 >= SKIP_MS_MIN {
+            let start = self.world.clone();
+            let recorded = (self.recording.events.len(), self.recording.steps.len(), self.recording.snapshots.len());
+            let (events, steps, snapshots) = recorded;
+            let attempt = self.attempt_skip(&start, until);
+            self.recording.steps.truncate(steps);
+            if matches!(attempt, Attempt::Skipped) {
+                self.end_step();
+                break;
+            }
+            self.recording.events.truncate(events);
+            self.recording.snapshots.truncate(snapshots);
+            *self.world = start;
+            let Attempt::InterruptedAt(tick) = attempt else { break };
+            until = tick.plus_ms(-1);
+        }
+        until.plus_ms(SETTLE_MS)
+    }
+
+    fn attempt_skip(&mut self, start: &World, until: Tick) -> Attempt {
+        let (mut watcher, mut attempt) = (Watcher::new(start), Attempt::NothingRepeats);
+        while let Some((tick, due, partition)) = self.next_due().filter(|(tick, ..)| *tick <= until)
+            && !self.is_full()
+        {
+            let first = self.recording.events.len();
+            self.happen(tick, due, partition);
+            if !self.recording.events[first..].iter().all(|event| watcher.observe(event)) {
+                return Attempt::InterruptedAt(tick);
+            }
+            // Until a tick is over, a loop may be between a response and its next request, with no clock to move.
+            if self.next_due().is_some_and(|(next, ..)| next == tick) {
+                continue;
+            }
+            for postponement in watcher.postponements(self.world, until) {
+                self.trigger = self.recording.events.last().map(|event| event.id);
+                self.emit(EventKind::Routine(RoutineEvent::Postponed(postponement)));
+                attempt = Attempt::Skipped;
+            }
+        }
+        attempt
+    }
+}
