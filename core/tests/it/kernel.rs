@@ -96,7 +96,7 @@ fn random_runs_reach_every_kind_of_event_and_each_event_has_a_sentence() {
     kinds.retain(|kind, _| !BY_LUCK.contains(&kind.as_str()));
     let rare: Vec<_> = kinds.iter().filter(|(_, count)| **count < 3).collect();
     assert!(rare.is_empty(), "hardly ever seen: {rare:?}");
-    assert_eq!(kinds.len(), 102, "kinds of event seen: {kinds:?}");
+    assert_eq!(kinds.len(), 104, "kinds of event seen: {kinds:?}");
 }
 
 /// Sample scripts with their seeds, followed by soak scripts that form a consumer group, which the samples never do.

@@ -279,7 +279,10 @@ fn operation(draws: &mut Draws, broker: BrokerId, brokers: u8) -> Command {
 
 /// A bulk send or slow traffic. Some of the records are too large to send.
 fn generated_records(draws: &mut Draws, producer: ProducerIndex) -> Command {
-    let keys = Keys::Random { count: 1 + draws.number(5), hot_percent: 30 * draws.small(3) };
+    let keys = match (draws.number(5), 30 * draws.small(3)) {
+        (0..=1, _) => Keys::Fixed(None),
+        (count, hot_percent) => Keys::Random { count, hot_percent },
+    };
     let size_bytes = [None, Some(10), Some(40), Some(2_000_000)][usize::from(draws.small(4))];
     let records = RecordTemplate { keys, values: Values::Numbered { size_bytes } };
     match draws.below(4) {

@@ -86,6 +86,9 @@ fn next_poll(world: &World, consumer: &Consumer) -> Obstacle {
     if let Some(obstacle) = stopped(world, who) {
         return obstacle;
     }
+    if let Some(until) = consumer.closes_by() {
+        return Obstacle::Pauses { who, until };
+    }
     let in_a_loop = consumer.settings.polls == Polls::InALoop && world.schedule == Schedule::Automatic;
     if in_a_loop && until > world.tick {
         return Obstacle::Busy { who, until };

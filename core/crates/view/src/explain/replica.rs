@@ -42,7 +42,7 @@ fn no_replica(world: &World, leader: &Broker, id: BrokerId) -> Explanation {
         return blocked(world, reason, hears_metadata(world, leader.id));
     }
     if !controller.image.brokers.contains_key(&id) {
-        return blocked(world, Reason::NoReplica(id), super::path::registers(world, id));
+        return blocked(world, Reason::NoReplica(id), super::path::takes_part(world, id));
     }
     replicas.retain(|replica| controller.image.brokers.contains_key(replica));
     replicas.push(id);

@@ -122,6 +122,13 @@ impl Consumer {
         self.process
     }
 
+    /// If it is closing, when it gives up on its last commit.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn closes_by(&self) -> Option<Tick> {
+        self.commits.pending.iter().filter_map(|commit| commit.deadline).max().filter(|_| self.is_closing)
+    }
+
     /// The state of its fetches from a broker: in flight, backing off, or free to be sent.
     #[doc(hidden)]
     #[must_use]

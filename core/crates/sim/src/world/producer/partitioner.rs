@@ -56,8 +56,10 @@ impl World {
         record: &Record,
     ) -> (PartitionId, Option<Sticky>) {
         let topic = to.topic;
+        // Bytes count towards a switch even before the producer has discovered the other partitions.
+        let is_single = !self.partitions.contains_key(&PartitionId { topic, index: 1 });
         let by_key = || u16::try_from(partition_for_key(record.key.as_deref()?, partitions.into())?).ok();
-        if let Some(index) = to.partition.or((partitions == 1).then_some(0)).or_else(by_key) {
+        if let Some(index) = to.partition.or(is_single.then_some(0)).or_else(by_key) {
             return (PartitionId { topic, index }, None);
         }
         let partitioner = StickyPartitioner { world: self, producer, topic, partitions };
