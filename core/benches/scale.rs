@@ -1,0 +1,70 @@
+//! How a run's cost grows with its records, its partitions and its length: `./lab bench scale`.
+//!
+//! Memory is "max alloc". `docs/performance.md` has the targets.
+
+use divan::{AllocProfiler, Bencher};
+use kafka_lab::command::Script;
+use kafka_lab::ids::BrokerId;
+use kafka_lab::timeline::Run;
+use kafka_lab::world::World;
+
+#[global_allocator]
+static ALLOCATOR: AllocProfiler = AllocProfiler::system();
+
+fn main() {
+    divan::main();
+}
+
+/// Times a script, which must run to its end and leave the world as expected.
+fn play(bencher: Bencher, script: &str, is_expected: impl Fn(&World) -> bool) {
+    let parsed = Script::parse(script);
+    assert_eq!(parsed.problems, []);
+    bencher.bench_local(|| {
+        let run = Run::play(&parsed.script);
+        assert!(!run.is_cut() && is_expected(run.end()));
+        run
+    });
+}
+
+/// A cluster with Kafka's defaults, a producer, and groups of three.
+fn cluster(brokers: u8, partitions: u16, groups: u8) -> String {
+    let member = |index: u8| format!("consumer c{} group=g{} auto.offset.reset=earliest\n", index + 1, index / 3 + 1);
+    let members: String = (0..3 * groups).map(member).collect();
+    let cluster = format!("cluster brokers={brokers} controllers=3 partitions={partitions} replication.factor=3");
+    format!("version 3\n{cluster}\nproducer p1\n{members}")
+}
+
+fn records_read(world: &World) -> u64 {
+    world.consumers.values().map(|consumer| consumer.read).sum()
+}
+
+#[divan::bench(args = [100, 1_000], sample_count = 5)]
+fn failover(bencher: Bencher, partitions: u16) {
+    let cluster = format!("cluster brokers=3 controllers=3 partitions={partitions}");
+    play(bencher, &format!("version 2\n{cluster}\nwait 1s\ncrash 1\nwait 15s"), |world| {
+        world.partition_views().all(|view| view.settled_leader().is_some_and(|(leader, _)| leader.id != BrokerId(1)))
+    });
+}
+
+#[divan::bench(args = [10_000, 100_000], sample_count = 3)]
+fn records_in_bulk(bencher: Bencher, records: u64) {
+    let script = format!("{}send p1 count={records} keys=100 bytes=100\nwait 15s", cluster(3, 3, 1));
+    play(bencher, &script, |world| records_read(world) == records);
+}
+
+#[divan::bench(args = [10_000, 100_000], sample_count = 3)]
+fn records_as_traffic(bencher: Bencher, records: u64) {
+    let traffic = format!("traffic p1 rate=1000 keys=100 bytes=100\nwait {records}\ntraffic p1 rate=0\nwait 1s");
+    play(bencher, &(cluster(3, 3, 1) + &traffic), |world| records_read(world) == records);
+}
+
+#[divan::bench(sample_count = 5)]
+fn seven_idle_days(bencher: Bencher) {
+    play(bencher, &(cluster(3, 12, 1) + "send p1 count=100 keys=50\nwait 7d"), |world| records_read(world) == 100);
+}
+
+#[divan::bench(sample_count = 5)]
+fn hundred_busy_seconds(bencher: Bencher) {
+    let script = cluster(6, 24, 2) + "traffic p1 rate=20 keys=200 bytes=200\nwait 100s";
+    play(bencher, &script, |world| records_read(world) > 3_990);
+}
