@@ -315,7 +315,7 @@ fn ten_thousand_damaged_scripts_are_read_or_refused_with_a_place() {
 
 #[test]
 fn a_script_that_asks_for_too_much_is_cut() {
-    let parsed = Script::parse("cluster brokers=3\nwait 86400000");
+    let parsed = Script::parse("cluster brokers=3\nproducer p1\ntraffic p1 rate=1\nwait 1d");
     let run = Run::play_at_most(&parsed.script, 1_000);
     assert!(run.is_cut());
     assert!(run.len() < 1_050, "{}", run.len());

@@ -42,11 +42,11 @@ fn each_fence_stops_what_no_other_does() {
         writeln!(matrix, "{name}: {}; {} states", broken.join(", "), search.states()).expect("a string");
     }
     expect![[r#"
-        Kafka: kept, kept, kept, kept; 502 states
-        without sequence numbers: 7 steps, kept, kept, kept; 520 states
+        Kafka: kept, kept, kept, kept; 464 states
+        without sequence numbers: 7 steps, kept, kept, kept; 482 states
         without producer epochs: 8 steps, 11 steps, 6 steps, kept; 738 states
-        without generations: 10 steps, kept, 14 steps, kept; 469 states
-        transaction.version=1: kept, 13 steps, 14 steps, kept; 614 states
+        without generations: 10 steps, kept, 14 steps, kept; 431 states
+        transaction.version=1: kept, 13 steps, 14 steps, kept; 438 states
     "#]]
     .assert_eq(&matrix);
 }

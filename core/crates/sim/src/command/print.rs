@@ -36,6 +36,7 @@ impl Script {
 }
 
 impl fmt::Display for Command {
+    #[expect(clippy::too_many_lines, reason = "one arm per command")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Command::Cluster(settings) => settings.fmt(f),

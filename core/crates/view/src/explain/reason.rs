@@ -182,6 +182,7 @@ pub enum Obstacle {
 
 /// What would let it go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "boxing the command would change a released variant")]
 pub enum Remedy {
     /// This command.
     Do(Command),

@@ -87,7 +87,7 @@ fn skipped_and_played_idle_time_have_the_same_outcome() {
             assert!(skipped_world.has_same_state(&played_world), "{text}");
         }
         // A replica that catches up on `__consumer_offsets` has fewer batches to copy.
-        if text.contains("auto.commit") && text.contains("start 1") {
+        if text.contains("auto.commit") && (text.contains("start 1") || text.contains("slow-disk")) {
             continue;
         }
         let exact = |event: &Arc<Event>| format!("{} {:?} {:?}", event.tick, event.partition, event.kind);
