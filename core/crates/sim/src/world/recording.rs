@@ -54,7 +54,9 @@ impl World {
 
     /// Whether a recording of everything that has happened would be past [`HISTORY_MIB_MAX`].
     pub(crate) fn is_history_too_large(&self) -> bool {
-        self.history.recorded_bytes >= HISTORY_MIB_MAX << 20
+        // Each partition has an entry for every broker and consumer, and snapshots keep a few copies of it.
+        let entries = self.partitions.size() * (4 + 3 * self.brokers.len() + self.consumers.len());
+        self.history.recorded_bytes + entries as u64 * 1_200 >= HISTORY_MIB_MAX << 20
     }
 }
 

@@ -24,10 +24,15 @@ pub fn describe_limit(run: &Run) -> Option<String> {
     ))
 }
 
+/// Beyond this, a cluster's size is the likely reason for reaching a limit.
+const MANY_PARTITIONS: usize = 2_000;
+
 fn advice(run: &Run) -> &'static str {
     let mut recent = run.events().iter().rev().take(RECENT_EVENTS);
     if recent.any(|event| matches!(event.kind, EventKind::RecordAccumulated { .. } | EventKind::Acknowledged { .. })) {
         "Send less: lower `rate`, `count` or `bytes`, or stop the traffic with `rate=0` before a long wait."
+    } else if run.end().partitions().len() > MANY_PARTITIONS {
+        "The cluster is too large. Use fewer partitions, brokers or consumers."
     } else if run.end().network.jitter_ms > 0 {
         "Idle time is only skipped without jitter, so set `jitter.ms=0` on the `network` line or shorten the wait."
     } else {
