@@ -49,7 +49,9 @@ impl Replica {
     /// Up to where the fate of every transaction is known.
     #[must_use]
     pub fn last_stable_offset(&self) -> Offset {
-        last_stable_offset(self.first_unstable.map(|(first, _)| first), self.high_watermark).offset()
+        // The start of an open transaction may have been deleted.
+        let first_unstable = self.first_unstable.map(|(first, _)| first.max(self.log.log_start));
+        last_stable_offset(first_unstable, self.high_watermark).offset()
     }
 
     /// Keeps a batch while the coordinator is asked, and notes the verification that it waits for.

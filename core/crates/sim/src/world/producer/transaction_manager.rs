@@ -192,6 +192,9 @@ impl Acting<'_> {
         let producer = self.world.producer(id)?;
         producer.transaction_manager()?;
         producer.check_can_send()?;
+        if offsets.offsets.is_empty() {
+            return Ok(());
+        }
         self.add_to_transaction(id, self.world.group_partition(offsets.consumer).ok_or(Refusal::NoCoordinator)?);
         let mut manager = self.world.producer(id)?.transaction_manager()?.clone();
         manager.requests.push(TransactionAsk::Offsets(Arc::clone(offsets)));
