@@ -4,10 +4,11 @@
 use crate::members;
 use kafka_lab::bytes::Bytes;
 use kafka_lab::event::EventKind;
-use kafka_lab::ids::{BrokerId, MessageKind, ProducerIndex, RecordId};
+use kafka_lab::ids::{BrokerId, MessageKind, PartitionId, ProducerIndex, RecordId};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
-use kafka_lab::world::{Body, Broker, Controller, ErrorCode, Process, World};
+use kafka_lab::transactions::ProducerStep;
+use kafka_lab::world::{Body, Broker, Controller, ErrorCode, Process, Producer, World};
 use std::collections::BTreeMap;
 
 pub(crate) type Facts = BTreeMap<String, String>;
@@ -54,23 +55,50 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
     for consumer in world.consumers.values().filter(|consumer| consumer.membership.is_none()) {
         tell(&format!("consumer {} position", consumer.id), consumer.position.to_string());
     }
+    for producer in world.producers.values() {
+        if let Some(state) = transaction_state(producer) {
+            tell(&format!("producer {} state", producer.id), state);
+        }
+    }
     for (name, metric) in METRICS {
         let readings = metric.read(&world, &Meter::at(run, moment));
         tell(name, readings.iter().map(|reading| reading.value).sum::<i64>().to_string());
     }
     facts.extend(members::facts(run, moment));
     facts.extend(told_to_clients(run, moment));
-    facts.extend(replies_to_end_txn(run, moment));
+    facts.extend(coordinator_replies(run, moment));
     facts
 }
 
+/// The state of a running transactional producer, as Kafka's `TransactionManager` names it.
+pub(crate) fn transaction_state(producer: &Producer) -> Option<String> {
+    let state = match producer.transacting.as_ref().filter(|_| !producer.ended)?.step() {
+        ProducerStep::Uninitialized => "UNINITIALIZED",
+        ProducerStep::Initializing => "INITIALIZING",
+        ProducerStep::Ready => "READY",
+        ProducerStep::InTransaction => "IN_TRANSACTION",
+        ProducerStep::Committing => "COMMITTING_TRANSACTION",
+        ProducerStep::Aborting => "ABORTING_TRANSACTION",
+        ProducerStep::AbortableError(_) => "ABORTABLE_ERROR",
+        ProducerStep::FatalError(error) => return Some(format!("FATAL_ERROR {}", error.name())),
+    };
+    Some(state.to_owned())
+}
+
 /// How coordinators replied to each commit or abort, even if its producer was no longer listening.
-fn replies_to_end_txn(run: &Run, moment: Moment) -> impl Iterator<Item = (String, String)> {
+fn coordinator_replies(run: &Run, moment: Moment) -> impl Iterator<Item = (String, String)> {
     run.events()[..moment].iter().filter_map(|event| {
         let EventKind::MessageSent { message, .. } = &event.kind else { return None };
-        let Body::TransactionResponse { request, answer } = &message.body else { return None };
-        let error = answer.err().map_or("NONE", |error| error.name());
-        (request.kind == MessageKind::EndTxn).then(|| (format!("reply to {request}"), error.to_owned()))
+        match &message.body {
+            Body::TransactionResponse { request, answer } if request.kind == MessageKind::EndTxn => {
+                Some((format!("reply to {request}"), answer.err().map_or("NONE", |error| error.name()).to_owned()))
+            }
+            Body::TxnOffsetCommitResponse { request, answer } => {
+                let error = answer.err().map_or("NONE", ErrorCode::name);
+                Some((format!("reply to the last txn-commit of {}", request.from), error.to_owned()))
+            }
+            _ => None,
+        }
     })
 }
 
@@ -94,7 +122,7 @@ fn records(broker: &Broker) -> String {
 /// What became of each record that a producer was given, and what each consumer read.
 fn told_to_clients(run: &Run, moment: Moment) -> Facts {
     let mut sends: BTreeMap<ProducerIndex, Vec<(RecordId, String, String)>> = BTreeMap::new();
-    let mut read: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut read: BTreeMap<String, Vec<(Option<PartitionId>, String)>> = BTreeMap::new();
     for producer in run.world_at(moment).producers.keys() {
         sends.insert(*producer, Vec::new());
     }
@@ -118,7 +146,7 @@ fn told_to_clients(run: &Run, moment: Moment) -> Facts {
                 settle(&mut sends, records.iter().map(|record| (*record, ErrorCode::name(*error).to_owned())));
             }
             EventKind::RecordsRead { consumer, records, .. } => {
-                let values = records.iter().map(|(_, record)| value_of(&sends, *record));
+                let values = records.iter().map(|(_, record)| (event.partition, value_of(&sends, *record)));
                 read.entry(consumer.to_string()).or_default().extend(values);
             }
             _ => {}
@@ -128,8 +156,12 @@ fn told_to_clients(run: &Run, moment: Moment) -> Facts {
         let told: Vec<String> = sends.iter().map(|(_, value, fate)| format!("{value}: {fate}")).collect();
         (format!("producer {producer}"), told.join(", "))
     };
-    let of_consumer =
-        |(consumer, values): (String, Vec<String>)| (format!("consumer {consumer} read"), values.join(", "));
+    let of_consumer = |(consumer, mut records): (String, Vec<(Option<PartitionId>, String)>)| {
+        // The order across partitions depends on timing.
+        records.sort_by_key(|(partition, _)| *partition);
+        let values: Vec<String> = records.into_iter().map(|(_, value)| value).collect();
+        (format!("consumer {consumer} read"), values.join(", "))
+    };
     sends.into_iter().map(of_producer).chain(read.into_iter().map(of_consumer)).collect()
 }
 

@@ -2,6 +2,7 @@
 //! what the broker made of it. For `partitions` it sends what a real producer sent, and compares where the records are.
 //! For `cleanings` it writes logs to be compacted, and holds its cleaner's files against those of the broker's.
 //! For `programs` it says what a scene's programs print and store.
+//! For `cluster` and `random` it compares the lab with what a real cluster did.
 //! The other part, with the broker and its clients, is in `java/`.
 
 mod check;
@@ -15,6 +16,8 @@ mod lines;
 mod members;
 mod played;
 mod program;
+mod random;
+mod recorded;
 mod runs;
 mod stored;
 mod stories;
@@ -47,8 +50,10 @@ interop keys DATA TOPIC
     holds the partition of each key against the lab's
 interop runs DATA TOPIC LINGER-MS
     the same for records without a key: how many in a row are in one partition
-interop stories SEEN RESULTS
-    holds what was seen on a real cluster against the lab's runs of the same scripts; RESULTS gets all of it
+interop generate A..B FOLDER
+    writes the random script for each seed
+interop stories|random check|write SEEN
+    compares the lab with what a real cluster did; 'write' also updates the repository's recordings and results
 interop printed send|read|restarted
     what this program of scene 01a prints
 interop stored DATA TOPIC
@@ -89,7 +94,11 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["described", briefs, clusters] => designs::check(Path::new(briefs), Path::new(clusters)),
         ["keys", data, topic] => keys::check(Path::new(data), topic),
         ["runs", data, topic, linger_ms] => runs::check(Path::new(data), topic, linger_ms.parse()?),
-        ["stories", seen, results] => stories::compare(Path::new(seen), Path::new(results)),
+        ["stories", "check", seen] => stories::check(Path::new(seen)),
+        ["stories", "write", seen] => stories::write(Path::new(seen)),
+        ["generate", seeds, folder] => random::generate(seeds, Path::new(folder)),
+        ["random", "check", seen] => random::check(Path::new(seen)),
+        ["random", "write", seen] => random::write(Path::new(seen)),
         ["printed", program] => program::printed(program),
         ["stored", data, topic] => program::check(Path::new(data), topic),
         _ => Err(USAGE.into()),

@@ -3,7 +3,6 @@
 use crate::facts::Facts;
 use kafka_lab::command::GroupProtocol;
 use kafka_lab::event::EventKind;
-use kafka_lab::groups::member::Step;
 use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::{ErrorCode, World};
@@ -36,10 +35,7 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
             facts.insert(format!("group {group} committed"), committed);
             let (read, generation) = groups.entry(group).or_default();
             read.extend(has);
-            // A program hears of a new generation together with its partitions.
-            if member.step != Step::Syncing {
-                *generation = member.who().generation.max(*generation);
-            }
+            *generation = member.group_metadata().generation.max(*generation);
             if let (GroupProtocol::Consumer, Some((_, epoch))) = (member.settings.protocol, world.group_state(group)) {
                 facts.insert(format!("group {group} epoch"), epoch.to_string());
             }
@@ -57,13 +53,17 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
 }
 
 /// What a Java program catches when it commits (Kafka: `ConsumerCoordinator.OffsetCommitResponseHandler`).
+pub(crate) fn commit_exception(error: ErrorCode) -> &'static str {
+    match error {
+        ErrorCode::IllegalGeneration | ErrorCode::UnknownMemberId => "CommitFailedException",
+        ErrorCode::RebalanceInProgress => "RebalanceInProgressException",
+        other => other.name(),
+    }
+}
+
 fn refused(run: &Run, moment: Moment, member: ConsumerIndex) -> String {
     let caught = run.events()[..moment].iter().filter_map(|event| match &event.kind {
-        EventKind::CommitRefused { consumer, error } if *consumer == member => Some(match error {
-            ErrorCode::IllegalGeneration | ErrorCode::UnknownMemberId => "CommitFailedException",
-            ErrorCode::RebalanceInProgress => "RebalanceInProgressException",
-            other => other.name(),
-        }),
+        EventKind::CommitRefused { consumer, error } if *consumer == member => Some(commit_exception(*error)),
         _ => None,
     });
     caught.collect::<Vec<_>>().join(", ")

@@ -2,6 +2,7 @@
 
 use crate::Outcome;
 use crate::facts::{Facts, facts};
+use crate::recorded::{self, KnownDifferences};
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::timeline::{Moment, Run};
@@ -11,6 +12,9 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+const RECORDINGS: &str = "interop/recorded/stories.jsonl";
+const RESULTS: &str = "results/stories.json";
+
 /// A broker sends its heartbeats two seconds apart, so a controller may hear of a fault that much sooner or later. A
 /// busy machine takes the third.
 const CLOCK_MS: i64 = 3_000;
@@ -19,7 +23,7 @@ const CLOCK_MS: i64 = 3_000;
 const QUORUM_MS: i64 = 6_000;
 
 /// What the part with the brokers notes.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 struct Seen {
     story: String,
     /// The version of Kafka that played it, and the day.
@@ -28,7 +32,7 @@ struct Seen {
     marks: Vec<SeenMark>,
 }
 
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 struct SeenMark {
     mark: String,
     facts: Facts,
@@ -36,26 +40,17 @@ struct SeenMark {
 }
 
 /// How long after an act the last leader was written down.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 struct Led {
     after: String,
     ms: i64,
     /// The controllers elected one of them in between.
-    #[serde(default)]
+    #[serde(skip)]
     by_new_controller: bool,
 }
 
-/// A difference that is known, and why it is there.
-#[derive(Deserialize)]
-struct Known {
-    story: String,
-    mark: String,
-    fact: String,
-    reason: String,
-}
-
-/// What the conformance page shows: `web/src/conformance/results.rs` reads it.
-#[derive(Clone, Serialize, Deserialize)]
+/// What the conformance page shows: `web/pack/src/conformance.rs` reads it.
+#[derive(Serialize)]
 struct Stories {
     kafka: String,
     date: String,
@@ -63,14 +58,14 @@ struct Stories {
     played: Vec<Played>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Serialize)]
 struct Played {
     story: String,
     says: String,
     marks: Vec<Compared>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Serialize)]
 struct Compared {
     mark: String,
     agreed: usize,
@@ -79,7 +74,7 @@ struct Compared {
     led: Option<LedInBoth>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Serialize)]
 struct Difference {
     fact: String,
     kafka: String,
@@ -87,28 +82,45 @@ struct Difference {
     reason: String,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Serialize)]
 struct LedInBoth {
     after: String,
     kafka_ms: i64,
     lab_ms: i64,
 }
 
-fn folder() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("interop")
+fn script_path(story: &str) -> PathBuf {
+    recorded::path(&format!("interop/scripts/{story}.lab"))
 }
 
-/// Says how much agrees, and fails with every difference that nobody has explained. `results` gets what the page shows,
-/// and keeps the stories that were played another time.
-pub(crate) fn compare(seen: &Path, results: &Path) -> Outcome<String> {
-    let known =
-        csv::Reader::from_path(folder().join("differences.csv"))?.deserialize().collect::<Result<Vec<Known>, _>>()?;
+/// Compares the lab with the recordings in a file.
+pub(crate) fn check(seen: &Path) -> Outcome<String> {
+    Ok(compare(&recorded::read(seen)?)?.summary())
+}
+
+/// Adds the recordings in a file to the repository's, then compares the lab with all of them.
+pub(crate) fn write(seen: &Path) -> Outcome<String> {
+    let mut all: Vec<Seen> = recorded::read(seen)?;
+    all.extend(recorded::read(&recorded::path(RECORDINGS))?);
+    all.retain(|seen| script_path(&seen.story).exists());
+    all.sort_by(|left, right| left.story.cmp(&right.story));
+    all.dedup_by(|old, new| old.story == new.story);
+    recorded::write(&recorded::path(RECORDINGS), &all)?;
+    let stories = compare(&all)?;
+    fs::write(recorded::path(RESULTS), recorded::results_text(&stories)?)?;
+    Ok(stories.summary())
+}
+
+/// Fails with every unexplained difference.
+fn compare(recordings: &[Seen]) -> Outcome<Stories> {
+    let known = KnownDifferences::read()?;
+    let oldest = recordings.iter().min_by_key(|seen| &seen.date).ok_or("no story was recorded")?;
     let (mut played, mut unexplained) = (Vec::new(), String::new());
-    let (mut kafka, mut date) = (String::new(), String::new());
-    for line in fs::read_to_string(seen)?.lines() {
-        let seen: Seen = serde_json::from_str(line)?;
-        let story = play(&seen, &known)?;
-        (kafka, date) = (seen.kafka, seen.date);
+    for seen in recordings {
+        if seen.kafka != oldest.kafka {
+            return Err(format!("some stories were played with Kafka {}: play them all", oldest.kafka).into());
+        }
+        let story = play(seen, &known)?;
         for compared in &story.marks {
             for Difference { fact, kafka, lab, .. } in compared.differences.iter().filter(|at| at.reason.is_empty()) {
                 write!(unexplained, "\n{}, {}: {fact}\n  Kafka  {kafka}\n  lab    {lab}", story.story, compared.mark)?;
@@ -116,41 +128,23 @@ pub(crate) fn compare(seen: &Path, results: &Path) -> Outcome<String> {
         }
         played.push(story);
     }
-    let stories = Stories { kafka, date, command: "./lab interop cluster --write".to_owned(), played };
-    write(results, &stories)?;
     if !unexplained.is_empty() {
         return Err(format!("a real cluster and the lab differ:{unexplained}").into());
     }
-    let marks = || stories.played.iter().flat_map(|story| &story.marks);
-    let facts: usize = marks().map(|compared| compared.agreed).sum();
-    Ok(format!("{} stories, {} marks, {facts} answers agree", stories.played.len(), marks().count()))
+    let command = "./lab interop cluster --write".to_owned();
+    Ok(Stories { kafka: oldest.kafka.clone(), date: oldest.date.clone(), command, played })
 }
 
-/// The date stays that of the oldest story.
-fn write(results: &Path, new: &Stories) -> Outcome<()> {
-    let mut all = new.clone();
-    if results.exists() {
-        let before: Stories = serde_json::from_str(&fs::read_to_string(results)?)?;
-        let is_kept = |story: &Played| {
-            let script = folder().join("scripts").join(format!("{}.lab", story.story));
-            script.exists() && new.played.iter().all(|played| played.story != story.story)
-        };
-        let kept: Vec<Played> = before.played.into_iter().filter(is_kept).collect();
-        if !kept.is_empty() {
-            if before.kafka != new.kafka {
-                return Err(format!("the other stories were played with Kafka {}: play them all", before.kafka).into());
-            }
-            all.date = before.date;
-        }
-        all.played.extend(kept);
-        all.played.sort_by(|left, right| left.story.cmp(&right.story));
+impl Stories {
+    fn summary(&self) -> String {
+        let marks = || self.played.iter().flat_map(|story| &story.marks);
+        let facts: usize = marks().map(|compared| compared.agreed).sum();
+        format!("{} stories, {} marks, {facts} answers agree", self.played.len(), marks().count())
     }
-    fs::write(results, serde_json::to_string_pretty(&all)? + "\n")?;
-    Ok(())
 }
 
-fn play(seen: &Seen, known: &[Known]) -> Outcome<Played> {
-    let text = fs::read_to_string(folder().join("scripts").join(format!("{}.lab", seen.story)))?;
+fn play(seen: &Seen, known: &KnownDifferences) -> Outcome<Played> {
+    let text = fs::read_to_string(script_path(&seen.story))?;
     let says = text.lines().next().and_then(|line| line.strip_prefix("# ")).unwrap_or_default().to_owned();
     let parsed = Script::parse(&text);
     if let Some(problem) = parsed.problems.first() {
@@ -162,12 +156,7 @@ fn play(seen: &Seen, known: &[Known]) -> Outcome<Played> {
         let moment = run.moment_of_mark(&at.mark).ok_or_else(|| format!("{} has no mark {}", seen.story, at.mark))?;
         let mut compared = compare_facts(&at.facts, &facts(&run, moment));
         compare_led(at.led.as_ref(), led(&run, moment).as_ref(), &mut compared);
-        let reason = |fact: &str| {
-            let explains = |known: &&Known| {
-                known.story == seen.story && (known.mark == at.mark || known.mark == "*") && known.fact == fact
-            };
-            known.iter().find(explains).map_or_else(String::new, |known| known.reason.clone())
-        };
+        let reason = |fact: &str| known.reason(&seen.story, &at.mark, fact).unwrap_or_default().to_owned();
         compared.differences.iter_mut().for_each(|difference| difference.reason = reason(&difference.fact));
         marks.push(Compared { mark: at.mark.clone(), ..compared });
     }
@@ -242,4 +231,20 @@ fn led(run: &Run, moment: Moment) -> Option<Led> {
 fn is_act(command: &Command) -> bool {
     let others = ["cluster", "network", "producer", "consumer", "send", "wait", "mark"];
     !others.contains(&command.word())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use expect_test::expect_file;
+
+    #[test]
+    fn the_lab_agrees_with_every_recorded_story() -> Outcome<()> {
+        let recordings = recorded::read(&recorded::path(RECORDINGS))?;
+        let scripts = fs::read_dir(recorded::path("interop/scripts"))?.count();
+        assert_eq!(recordings.len(), scripts, "record new stories with ./lab interop cluster --write STORY");
+        let stories = compare(&recordings).unwrap_or_else(|report| panic!("{report}"));
+        expect_file![recorded::path(RESULTS)].assert_eq(&recorded::results_text(&stories)?);
+        Ok(())
+    }
 }

@@ -1,5 +1,7 @@
 //! The words of the page about conformance. What was compared, and how often it agrees, is in the results.
 
+use kafka_lab_content::conformance::RandomScripts;
+
 pub(crate) const LINK: &str = "compares with real Kafka";
 pub(crate) const HEADING: &str = "Compared with real Kafka";
 pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked both the lab and Kafka the same \
@@ -27,7 +29,22 @@ pub(super) const CLOCKS: &str = "Brokers send a heartbeat every two seconds, so 
     elected first, the tolerance is nine seconds.";
 pub(super) const DIFFERENT: &str = "Differences in these scenarios";
 pub(super) const NO_DIFFERENCE: &str = "None were found in the scenarios above. The lab does differ from Kafka in \
-    other situations, mostly when clients run into failures. They are listed in the repository, in docs/limits.md.";
+    other situations. They are listed in the repository, in docs/limits.md.";
+
+pub(super) const RANDOM: &str = "Random scripts, with real clients";
+pub(super) const RANDOM_METHOD: &str = "Scenarios only test what we thought of, so we also generate scripts at random. \
+    They mix sends, commits, seeks, rebalances, transactions, restarts and leader changes. After every step, we \
+    compare the logs, the records read, the positions, the committed offsets and the errors.";
+pub(super) const RANDOM_LIMITS: &str = "Each step finishes before the next one starts, so these scripts don\u{2019}t \
+    test races or how long anything takes.";
+
+pub(super) fn random_result(random: &RandomScripts) -> String {
+    let RandomScripts { kafka, date, scripts, agreed, observations, .. } = random;
+    format!(
+        "Apache Kafka {kafka} and its Java clients ran {scripts} scripts on {date}. The lab matches {agreed} of them \
+         from start to finish, which covers {observations} answers."
+    )
+}
 
 pub(super) const AGAIN: &str = "To repeat this:";
 

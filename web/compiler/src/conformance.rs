@@ -8,7 +8,22 @@ pub const FILE: &str = "conformance.bin";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Results {
     pub stories: Stories,
+    pub random: RandomScripts,
     pub counts: Vec<Counts>,
+}
+
+/// Generated client scripts that a real cluster has played.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RandomScripts {
+    pub kafka: String,
+    pub date: String,
+    pub command: String,
+    pub scripts: u32,
+    pub agreed: u32,
+    /// Counts only the scripts that agree.
+    pub observations: u32,
+    /// The reasons why the others don't.
+    pub differences: Vec<String>,
 }
 
 /// Scripts that a real cluster has played, too.

@@ -1,4 +1,4 @@
-//! What was compared with a real Kafka, from the results that the tests and `./lab interop cluster` keep.
+//! What was compared with a real Kafka, from the results that the tests and `./lab interop` keep.
 
 use std::path::Path;
 
@@ -24,7 +24,7 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
         let play = || Ok(link_to(&Run::play(&parsed.script)));
         story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
-    Ok(Results { stories, counts: json(&results.join("counts.json"))? })
+    Ok(Results { stories, random: json(&results.join("random.json"))?, counts: json(&results.join("counts.json"))? })
 }
 
 /// It opens where everybody is there and nothing has happened yet.

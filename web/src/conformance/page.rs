@@ -1,6 +1,6 @@
 //! The results as headings and tables.
 
-use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, Results, Stories, Story};
+use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, RandomScripts, Results, Stories, Story};
 use leptos::prelude::*;
 
 use super::words;
@@ -17,6 +17,7 @@ pub(super) fn Page() -> impl IntoView {
         results.map(|results| match results {
             Ok(results) => view! {
                 <StoriesPart stories=results.stories.clone()/>
+                <RandomPart random=results.random.clone()/>
                 {results.counts.iter().cloned().map(|counts| view! { <CountsPart counts/> }).collect_view()}
             }
             .into_any(),
@@ -122,6 +123,20 @@ fn Differences(differences: Vec<(String, Difference)>) -> impl IntoView {
         view! { <li>{story} " " <strong>{difference.fact} ": "</strong> {difference.reason}</li> }
     };
     view! { <ul>{differences.into_iter().map(item).collect_view()}</ul> }
+}
+
+#[component]
+fn RandomPart(random: RandomScripts) -> impl IntoView {
+    let result = words::random_result(&random);
+    let RandomScripts { command, differences, .. } = random;
+    view! {
+        <h2>{words::RANDOM}</h2>
+        <p>{words::RANDOM_METHOD}</p>
+        <p>{result}</p>
+        {differences.into_iter().map(|reason| view! { <p>{reason}</p> }).collect_view()}
+        <p class="note">{words::RANDOM_LIMITS}</p>
+        <Again command/>
+    }
 }
 
 #[component]

@@ -14,10 +14,9 @@ import java.util.stream.Collectors;
 
 import org.apache.kafka.common.Uuid;
 
-/** Three brokers and three controllers on the loopback address, each a process, with {@link Links} between them. */
+/** Three brokers and their controllers on the loopback address, each a process, with {@link Links} between them. */
 final class Cluster implements AutoCloseable {
     static final List<String> BROKERS = List.of("1", "2", "3");
-    private static final List<String> CONTROLLERS = List.of("11", "12", "13");
     private static final String ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     final Links links = new Links();
@@ -25,13 +24,15 @@ final class Cluster implements AutoCloseable {
     /** Where a node is reached: the links, which know its own port. */
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Path folder;
+    private final List<String> controllerIds;
 
     /** Starts it on empty disks. `more` are settings of the brokers. */
-    Cluster(Path folder, Map<String, String> more) throws IOException {
+    Cluster(Path folder, int controllers, Map<String, String> more) throws IOException {
+        controllerIds = List.of("11", "12", "13").subList(0, controllers);
         this.folder = Files.createDirectories(folder);
         String clusterId = Uuid.randomUuid().toString();
         var behind = new TreeMap<String, Integer>();
-        var ids = new ArrayList<>(CONTROLLERS);
+        var ids = new ArrayList<>(controllerIds);
         ids.addAll(BROKERS);
         for (String id : ids) {
             var port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -73,7 +74,7 @@ final class Cluster implements AutoCloseable {
     }
 
     Collection<Machine> controllers() {
-        return CONTROLLERS.stream().map(machines::get).toList();
+        return controllerIds.stream().map(machines::get).toList();
     }
 
     /** The controllers, the active one first. */
@@ -112,7 +113,7 @@ final class Cluster implements AutoCloseable {
         var settings = new Properties();
         boolean isBroker = BROKERS.contains(id);
         String listener = isBroker ? "PLAINTEXT" : "CONTROLLER";
-        String voters = CONTROLLERS.stream().map(voter -> voter + "@127.0.0.1:" + ports.get(voter))
+        String voters = controllerIds.stream().map(voter -> voter + "@127.0.0.1:" + ports.get(voter))
             .collect(Collectors.joining(","));
         settings.putAll(Map.of(
             "node.id", id,
@@ -130,6 +131,8 @@ final class Cluster implements AutoCloseable {
         // What a script's `check-retention` waits for.
         settings.put("log.retention.check.interval.ms", String.valueOf(Story.RETENTION_CHECK_MS));
         settings.put("log.initial.task.delay.ms", "100");
+        // The default takes half of a node's heap.
+        settings.put("log.cleaner.dedupe.buffer.size", String.valueOf(8 << 20));
         return settings;
     }
 }

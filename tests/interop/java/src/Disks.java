@@ -5,10 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -16,7 +18,9 @@ import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.metadata.PartitionRegistration;
@@ -83,6 +87,25 @@ final class Disks {
             }
         });
         return records;
+    }
+
+    /** One entry per offset: a value or a marker, with the producer epoch if it is part of a transaction. */
+    static List<String> entries(Machine broker, TopicPartition partition) throws IOException {
+        var entries = new ArrayList<String>();
+        for (File file : segments(broker.data.resolve(partition.toString()))) {
+            // A follower that was down while records were deleted starts again at the leader's log start.
+            int baseOffset = Integer.parseInt(file.getName().replace(".log", ""));
+            entries.addAll(Collections.nCopies(Math.max(0, baseOffset - entries.size()), "deleted"));
+            var segment = MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file.toPath())));
+            for (var batch : segment.batches()) {
+                for (Record record : batch) {
+                    String entry =
+                        batch.isControlBatch() ? ControlRecordType.parse(record.key()).name() : text(record.value());
+                    entries.add(batch.isTransactional() ? entry + "/" + batch.producerEpoch() : entry);
+                }
+            }
+        }
+        return entries;
     }
 
     /** The machine loses power: of what it had not flushed, only what lies below this offset stays. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -26,10 +27,12 @@ final class Links {
     private static final Pattern CLIENT_ID = Pattern.compile("(?:broker-|raft-client-)?(\\d+)(?:-fetcher-\\d+)?|(.+)");
     /** The kinds of messages that scripts can name, by Kafka's API keys. */
     private static final Map<String, Integer> KINDS =
-        Map.of("produce", 0, "fetch", 1, "add-partitions", 24, "end-txn", 26);
+        Map.of("produce", 0, "fetch", 1, "commit", 8, "add-partitions", 24, "end-txn", 26, "txn-commit", 28);
     private static final String UNNAMED = "other";
     /** In a reply to `EndTxn`, the error follows the correlation id, the header's tags and the throttle time. */
     private static final int END_TXN_ERROR_AT = 9;
+    /** A reply to `TxnOffsetCommit` ends with its last partition's error and three empty lists of tags. */
+    private static final int TXN_COMMIT_ERROR_FROM_END = 5;
 
     /** One message on its way. */
     private record Message(String from, String to, String kind) {
@@ -49,11 +52,13 @@ final class Links {
     private final Set<String> cut = new HashSet<>();
     private final Set<String> held = new HashSet<>();
     private final Set<Message> dropNext = new HashSet<>();
+    /** Sockets that have lost a message to `drop-next`. TCP delivers nothing after a gap. */
+    private final Set<Socket> stalled = new HashSet<>();
     private final Set<String> delivered = new HashSet<>();
     private final Map<Message, Integer> counts = new HashMap<>();
     /** The asking end of each open connection, with its link. */
     private final Map<Socket, String> connections = new ConcurrentHashMap<>();
-    private final Map<String, String> endTxnReplies = new TreeMap<>();
+    private final Map<String, String> replies = new TreeMap<>();
 
     /** Lets nothing through from one to the other: what is sent is lost, and nobody is told. */
     synchronized void cut(String link) {
@@ -89,9 +94,20 @@ final class Links {
         }
     }
 
+    /** Runs `close`, and drops everything that the client sends until its connections have ended. */
+    void silence(String client, Runnable close) {
+        var links = Cluster.BROKERS.stream().map(broker -> client + "-" + broker).toList();
+        links.forEach(this::cut);
+        close.run();
+        while (links.stream().anyMatch(connections::containsValue)) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        links.forEach(this::heal);
+    }
+
     /** How coordinators replied to each commit or abort, even if its producer was no longer listening. */
     synchronized void tell(Map<String, String> facts) {
-        endTxnReplies.forEach((request, error) -> facts.put("reply to " + request, error));
+        replies.forEach((request, error) -> facts.put("reply to " + request, error));
     }
 
     /** Loses the next message of this kind. */
@@ -105,6 +121,7 @@ final class Links {
         cut.clear();
         held.clear();
         dropNext.clear();
+        stalled.clear();
         notifyAll();
     }
 
@@ -112,7 +129,7 @@ final class Links {
     synchronized void forgetMessages() {
         delivered.clear();
         counts.clear();
-        endTxnReplies.clear();
+        replies.clear();
     }
 
     private synchronized Numbered numbered(Message message) {
@@ -122,19 +139,25 @@ final class Links {
     private synchronized Numbered replyTo(Numbered request, ByteBuffer frame) {
         Message asked = request.message;
         if (asked.kind.equals("end-txn")) {
-            endTxnReplies.put(request.name(), Errors.forCode(frame.getShort(END_TXN_ERROR_AT)).name());
+            replies.put(request.name(), Errors.forCode(frame.getShort(END_TXN_ERROR_AT)).name());
+        } else if (asked.kind.equals("txn-commit")) {
+            short error = frame.getShort(frame.limit() - TXN_COMMIT_ERROR_FROM_END);
+            replies.put("the last txn-commit of " + asked.from, Errors.forCode(error).name());
         }
         return numbered(new Message(asked.to, asked.from, asked.kind + "-response"));
     }
 
     /** Whether this message gets through, once nothing holds it back. */
-    private synchronized boolean passes(Numbered numbered) throws InterruptedException {
+    private synchronized boolean passes(Numbered numbered, Socket from) throws InterruptedException {
         Message message = numbered.message;
         String link = message.link();
         while (held.contains(link) && !message.kind.startsWith(UNNAMED) && !delivered.contains(numbered.name())) {
             wait();
         }
-        return !cut.contains(link) && !dropNext.remove(message);
+        if (!cut.contains(link) && dropNext.remove(message)) {
+            stalled.add(from);
+        }
+        return !cut.contains(link) && !stalled.contains(from);
     }
 
     /** Listens for one node, which has a port of its own behind this one. */
@@ -160,11 +183,11 @@ final class Links {
             Numbered request = numbered(new Message(name(clientId), node, kind(api)));
             connections.put(asks, request.message.link());
             waiting.put(frame.getInt(4), request);
-            return passes(request);
+            return passes(request, asks);
         }));
         daemon("answers of " + node, () -> pass(answers, asks, frame -> {
             Numbered request = waiting.remove(frame.getInt(0));
-            return request == null || passes(replyTo(request, frame));
+            return request == null || passes(replyTo(request, frame), answers);
         }));
     }
 

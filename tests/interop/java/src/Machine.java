@@ -29,7 +29,7 @@ final class Machine implements AutoCloseable {
     /** Begins to start; {@link #awaitStarted} waits until it works. */
     void start() throws IOException {
         if (stops) {
-            process.onExit().join();
+            awaitExit();
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         // Small, and quick to start: six of them share two cores.
@@ -47,6 +47,10 @@ final class Machine implements AutoCloseable {
         if (!Node.STARTED.equals(answers.readLine())) {
             throw new Verb.Wrong("node " + id + " did not start, see " + log);
         }
+    }
+
+    void awaitExit() {
+        process.onExit().join();
     }
 
     /** The process is there and works. */

@@ -8,25 +8,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** Scripts of the lab are played on a real cluster; the lab says where it differs from what was seen there. */
 final class Stories implements Verb {
     private final Path work;
-    /** Gets what the conformance page shows. */
-    private final Path results;
+    private final String mode;
     private final Lab interop;
     private final List<Path> files;
 
-    private Stories(Path work, Path results, Lab interop, List<Path> files) {
+    private Stories(Path work, String mode, Lab interop, List<Path> files) {
         this.work = work;
-        this.results = results;
+        this.mode = mode;
         this.interop = interop;
         this.files = files;
     }
 
     /**
-     * Arguments: an empty folder to work in, the program that compares, one that is not needed, a file for the results,
+     * Arguments: an empty folder to work in, the program that compares, one that is not needed, `check` or `write`,
      * and the scripts.
      */
     public static void main(String[] words) {
         var files = Arrays.stream(words).skip(4).map(Path::of).toList();
-        Verb.runAndExit(new Stories(Path.of(words[0]), Path.of(words[3]), new Lab(words[1]), files));
+        Verb.runAndExit(new Stories(Path.of(words[0]), words[3], new Lab(words[1]), files));
     }
 
     @Override
@@ -39,7 +38,7 @@ final class Stories implements Verb {
         }
         var seen = new ArrayList<JsonNode>();
         Path noted = work.resolve("seen.jsonl");
-        try (var cluster = new Cluster(work.resolve("cluster"), settings)) {
+        try (var cluster = new Cluster(work.resolve("cluster"), 3, settings)) {
             Verb.say("a cluster of three brokers and three controllers has started");
             for (Path file : files) {
                 long began = System.nanoTime();
@@ -51,6 +50,6 @@ final class Stories implements Verb {
                 Verb.say(file.getFileName() + " was played, " + (System.nanoTime() - began) / 1_000_000_000 + " s");
             }
         }
-        System.out.print(interop.run("stories", noted, results));
+        System.out.print(interop.run("stories", mode, noted));
     }
 }

@@ -1,0 +1,51 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** One command of a lab script. Quoted text and trailing comments aren't supported. */
+record ScriptLine(List<String> words) {
+    static List<ScriptLine> readAll(Path file) throws IOException {
+        return Files.readAllLines(file).stream().filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(line -> new ScriptLine(List.of(line.strip().split(" +")))).toList();
+    }
+
+    /** A script's `cluster` line. */
+    static ScriptLine cluster(Path file) throws IOException {
+        return readAll(file).stream().filter(line -> line.command().equals("cluster")).findFirst().orElseThrow();
+    }
+
+    String command() {
+        return words.get(0);
+    }
+
+    /** The first argument, which usually names a client or a broker. */
+    String subject() {
+        return words.size() > 1 ? words.get(1) : "";
+    }
+
+    /** A new map of the line's `name=value` pairs. */
+    Map<String, String> options() {
+        var options = new TreeMap<String, String>();
+        words.stream().filter(word -> word.contains("=")).map(word -> word.split("=", 2))
+            .forEach(pair -> options.put(pair[0], pair[1]));
+        return options;
+    }
+
+    Optional<String> option(String name) {
+        return Optional.ofNullable(options().get(name));
+    }
+
+    /** The number in `partition=4` or `partition=t1-4`. */
+    Optional<Integer> partition() {
+        return option("partition").map(name -> Integer.valueOf(name.substring(name.lastIndexOf('-') + 1)));
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", words);
+    }
+}
