@@ -1,13 +1,15 @@
 //! The colour of a key: one of five quiet fills, the same key the same fill in every picture.
 
+use kafka_lab::cluster::KeyHash;
+
 /// Chosen by a hash of the key's text, FNV-1a and a mixing of its bits: neither the order of arrival nor
 /// the picture matters. The last factor tells the customers of the course apart where they meet.
 #[must_use]
 pub fn index(key: &str) -> usize {
-    let mut hash: u32 = 0x811c_9dc5;
-    for byte in key.bytes() {
-        hash = (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    }
+    index_of_hash(KeyHash::new(key.as_bytes()))
+}
+
+fn index_of_hash(KeyHash(mut hash): KeyHash) -> usize {
     hash = (hash ^ (hash >> 15)).wrapping_mul(0xb243_fd3f);
     hash ^= hash >> 12;
     hash as usize % CLASSES.len()
@@ -26,6 +28,10 @@ pub fn class(key: Option<&str>) -> &'static str {
 #[must_use]
 pub fn swatch(key: Option<&str>) -> &'static str {
     key.map_or("carried key-none", |key| SWATCHES[index(key)])
+}
+
+pub(crate) fn swatch_of_hash(key: Option<KeyHash>) -> &'static str {
+    key.map_or(swatch(None), |key| SWATCHES[index_of_hash(key)])
 }
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ pub mod layout;
 pub mod motion;
 #[cfg(test)]
 mod of_scenes;
-mod painter;
+pub(crate) mod painter;
 mod pointing;
 pub mod question;
 pub mod route;

@@ -30,7 +30,7 @@ struct Node {
 }
 
 /// The two planes of a stage in the document.
-pub(super) struct Painter {
+pub(crate) struct Painter {
     document: Document,
     /// Holds the scrolled plane; its `scrollLeft` is the stage's scroll.
     pub(super) scroller: HtmlElement,
@@ -50,7 +50,7 @@ type Written = Result<(), JsValue>;
 
 impl Painter {
     /// Empties `canvas` and puts both planes into it. `id` tells the stages of a page apart.
-    pub(super) fn new(canvas: &HtmlElement, id: u32) -> Result<Self, JsValue> {
+    pub(crate) fn new(canvas: &HtmlElement, id: u32) -> Result<Self, JsValue> {
         let document = canvas.owner_document().ok_or_else(|| JsValue::from_str("a canvas outside of a document"))?;
         canvas.set_text_content(None);
         let scroller: HtmlElement = document.create_element("div")?.unchecked_into();
@@ -70,8 +70,12 @@ impl Painter {
 
     /// Sets the planes' sizes.
     pub(super) fn resize(&self, layout: &Layout) -> Written {
-        let height = element::number(layout.height_px);
-        for (plane, width) in [(&self.scrolled, layout.content_width_px), (&self.fixed, layout.width_px)] {
+        self.set_size(layout.content_width_px, layout.width_px, layout.height_px)
+    }
+
+    pub(crate) fn set_size(&self, scrolled_width_px: f64, fixed_width_px: f64, height_px: f64) -> Written {
+        let height = element::number(height_px);
+        for (plane, width) in [(&self.scrolled, scrolled_width_px), (&self.fixed, fixed_width_px)] {
             plane.set_attribute("width", &element::number(width))?;
             plane.set_attribute("height", &height)?;
         }
@@ -79,7 +83,7 @@ impl Painter {
     }
 
     /// Makes what is missing, in order. What is no longer wanted stays until [`Painter::forget_others`].
-    pub(super) fn add(&mut self, shapes: &[Shape]) -> Written {
+    pub(crate) fn add(&mut self, shapes: &[Shape]) -> Written {
         self.add_to(Plane::Scrolled, shapes)?;
         self.add_to(Plane::Fixed, shapes)
     }
@@ -131,7 +135,7 @@ impl Painter {
     }
 
     /// Gives every shape its form and what is said of it; places are written by [`Painter::place`].
-    pub(super) fn form(&mut self, shapes: &[Shape]) -> Written {
+    pub(crate) fn form(&mut self, shapes: &[Shape]) -> Written {
         for shape in shapes {
             let Some(node) = self.nodes.get_mut(&shape.key).filter(|node| node.shape != *shape) else { continue };
             let same = node.shape.class == shape.class && node.shape.inks == shape.inks;
@@ -148,7 +152,7 @@ impl Painter {
     }
 
     /// Puts a shape at a place.
-    pub(super) fn place(&self, key: &str, at: Point) -> Written {
+    pub(crate) fn place(&self, key: &str, at: Point) -> Written {
         let Some(node) = self.nodes.get(key) else { return Ok(()) };
         #[expect(clippy::cast_possible_truncation, reason = "SVG's numbers are single floats")]
         let at = (at.x as f32, at.y as f32);
@@ -175,13 +179,13 @@ impl Painter {
     }
 
     /// Takes away what is not among these shapes.
-    pub(super) fn forget_others(&mut self, shapes: &[Shape]) {
+    pub(crate) fn forget_others(&mut self, shapes: &[Shape]) {
         let wanted = index(shapes.iter().map(|shape| &shape.key));
         self.keep(|key, _| wanted.contains_key(key));
     }
 
     /// Brings the fixed plane up to date, and leaves the scrolled one as it is.
-    pub(super) fn renew_fixed(&mut self, shapes: &[Shape]) -> Written {
+    pub(crate) fn renew_fixed(&mut self, shapes: &[Shape]) -> Written {
         let fixed: Vec<Shape> = shapes.iter().filter(|shape| shape.plane == Plane::Fixed).cloned().collect();
         self.add(&fixed)?;
         let wanted = index(fixed.iter().map(|shape| &shape.key));

@@ -5,14 +5,19 @@ use kafka_lab::frame::Frame;
 use super::element::{self, Element};
 use super::layers::{self, Layer};
 use super::layout::{Layout, View};
-use super::shape::{Plane, Shape};
+use super::shape::{Bounds, Plane, Shape};
 
 /// The whole picture of a frame on a stage of the view's size.
 #[must_use]
 pub fn picture(layers: &[Layer], frame: &Frame, view: &View, label: &str) -> String {
     let layout = Layout::of(frame, view);
     let shapes = layers::draw(layers, frame, &layout);
-    let (width, height) = (element::number(layout.width_px), element::number(layout.height_px));
+    of_shapes(&shapes, Bounds { x: layout.scroll_px, y: 0.0, width: layout.width_px, height: layout.height_px }, label)
+}
+
+/// A picture of the viewport's size, scrolled sideways to its `x`.
+pub(crate) fn of_shapes(shapes: &[Shape], viewport: Bounds, label: &str) -> String {
+    let (width, height) = (element::number(viewport.width), element::number(viewport.height));
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">",
@@ -20,10 +25,10 @@ pub fn picture(layers: &[Layer], frame: &Frame, view: &View, label: &str) -> Str
     );
     let hatch_id = format!("hatch-{width}");
     svg.push_str(&hatch_pattern(&hatch_id));
-    svg.push_str(&format!("<g transform=\"translate(-{} 0)\">", element::number(layout.scroll_px)));
-    plane(&mut svg, &shapes, Plane::Scrolled, &hatch_id);
+    svg.push_str(&format!("<g transform=\"translate(-{} 0)\">", element::number(viewport.x)));
+    plane(&mut svg, shapes, Plane::Scrolled, &hatch_id);
     svg.push_str("</g><g>");
-    plane(&mut svg, &shapes, Plane::Fixed, &hatch_id);
+    plane(&mut svg, shapes, Plane::Fixed, &hatch_id);
     svg.push_str("</g></svg>");
     svg
 }

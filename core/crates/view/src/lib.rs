@@ -2,6 +2,8 @@
 //!
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
+#[doc(hidden)]
+pub mod cluster;
 pub mod explain;
 pub mod frame;
 pub mod goal;

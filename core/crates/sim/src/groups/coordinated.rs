@@ -306,6 +306,16 @@ impl Coordinated {
         }
     }
 
+    /// When a member's session expires, and its timeout in milliseconds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn session(&self, member: &str) -> Option<(Tick, i64)> {
+        match &self.group {
+            EitherGroup::Classic(group) => group.session(member),
+            EitherGroup::Consumer(group) => group.session(member),
+        }
+    }
+
     /// Whether this member may commit for this partition now.
     pub fn check_commit(&mut self, who: &Who, partition: PartitionId) -> Result<(), CommitError> {
         match &mut self.group {

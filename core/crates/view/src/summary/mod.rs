@@ -93,6 +93,11 @@ impl Summarizer {
         Counts { read: self.consumers.read, duplicated: counts.duplicated + self.consumers.duplicated(), ..counts }
     }
 
+    /// The partition of each lost record.
+    pub(crate) fn losses(&self) -> impl Iterator<Item = PartitionId> {
+        self.producers.losses()
+    }
+
     /// The summary so far. `world` is the world after the last event, and shows what is still blocked.
     #[must_use]
     pub fn summary(&self, world: &World) -> Summary {

@@ -312,6 +312,10 @@ impl Producers {
         backlogs
     }
 
+    pub(super) fn losses(&self) -> impl Iterator<Item = PartitionId> {
+        self.lost.keys().filter_map(|id| Some(self.records.get(id)?.partition))
+    }
+
     pub(super) fn counts(&self) -> Counts {
         Counts {
             sent: self.records.len(),

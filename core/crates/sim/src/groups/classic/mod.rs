@@ -211,6 +211,11 @@ impl ClassicGroup {
         all.chain(self.joining.as_ref().map(|round| round.until)).min()
     }
 
+    pub(super) fn session(&self, member: &str) -> Option<(Tick, i64)> {
+        let member = self.members.get(member)?;
+        Some((member.expires?, member.session_ms))
+    }
+
     /// Time passes; what is due happens.
     pub fn advance(&mut self, to: Tick) {
         while let Some(due) = self.due().filter(|due| *due <= to) {

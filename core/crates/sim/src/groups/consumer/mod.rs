@@ -165,6 +165,11 @@ impl ConsumerGroup {
         self.members.values().flat_map(ConsumerMember::deadlines).min()
     }
 
+    pub(super) fn session(&self, member: &str) -> Option<(Tick, i64)> {
+        let member = self.members.get(member)?;
+        Some((member.session_until?, member.classic.as_ref().map_or(self.settings.session_ms, |side| side.session_ms)))
+    }
+
     /// Time passes. Who has not been heard of, or has not let go of its partitions in time, is removed.
     pub fn advance(&mut self, to: Tick, topics: &TopicSizes) {
         while let Some(due) = self.due().filter(|due| *due <= to) {

@@ -51,6 +51,17 @@ pub struct Again {
 }
 
 impl Producer {
+    /// For each partition with incomplete batches: how many records they hold, and those records.
+    #[doc(hidden)]
+    pub fn buffered(&self) -> impl Iterator<Item = (PartitionId, usize, impl Iterator<Item = &Record>)> {
+        self.accumulator.deques().map(|(partition, deque)| {
+            let drained = || deque.drained().map(|drained| &drained.batch.batch.records);
+            let unsent = || deque.unsent.iter().map(|batch| &batch.records);
+            let count = drained().map(Vec::len).chain(unsent().map(|records| records.len())).sum();
+            (*partition, count, drained().flatten().chain(unsent().flatten().map(|(_, record)| record)))
+        })
+    }
+
     pub(crate) fn copy_queue(&self, partition: PartitionId, leader: LeaderKnown) -> Queue {
         let mut queue = Queue::new(self.settings, leader);
         queue.sequences = self.accumulator.sequences(partition);

@@ -1,0 +1,111 @@
+//! The recent past, which a world doesn't remember: elections, truncations, faults and records on the move.
+
+use super::transfers::Transfers;
+use crate::command::Link;
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::groups::{GroupPhase, GroupTurn};
+use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
+use crate::state::first_partitions;
+use std::collections::BTreeMap;
+
+/// How long something counts as recent.
+const RECENT_MS: i64 = 8_000;
+const CHANGES_MAX: usize = 256;
+
+/// A fold over a run's events. Its size doesn't grow with the run.
+#[derive(Clone, Debug, Default)]
+pub struct Activity {
+    pub(super) transfers: Transfers,
+    changes: Vec<(Tick, Change)>,
+    leaders: BTreeMap<PartitionId, BrokerId>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Change {
+    Process(Endpoint, Transition),
+    LinkCut(Link),
+    LinkHealed(Link),
+    Elected { partition: PartitionId, old: BrokerId, new: BrokerId },
+    Truncated { partition: PartitionId, broker: BrokerId, records: i64, to: i64 },
+    Rebalancing(GroupIndex),
+    Rebalanced(GroupIndex),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Transition {
+    Crashed,
+    Stopped,
+    Started,
+    Froze,
+    Thawed,
+    Added,
+    Removed,
+    Activated,
+}
+
+impl Activity {
+    /// Adds the run's next event.
+    pub fn push(&mut self, event: &Event) {
+        let partition = event.partition.unwrap_or(PartitionId::FIRST);
+        self.transfers.push(event, partition);
+        match &event.kind {
+            EventKind::ClusterStarted(settings) => {
+                for (partition, replicas) in first_partitions(settings) {
+                    self.leaders.extend(replicas.first().map(|leader| (partition, *leader)));
+                }
+            }
+            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+                self.leaders.retain(|partition, _| partition.topic != *topic);
+            }
+            _ => {}
+        }
+        if let Some(change) = self.change(&event.kind, partition) {
+            self.changes.retain(|(at, _)| event.tick < at.plus_ms(RECENT_MS));
+            if self.changes.len() == CHANGES_MAX {
+                self.changes.remove(0);
+            }
+            self.changes.push((event.tick, change));
+        }
+    }
+
+    /// Newest first.
+    pub(super) fn recent(&self, now: Tick) -> impl Iterator<Item = Change> {
+        self.changes.iter().rev().take_while(move |(at, _)| now < at.plus_ms(RECENT_MS)).map(|(_, change)| *change)
+    }
+
+    fn change(&mut self, kind: &EventKind, partition: PartitionId) -> Option<Change> {
+        use Transition::{Activated, Added, Crashed, Froze, Removed, Started, Stopped, Thawed};
+        Some(match *kind {
+            EventKind::Crashed { at, .. } => Change::Process(at, Crashed),
+            EventKind::ProducerEnded { producer, .. } => Change::Process(producer.into(), Crashed),
+            EventKind::Stopped { broker } => Change::Process(broker.into(), Stopped),
+            EventKind::Consumer(id, ConsumerEvent::Closed) => Change::Process(id.into(), Stopped),
+            EventKind::Started { at } => Change::Process(at, Started),
+            EventKind::Froze { at } => Change::Process(at, Froze),
+            EventKind::Thawed { at } => Change::Process(at, Thawed),
+            EventKind::ControllerActivated { controller } => Change::Process(controller.into(), Activated),
+            EventKind::Cluster(ClusterEvent::BrokerAdded { broker, .. }) => Change::Process(broker.into(), Added),
+            EventKind::Cluster(ClusterEvent::BrokerRemoved { broker, .. }) => Change::Process(broker.into(), Removed),
+            EventKind::LinkCut { link } => Change::LinkCut(link),
+            EventKind::LinkHealed { link } => Change::LinkHealed(link),
+            EventKind::BecameLeader { broker: new, .. } if !partition.topic.is_internal() => {
+                let old = self.leaders.insert(partition, new).filter(|old| *old != new)?;
+                Change::Elected { partition, old, new }
+            }
+            EventKind::LogTruncated { broker, from, to, .. } if to < from && !partition.topic.is_internal() => {
+                Change::Truncated { partition, broker, records: from.0 - to.0, to: to.0 }
+            }
+            EventKind::GroupTurned { group, turn: GroupTurn::Phase | GroupTurn::Epoch, ref coordinated, .. } => {
+                match coordinated.state() {
+                    GroupPhase::Stable => Change::Rebalanced(group),
+                    GroupPhase::Empty => {
+                        self.changes.retain(|(_, change)| !matches!(change, Change::Rebalancing(of) if *of == group));
+                        return None;
+                    }
+                    _ => Change::Rebalancing(group),
+                }
+            }
+            _ => return None,
+        })
+    }
+}

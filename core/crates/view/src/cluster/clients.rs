@@ -1,0 +1,141 @@
+//! Producers, consumers and groups.
+
+use super::brokers::records_from;
+use super::{Backlog, Client, Countdown, Entity, Group, Health, KeyHash, Node, Note, RECORDS_MAX, Source};
+use crate::bytes::Record;
+use crate::groups::GroupPhase;
+use crate::groups::member::{Member, Step};
+use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
+use crate::state::Place;
+use crate::world::{Consumer, Process, Producer};
+
+const DELAYED_MS: i64 = 1_000;
+/// Under the consumer protocol the coordinator sets the interval, so no heartbeat counts as overdue before this.
+const HEARTBEAT_MS_MIN: u32 = 5_000;
+
+impl Backlog {
+    fn add<'a>(&mut self, partition: PartitionId, count: i64, records: impl Iterator<Item = &'a Record>, now: Tick) {
+        let mut records = records.peekable();
+        if records.peek().is_some_and(|oldest| oldest.timestamp_ms + DELAYED_MS < now.0) {
+            self.delayed.push(partition);
+        }
+        self.records += count;
+        self.keys.extend(records.take(usize::from(RECORDS_MAX) - self.keys.len()).map(KeyHash::of));
+    }
+}
+
+impl Source<'_> {
+    pub(super) fn producers(self) -> Vec<Client> {
+        self.world.producers.values().map(|producer| self.producer(producer)).collect()
+    }
+
+    fn producer(self, producer: &Producer) -> Client {
+        let (mut node, mut backlog) = (self.node(producer.id.into()), Backlog::default());
+        if producer.ended {
+            return Client { node, connections: Vec::new(), backlog };
+        }
+        for (partition, count, records) in producer.buffered() {
+            backlog.add(partition, i64::try_from(count).unwrap_or(0), records, self.now);
+        }
+        node.notes.push(Note::Acks(producer.settings.acks));
+        node.notes.extend(producer.traffic().map(|traffic| Note::Rate(traffic.rate)));
+        node.notes.extend(producer.blocked_send().map(|_| Note::Blocked));
+        node.notes.extend((producer.given_up > 0).then_some(Note::Failed(producer.given_up)));
+        let is_used = |partition: &PartitionId| {
+            let to = producer.traffic().map(|traffic| traffic.to).filter(|to| to.topic == partition.topic);
+            to.is_some_and(|to| to.partition.is_none_or(|index| index == partition.index))
+                || backlog.delayed.contains(partition)
+        };
+        let connections = self.connections(producer.id.into(), self.partitions.iter().copied().filter(is_used));
+        Client { node, connections, backlog }
+    }
+
+    fn connections(self, client: Endpoint, used: impl Iterator<Item = PartitionId>) -> Vec<(PartitionId, BrokerId)> {
+        used.filter_map(|id| Some((id, self.world.partition(id).leader_known(client)?.leader?))).collect()
+    }
+
+    /// Consumers that were closed are left out.
+    pub(super) fn groups(self) -> Vec<Group> {
+        let mut groups: Vec<(Option<GroupIndex>, Vec<&Consumer>)> = Vec::new();
+        for consumer in self.world.consumers.values().filter(|at| at.process() != Process::Down { clean: true }) {
+            let id = consumer.settings.member.map(|member| member.group);
+            match groups.iter_mut().find(|(group, _)| *group == id) {
+                Some((_, members)) => members.push(consumer),
+                None => groups.push((id, vec![consumer])),
+            }
+        }
+        groups.into_iter().map(|(id, consumers)| self.group(id, &consumers)).collect()
+    }
+
+    fn group(self, id: Option<GroupIndex>, consumers: &[&Consumer]) -> Group {
+        let members = consumers.iter().map(|consumer| self.consumer(consumer)).collect();
+        let (mut lag, mut unread) = (Backlog::default(), 0);
+        let Some(id) = id else { return Group { node: None, members, lag } };
+        for partition in self.partitions {
+            let mut members = consumers.iter().filter_map(|consumer| Some(&consumer.membership.as_ref()?.member));
+            if !members.any(|member| member.settings.every_topic || member.topic == partition.topic) {
+                continue;
+            }
+            let view = self.world.partition(*partition);
+            let owners = || consumers.iter().filter_map(|at| view.place(at.id)).filter(|place| place.assigned);
+            unread += usize::from(owners().next().is_none());
+            let committed = view.state.committed.get(&GroupId::Named(id)).copied();
+            self.add_lag(&mut lag, *partition, owners().filter_map(position).max().or(committed));
+        }
+        let mut notes = vec![match self.world.group_state(id) {
+            Some((GroupPhase::Stable, _)) => Note::Stable,
+            None if self.world.coordinator_of(id).is_none() => Note::NoCoordinator,
+            None | Some((GroupPhase::Empty, _)) => Note::Empty,
+            Some(_) => Note::Rebalancing,
+        }];
+        notes.extend((unread > 0).then_some(Note::Unread(unread)));
+        let name = format!("group {}", self.world.names().resolve(id));
+        let node = Node { entity: Entity::Group(id), name, health: Health::Up, notes, session: None };
+        Group { node: Some(node), members, lag }
+    }
+
+    fn consumer(self, consumer: &Consumer) -> Client {
+        let (mut node, mut backlog, mut assigned) = (self.node(consumer.id.into()), Backlog::default(), Vec::new());
+        for (partition, place) in self.world.places(consumer.id) {
+            self.add_lag(&mut backlog, partition, position(place));
+            assigned.push(partition);
+        }
+        let connections = self.connections(consumer.id.into(), assigned.iter().copied());
+        let member = consumer.membership.as_ref().map(|membership| &membership.member);
+        node.session = member.and_then(|member| self.member_session(member, node.health));
+        if node.health == Health::Up {
+            node.notes.push(match member.map(|member| member.step) {
+                _ if consumer.stopped.is_some() => Note::NoOffset,
+                Some(Step::Outside | Step::Ended) => Note::NotInGroup,
+                Some(Step::Joining | Step::Syncing) if assigned.is_empty() => Note::Joining,
+                _ => Note::Assigned(assigned),
+            });
+            node.notes.extend((consumer.busy_until > self.now.plus_ms(DELAYED_MS)).then_some(Note::Busy));
+        }
+        Client { node, connections, backlog }
+    }
+
+    fn member_session(self, member: &Member, health: Health) -> Option<Countdown> {
+        let coordinator = self.world.brokers.get(&self.world.coordinator_of(member.settings.group)?)?;
+        // A member can't expire while its coordinator is frozen, or is holding its join or sync request.
+        if coordinator.process != Process::Up || matches!(member.step, Step::Joining | Step::Syncing) {
+            return None;
+        }
+        let session = coordinator.groups.get(&member.settings.group)?.session(&member.id)?;
+        self.countdown(health, session, member.settings.heartbeat_ms.max(HEARTBEAT_MS_MIN).into())
+    }
+
+    fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
+        let view = self.world.partition(partition);
+        let furthest = || view.state.replicas.values().max_by_key(|replica| replica.high_watermark);
+        let replica = view.leader().map(|(leader, _)| leader.replica).or_else(furthest);
+        let (Some(replica), Some(position)) = (replica, position) else { return };
+        let end = replica.high_watermark;
+        let records = records_from(&replica.log, position).map(|(_, record)| record);
+        lag.add(partition, (end.0 - position.0).max(0), records.take_while(|record| record.offset < end), self.now);
+    }
+}
+
+fn position(place: &Place) -> Option<Offset> {
+    (!place.unstable && !place.awaits_reset()).then_some(place.position)
+}

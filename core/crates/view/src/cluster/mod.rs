@@ -1,0 +1,218 @@
+//! A whole cluster at one moment, as plain data for drawing.
+//!
+//! A frame only reads the end of each log, so its cost doesn't grow with the logs.
+
+mod activity;
+mod brokers;
+mod caption;
+mod clients;
+mod nodes;
+mod transfers;
+mod words;
+
+pub use activity::Activity;
+pub use transfers::{HOP_MS, Transfer};
+pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, Tone, zone_label};
+
+use crate::bytes::Record;
+use crate::command::Link;
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, PartitionId, ProducerIndex, Rack, Tick};
+use crate::summary::Summarizer;
+use crate::world::World;
+
+/// Partitions beyond this many are counted but not drawn.
+const PARTITIONS_MAX: usize = 120;
+/// The most records that a frame has of one log or backlog.
+pub const RECORDS_MAX: u8 = 32;
+
+/// Something that can be selected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Entity {
+    Broker(BrokerId),
+    Zone(Rack),
+    Controller(ControllerId),
+    Partition(PartitionId),
+    Producer(ProducerIndex),
+    Group(GroupIndex),
+    /// Any consumer, with or without a group.
+    Member(ConsumerIndex),
+}
+
+impl From<Endpoint> for Entity {
+    fn from(endpoint: Endpoint) -> Self {
+        match endpoint {
+            Endpoint::Broker(id) => Entity::Broker(id),
+            Endpoint::Controller(id) => Entity::Controller(id),
+            Endpoint::Producer(id) => Entity::Producer(id),
+            Endpoint::Consumer(id) => Entity::Member(id),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ClusterFrame {
+    pub now: Tick,
+    /// Often the same as in the previous animation frame, in which case it needn't be drawn again.
+    pub state: ClusterState,
+    pub transfers: Vec<Transfer>,
+    pub caption: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ClusterState {
+    pub controllers: Vec<Node>,
+    /// Ordered by zone, then by id.
+    pub brokers: Vec<BrokerBox>,
+    pub producers: Vec<Client>,
+    pub groups: Vec<Group>,
+    /// Links that are cut or held in at least one direction. Each pair appears once.
+    pub broken_links: Vec<Link>,
+}
+
+/// What brokers, controllers, clients and groups have in common.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Node {
+    pub entity: Entity,
+    pub name: String,
+    pub health: Health,
+    pub notes: Vec<Note>,
+    /// Only present while its heartbeats are missing.
+    pub session: Option<Countdown>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Health {
+    Up,
+    Frozen,
+    Crashed,
+    Stopped,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Countdown {
+    /// Rounded up to a tenth of a second.
+    pub remaining_ms: i64,
+    pub timeout_ms: i64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BrokerBox {
+    pub node: Node,
+    pub zone: Option<Rack>,
+    /// In ascending order, without those of internal topics.
+    pub replicas: Vec<ReplicaRow>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReplicaRow {
+    pub partition: PartitionId,
+    pub role: ReplicaRole,
+    pub log_end: i64,
+    /// The end of the log that it should be copying, or else its own.
+    pub target_end: i64,
+    pub high_watermark: i64,
+    pub tail: Vec<Cell>,
+    /// The most important one comes first.
+    pub notes: Vec<Note>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReplicaRole {
+    Leader,
+    /// The metadata still names it as the leader, but its broker is down.
+    DeadLeader,
+    /// It hasn't learned that it was replaced.
+    StaleLeader,
+    InSync,
+    OutOfSync,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cell {
+    pub offset: i64,
+    pub key: Option<KeyHash>,
+    /// The current leader was elected without this record.
+    pub diverged: bool,
+}
+
+/// Stands in for a record's key, so that a frame copies no keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyHash(pub u32);
+
+impl KeyHash {
+    /// FNV-1a.
+    #[must_use]
+    pub fn new(key: &[u8]) -> Self {
+        KeyHash(key.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)))
+    }
+
+    fn of(record: &Record) -> Option<Self> {
+        record.key.as_deref().map(KeyHash::new)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Client {
+    pub node: Node,
+    /// The partitions that it uses, each with the broker that it believes to be the leader.
+    pub connections: Vec<(PartitionId, BrokerId)>,
+    pub backlog: Backlog,
+}
+
+/// A producer's unsent and unacknowledged records, or those between a consumer's position and the high watermark.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Backlog {
+    pub records: i64,
+    pub keys: Vec<Option<KeyHash>>,
+    /// The partitions in which a record is more than a second old.
+    pub delayed: Vec<PartitionId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Group {
+    /// `None` for the consumers that have no group.
+    pub node: Option<Node>,
+    pub members: Vec<Client>,
+    /// Includes partitions without a reader, counted from their committed offsets.
+    pub lag: Backlog,
+}
+
+/// What a frame is built from.
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    world: &'a World,
+    activity: &'a Activity,
+    now: Tick,
+    /// Without those of internal and deleted topics.
+    partitions: &'a [PartitionId],
+}
+
+impl ClusterFrame {
+    /// `activity` and `summarizer` have seen the events that led to `world`. `now` may be later than the last of them.
+    #[must_use]
+    pub fn new(world: &World, activity: &Activity, summarizer: &Summarizer, now: Tick) -> Self {
+        let now = now.max(world.tick);
+        let source = Source { world, activity, now, partitions: &world.partitions_of_users() };
+        let state = ClusterState {
+            controllers: source.controllers(),
+            brokers: source.brokers(summarizer),
+            producers: source.producers(),
+            groups: source.groups(),
+            broken_links: source.broken_links(),
+        };
+        let caption = source.caption(&state, summarizer.counts().lost);
+        ClusterFrame { now, state, transfers: activity.transfers.unfinished(now), caption }
+    }
+}
+
+impl ClusterState {
+    pub fn clients(&self) -> impl Iterator<Item = &Client> {
+        self.producers.iter().chain(self.groups.iter().flat_map(|group| &group.members))
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = &Node> {
+        let servers = self.brokers.iter().map(|broker| &broker.node).chain(&self.controllers);
+        let groups = self.groups.iter().filter_map(|group| group.node.as_ref());
+        servers.chain(self.clients().map(|client| &client.node)).chain(groups)
+    }
+}

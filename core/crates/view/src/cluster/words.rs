@@ -1,0 +1,232 @@
+//! The cluster view's labels. The picture and its text description print the same ones.
+
+use super::{Backlog, ClusterFrame, Countdown, Entity, Health, Node, ReplicaRole, ReplicaRow};
+use crate::command::{Acks, Rate};
+use crate::ids::{PartitionId, Rack};
+use crate::words::{count, duration, sentence_case};
+use std::fmt;
+
+pub const LABEL: &str = "The cluster";
+pub const CONTROLLERS: &str = "controllers";
+pub const REPLAY_NOTE: &str = "Moving records are a slow replay of real deliveries.";
+
+/// A short fact about a node or a replica.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Note {
+    Health(Health),
+    Unreachable(Vec<String>),
+    SlowLink(u32),
+    Active,
+    Standby,
+    Fenced,
+    DiskFull,
+    SlowDisk(u32),
+    Leads { partitions: usize, internal: usize },
+    NotDrawn(usize),
+    Role(ReplicaRole),
+    NewLeader,
+    NoLeader,
+    Isr { in_sync: usize, replicas: usize },
+    BelowMinIsr,
+    Behind(i64),
+    Truncated { records: i64, to: i64 },
+    Lost(usize),
+    Acks(Acks),
+    Rate(Rate),
+    Blocked,
+    Failed(usize),
+    Stable,
+    Empty,
+    Rebalancing,
+    NoCoordinator,
+    Unread(usize),
+    Assigned(Vec<PartitionId>),
+    Joining,
+    NotInGroup,
+    NoOffset,
+    Busy,
+}
+
+/// How much attention a note deserves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Quiet,
+    Notice,
+    Warning,
+    Danger,
+}
+
+impl Note {
+    #[must_use]
+    pub fn tone(&self) -> Tone {
+        match self {
+            Note::Isr { in_sync, replicas } if in_sync < replicas => Tone::Warning,
+            Note::Isr { .. } | Note::Leads { .. } | Note::NotDrawn(_) | Note::Active | Note::Standby => Tone::Quiet,
+            Note::Acks(_) | Note::Rate(_) | Note::Stable | Note::Empty | Note::Assigned(_) => Tone::Quiet,
+            Note::NewLeader | Note::Health(Health::Frozen | Health::Stopped) => Tone::Notice,
+            Note::SlowLink(_) | Note::SlowDisk(_) | Note::Behind(_) | Note::Busy | Note::Unread(_) => Tone::Warning,
+            Note::Rebalancing | Note::Joining | Note::Role(ReplicaRole::OutOfSync) => Tone::Warning,
+            _ => Tone::Danger,
+        }
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Note::Health(Health::Up) => f.write_str("running"),
+            Note::Health(Health::Frozen) => f.write_str("frozen"),
+            Note::Health(Health::Crashed) => f.write_str("crashed"),
+            Note::Health(Health::Stopped) => f.write_str("stopped"),
+            Note::Unreachable(peers) if peers.len() > 2 => write!(f, "can't reach {} machines", peers.len()),
+            Note::Unreachable(peers) => write!(f, "can't reach {}", peers.join(" or ")),
+            Note::SlowLink(ms) => write!(f, "slow link: {}", duration((*ms).into())),
+            Note::Active => f.write_str("active"),
+            Note::Standby => f.write_str("standby"),
+            Note::Fenced => f.write_str("fenced"),
+            Note::DiskFull => f.write_str("disk full"),
+            Note::SlowDisk(ms) => write!(f, "slow disk: {}", duration((*ms).into())),
+            Note::Leads { partitions, internal: 0 } => write!(f, "leads {partitions}"),
+            Note::Leads { partitions, internal } => write!(f, "leads {partitions} (+{internal} internal)"),
+            Note::NotDrawn(replicas) => write!(f, "{} not shown", count(*replicas, "replica")),
+            Note::Role(ReplicaRole::Leader) => f.write_str("leader"),
+            Note::Role(ReplicaRole::DeadLeader) => f.write_str("leader down"),
+            Note::Role(ReplicaRole::StaleLeader) => f.write_str("stale leader"),
+            Note::Role(ReplicaRole::InSync) => f.write_str("follower"),
+            Note::Role(ReplicaRole::OutOfSync) => f.write_str("out of sync"),
+            Note::NewLeader => f.write_str("new leader"),
+            Note::NoLeader => f.write_str("no leader"),
+            Note::Isr { in_sync, replicas } => write!(f, "{in_sync}/{replicas} in sync"),
+            Note::BelowMinIsr => f.write_str("below min ISR"),
+            Note::Behind(records) => write!(f, "{} behind", abbreviate(*records)),
+            Note::Truncated { records, .. } => write!(f, "{} truncated", abbreviate(*records)),
+            Note::Lost(records) => write!(f, "{records} lost"),
+            Note::Acks(acks) => write!(f, "acks={acks}"),
+            Note::Rate(rate) => write!(f, "{rate}/s"),
+            Note::Blocked => f.write_str("send() blocked"),
+            Note::Failed(records) => write!(f, "{records} failed"),
+            Note::Stable => f.write_str("stable"),
+            Note::Empty => f.write_str("empty"),
+            Note::Rebalancing => f.write_str("rebalancing"),
+            Note::NoCoordinator => f.write_str("no coordinator"),
+            Note::Unread(partitions) => write!(f, "{} unread", count(*partitions, "partition")),
+            Note::Assigned(partitions) if partitions.is_empty() => f.write_str("no partitions"),
+            Note::Assigned(partitions) => write!(f, "reads {}", partition_list(partitions)),
+            Note::Joining => f.write_str("joining"),
+            Note::NotInGroup => f.write_str("not in the group"),
+            Note::NoOffset => f.write_str("no valid offset"),
+            Note::Busy => f.write_str("busy"),
+        }
+    }
+}
+
+impl fmt::Display for Countdown {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.remaining_ms {
+            0 => f.write_str("session expired"),
+            ms => write!(f, "session expires in {}.{} s", ms / 1_000, ms % 1_000 / 100),
+        }
+    }
+}
+
+/// At most four characters, up to a billion.
+fn abbreviate(number: i64) -> String {
+    match number {
+        ..10_000 => number.to_string(),
+        10_000..1_000_000 => format!("{}k", number / 1_000),
+        _ => format!("{}M", number / 1_000_000),
+    }
+}
+
+/// "orders-0, 2", or "12 partitions".
+pub(super) fn partition_list(partitions: &[PartitionId]) -> String {
+    match partitions {
+        [first, rest @ ..] if rest.len() < 3 && rest.iter().all(|other| other.topic == first.topic) => {
+            rest.iter().fold(first.to_string(), |list, other| format!("{list}, {}", other.index))
+        }
+        _ => count(partitions.len(), "partition"),
+    }
+}
+
+pub(super) fn full_name(entity: Entity, name: &str) -> String {
+    match entity {
+        Entity::Controller(_) => format!("controller {name}"),
+        Entity::Producer(_) => format!("producer {name}"),
+        Entity::Member(_) => format!("consumer {name}"),
+        _ => name.to_owned(),
+    }
+}
+
+#[must_use]
+pub fn zone_label(zone: Rack) -> String {
+    format!("zone {zone}")
+}
+
+impl Node {
+    /// Its kind and name, such as "producer checkout".
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        full_name(self.entity, &self.name)
+    }
+
+    #[must_use]
+    pub fn status(&self) -> String {
+        self.notes.iter().map(Note::to_string).collect::<Vec<_>>().join(", ")
+    }
+
+    fn describe(&self, detail: Option<String>) -> String {
+        let details = self.session.map(|session| session.to_string()).into_iter().chain(detail);
+        let start = format!("{}: {}", sentence_case(self.full_name()), self.status());
+        details.fold(start, |text, detail| format!("{text}, {detail}")) + "."
+    }
+}
+
+impl Backlog {
+    #[must_use]
+    pub fn label(&self, owner: Entity) -> String {
+        format!("{} {}", if matches!(owner, Entity::Producer(_)) { "buffer" } else { "lag" }, abbreviate(self.records))
+    }
+}
+
+impl ReplicaRow {
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        format!("partition {}", self.partition)
+    }
+
+    #[must_use]
+    pub fn status(&self, broker: &Node) -> String {
+        let notes = self.notes.iter().filter(|note| !matches!(note, Note::Role(_)));
+        notes.fold(format!("{} on {}", Note::Role(self.role), broker.name), |text, note| format!("{text}, {note}"))
+    }
+
+    fn describe(&self, broker: &Node) -> String {
+        let mut text = format!("Partition {}: {}, log end {}", self.partition, self.status(broker), self.log_end);
+        if self.role == ReplicaRole::Leader {
+            text += &format!(", high watermark {}", self.high_watermark);
+        }
+        if self.tail.iter().any(|cell| cell.diverged) {
+            text += ", has records that the leader lacks";
+        }
+        text + "."
+    }
+}
+
+impl ClusterFrame {
+    /// The picture as text, with one line for each thing in it.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let with_backlog = |node: &Node, backlog: &Backlog| node.describe(Some(backlog.label(node.entity)));
+        let mut lines: Vec<_> = self.state.controllers.iter().map(|node| node.describe(None)).collect();
+        lines.extend(self.state.producers.iter().map(|client| with_backlog(&client.node, &client.backlog)));
+        for broker in &self.state.brokers {
+            lines.push(broker.node.describe(broker.zone.map(zone_label)));
+            lines.extend(broker.replicas.iter().map(|row| row.describe(&broker.node)));
+        }
+        for group in &self.state.groups {
+            lines.extend(group.node.iter().map(|node| with_backlog(node, &group.lag)));
+            lines.extend(group.members.iter().map(|client| with_backlog(&client.node, &client.backlog)));
+        }
+        lines.join("\n")
+    }
+}

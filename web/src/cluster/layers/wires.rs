@@ -1,0 +1,95 @@
+//! The wires between clients and leaders, and links that are cut.
+
+use kafka_lab::cluster::{ClusterState, Entity, Health};
+use kafka_lab::ids::PartitionId;
+
+use super::{cross, xy};
+use crate::cluster::layout::{Card, Layout, grow, rect};
+use crate::stage::shape::{Point, Shape, point};
+
+/// A cubic Bézier curve.
+#[derive(Clone, Copy)]
+pub(super) struct Curve(pub [Point; 4]);
+
+impl Curve {
+    /// From the side of one card to the side of another. At a broker, it is level with the partition's replica.
+    pub(super) fn between(layout: &Layout, from: &Card, to: &Card, partition: Option<PartitionId>) -> Curve {
+        let level = |card: &Card| {
+            let tile = card.tiles.iter().find(|tile| Some(tile.partition) == partition);
+            card.bounds.y + tile.map_or(card.button, |tile| tile.bounds).center().y
+        };
+        let (a, b, y0, y1) = (from.bounds, to.bounds, level(from), level(to));
+        let curve = |x0, bend, x1| Curve([point(x0, y0), point(bend, y0), point(bend, y1), point(x1, y1)]);
+        let bulge = (14.0 + (y1 - y0).abs() / 16.0).min(if layout.is_stacked { 26.0 } else { 44.0 });
+        if a.right() < b.x {
+            curve(a.right(), a.right().midpoint(b.x), b.x)
+        } else if b.right() < a.x {
+            curve(a.x, a.x.midpoint(b.right()), b.right())
+        } else if [from, to].iter().any(|card| matches!(card.entity, Entity::Member(_))) {
+            curve(a.right(), a.right().max(b.right()) + bulge, b.right())
+        } else {
+            curve(a.x, a.x.min(b.x) - bulge, b.x)
+        }
+    }
+
+    pub(super) fn at(self, t: f64) -> Point {
+        let [a, b, c, d] = self.0;
+        let middle = lerp(b, c, t);
+        lerp(lerp(lerp(a, b, t), middle, t), lerp(middle, lerp(c, d, t), t), t)
+    }
+
+    pub(super) fn path(self) -> String {
+        let [a, b, c, d] = self.0.map(xy);
+        format!("M{a}C{b} {c} {d}")
+    }
+}
+
+pub(super) fn lerp(from: Point, to: Point, t: f64) -> Point {
+    point(from.x + (to.x - from.x) * t, from.y + (to.y - from.y) * t)
+}
+
+pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
+    let shapes = state.clients().filter_map(|client| {
+        let card = layout.card(client.node.entity)?;
+        let is_producer = matches!(card.entity, Entity::Producer(_));
+        let (mut flowing, mut stalled) = (String::new(), String::new());
+        for (partition, leader) in &client.connections {
+            let Some(broker) = state.brokers.iter().find(|at| at.node.entity == Entity::Broker(*leader)) else {
+                continue;
+            };
+            let is_stalled = [&broker.node, &client.node].iter().any(|node| node.health != Health::Up)
+                || is_producer && client.backlog.delayed.contains(partition);
+            let curve = Curve::between(layout, card, layout.card(broker.node.entity)?, Some(*partition));
+            if is_stalled { &mut stalled } else { &mut flowing }.push_str(&curve.path());
+        }
+        let class = if is_producer { "cv-producer" } else { "cv-consumer" };
+        let shape = Shape::new(format!("wires/{}", client.node.name), Point::default(), class);
+        Some(shape.path(flowing, "cv-wire").path(stalled, "cv-wire cv-stalled"))
+    });
+    shapes.collect()
+}
+
+/// Links to controllers would run across other boxes, so they are only drawn as a severed stub.
+pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
+    let is_controller = |card: &Card| matches!(card.entity, Entity::Controller(_));
+    let mut shape = Shape::new("broken-links".into(), Point::default(), "cv-broken");
+    let mut marks = Vec::new();
+    for link in &state.broken_links {
+        let (Some(from), Some(to)) = (layout.card(link.from.into()), layout.card(link.to.into())) else { continue };
+        if is_controller(from) || is_controller(to) {
+            for card in [from, to].into_iter().filter(|card| !is_controller(card)) {
+                let start = point(card.bounds.right(), card.bounds.y + 14.0);
+                shape = shape.path(format!("M{}q16 0 16 -16", xy(start)), "cv-cut");
+                marks.push(point(start.x + 16.0, start.y - 16.0));
+            }
+        } else {
+            let curve = Curve::between(layout, from, to, None);
+            shape = shape.path(curve.path(), "cv-cut");
+            marks.push(curve.at(0.5));
+        }
+    }
+    let mark = |shape: Shape, at: Point| {
+        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 7.5), 7.5, "cv-danger").path(cross(at, 3), "cv-cross")
+    };
+    vec![marks.into_iter().fold(shape, mark)]
+}

@@ -1,0 +1,119 @@
+//! The box of one node: its name, then its notes, wrapped to its width.
+
+use kafka_lab::cluster::{Backlog, Client, Entity, Health, Node, Tone};
+
+use super::{Tile, label, rect};
+use crate::stage::shape::{Anchor, Bounds, Line, Point, TextStyle, point};
+use crate::stage::text::{broken, elide, width_px};
+
+pub(super) const PADDING: f64 = 10.0;
+pub(super) const BASELINE: f64 = 18.0;
+pub(crate) const TRAY_PITCH: f64 = 17.0;
+const LINE: f64 = 16.0;
+const SPACE: f64 = 8.0;
+/// A narrower card starts its notes below its name.
+const INLINE_PX: f64 = 300.0;
+/// Room for the longest counter, so that a changing number moves nothing.
+const LAG_PX: f64 = 62.0;
+const BUFFER_PX: f64 = 84.0;
+
+/// Everything except `bounds` is relative to the card's corner.
+#[derive(Debug)]
+pub(crate) struct Card {
+    pub entity: Entity,
+    pub bounds: Bounds,
+    pub lines: Vec<Line>,
+    pub button: Bounds,
+    pub zone_button: Option<Bounds>,
+    /// Where a client's waiting records go.
+    pub tray: Option<Bounds>,
+    /// One for each of a broker's replicas, in the same order.
+    pub tiles: Vec<Tile>,
+    /// The height of the lines that its notes needed beyond their first.
+    pub overflow: f64,
+}
+
+pub(crate) fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Quiet => "quiet",
+        Tone::Notice => "cv-notice",
+        Tone::Warning => "cv-warning",
+        Tone::Danger => "cv-danger",
+    }
+}
+
+impl Card {
+    pub(crate) fn origin(&self) -> Point {
+        point(self.bounds.x, self.bounds.y)
+    }
+
+    /// Leaves `reserved` pixels free at the end of the first line.
+    pub(super) fn new(node: &Node, width: f64, reserved: f64) -> Card {
+        let inner = width - 2.0 * PADDING;
+        let name = elide(&node.name, TextStyle::Bold, inner - reserved);
+        let is_inline = width >= INLINE_PX || matches!(node.entity, Entity::Controller(_) | Entity::Broker(_));
+        let (mut x, mut y, mut end) = if is_inline {
+            (width_px(&name, TextStyle::Bold) + SPACE, BASELINE, inner - reserved)
+        } else {
+            (0.0, BASELINE + LINE, inner)
+        };
+        let first_baseline = y;
+        let mut lines = vec![Line { style: TextStyle::Bold, ..label(PADDING, BASELINE, name, "cv-name") }];
+        let notes = node.notes.iter().map(|note| (note.to_string(), note.tone()));
+        for (text, tone) in notes.chain(node.session.map(|session| (session.to_string(), Tone::Warning))) {
+            let (head, rest) = broken(&text, TextStyle::Small, inner);
+            for part in [head, rest].into_iter().filter(|part| !part.is_empty()) {
+                let part = elide(part, TextStyle::Small, inner);
+                let part_width = width_px(&part, TextStyle::Small);
+                if x > 0.0 && x + part_width > end {
+                    (x, y, end) = (0.0, y + LINE, inner);
+                }
+                lines.push(label(PADDING + x, y, part, tone_class(tone)));
+                x += part_width + 2.0 * SPACE;
+            }
+        }
+        let (bounds, overflow) = (rect(0.0, 0.0, width, y + 9.0), y - first_baseline);
+        let (entity, tiles) = (node.entity, Vec::new());
+        Card { entity, bounds, lines, button: bounds, zone_button: None, tray: None, tiles, overflow }
+    }
+
+    pub(super) fn controller(node: &Node, width_max: f64) -> Card {
+        let notes = node.notes.iter().map(|note| width_px(&note.to_string(), TextStyle::Small) + 2.0 * SPACE);
+        let width = 2.0 * PADDING + width_px(&node.name, TextStyle::Bold) + notes.sum::<f64>() - SPACE;
+        Card::new(node, (width + 0.5).ceil().max(95.0).min(width_max), 0.0)
+    }
+
+    pub(super) fn group(node: &Node, lag: &Backlog, width: f64) -> Card {
+        let mut card = Card::new(node, width, LAG_PX);
+        card.add_counter(lag, BASELINE);
+        card
+    }
+
+    pub(super) fn client(client: &Client, width: f64, tray_rows: u8) -> Card {
+        let counter_px = if matches!(client.node.entity, Entity::Producer(_)) { BUFFER_PX } else { LAG_PX };
+        let mut card = Card::new(&client.node, width, if tray_rows == 0 { counter_px } else { 0.0 });
+        let (top, inner, height) = (card.bounds.height, width - 2.0 * PADDING, f64::from(tray_rows) * TRAY_PITCH);
+        let (tray, baseline) = match tray_rows {
+            0 => (None, BASELINE),
+            1 | 2 => (Some(rect(PADDING, top, inner - counter_px, height)), top + height - 6.0),
+            _ => (Some(rect(PADDING, top, inner, height)), top + height + 13.0),
+        };
+        card.bounds.height = top.max(baseline + if tray.is_some() { 11.0 } else { 0.0 });
+        card.button = card.bounds;
+        if client.node.health != Health::Crashed {
+            card.tray = tray;
+            card.add_counter(&client.backlog, baseline);
+        }
+        card
+    }
+
+    fn add_counter(&mut self, backlog: &Backlog, baseline: f64) {
+        let tone = if backlog.delayed.is_empty() { Tone::Quiet } else { Tone::Warning };
+        self.add_right(backlog.label(self.entity), baseline, tone);
+    }
+
+    pub(super) fn add_right(&mut self, text: String, baseline: f64, tone: Tone) {
+        let line = label(self.bounds.width - PADDING, baseline, text, tone_class(tone));
+        self.lines.push(Line { anchor: Anchor::End, ..line });
+    }
+}

@@ -1,0 +1,190 @@
+//! Where everything goes. Text never shrinks: when space runs out, replicas and clients show less detail instead.
+//!
+//! Brokers always form one column, so a wire can reach any of them without crossing another. Clients stand on either
+//! side of it, or above and below it on a phone.
+
+mod broker;
+mod card;
+
+pub(super) use broker::Tile;
+pub(super) use card::{Card, TRAY_PITCH, tone_class};
+
+use kafka_lab::cluster::{CONTROLLERS, ClusterState, Entity};
+
+use crate::stage::shape::{Anchor, Bounds, Line, TextStyle, point};
+use broker::Detail;
+
+/// Narrower pictures have a single column.
+const THREE_COLUMNS_PX: f64 = 700.0;
+const CONTENT_PX_MAX: f64 = 1_640.0;
+const MARGIN: f64 = 6.0;
+const GAP: f64 = 6.0;
+const ZONE_PADDING: f64 = 4.0;
+
+#[derive(Debug)]
+pub(super) struct Layout {
+    pub bounds: Bounds,
+    pub is_stacked: bool,
+    /// In reading order. A group comes before its members.
+    pub cards: Vec<Card>,
+    pub zones: Vec<Bounds>,
+    pub heading: Option<Line>,
+}
+
+/// Cards that are stacked from the top, and then moved into place together.
+#[derive(Default)]
+struct Column {
+    cards: Vec<Card>,
+    height: f64,
+}
+
+impl Column {
+    fn push(&mut self, mut card: Card, x: f64, gap: f64) {
+        card.bounds = card.bounds.moved(point(x, self.height));
+        self.height += card.bounds.height + gap;
+        self.cards.push(card);
+    }
+
+    /// Faults add lines of text. Ignoring those keeps the level of detail the same while a fault lasts.
+    fn usual_height(&self) -> f64 {
+        self.height - self.cards.iter().map(|card| card.overflow).sum::<f64>()
+    }
+
+    /// The first candidate that fits, or else the first of the shortest.
+    fn fitting(candidates: impl Iterator<Item = Column>, height: f64) -> Column {
+        let mut shortest: Option<Column> = None;
+        for column in candidates {
+            if column.usual_height() <= height {
+                return column;
+            }
+            shortest = shortest.filter(|best| best.usual_height() <= column.usual_height()).or(Some(column));
+        }
+        shortest.unwrap_or_default()
+    }
+}
+
+impl Layout {
+    pub(super) fn new(state: &ClusterState, width: f64, height: f64) -> Self {
+        let (bounds, is_stacked) = (rect(0.0, 0.0, width, 0.0), width < THREE_COLUMNS_PX);
+        let mut layout = Layout { bounds, is_stacked, cards: Vec::new(), zones: Vec::new(), heading: None };
+        if is_stacked {
+            layout.one_column(state, height);
+        } else {
+            layout.three_columns(state, height);
+        }
+        layout.bounds.height = layout.cards.iter().map(|card| card.bounds.bottom() + MARGIN).fold(0.0, f64::max);
+        let zones = state.brokers.chunk_by(|a, b| a.zone == b.zone).filter_map(|brokers| {
+            let first = layout.card(brokers.first().filter(|broker| broker.zone.is_some())?.node.entity)?.bounds;
+            let last = layout.card(brokers.last()?.node.entity)?.bounds;
+            Some(grow(Bounds { height: last.bottom() - first.y, ..first }, ZONE_PADDING))
+        });
+        layout.zones = zones.collect();
+        layout
+    }
+
+    pub(super) fn card(&self, entity: Entity) -> Option<&Card> {
+        self.cards.iter().find(|card| card.entity == entity)
+    }
+
+    fn one_column(&mut self, state: &ClusterState, height: f64) {
+        const GUTTER: f64 = 28.0;
+        let width = self.bounds.width - 2.0 * GUTTER;
+        let top = self.place_controllers(state, MARGIN, self.bounds.width - 2.0 * MARGIN);
+        let top = self.place(producers(state, width, 1), GUTTER, top) + ZONE_PADDING;
+        let groups = groups(state, width, 0);
+        let top = self.place(brokers(state, width, height - top - groups.usual_height()), GUTTER, top);
+        self.place(groups, GUTTER, top);
+    }
+
+    fn three_columns(&mut self, state: &ClusterState, height: f64) {
+        let content = (self.bounds.width * 0.968).min(CONTENT_PX_MAX).floor();
+        let left = ((self.bounds.width - content) / 2.0).floor();
+        let (producer_width, group_width) = ((content * 0.14).max(140.0).floor(), (content * 0.18).max(196.0).floor());
+        let gutter = ((content - 480.0) * 0.115).max(36.0).floor();
+        let (x, width) = (left + producer_width + gutter, content - producer_width - group_width - 2.0 * gutter);
+        let top = self.place_controllers(state, x, width) + ZONE_PADDING;
+        let brokers = brokers(state, width, height - top);
+        let bottom = (top + brokers.usual_height()).min(height);
+        let centred = |column: &Column| {
+            ((top + bottom - column.usual_height()) / 2.0).min(height - column.height).max(MARGIN).floor()
+        };
+        let room = height - MARGIN;
+        let producers = Column::fitting([3, 1].into_iter().map(|rows| producers(state, producer_width, rows)), room);
+        let groups = Column::fitting([2, 1, 0].into_iter().map(|rows| groups(state, group_width, rows)), room);
+        let (producers_top, groups_top) = (centred(&producers), centred(&groups));
+        self.place(producers, left, producers_top);
+        self.place(brokers, x, top);
+        self.place(groups, x + width + gutter, groups_top);
+    }
+
+    /// Returns where the next thing can start.
+    fn place(&mut self, column: Column, x: f64, y: f64) -> f64 {
+        self.cards.extend(column.cards.into_iter().map(|card| Card { bounds: card.bounds.moved(point(x, y)), ..card }));
+        y + column.height
+    }
+
+    /// Returns where the next thing can start.
+    fn place_controllers(&mut self, state: &ClusterState, left: f64, width: f64) -> f64 {
+        const HEADING: f64 = 85.0;
+        let (mut x, mut y, mut bottom) = (HEADING, MARGIN, MARGIN);
+        self.heading = (!state.controllers.is_empty()).then(|| label(left, y + 18.0, CONTROLLERS.into(), "quiet"));
+        for node in &state.controllers {
+            let mut card = Card::controller(node, width - HEADING);
+            if x + card.bounds.width > width {
+                (x, y) = (HEADING, bottom);
+            }
+            card.bounds = card.bounds.moved(point(left + x, y));
+            (x, bottom) = (x + card.bounds.width + 4.0, bottom.max(card.bounds.bottom() + GAP));
+            self.cards.push(card);
+        }
+        bottom
+    }
+}
+
+fn brokers(state: &ClusterState, width: f64, height: f64) -> Column {
+    let column = |detail| {
+        let mut column = Column::default();
+        for (index, broker) in state.brokers.iter().enumerate() {
+            let shares_zone = state.brokers.get(index + 1).is_some_and(|next| next.zone == broker.zone);
+            column.push(Card::broker(broker, width, detail), 0.0, if shares_zone { GAP } else { 2.0 * GAP });
+        }
+        column
+    };
+    Column::fitting(Detail::levels(state, width).map(column), height)
+}
+
+fn producers(state: &ClusterState, width: f64, tray_rows: u8) -> Column {
+    let mut column = Column::default();
+    state.producers.iter().for_each(|producer| column.push(Card::client(producer, width, tray_rows), 0.0, GAP));
+    column
+}
+
+fn groups(state: &ClusterState, width: f64, tray_rows: u8) -> Column {
+    let (mut column, gap) = (Column::default(), if tray_rows == 0 { 4.0 } else { GAP });
+    for group in &state.groups {
+        let (first, top) = (column.cards.len(), column.height);
+        if let Some(node) = &group.node {
+            column.push(Card::group(node, &group.lag, width), 0.0, 0.0);
+        }
+        for member in &group.members {
+            column.push(Card::client(member, width - 2.0 * gap, tray_rows), gap, gap);
+        }
+        if group.node.is_some() {
+            column.cards[first].bounds.height = column.height - top;
+        }
+        column.height += 2.0 * gap;
+    }
+    column
+}
+
+pub(super) fn rect(x: f64, y: f64, width: f64, height: f64) -> Bounds {
+    Bounds { x, y, width, height }
+}
+
+pub(super) fn grow(bounds: Bounds, by: f64) -> Bounds {
+    rect(bounds.x - by, bounds.y - by, bounds.width + 2.0 * by, bounds.height + 2.0 * by)
+}
+
+pub(super) fn label(x: f64, baseline: f64, text: String, class: &'static str) -> Line {
+    Line { at: point(x, baseline), anchor: Anchor::Start, style: TextStyle::Small, class, text }
+}
