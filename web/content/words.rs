@@ -219,6 +219,7 @@ pub(crate) mod practice {
 pub(crate) mod sandbox {
     pub(crate) const HEADING: &str = "Sandbox";
     pub(crate) const BACK: &str = "Reset";
+    pub(crate) const TO_CLUSTER: &str = "Open a running cluster instead";
     pub(crate) const LEAD: &str = "A cluster of your own. Use buttons or commands to try anything from the scenes.";
     pub(crate) const TEXT: [&str; 3] = [
         "Open \u{201c}Change something here\u{201d} below the picture. Every change starts a new run, and you can \
@@ -234,7 +235,7 @@ pub(crate) mod terminal {
     pub(crate) const SHORT: &str = "or type a command, such as: wait 1000";
     pub(crate) const LOG: &str = "Commands so far";
     pub(crate) const HELP: &str =
-        "Tab completes a command, and the up arrow recalls earlier ones. Hover over a button to see its command.";
+        "Type help for a list of commands. Tab completes a command, and the up arrow recalls earlier ones.";
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
     pub(crate) const WAIT: &str = "wait 1000";
@@ -243,7 +244,8 @@ pub(crate) mod terminal {
     pub(crate) const FOUND: &str = "found";
     pub(crate) const ENDS: &str = "the line ends here";
     pub(crate) const EXPECTED: &str = "expected";
-    pub(crate) const NO_COMMAND: &str = "There is no such command. Hover over a button to see its command.";
+    pub(crate) const NO_COMMAND: &str = "There is no such command. Type help for a list.";
+    pub(crate) const MORE_HELP: &str = "For details, add a command's name, as in: help crash";
 }
 
 pub(crate) mod sharing {

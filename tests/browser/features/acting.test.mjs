@@ -18,7 +18,7 @@ const act = (page, name) => page.locator(".acts-list").getByRole("button", { nam
 
 /** The sandbox with a cluster of three and its controller, at its end. */
 async function cluster(options = {}) {
-  const page = await lab.open("#/sandbox", { reducedMotion: true, ...options });
+  const page = await lab.open("#/sandbox?view=script", { reducedMotion: true, ...options });
   await page.locator(".drawer").waitFor({ state: "attached" });
   const open = page.locator(".drawer-open");
   if (await open.isVisible()) await open.click();

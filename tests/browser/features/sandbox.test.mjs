@@ -1,4 +1,4 @@
-// The sandbox and its terminal.
+// The sandbox's script page and its terminal.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
@@ -11,7 +11,7 @@ const answers = (page) => page.locator(".terminal-answer").allTextContents();
 
 describe("the terminal", () => {
   test("completes, keeps a history, and points at what is wrong", async () => {
-    const page = await lab.open("#/sandbox");
+    const page = await lab.open("#/sandbox?view=script");
     await page.locator(".acts summary").click();
     const line = page.locator(".terminal-line");
     await line.focus();
@@ -47,7 +47,7 @@ describe("the terminal", () => {
   });
 
   test("takes any line without harm", async () => {
-    const page = await lab.open("#/sandbox");
+    const page = await lab.open("#/sandbox?view=script");
     await page.locator(".acts summary").click();
     const lines = ["<b>x</b>", "\"", "deliver \u{1f600}", "wait 99999999999999999999", "mark ", "cluster brokers=9"];
     for (const line of lines) await runCommand(page, line);
@@ -81,7 +81,7 @@ test("the sandbox opens from a moment with what has happened so far, and the way
 });
 
 test("the copies of a partition are shown when they are asked for", async () => {
-  const page = await lab.open("#/sandbox");
+  const page = await lab.open("#/sandbox?view=script");
   await page.getByRole("tab", { name: "Script" }).click();
   await page.getByRole("button", { name: "Edit the script" }).click();
   const script = "cluster brokers=2 partitions=2\nproducer p1\nsend p1 key=fay value=1\nwait 50";

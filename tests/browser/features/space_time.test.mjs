@@ -85,7 +85,7 @@ test("the diagram has a text version and can be explored by keyboard", async () 
 });
 
 test("a long run has few nodes, and its beginning can be looked at", async () => {
-  const page = await lab.open("#/sandbox", { reducedMotion: true });
+  const page = await lab.open("#/sandbox?view=script", { reducedMotion: true });
   await page.locator(".drawer").waitFor();
   await page.getByRole("tab", { name: "Script" }).click();
   await page.getByRole("button", { name: "Edit the script" }).click();

@@ -17,7 +17,7 @@ crash 1
 wait 12000`;
 
 test("a finding names its setting, and its button goes to the deciding event", async () => {
-  const page = await lab.open("#/sandbox");
+  const page = await lab.open("#/sandbox?view=script");
   const summary = page.locator(".run-summary");
   await page.locator(".story-routine").waitFor();
   assert.equal(await summary.count(), 0, "a healthy run has no findings");

@@ -14,6 +14,15 @@ static MOMENT: AtomicUsize = AtomicUsize::new(0);
 /// The link of the run of one's own that is shown, if one is.
 static RUN: Mutex<Option<String>> = Mutex::new(None);
 
+/// A complete route to use instead, for the running sandbox.
+static ROUTE: Mutex<Option<Route>> = Mutex::new(None);
+
+pub(crate) fn remember_route(route: Option<Route>) {
+    if let Ok(mut remembered) = ROUTE.lock() {
+        *remembered = route;
+    }
+}
+
 /// Remembers the run of one's own that is shown, for the link of the notice.
 pub fn remember_run(link: Option<String>) {
     if let Ok(mut run) = RUN.lock() {
@@ -36,6 +45,9 @@ pub fn install() {
 
 /// The route to the same page, and on it to the same run, or to the same moment of the lesson.
 fn route_back(fragment: &str) -> String {
+    if let Some(route) = ROUTE.try_lock().ok().and_then(|route| route.clone()) {
+        return route.to_string();
+    }
     let run = RUN.try_lock().ok().and_then(|run| run.clone());
     let place = match run {
         Some(link) => ("run".to_owned(), link),

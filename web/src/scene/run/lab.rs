@@ -1,19 +1,22 @@
 //! The run that a page shows, its forks, and what of it is looked at. The page's only way to the engine.
 
+mod recorded;
+
 use std::sync::Arc;
 
 use kafka_lab::command::{Command, Problem, Script};
-use kafka_lab::event::{Event, EventKind, Refusal};
+use kafka_lab::event::{Event, Refusal};
 use kafka_lab::frame::{Term, Terms, term_of_event};
 use kafka_lab::goal::Sight;
-use kafka_lab::ids::EventId;
+use kafka_lab::ids::{EventId, GroupIndex};
 use kafka_lab::link::{self, At, LinkProblem, Shared, SharedBeside};
 use kafka_lab::timeline::{BranchId, Run, Timeline};
 use kafka_lab::words::{self, Noun, Sentence};
-use kafka_lab::world::{Recording, World};
+use kafka_lab::world::World;
 
 use super::moves::moves;
-use super::reel::reel_of;
+use super::reel::{reel_of, reel_of_group};
+use super::refusal::try_commands;
 use crate::content::{ChallengeText, PracticeText};
 use crate::player::{Moment, Playback};
 use crate::scene::tools::compare;
@@ -64,6 +67,8 @@ pub struct Lab {
     wanted: RwSignal<(u32, LookAt)>,
     /// What was tried at each challenge, where it was left.
     attempts: StoredValue<Vec<(String, Attempt)>>,
+    /// The group whose lanes replace the usual picture.
+    group: Option<GroupIndex>,
 }
 
 /// Where somebody stood in a run of their own.
@@ -99,6 +104,7 @@ impl Lab {
             has_acts_at_hand: RwSignal::new(false),
             wanted: RwSignal::new((0, LookAt::Why)),
             attempts: StoredValue::new(Vec::new()),
+            group: None,
         };
         Effect::new(move |_| {
             playback.in_sight().track();
@@ -269,17 +275,7 @@ impl Lab {
     /// # Errors
     /// The first refusal.
     pub fn can(self, commands: &[Command]) -> Result<(), Refusal> {
-        let mut world = self.world();
-        let mut recording =
-            Recording { events: Vec::new(), steps: Vec::new(), events_most: usize::MAX, snapshots: Vec::new() };
-        for command in commands {
-            world.perform(command, &mut recording);
-        }
-        let refused = recording.events.iter().find_map(|event| match event.kind {
-            EventKind::Refused(refusal) => Some(refusal),
-            _ => None,
-        });
-        refused.map_or(Ok(()), Err)
+        try_commands(self.world(), commands)
     }
 
     /// Whether what somebody did is still being shown.
@@ -512,7 +508,7 @@ impl Lab {
     fn show(self, branch: BranchId, run: &Arc<Run>, moment: Moment) {
         self.branch.set(branch);
         self.act_ends.set_value(None);
-        self.playback.load(reel_of(run), moment);
+        self.playback.load(reel_of_group(run, self.group), moment);
         if branch == Timeline::TRUNK {
             self.playback.stop_at(self.stops.get_value());
         }

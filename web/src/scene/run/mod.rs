@@ -5,3 +5,4 @@ pub(super) mod moves;
 pub(super) mod news;
 pub(super) mod outcome;
 pub(super) mod reel;
+pub(super) mod refusal;

@@ -2,7 +2,8 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use kafka_lab::frame::on_stage;
+use kafka_lab::frame::{of_group, on_stage};
+use kafka_lab::ids::GroupIndex;
 use kafka_lab::timeline::{Run, Walk};
 
 use crate::player::{Beat, Reel};
@@ -10,11 +11,18 @@ use crate::player::{Beat, Reel};
 /// The run's events as the player sees them, and the frame of each moment.
 #[must_use]
 pub(crate) fn reel_of(run: &Arc<Run>) -> Reel {
+    reel_of_group(run, None)
+}
+
+/// Like [`reel_of`], but shows this group's lanes while it exists and no partition is unfolded.
+pub(super) fn reel_of_group(run: &Arc<Run>, group: Option<GroupIndex>) -> Reel {
     let beats = Beat::all(run);
     let walk = Mutex::new(Walk::along(Arc::clone(run)));
     Reel::new(beats, move |moment, unfolded| {
         let mut walk = walk.lock().unwrap_or_else(PoisonError::into_inner);
-        on_stage(walk.to(moment.0), unfolded)
+        let world = walk.to(moment.0);
+        let lanes = group.filter(|_| unfolded.is_none()).and_then(|group| of_group(world, group));
+        lanes.unwrap_or_else(|| on_stage(world, unfolded))
     })
 }
 

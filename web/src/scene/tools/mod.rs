@@ -5,5 +5,5 @@ pub(super) mod compare;
 pub(super) mod deployment;
 pub(super) mod pipeline;
 pub(super) mod sharing;
-mod terminal;
+pub(super) mod terminal;
 pub(super) mod unfolding;

@@ -92,7 +92,8 @@ fn address_of(lab: Lab, base: &Route) -> String {
     let href = window().location().href().unwrap_or_default();
     let (page, fragment) = href.split_once('#').unwrap_or((&href, ""));
     let here = Some(Route::parse(fragment)).filter(|here| here.same_page(base));
-    let place = if untrack(|| lab.is_forked()) {
+    // The sandbox's address doesn't determine its script, so its links always carry one.
+    let place = if untrack(|| lab.is_forked()) || matches!(base, Route::Sandbox { .. }) {
         (RUN.to_owned(), lab.link())
     } else {
         ("at".to_owned(), Place::of(&lab.lesson(), lab.playback.moment().get_untracked().0).to_string())

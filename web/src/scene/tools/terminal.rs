@@ -1,14 +1,15 @@
 //! The command language by hand: a line, what came of it, and how it may go on.
 
-use kafka_lab::command::{Command, Expected, Known, Problem, complete_with_names};
+use kafka_lab::command::{COMMANDS, Command, Expected, Known, Problem, Script, complete_with_names};
 use kafka_lab::timeline::{BranchId, Run};
-use kafka_lab::words::refused;
+use kafka_lab::world::World;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
 
 use super::acting::what_comes;
 use crate::scene::run::lab::Lab;
+use crate::scene::run::refusal::describe_refusal;
 use crate::words::terminal as words;
 
 /// What was typed, and what came of it.
@@ -20,9 +21,21 @@ struct Said {
     wrong_at: Option<usize>,
 }
 
+/// The run that a terminal controls.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TerminalHost {
+    /// The script, and the world that the next command would apply to.
+    pub context: Callback<(), (Script, World)>,
+    /// Carries out commands, or says why not.
+    pub perform: Callback<Vec<Command>, Result<(), String>>,
+    pub example: Signal<String>,
+    /// Empties the terminal's history.
+    pub clear: Trigger,
+}
+
 #[derive(Clone, Copy)]
 struct Terminal {
-    lab: Lab,
+    host: TerminalHost,
     line: RwSignal<String>,
     said: RwSignal<Vec<Said>>,
     /// How the line may go on; shown when there is more than one way.
@@ -33,29 +46,50 @@ struct Terminal {
 
 #[component]
 pub(in crate::scene) fn TerminalView(lab: Lab) -> impl IntoView {
+    let clear = Trigger::new();
+    Effect::new(move |previous: Option<BranchId>| {
+        let root = lab.root();
+        if previous.is_some_and(|previous| previous != root) {
+            clear.notify();
+        }
+        root
+    });
+    let context = Callback::new(move |()| {
+        lab.finish_act();
+        untrack(|| (lab.run().script(), lab.world()))
+    });
+    let perform = Callback::new(move |mut commands: Vec<Command>| {
+        lab.can_all(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
+        if !commands.iter().any(|command| matches!(command, Command::Wait { .. } | Command::Step { .. })) {
+            commands.extend(what_comes(lab));
+        }
+        lab.act(&commands);
+        Ok(())
+    });
+    let example = Signal::derive(move || {
+        example(&lab.run()).or_else(|| example(&lab.lesson())).unwrap_or_else(|| words::WAIT.to_owned())
+    });
+    let host = TerminalHost { context, perform, example, clear };
+    view! { <TerminalPanel host/> }
+}
+
+#[component]
+pub(crate) fn TerminalPanel(host: TerminalHost) -> impl IntoView {
     let terminal = Terminal {
-        lab,
+        host,
         line: RwSignal::new(String::new()),
         said: RwSignal::new(Vec::new()),
         ways: RwSignal::new(Vec::new()),
         back: RwSignal::new(0),
     };
-    // What was said of another run is no help here.
-    Effect::new(move |before: Option<BranchId>| {
-        let root = lab.root();
-        if before.is_some_and(|before| before != root) {
-            terminal.said.set(Vec::new());
-            terminal.back.set(0);
-        }
-        root
+    Effect::new(move |_| {
+        host.clear.track();
+        terminal.said.set(Vec::new());
+        terminal.back.set(0);
     });
     let write = move |event| {
         terminal.line.set(event_target_value(&event));
         terminal.ways.set(Vec::new());
-    };
-    let fitting = move || {
-        let sent = example(&lab.run()).or_else(|| example(&lab.lesson()));
-        sent.unwrap_or_else(|| words::WAIT.to_owned())
     };
     let ways = move || terminal.ways.get().into_iter().map(|way| view! { <code>{way} " "</code> }).collect_view();
     view! {
@@ -79,7 +113,7 @@ pub(in crate::scene) fn TerminalView(lab: Lab) -> impl IntoView {
             </p>
             <p class="terminal-ways" role="status">{move || ways()}</p>
             <p class="note terminal-help" id="terminal-help">{words::HELP}</p>
-            <p class="note terminal-help-touch">{words::EXAMPLE} <code>{fitting}</code></p>
+            <p class="note terminal-help-touch">{words::EXAMPLE} <code>{move || host.example.get()}</code></p>
         </div>
     }
 }
@@ -138,30 +172,7 @@ impl Terminal {
         if line.trim().is_empty() {
             return;
         }
-        self.lab.finish_act();
-        let (run, world) = untrack(|| (self.lab.run(), self.lab.world()));
-        let parsed = run.script().parse_insertion(world.names(), &line);
-        let error = parsed.problems.iter().find(|problem| !problem.is_warning());
-        let commands: Vec<Command> = parsed.script.commands().cloned().collect();
-        let (answer, wrong_at) = match (error, self.lab.can_all(&commands)) {
-            (Some(problem), _) => (said_of(problem), Some(usize::try_from(problem.column).unwrap_or(1).max(1) - 1)),
-            (None, Err(refusal)) => {
-                let mut names = world.names().clone();
-                for command in &commands {
-                    if let Command::Name { id, name } = command {
-                        names.insert(*id, name);
-                    }
-                }
-                (names.resolve(refused(refusal)), Some(0))
-            }
-            (None, Ok(())) => {
-                let takes_time = |command: &Command| matches!(command, Command::Wait { .. } | Command::Step { .. });
-                let comes = (!commands.iter().any(takes_time)).then(|| what_comes(self.lab)).flatten();
-                self.lab.act(&commands.into_iter().chain(comes).collect::<Vec<_>>());
-                let warnings = parsed.problems.iter().filter_map(Problem::advice);
-                (warnings.fold(words::DONE.to_owned(), |answer, warning| format!("{answer}; {warning}")), None)
-            }
-        };
+        let (answer, wrong_at) = self.execute(&line);
         if wrong_at.is_none() {
             self.line.set(String::new());
         }
@@ -176,7 +187,8 @@ impl Terminal {
         if line.is_empty() {
             return false;
         }
-        let ways = complete_with_names(&line, &self.known(), &self.lab.playback.frame().get_untracked().names);
+        let (_, world) = self.host.context.run(());
+        let ways = complete_with_names(line.strip_prefix("help ").unwrap_or(&line), &known(&world), world.names());
         let Some(first) = ways.first() else { return false };
         let common = ways.iter().fold(first.as_str(), |common, way| in_common(common, way));
         let begun = line.rsplit_once(' ').map_or(0, |(before, _)| before.len() + 1);
@@ -186,15 +198,22 @@ impl Terminal {
         true
     }
 
-    fn known(self) -> Known {
-        let frame = self.lab.playback.frame().get_untracked();
-        // A stage that shows groups leaves the producers out.
-        let world = untrack(|| self.lab.world());
-        let producers = world.producers.keys().map(ToString::to_string);
-        Known {
-            clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),
-            messages: frame.messages.iter().map(|message| message.id.to_string()).collect(),
+    /// Returns the answer, and the column of the error if there is one.
+    fn execute(self, line: &str) -> (String, Option<usize>) {
+        let mut typed = line.split_whitespace();
+        if typed.next() == Some("help") {
+            return (help(typed.next()), None);
         }
+        let (script, world) = self.host.context.run(());
+        let parsed = script.parse_insertion(world.names(), line);
+        if let Some(problem) = parsed.problems.iter().find(|problem| !problem.is_warning()) {
+            return (said_of(problem), Some(usize::try_from(problem.column).unwrap_or(1).max(1) - 1));
+        }
+        if let Err(reason) = self.host.perform.run(parsed.script.commands().cloned().collect()) {
+            return (reason, Some(0));
+        }
+        let warnings = parsed.problems.iter().filter_map(Problem::advice);
+        (warnings.fold(words::DONE.to_owned(), |answer, warning| format!("{answer}; {warning}")), None)
     }
 
     /// Further back in what was typed, or on again.
@@ -205,6 +224,25 @@ impl Terminal {
         let line = said.len().checked_sub(back).and_then(|at| said.get(at)).map(|said| said.line.clone());
         self.line.set(line.unwrap_or_default());
         true
+    }
+}
+
+fn known(world: &World) -> Known {
+    let producers = world.producers.keys().map(ToString::to_string);
+    Known {
+        clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),
+        messages: world.network.on_the_way.keys().map(ToString::to_string).collect(),
+    }
+}
+
+/// Describes one command, or lists them all.
+fn help(command: Option<&str>) -> String {
+    let Some(word) = command else {
+        return format!("{}\n{}", COMMANDS.map(|help| help.word).join(" "), words::MORE_HELP);
+    };
+    match COMMANDS.iter().find(|help| help.word == word) {
+        Some(help) => format!("{}\n{}{}", help.says, words::EXAMPLE, help.usage),
+        None => words::NO_COMMAND.to_owned(),
     }
 }
 

@@ -1,10 +1,13 @@
 //! Time as a place: runs that can be sought, forked and compared.
 
 mod difference;
+mod live;
 mod pair;
 mod run;
 
 pub use difference::{Difference, differences, first_difference};
+#[doc(hidden)]
+pub use live::LiveRun;
 pub use pair::{Pair, Side, Sides, Step};
 pub use run::{EVENTS_MOST, Limit, Moment, Performed, Run, Walk};
 
@@ -34,6 +37,14 @@ impl Timeline {
     #[must_use]
     pub fn new(script: &Script) -> Self {
         Timeline { branches: vec![Branch { run: Arc::new(Run::play(script)), parent: None }] }
+    }
+
+    /// A timeline of runs that were already played: the trunk, and optionally branch 1 with its fork point.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_runs(trunk: Arc<Run>, fork: Option<(Arc<Run>, Moment)>) -> Self {
+        let fork = fork.map(|(run, moment)| Branch { run, parent: Some((Timeline::TRUNK, moment)) });
+        Timeline { branches: [Branch { run: trunk, parent: None }].into_iter().chain(fork).collect() }
     }
 
     /// The run that everything was forked from.

@@ -35,9 +35,9 @@ pub struct Performed {
 #[derive(Clone, Debug)]
 pub struct Run {
     seed: u64,
-    recording: Recording,
-    performed: Vec<Performed>,
-    end: World,
+    pub(super) recording: Recording,
+    pub(super) performed: Vec<Performed>,
+    pub(super) end: World,
 }
 
 impl Run {
@@ -73,7 +73,17 @@ impl Run {
         run
     }
 
-    fn perform(&mut self, line: ScriptLine) {
+    /// Forgets everything after the first `count` commands.
+    pub(super) fn truncate(&mut self, count: usize) {
+        self.performed.truncate(count);
+        let moment = self.performed.last().map_or(0, |performed| performed.to);
+        self.end = self.world_at(moment);
+        self.recording.events.truncate(moment);
+        self.recording.steps.retain(|step| *step as usize <= moment);
+        self.recording.snapshots.retain(|snapshot| snapshot.event_count() <= moment);
+    }
+
+    pub(super) fn perform(&mut self, line: ScriptLine) {
         let from = self.len();
         self.end.perform(&line.command, &mut self.recording);
         self.performed.push(Performed { line, from, to: self.len() });
@@ -268,6 +278,6 @@ impl Walk {
 }
 
 /// A command that no text gave.
-fn own(command: Command) -> ScriptLine {
+pub(super) fn own(command: Command) -> ScriptLine {
     ScriptLine { number: 0, command }
 }

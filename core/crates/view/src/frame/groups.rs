@@ -51,10 +51,26 @@ pub fn shows_groups(world: &World) -> bool {
 
 /// A world with groups, as a stage shows it: lanes over time, the coordinators and the members. None if it has none.
 pub(super) fn frame(world: &World) -> Option<Frame> {
-    let groups = world.groups();
-    if !shows_groups(world) {
-        return None;
-    }
+    shows_groups(world).then(|| frame_of(world, world.groups()))
+}
+
+/// One group's lanes for the topics that it reads, even in a cluster that supports transactions.
+#[doc(hidden)]
+#[must_use]
+pub fn of_group(world: &World, group: GroupIndex) -> Option<Frame> {
+    let mut frame = world.groups().contains(&group).then(|| frame_of(world, vec![group]))?;
+    let is_read = |lane: &GroupLane| {
+        world.consumers.values().any(|consumer| {
+            let member = consumer.settings.member.filter(|member| member.group == group);
+            member.is_some_and(|member| member.every_topic || consumer.topic() == lane.partition.topic)
+        })
+    };
+    frame.groups.iter_mut().for_each(|view| view.lanes.retain(is_read));
+    frame.caption = words::caption_of_groups(&frame.groups);
+    Some(frame.with_names(world.names()))
+}
+
+fn frame_of(world: &World, groups: Vec<GroupIndex>) -> Frame {
     let coordinators = groups.iter().filter_map(|group| coordinator(world, *group));
     let members = world.consumers.values().filter(|consumer| match consumer.group() {
         GroupId::Named(group) => groups.contains(&group),
@@ -68,7 +84,7 @@ pub(super) fn frame(world: &World) -> Option<Frame> {
     let is_drawn = |travel: &&&OnTheWay| is_there(travel.message.id.from) && is_there(travel.message.id.to);
     let travels = of_world::travels(world);
     let groups: Vec<GroupView> = groups.into_iter().map(|group| view(world, group)).collect();
-    Some(Frame {
+    Frame {
         tick: world.tick,
         caption: words::caption_of_groups(&groups),
         messages: travels.iter().filter(is_drawn).filter_map(|travel| flying(world, travel)).collect(),
@@ -76,7 +92,7 @@ pub(super) fn frame(world: &World) -> Option<Frame> {
         actors,
         metadata: metadata::view(world),
         ..Frame::default()
-    })
+    }
 }
 
 fn view(world: &World, group: GroupIndex) -> GroupView {

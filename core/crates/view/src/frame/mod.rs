@@ -18,7 +18,7 @@ mod transactions;
 
 pub use beside::{FrameDifference, TapeMark, beside, frame_differences};
 pub use compaction::CompactionView;
-pub use groups::{GroupLane, GroupView, shows_groups};
+pub use groups::{GroupLane, GroupView, of_group, shows_groups};
 #[doc(inline)]
 pub use kafka_lab_model::format::readable;
 pub use links::{Direction, Wire};

@@ -80,6 +80,13 @@ pub struct Folded {
 }
 
 impl Consumer {
+    /// The topic that it was created to read.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn topic(&self) -> TopicName {
+        self.subscription.topic
+    }
+
     #[cfg_attr(test, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     pub(crate) fn new(
         id: ConsumerIndex,

@@ -1,0 +1,182 @@
+// The running sandbox. Most tests keep it paused and move its clock in fixed steps.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { click, tabAndEnter, tap } from "../support/input.mjs";
+import { runCommand } from "../support/stage.mjs";
+import { animationFrames, until } from "../support/waiting.mjs";
+
+const lab = await useLab();
+
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+const entity = (page, name) => page.locator(`.cluster-button[data-entity="${name}"]:not([tabindex="-1"])`).first();
+const popup = (page) => page.locator(".live-popup[open]");
+const seconds = async (page) => parseFloat(await page.locator(".live-time").textContent());
+const description = (page) => page.locator(".cluster-description").textContent();
+const counter = (page, name) => page.locator(".live-counters button", { hasText: name });
+const count = async (page, name) => parseInt(await counter(page, name).textContent(), 10);
+
+async function settled(page) {
+  await page.locator('.live[aria-busy="false"]').waitFor();
+  await animationFrames(page);
+}
+
+async function openPaused(address = "#/sandbox", options = {}) {
+  const page = await lab.open(address, { reducedMotion: true, clock: "real", ...options });
+  await settled(page);
+  return page;
+}
+
+/** The sandbox's controls, operated in one way. */
+function controls(page, press) {
+  return {
+    async choose(opener, item, row) {
+      await press(opener);
+      await press(button(row ? popup(page).getByRole("group", { name: row }) : popup(page), item));
+      await popup(page).waitFor({ state: "detached" });
+    },
+    async skip(by) {
+      for (let done = 0; done < Math.abs(by); done += 10) await press(button(page, by > 0 ? "+10 s" : "−10 s"));
+      await settled(page);
+    },
+  };
+}
+
+for (const [device, press, theme] of [["mouse", click, "light"], ["keyboard", tabAndEnter, "dark"]]) {
+  test(`build, break, rewind, compare and share a cluster with the ${device} alone`, async () => {
+    const page = await openPaused("#/sandbox", { theme });
+    const { choose, skip } = controls(page, press);
+    const state = (name) => entity(page, name).getAttribute("aria-label");
+    await choose(button(page, "+ Broker"), "a");
+    await choose(entity(page, "partition orders-0"), "Add a partition");
+    await choose(entity(page, "partition orders-0"), "Add a partition");
+    await choose(entity(page, "group billing"), "Add a member");
+    await skip(10);
+    for (const name of ["broker 4", "partition orders-5", "consumer billing-3"]) await entity(page, name).waitFor();
+
+    const leaderNow = async () => (await state("partition orders-0")).match(/leader on (broker \d)/)[1];
+    const lag = async () => Number((await description(page)).match(/Group billing:.*?lag (\d+)/)[1]);
+    const [leader, usualLag] = [await leaderNow(), await lag()];
+    await choose(entity(page, leader), "Crash");
+    await settled(page);
+    assert.match(await description(page), /crashed.*session expires/);
+    await axeFindsNothing(page, "a crashed broker");
+    await skip(10);
+    assert.notEqual(await leaderNow(), leader);
+    const peakLag = await lag();
+    assert.ok(peakLag > usualLag, await description(page));
+    await choose(entity(page, leader), "Start again");
+    await skip(10);
+    assert.doesNotMatch(await description(page), /crashed|out of sync/);
+    assert.ok(await lag() < peakLag);
+    assert.equal(await count(page, "lost"), 0);
+
+    await skip(-30);
+    await choose(entity(page, "producer checkout"), "1", "acks");
+    await skip(10);
+    assert.match(await state("producer checkout"), /acks=1/);
+    assert.match(await state(leader), /crashed/, "the crash happens again");
+    await skip(10);
+    await press(button(page, "Compare"));
+    await page.locator(".compare-both").waitFor();
+    assert.match(await page.locator(".live-outcomes").textContent(), /without.*acknowledged.*with it.*acknowledged/);
+    const [original, changed] = await page.locator(".compare-side .stage-words").allTextContents();
+    assert.match(original, /acks=all/);
+    assert.match(changed, /acks=1/);
+    await partsLoaded(page);
+    await axeFindsNothing(page, "the comparison");
+    await press(button(page, "Back to the cluster"));
+    await settled(page);
+
+    const picture = async (of) =>
+      [await seconds(of), await description(of), await of.locator(".live-counters").textContent()];
+    const shown = await picture(page);
+    await press(button(page, "Share"));
+    const other = await openPaused(await popup(page).getByRole("textbox").inputValue(), { reducedMotion: false });
+    assert.deepEqual(await picture(other), shown);
+    await closeClean(other);
+    await closeClean(page);
+  });
+}
+
+test("the clock runs by itself, pauses, scrubs, and stops when the page is left", async () => {
+  const page = await lab.open("#/sandbox");
+  const before = await count(page, "acknowledged");
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("4");
+  await until(async () => await count(page, "acknowledged") > before, "more records are acknowledged");
+  await button(page, "Pause").click();
+  const paused = await seconds(page);
+  await animationFrames(page, 5);
+  assert.equal(await seconds(page), paused);
+  await page.getByRole("slider").press("Home");
+  assert.deepEqual([await seconds(page), await count(page, "acknowledged")], [0, 0]);
+  await page.getByRole("slider").press("End");
+  assert.equal(await seconds(page), paused);
+  await button(page, "Play").click();
+  await controls(page, click).choose(button(page, "Start over"), "A single broker");
+  await entity(page, "broker 2").waitFor({ state: "detached" });
+  await button(page, "Start over").click();
+  await page.getByRole("link", { name: "Write your own script" }).click();
+  await page.getByRole("tab", { name: "Script" }).waitFor();
+  await animationFrames(page);
+  await closeClean(page);
+});
+
+test("on a phone, taps change the cluster, undo it, and open a partition and a group", async () => {
+  const page = await openPaused("#/sandbox", { width: 390 });
+  const { choose } = controls(page, tap);
+  const healthy = await description(page);
+  await choose(entity(page, "broker 2"), "Lose the zone");
+  await settled(page);
+  assert.notEqual(await description(page), healthy);
+  await tap(button(page, "Undo"));
+  await settled(page);
+  assert.equal(await description(page), healthy);
+  await tap(entity(page, "producer checkout"));
+  await popup(page).waitFor();
+  await axeFindsNothing(page, "a menu");
+  await tap(button(popup(page), "Close"));
+  await choose(entity(page, "partition orders-1"), "Show its replicas");
+  await page.locator('[data-key="name/b3"]').waitFor();
+  await tap(button(page, "Back to the cluster"));
+  await choose(entity(page, "group billing"), "Show it over time");
+  await page.locator(".stage-words", { hasText: /group billing/i }).waitFor({ state: "attached" });
+  await closeClean(page);
+});
+
+test("the lost counter explains its records, and leads to the event that lost them", async () => {
+  const page = await openPaused();
+  const { choose, skip } = controls(page, click);
+  await choose(button(page, "Start over"), "Settings that can lose records");
+  await choose(entity(page, "broker 1"), "Cut off, except from clients");
+  await skip(20);
+  assert.ok(await count(page, "lost") > 0);
+  await counter(page, "lost").click();
+  assert.match(await popup(page).textContent(), /from producer checkout .*acks=1/);
+  await button(popup(page), "Show why").first().click();
+  await page.getByRole("tab", { name: "Why", selected: true }).waitFor();
+  await closeClean(page);
+});
+
+test("a damaged link says so, and the terminal helps, completes and runs commands", async () => {
+  const page = await openPaused("#/sandbox?live=2.0.zAAAA&ms=x");
+  assert.match(await page.locator(".live-status").textContent(), /couldn't be opened/);
+  await button(page, "Terminal").click();
+  const line = page.locator(".terminal-line");
+  await line.fill("traffic ch");
+  await line.press("Tab");
+  assert.equal(await line.inputValue(), "traffic checkout ");
+  const answers = [["help", /add-broker/], ["help freeze", /freeze 2/], ["step 1", /can't be stepped/],
+    ["crash 9", /no broker 9/], ["crash 2", /^done$/], ["wait 2s", /^done$/]];
+  for (const [command, answer] of answers) {
+    await line.fill("");
+    await runCommand(page, command);
+    assert.match(await page.locator(".terminal-answer").last().textContent(), answer);
+  }
+  await settled(page);
+  assert.equal(await seconds(page), 12);
+  assert.match(await entity(page, "broker 2").getAttribute("aria-label"), /crashed/);
+  await closeClean(page);
+});

@@ -1,0 +1,122 @@
+//! The running sandbox's text and starting points.
+
+/// Each starting point's name and script. The sandbox opens at the end of the first one.
+pub(super) const STARTS: [(&str, &str); 5] = [
+    ("An online shop", include_str!("sandbox-shop.lab")),
+    ("A single broker", include_str!("sandbox-single.lab")),
+    ("Six brokers in three zones", include_str!("sandbox-zones.lab")),
+    ("A hot key and slow consumers", include_str!("sandbox-hot-key.lab")),
+    ("Settings that can lose records", include_str!("sandbox-unsafe.lab")),
+];
+
+pub(super) const START_FROM: &str = "Start over";
+pub(super) const OWN_SCRIPT: &str = "Write your own script";
+pub(super) const HINT: &str = "Select anything to change it, or to crash it.";
+pub(super) const CLOSE: &str = "Close";
+pub(super) const PLAY: &str = "Play";
+pub(super) const PAUSE: &str = "Pause";
+pub(super) const REWIND: &str = "\u{2212}10 s";
+pub(super) const FORWARD: &str = "+10 s";
+pub(super) const TIME: &str = "Simulated time";
+pub(super) const SPEED: &str = "Speed";
+pub(super) const UNDO: &str = "Undo";
+pub(super) const UNDONE: &str = "Your last change was undone.";
+pub(super) const COMPARE: &str = "Compare";
+pub(super) const SHARE: &str = "Share";
+pub(super) const TERMINAL: &str = "Terminal";
+pub(super) const EXAMPLE: &str = "crash 1";
+pub(super) const INSPECT: &str = "Look inside";
+pub(super) const SHOW_REPLICAS: &str = "Show its replicas";
+pub(super) const SHOW_LANES: &str = "Show it over time";
+pub(super) const BACK: &str = "Back to the cluster";
+pub(super) const INSPECTOR_NOTE: &str = "This is a copy of the run so far. Changes here don't affect the cluster.";
+pub(super) const WITHOUT_CHANGE: &str = "A, without your last change: ";
+pub(super) const WITH_CHANGE: &str = "B, with it: ";
+pub(super) const NO_STEPS: &str = "A running cluster can't be stepped. Use wait, or choose Look inside.";
+pub(super) const BAD_LINK: &str = "This link couldn't be opened, so here is a new cluster instead";
+pub(super) const AT_LIMIT: &str = "You can still rewind, look inside or start over.";
+
+/// The last line that an action added to the script.
+pub(super) fn echo(lines: &str) -> String {
+    let last = lines.lines().next_back().unwrap_or_default();
+    match lines.lines().count() {
+        0 | 1 => format!("> {last}"),
+        count => format!("> {last} (and {} more)", count - 1),
+    }
+}
+
+pub(super) mod counters {
+    pub(crate) const ACKNOWLEDGED: [&str; 2] = [
+        "acknowledged",
+        "Records that a producer was told are stored. With acks=all, every in-sync replica had them by then. With \
+         acks=1, only the leader needed to.",
+    ];
+    pub(crate) const READ: [&str; 2] =
+        ["read", "Records that consumers have polled. A record counts once for each group, and again if it is reread."];
+    pub(crate) const LOST: [&str; 2] =
+        ["lost", "Records that are missing from their leader's log, although the producer reported no error."];
+    pub(crate) const DUPLICATED: [&str; 2] =
+        ["duplicated", "Records that are in a log more than once, or that a group processed more than once."];
+    pub(crate) const WHY: &str = "Show why";
+}
+
+pub(super) mod menu {
+    pub(crate) const TOPIC_NAMES: [&str; 6] = ["orders", "payments", "clicks", "emails", "stock", "returns"];
+    pub(crate) const PRODUCER_NAMES: [&str; 6] = ["checkout", "gateway", "website", "mobile", "scanner", "importer"];
+    pub(crate) const GROUP_NAMES: [&str; 6] = ["billing", "shipping", "audit", "search", "fraud", "reports"];
+
+    pub(crate) const BROKER: &str = "Broker";
+    pub(crate) const CONTROLLER: &str = "Controller";
+    pub(crate) const TOPIC: &str = "Topic";
+    pub(crate) const PARTITION: &str = "Partition";
+    pub(crate) const PRODUCER: &str = "Producer";
+    pub(crate) const CONSUMER: &str = "Consumer";
+    pub(crate) const GROUP: &str = "Group";
+    pub(crate) const ZONE: &str = "Zone";
+    pub(crate) const CLUSTER: &str = "Cluster";
+    pub(crate) const NOTHING: &str = "Nothing can be changed here right now.";
+
+    pub(crate) const NEW_BROKER: &str = "Add a broker";
+    pub(crate) const NEW_TOPIC: &str = "Add a topic";
+    pub(crate) const NEW_PRODUCER: &str = "Add a producer";
+    pub(crate) const NEW_GROUP: &str = "Add a consumer group";
+    pub(crate) const PARTITIONS: &str = "Partitions";
+    pub(crate) const WRITES_TO: &str = "Writes to";
+    pub(crate) const READS: &str = "Reads from";
+
+    pub(crate) const CRASH: &str = "Crash";
+    pub(crate) const FREEZE: &str = "Freeze";
+    pub(crate) const THAW: &str = "Unfreeze";
+    pub(crate) const START: &str = "Start again";
+    pub(crate) const STOP: &str = "Shut down";
+    pub(crate) const WIPE: &str = "Wipe its disk";
+    pub(crate) const DISK: &str = "Disk delay";
+    pub(crate) const NETWORK: &str = "Network";
+    pub(crate) const ISOLATE: &str = "Cut off";
+    pub(crate) const CUT_FROM_CLUSTER: &str = "Cut off, except from clients";
+    pub(crate) const RECONNECT: &str = "Reconnect";
+    pub(crate) const LOSE_ZONE: &str = "Lose the zone";
+    pub(crate) const RESTORE_ZONE: &str = "Restore the zone";
+    pub(crate) const REPLICAS: &str = "Replicas";
+    pub(crate) const DRAIN: &str = "Move them away";
+    pub(crate) const REMOVE: &str = "Remove this broker";
+    pub(crate) const SPREAD: &str = "Spread replicas evenly";
+    pub(crate) const RESTORE_ALL: &str = "Restore everything";
+    pub(crate) const LATENCY: &str = "Network latency";
+
+    pub(crate) const CRASH_LEADER: &str = "Crash its leader";
+    pub(crate) const ELECT_PREFERRED: &str = "Elect the preferred leader";
+    pub(crate) const ELECT_UNCLEAN: &str = "Force an unclean election";
+    pub(crate) const ADD_PARTITION: &str = "Add a partition";
+    pub(crate) const DELETE_TOPIC: &str = "Delete the topic";
+
+    pub(crate) const RATE: &str = "Records per second";
+    pub(crate) const SKEW: &str = "Records with the hot key";
+    pub(crate) const EVEN: &str = "No hot key";
+    pub(crate) const ACKS: &str = "acks (restarts the producer)";
+    pub(crate) const LINGER: &str = "linger.ms (restarts the producer)";
+    pub(crate) const WORK: &str = "Work per record";
+    pub(crate) const ADD_MEMBER: &str = "Add a member";
+    pub(crate) const REMOVE_MEMBER: &str = "Remove a member";
+    pub(crate) const STOP_GROUP: &str = "Remove all members";
+}

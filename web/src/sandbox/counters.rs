@@ -1,0 +1,82 @@
+//! The line of totals, and the explanation behind each one.
+
+use kafka_lab::summary::{Client, Counts, Finding, FindingKind};
+use kafka_lab::words::{FindingText, describe_counts, describe_finding};
+use leptos::prelude::*;
+
+use super::inspector::Inspection;
+use super::popup::{Anchor, Popup};
+use super::state::Sandbox;
+use super::words::counters as words;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Counter {
+    Acknowledged,
+    Read,
+    Lost,
+    Duplicated,
+}
+
+impl Counter {
+    /// Its name and definition.
+    fn words(self) -> [&'static str; 2] {
+        match self {
+            Counter::Acknowledged => words::ACKNOWLEDGED,
+            Counter::Read => words::READ,
+            Counter::Lost => words::LOST,
+            Counter::Duplicated => words::DUPLICATED,
+        }
+    }
+
+    fn value(self, counts: Counts) -> usize {
+        match self {
+            Counter::Acknowledged => counts.acknowledged,
+            Counter::Read => counts.read,
+            Counter::Lost => counts.lost,
+            Counter::Duplicated => counts.duplicated,
+        }
+    }
+
+    fn explained_by(finding: &Finding) -> Self {
+        match (finding.kind, finding.client) {
+            (FindingKind::Lost | FindingKind::LostSilently, _) => Counter::Lost,
+            (FindingKind::Duplicated | FindingKind::Reprocessed, _) => Counter::Duplicated,
+            (_, Some(Client::Group(_))) => Counter::Read,
+            _ => Counter::Acknowledged,
+        }
+    }
+}
+
+#[component]
+pub(super) fn Counters(sandbox: Sandbox) -> impl IntoView {
+    let counts = Memo::new(move |_| sandbox.session.read().summarizer().counts());
+    let buttons = [Counter::Acknowledged, Counter::Read, Counter::Lost, Counter::Duplicated].map(|counter| {
+        let value = move || counter.value(counts.get());
+        let is_harm = matches!(counter, Counter::Lost | Counter::Duplicated);
+        let open = move |event| sandbox.popup.set(Some((Popup::Counter(counter), Anchor::of_button(&event))));
+        view! {
+            <button class="button-plain" class:harm=move || is_harm && value() != 0 type="button"
+                aria-haspopup="dialog" on:click=open>
+                <b>{move || value()}</b>" "{counter.words()[0]}
+            </button>
+        }
+    });
+    view! { <div class="live-counters">{buttons.collect_view()}</div> }
+}
+
+/// A popup's title and body.
+pub(super) fn explanation(sandbox: Sandbox, counter: Counter) -> (String, AnyView) {
+    let session = sandbox.session.read();
+    let (summary, [name, definition]) = (session.summarizer().summary(session.live().world()), counter.words());
+    let findings = summary.findings.iter().filter(|finding| Counter::explained_by(finding) == counter).map(|finding| {
+        let FindingText { label, text, settings, .. } = describe_finding(session.live().history(), finding);
+        let cause = Inspection::Event(finding.event, finding.partitions.first().copied());
+        view! {
+            <p><strong>{label}": "</strong>{text}" "{settings}</p>
+            <button class="button" type="button" on:click=move |_| sandbox.inspect(cause)>{words::WHY}</button>
+        }
+    });
+    let findings = findings.collect_view();
+    let body = view! { <p>{definition}</p> <p class="note">{describe_counts(summary.counts)}</p> {findings} };
+    (format!("{} {name}", counter.value(summary.counts)), body.into_any())
+}

@@ -1,0 +1,126 @@
+//! Menus for producers, consumers and groups.
+
+use kafka_lab::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
+use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
+use kafka_lab::world::{Consumer, Process, Producer, World};
+
+use super::servers::{network, process};
+use super::topics::topics;
+use super::{Row, action, choice, duration, lines, row, words};
+
+const KEY_COUNT: u32 = 20;
+/// Short enough to fit in a cell on the stage.
+const VALUE_BYTES: u32 = 4;
+
+pub(super) fn new_producer(world: &World) -> Vec<Row> {
+    let Some(name) = words::PRODUCER_NAMES.into_iter().find(|name| is_free(world, name)) else { return Vec::new() };
+    let add = |topic| {
+        action(
+            topic,
+            format!("producer {name}\ntraffic {name} rate=5 keys={KEY_COUNT} bytes={VALUE_BYTES} topic={topic}"),
+        )
+    };
+    vec![row(words::WRITES_TO, topics(world).into_iter().map(add))]
+}
+
+pub(super) fn new_group(world: &World) -> Vec<Row> {
+    let Some(name) = words::GROUP_NAMES.into_iter().find(|name| is_free(world, name)) else { return Vec::new() };
+    let add = |topic| action(topic, format!("consumer {} group.id={name} topic={topic}", member_name(world, name)));
+    vec![row(words::READS, topics(world).into_iter().map(add))]
+}
+
+pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
+    let Some(producer) = world.producers.get(&id) else { return Vec::new() };
+    let current = producer.settings;
+    if producer.ended {
+        return vec![row("", [action(words::START, start_producer(id, current))])];
+    }
+    // As in Kafka, a producer's settings are fixed when it is created.
+    let restart = |settings| format!("flush {id}\ncrash {id}\n{}", start_producer(id, settings));
+    let acks = |acks| {
+        let settings = ProducerSettings { acks, idempotence: acks == Acks::All && current.retries > 0, ..current };
+        choice(acks, acks == current.acks, restart(settings))
+    };
+    let linger = |ms| choice(ms, ms == current.linger_ms, restart(ProducerSettings { linger_ms: ms, ..current }));
+    let mut rows = traffic(world, producer);
+    rows.extend([
+        row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks)),
+        row(words::LINGER, [5, 500, 2_000].map(linger)),
+        network(world, id.into()),
+        row("", [action(words::CRASH, format!("crash {id}"))]),
+    ]);
+    rows
+}
+
+pub(super) fn start_producer(id: ProducerIndex, settings: ProducerSettings) -> String {
+    // Settings print relative to version 1, where these two are off by default.
+    let idempotence = if settings.idempotence { "" } else { " enable.idempotence=false" };
+    let retries = if settings.retries > 0 { "" } else { " retries=0" };
+    format!("producer {id} {settings}{idempotence}{retries}")
+}
+
+fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
+    let (topics, keys) = (topics(world), |hot_percent| Keys::Random { count: KEY_COUNT, hot_percent });
+    let line = |rate: Rate, records: &RecordTemplate, topic: TopicName| {
+        format!("traffic {} rate={rate}{records} topic={topic}", producer.id)
+    };
+    let Some(traffic) = producer.traffic() else {
+        let records = RecordTemplate { keys: keys(0), values: Values::Numbered { size_bytes: Some(VALUE_BYTES) } };
+        let start = |topic| choice(topic, false, line(Rate { thousandths: 5_000 }, &records, topic));
+        return vec![row(words::WRITES_TO, topics.into_iter().map(start))];
+    };
+    let rate = |per_second: u32| {
+        let rate = Rate { thousandths: per_second * 1_000 };
+        choice(per_second, rate == traffic.rate, line(rate, &traffic.records, traffic.to.topic))
+    };
+    let skew = |percent| {
+        let records = RecordTemplate { keys: keys(percent), values: traffic.records.values.clone() };
+        let label = if percent == 0 { words::EVEN.to_owned() } else { format!("{percent}%") };
+        choice(label, records == *traffic.records, line(traffic.rate, &records, traffic.to.topic))
+    };
+    let topic = |topic| choice(topic, topic == traffic.to.topic, line(traffic.rate, &traffic.records, topic));
+    vec![
+        row(words::RATE, [0, 1, 5, 10, 20].map(rate)),
+        row(words::SKEW, [0, 50, 90].map(skew)),
+        row(words::WRITES_TO, topics.into_iter().map(topic)),
+    ]
+}
+
+pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
+    let members: Vec<_> = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(id)).collect();
+    let Some(model) = members.last() else { return Vec::new() };
+    let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
+    let settings = ConsumerSettings { member, ..model.settings };
+    let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
+    let name = member_name(world, &world.names().resolve(id));
+    let running = members.iter().filter(|member| member.process() == Process::Up);
+    let closes: Vec<_> = running.map(|member| format!("close {}", member.id)).collect();
+    let actions = [
+        action(words::ADD_MEMBER, format!("consumer {name} {settings}{auto_commit} topic={}", model.topic())),
+        action(words::REMOVE_MEMBER, closes.last().cloned().unwrap_or_default()),
+        action(words::STOP_GROUP, lines(closes)),
+    ];
+    vec![row("", actions), work(&members)]
+}
+
+pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
+    let Some(consumer) = world.consumers.get(&id) else { return Vec::new() };
+    let actions = process(id.into()).into_iter().chain([action(words::STOP, format!("close {id}"))]);
+    vec![row("", actions), work(&[consumer]), network(world, id.into())]
+}
+
+fn work(consumers: &[&Consumer]) -> Row {
+    let set = |ms| {
+        let is_current = consumers.iter().all(|consumer| consumer.settings.work_ms == ms);
+        choice(duration(ms), is_current, lines(consumers.iter().map(|it| format!("work {} ms={ms}", it.id))))
+    };
+    row(words::WORK, [0, 100, 500, 2_000].map(set))
+}
+
+fn member_name(world: &World, group: &str) -> String {
+    (1..=u8::MAX).map(|number| format!("{group}-{number}")).find(|name| is_free(world, name)).unwrap_or_default()
+}
+
+fn is_free(world: &World, name: &str) -> bool {
+    world.names().iter().all(|(_, taken)| taken != name)
+}

@@ -1,0 +1,90 @@
+//! What can be done to each part of a cluster: a pure function from a world to script lines.
+
+mod clients;
+mod servers;
+mod topics;
+
+use std::fmt::Display;
+
+use kafka_lab::world::World;
+
+use super::words::menu as words;
+use crate::cluster::Entity;
+
+/// What a menu belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Target {
+    Cluster,
+    NewBroker,
+    NewTopic,
+    NewProducer,
+    NewGroup,
+    Entity(Entity),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Menu {
+    pub title: String,
+    pub rows: Vec<Row>,
+}
+
+/// Related actions, or the values of one setting. The label may be empty.
+#[derive(Clone, Debug)]
+pub(super) struct Row {
+    pub label: String,
+    pub items: Vec<Item>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Item {
+    pub label: String,
+    /// One command per line.
+    pub script: String,
+    /// For a setting's value, whether it is in effect.
+    pub is_current: Option<bool>,
+}
+
+/// The menu of a target. It can include items that the engine would refuse, such as starting a running broker.
+pub(super) fn menu(world: &World, target: Target) -> Menu {
+    let (title, mut rows) = match target {
+        Target::Cluster => (words::CLUSTER.to_owned(), servers::cluster(world)),
+        Target::NewBroker => (words::NEW_BROKER.to_owned(), servers::new_broker(world)),
+        Target::NewTopic => (words::NEW_TOPIC.to_owned(), topics::new_topic(world)),
+        Target::NewProducer => (words::NEW_PRODUCER.to_owned(), clients::new_producer(world)),
+        Target::NewGroup => (words::NEW_GROUP.to_owned(), clients::new_group(world)),
+        Target::Entity(entity) => match entity {
+            Entity::Zone(id) => (format!("{} {id}", words::ZONE), vec![row("", servers::zone(world, id).items)]),
+            Entity::Broker(id) => (format!("{} {id}", words::BROKER), servers::broker(world, id)),
+            Entity::Controller(id) => (format!("{} {id}", words::CONTROLLER), servers::controller(world, id)),
+            Entity::Partition(id) => (format!("{} {id}", words::PARTITION), topics::partition(world, id)),
+            Entity::Producer(id) => (format!("{} {id}", words::PRODUCER), clients::producer(world, id)),
+            Entity::Group(id) => (format!("{} {id}", words::GROUP), clients::group(world, id)),
+            Entity::Member(id) => (format!("{} {id}", words::CONSUMER), clients::consumer(world, id)),
+        },
+    };
+    for row in &mut rows {
+        row.items.retain(|item| !item.script.is_empty());
+        row.items.iter_mut().for_each(|item| world.names().resolve_in(&mut item.script));
+    }
+    Menu { title: world.names().resolve(title), rows }
+}
+
+fn row(label: impl Display, items: impl IntoIterator<Item = Item>) -> Row {
+    Row { label: label.to_string(), items: items.into_iter().collect() }
+}
+
+fn action(label: impl Display, script: String) -> Item {
+    Item { label: label.to_string(), script, is_current: None }
+}
+
+fn choice(label: impl Display, is_current: bool, script: String) -> Item {
+    Item { is_current: Some(is_current), ..action(label, script) }
+}
+
+fn lines(lines: impl IntoIterator<Item = String>) -> String {
+    lines.into_iter().filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
+fn duration(ms: u32) -> String {
+    if ms < 1_000 { format!("{ms} ms") } else { format!("{} s", ms / 1_000) }
+}

@@ -1,0 +1,112 @@
+//! Menus for brokers, controllers and the whole cluster, and the faults that clients share with them.
+
+use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, Rack};
+use kafka_lab::world::{Process, World};
+
+use super::{Item, Row, action, choice, duration, lines, row, words};
+
+pub(super) fn cluster(world: &World) -> Vec<Row> {
+    // A consumer that was shut down has been removed on purpose.
+    let consumers = world.consumers.values().filter(|consumer| consumer.process() != Process::Down { clean: true });
+    let consumers = consumers.map(|consumer| Endpoint::from(consumer.id));
+    let processes = servers(world).chain(consumers).map(|at| restore(world, at));
+    let producers = world.producers.values().filter(|producer| producer.ended);
+    let producers = producers.map(|producer| super::clients::start_producer(producer.id, producer.settings));
+    let disks = world.brokers.values().filter(|broker| broker.disk.slow_ms > 0);
+    let disks = disks.map(|broker| format!("slow-disk {} ms=0", broker.id));
+    let links = world.network.cut.keys().map(|link| format!("heal {link}"));
+    let restore_all = action(words::RESTORE_ALL, lines(links.chain(disks).chain(processes).chain(producers)));
+    let (latency_ms, jitter_ms) = (world.network.latency_ms, world.network.jitter_ms);
+    let latency = |ms| choice(duration(ms), ms == latency_ms, format!("network latency.ms={ms} jitter.ms={jitter_ms}"));
+    let rows = [row("", [restore_all, spread()]), row(words::LATENCY, [10, 100, 300].map(latency))];
+    rows.into_iter().chain(racks(world).into_iter().map(|rack| zone(world, rack))).collect()
+}
+
+pub(super) fn new_broker(world: &World) -> Vec<Row> {
+    let racks = racks(world);
+    if racks.is_empty() {
+        return vec![row("", [action(words::NEW_BROKER, "add-broker".to_owned())])];
+    }
+    vec![row(words::ZONE, racks.iter().map(|rack| action(rack, format!("add-broker rack={rack}"))))]
+}
+
+pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
+    let Some(broker) = world.brokers.get(&id) else { return Vec::new() };
+    let own = [action(words::STOP, format!("stop {id}")), action(words::WIPE, format!("wipe {id}"))];
+    let disk = |ms| choice(duration(ms), ms == broker.disk.slow_ms, format!("slow-disk {id} ms={ms}"));
+    let others: Vec<_> = world.brokers.keys().filter(|other| **other != id).map(ToString::to_string).collect();
+    let drain = format!("spread-replicas brokers={}", others.join(","));
+    let drain = (!others.is_empty()).then(|| action(words::DRAIN, drain));
+    let mut rows = vec![
+        row("", process(id.into()).into_iter().chain(own)),
+        row(words::DISK, [0, 400, 3_000].map(disk)),
+        network(world, id.into()),
+    ];
+    rows.extend(broker.rack.map(|rack| zone(world, rack)));
+    rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
+    rows.push(row("", [action(words::REMOVE, format!("remove-broker {id}"))]));
+    rows
+}
+
+pub(super) fn controller(world: &World, id: ControllerId) -> Vec<Row> {
+    vec![row("", process(id.into())), network(world, id.into())]
+}
+
+pub(super) fn process(at: Endpoint) -> [Item; 4] {
+    [(words::START, "start"), (words::THAW, "thaw"), (words::CRASH, "crash"), (words::FREEZE, "freeze")]
+        .map(|(label, verb)| action(label, format!("{verb} {at}")))
+}
+
+pub(super) fn network(world: &World, at: Endpoint) -> Row {
+    let is_cut = |peer: &Endpoint| world.network.cut.keys().any(|link| link.from == at && link.to == *peer);
+    let cut = |label, peers: Vec<Endpoint>| {
+        let peers = peers.into_iter().filter(|peer| *peer != at && !is_cut(peer));
+        action(label, lines(peers.map(|peer| format!("cut {at}-{peer} both=true"))))
+    };
+    let clients = world.producers.keys().map(|id| (*id).into()).chain(world.consumers.keys().map(|id| (*id).into()));
+    let mut items = match at {
+        Endpoint::Broker(_) => vec![
+            cut(words::ISOLATE, servers(world).chain(clients).collect()),
+            cut(words::CUT_FROM_CLUSTER, servers(world).collect()),
+        ],
+        Endpoint::Controller(_) => vec![cut(words::ISOLATE, servers(world).collect())],
+        _ => vec![cut(words::ISOLATE, world.brokers.keys().map(|id| (*id).into()).collect())],
+    };
+    let broken = world.network.cut.keys().filter(|link| link.from == at || link.to == at);
+    items.push(action(words::RECONNECT, lines(broken.map(|link| format!("heal {link}")))));
+    row(words::NETWORK, items)
+}
+
+pub(super) fn zone(world: &World, rack: Rack) -> Row {
+    let brokers = || world.brokers.values().filter(|broker| broker.rack == Some(rack));
+    let alive = brokers().filter(|broker| !matches!(broker.process, Process::Down { .. }));
+    let lose = action(words::LOSE_ZONE, lines(alive.map(|broker| format!("crash {}", broker.id))));
+    let restore = action(words::RESTORE_ZONE, lines(brokers().map(|broker| restore(world, broker.id.into()))));
+    row(format!("{} {rack}", words::ZONE), [lose, restore])
+}
+
+fn spread() -> Item {
+    action(words::SPREAD, "spread-replicas".to_owned())
+}
+
+fn restore(world: &World, at: Endpoint) -> String {
+    match world.process(at) {
+        Process::Up => String::new(),
+        Process::Frozen => format!("thaw {at}"),
+        Process::Down { .. } => format!("start {at}"),
+    }
+}
+
+fn servers(world: &World) -> impl Iterator<Item = Endpoint> {
+    world.controllers.keys().map(|id| (*id).into()).chain(world.brokers.keys().map(|id| (*id).into()))
+}
+
+fn racks(world: &World) -> Vec<Rack> {
+    let mut racks = Vec::new();
+    for rack in world.brokers.values().filter_map(|broker| broker.rack) {
+        if !racks.contains(&rack) {
+            racks.push(rack);
+        }
+    }
+    racks
+}

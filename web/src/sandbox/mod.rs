@@ -1,0 +1,52 @@
+//! The sandbox: a running cluster that the reader can change, rewind and share.
+
+mod clock;
+mod counters;
+mod inspector;
+mod menu;
+mod page;
+mod popup;
+mod session;
+mod state;
+#[cfg(test)]
+mod tests;
+mod transport;
+#[path = "../../content/sandbox.rs"]
+mod words;
+
+use kafka_lab::link::RUN;
+use leptos::prelude::*;
+
+use crate::late::{Late, chunk};
+use crate::route::{Query, Route};
+use crate::scene::ScriptPage;
+use crate::words::sandbox::{HEADING, LEAD};
+
+/// Opens the script page without a saved run.
+const SCRIPT_VIEW: (&str, &str) = ("view", "script");
+
+/// A link to one event of a finished run opens the script page. Every other address opens the running cluster.
+#[component]
+pub(crate) fn SandboxPage(route: Signal<Route>) -> impl IntoView {
+    let is_script =
+        |query: &Query| query.get(RUN).or(query.get("at")).is_some() || query.get(SCRIPT_VIEW.0) == Some(SCRIPT_VIEW.1);
+    let shows_script = Memo::new(move |_| route.with(|route| route.query().is_some_and(is_script)));
+    move || {
+        if shows_script.get() {
+            return view! { <ScriptPage route/> }.into_any();
+        }
+        view! {
+            <div class="live-page">
+                <div class="page"><h1 tabindex="-1">{HEADING}</h1><p class="lead">{LEAD}</p></div>
+                <Late class="live-late" part=move || live_page(route)/>
+            </div>
+        }
+        .into_any()
+    }
+}
+
+chunk! { sandbox:
+fn live_page(route: Signal<Route>) -> AnyView {
+    view! { <page::LivePage route/> }.into_any()
+}
+}

@@ -1,0 +1,123 @@
+//! The sandbox's layout: the toolbar, the picture, the counters and the controls.
+
+use std::sync::Arc;
+
+use kafka_lab::command::Command;
+use kafka_lab::words::describe_limit;
+use leptos::prelude::*;
+
+use super::clock::use_clock;
+use super::counters::Counters;
+use super::inspector::{Inspection, Inspector};
+use super::menu::Target;
+use super::popup::{Anchor, Popup, PopupButton, PopupDialog};
+use super::state::Sandbox;
+use super::transport::Transport;
+use super::words;
+use crate::app::focus;
+use crate::cluster::{ClusterView, Selection};
+use crate::route::Route;
+use crate::scene::{TerminalHost, TerminalPanel};
+
+#[component]
+pub(super) fn LivePage(route: Signal<Route>) -> impl IntoView {
+    let sandbox = Sandbox::new();
+    sandbox.open(&route.get_untracked().query().cloned().unwrap_or_default());
+    Effect::new(move |previous: Option<()>| {
+        if let (Route::Sandbox { query }, Some(())) = (route.get(), previous) {
+            untrack(|| sandbox.open(&query));
+        }
+    });
+    on_cleanup(|| crate::shell::panic::remember_route(None));
+    use_clock(sandbox);
+    let inspection = Memo::new(move |_| sandbox.inspection.get());
+    let body = move || match inspection.get() {
+        Some(inspection) => view! { <Inspector sandbox inspection/> }.into_any(),
+        None => view! { <RunningCluster sandbox/> }.into_any(),
+    };
+    view! { {move || body()} <PopupDialog sandbox/> }
+}
+
+#[component]
+fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
+    let additions = [
+        (words::menu::BROKER, Target::NewBroker),
+        (words::menu::TOPIC, Target::NewTopic),
+        (words::menu::PRODUCER, Target::NewProducer),
+        (words::menu::GROUP, Target::NewGroup),
+    ]
+    .map(|(name, target)| view! { <PopupButton sandbox popup=Popup::Menu(target) label=format!("+ {name}")/> });
+    let limit = Memo::new(move |_| {
+        let session = sandbox.session.read();
+        let limit = session.is_at_limit().then(|| describe_limit(session.live().history()))??;
+        Some(format!("{limit} {}", words::AT_LIMIT))
+    });
+    let has_terminal = RwSignal::new(false);
+    view! {
+        <div class="live" aria-busy=move || sandbox.destination.get().is_some().to_string()>
+            <div class="live-toolbar">
+                <PopupButton sandbox popup=Popup::Starts label=words::START_FROM/>
+                <PopupButton sandbox popup=Popup::Menu(Target::Cluster) label=words::menu::CLUSTER/>
+                {additions.collect_view()}
+                <Counters sandbox/>
+            </div>
+            <p class="live-status" role="status">{move || sandbox.status.get()}</p>
+            {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
+            <Picture sandbox/>
+            <div class="live-controls">
+                <Transport sandbox/>
+                <Tools sandbox has_terminal/>
+                <Show when=move || has_terminal.get()><TerminalPanel host=terminal_host(sandbox)/></Show>
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn Picture(sandbox: Sandbox) -> impl IntoView {
+    let frame = Memo::new(move |_| Arc::new(sandbox.session.read().frame()));
+    let selected = Signal::derive(move || match sandbox.popup.get() {
+        Some((Popup::Menu(Target::Entity(entity)), _)) => Some(entity),
+        _ => None,
+    });
+    let on_select = Callback::new(move |Selection { entity, anchor }| {
+        let anchor = Anchor { left: anchor.x, top: anchor.y, bottom: anchor.y + anchor.height };
+        sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor)));
+    });
+    let playing = Signal::derive(move || sandbox.is_running());
+    view! { <div class="live-picture"><ClusterView frame selected on_select playing/></div> }
+}
+
+#[component]
+fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
+    let is_unchanged = Memo::new(move |_| sandbox.session.read().change_times().next().is_none());
+    let toggle_terminal = move |_| {
+        has_terminal.update(|is_open| *is_open = !*is_open);
+        request_animation_frame(|| focus(".terminal-line"));
+    };
+    view! {
+        <div class="live-tools">
+            // Not `disabled`, which would drop the focus after the last undo.
+            <button class="button-plain" type="button" aria-disabled=move || is_unchanged.get().to_string()
+                on:click=move |_| sandbox.undo()>{words::UNDO}</button>
+            <button class="button-plain" type="button" disabled=move || is_unchanged.get()
+                on:click=move |_| sandbox.inspect(Inspection::Comparison)>{words::COMPARE}</button>
+            <button class="button-plain" type="button" aria-expanded=move || has_terminal.get().to_string()
+                on:click=toggle_terminal>{words::TERMINAL}</button>
+            <PopupButton sandbox popup=Popup::Link label=words::SHARE/>
+            <button class="button" type="button" on:click=move |_| sandbox.inspect(Inspection::Overview)>
+                {words::INSPECT}
+            </button>
+        </div>
+    }
+}
+
+fn terminal_host(sandbox: Sandbox) -> TerminalHost {
+    let context = move |()| sandbox.session.with_untracked(|it| (it.live().script(), it.live().world().clone()));
+    TerminalHost {
+        context: Callback::new(context),
+        perform: Callback::new(move |commands: Vec<Command>| sandbox.act(&commands)),
+        example: Signal::stored(words::EXAMPLE.to_owned()),
+        clear: Trigger::new(),
+    }
+}
