@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab::cluster::{Activity, ClusterFrame, Entity, HOP_MS};
+use kafka_lab::cluster::{Activity, ClusterFrame, Entity, HOP_MS, RECORDS_MAX};
 use kafka_lab::command::Script;
 use kafka_lab::ids::Endpoint;
 use kafka_lab::summary::Summarizer;
@@ -13,7 +13,7 @@ use super::layout::{Layout, grow};
 use super::{layers, picture};
 use crate::stage::shape::{Bounds, Shape};
 
-const SIZES: [(f64, f64); 5] = [(320.0, 400.0), (390.0, 520.0), (700.0, 500.0), (820.0, 860.0), (1440.0, 600.0)];
+const SIZES: [(f64, f64); 5] = [(320.0, 400.0), (390.0, 400.0), (700.0, 500.0), (820.0, 860.0), (1440.0, 600.0)];
 
 const SHOP: &str = "version 3
     cluster brokers=3 racks=a,b,c default.replication.factor=3 offsets.topic.num.partitions=3
@@ -132,6 +132,7 @@ fn a_frozen_leader_does_not_know_that_it_was_replaced() {
 #[test]
 fn a_cut_link_leaves_followers_behind() {
     check("cut 1-2\nwait 4s", "behind", "cv-cut", "Broker 1 can no longer reach broker 2.");
+    check("cut 1-2\nwait 9s", "needs broker 2", "cv-missing", "can't commit until broker 2 catches up");
 }
 
 #[test]
@@ -176,4 +177,12 @@ fn a_record_travels_to_the_leader_then_to_followers_then_to_a_consumer() {
     assert!(x(100, true) < x(500, true));
     assert_eq!(x(100, false), x(500, false));
     assert_eq!(play(&[SHOP, "send checkout topic=orders key=ada\nwait 3s"]).transfers, []);
+}
+
+#[test]
+fn a_frame_only_has_the_end_of_a_long_log() {
+    let frame = play(&[SHOP, "send checkout topic=orders count=900 keys=50\nwait 1s"]);
+    let replicas = &frame.state.brokers[0].replicas;
+    assert_eq!(replicas.iter().map(|row| row.log_end).sum::<i64>(), 900);
+    assert!(replicas.iter().all(|row| row.tail.len() == usize::from(RECORDS_MAX)));
 }

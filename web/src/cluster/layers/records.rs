@@ -30,13 +30,16 @@ pub(crate) fn moving(frame: &ClusterFrame, layout: &Layout, motion: bool) -> Vec
         let wire = Curve::between(layout, from, to, Some(transfer.partition));
         let at = match (source, target) {
             (None, None) => continue,
+            (Some(_), Some(_)) if !motion => {
+                shapes.push(trail(transfer, wire));
+                wire.at(0.5)
+            }
             _ if !motion => wire.at(0.5),
             _ if transfer.dropped => wire.at(elapsed.min(0.5)),
             (Some(source), Some(target)) => {
                 let bend = |at: Point| point(at.x + 30.0, at.y);
                 let arc = Curve([source, bend(source), bend(target), target]);
-                let trail = Shape::new(format!("trail/{}", transfer.id), Point::default(), "cv-copy");
-                shapes.push(trail.fixed().path(arc.path(), "cv-trail"));
+                shapes.push(trail(transfer, arc));
                 arc.at(elapsed)
             }
             (None, Some(_)) if elapsed < ON_WIRE => wire.at(elapsed / ON_WIRE),
@@ -45,10 +48,15 @@ pub(crate) fn moving(frame: &ClusterFrame, layout: &Layout, motion: bool) -> Vec
             (Some(_), None) => wire.at(1.0 - (1.0 - elapsed) / ON_WIRE),
         };
         let cell = tile(transfer, from).or(tile(transfer, to)).and_then(|tile| tile.cell(tile.window.start));
-        records.push(record(transfer, at, cell.map_or(10.0, |cell| cell.width)));
+        records.push(record(transfer, at, cell.map_or(10.0, |cell| cell.width.clamp(10.0, 22.0))));
     }
     shapes.append(&mut records);
     shapes
+}
+
+/// Brokers have no permanent wires between them, so a copy brings its own.
+fn trail(transfer: &Transfer, curve: Curve) -> Shape {
+    Shape::new(format!("trail/{}", transfer.id), Point::default(), "cv-copy").fixed().path(curve.path(), "cv-trail")
 }
 
 fn tile<'a>(transfer: &Transfer, card: &'a Card) -> Option<&'a Tile> {

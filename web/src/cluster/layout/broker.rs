@@ -13,7 +13,7 @@ use crate::stage::text::{elide, width_px};
 /// Each replica is a button, so no row is lower than this.
 const ROW_PX: f64 = 24.0;
 const CHIP_PX: f64 = 26.0;
-const NOTE_PX: f64 = 108.0;
+const NOTE_PX: f64 = 112.0;
 const COLUMN_GAP: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug)]
@@ -32,10 +32,10 @@ impl Detail {
         let topic_px = (longest + 0.5).min(width / 4.5).ceil();
         let chip_px = topic_px + 32.0;
         let fits = move |columns| column_width(width, columns) >= chip_px + NOTE_PX + 100.0;
-        let rows = [(1, 34.0), (1, 29.0), (1, 26.0), (1, ROW_PX), (2, 34.0), (2, 29.0), (2, ROW_PX), (3, ROW_PX)];
-        let rows = rows.into_iter().filter(move |(columns, _)| fits(*columns));
-        let rows = rows.map(move |(columns, height)| Detail::Rows { columns, height, chip_px });
-        rows.chain([9, 7, 5, 4, 3, 0].map(|cells| Detail::Chips { cells, topic_px }))
+        let heights = [44.0, 38.0, 34.0, 29.0, 26.0, ROW_PX];
+        let columns = (1..=3).filter(move |columns| fits(*columns));
+        let rows = columns.flat_map(move |columns| heights.map(|height| Detail::Rows { columns, height, chip_px }));
+        rows.chain([9, 7, 5, 4, 3, 2, 0].map(|cells| Detail::Chips { cells, topic_px }))
     }
 }
 
@@ -101,7 +101,7 @@ impl Card {
 
     fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {
         let width = column_width(self.bounds.width, columns);
-        let pitch = if width > 480.0 { (height - 4.0).min(25.0) } else { 18.0 };
+        let pitch = if width > 480.0 { (height - 4.0).min(height * 0.4 + 13.0).floor() } else { 18.0 };
         for (line, rows) in (0u16..).zip(replicas.chunks(columns.into())) {
             for (column, row) in (0u8..).zip(rows) {
                 let x = PADDING + f64::from(column) * (width + COLUMN_GAP);
@@ -112,8 +112,8 @@ impl Card {
     }
 
     fn add_chips(&mut self, replicas: &[ReplicaRow], cells: u8, topic_px: f64) {
-        const PITCH: f64 = 13.0;
-        let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * PITCH };
+        let pitch = if cells > 3 { 13.0 } else { 11.0 };
+        let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * pitch };
         let (indent, step, end) = (topic_px + 6.0, width + 3.0, self.bounds.width - 4.0);
         let (mut x, mut y) = (0.0, self.button.height);
         for rows in replicas.chunk_by(|a, b| a.partition.topic == b.partition.topic) {
@@ -128,7 +128,7 @@ impl Card {
                 if x + width > end {
                     (x, y) = (PADDING + indent, y + ROW_PX);
                 }
-                self.tiles.push(Tile::new(row, rect(x, y, width, ROW_PX), CHIP_PX, PITCH, None));
+                self.tiles.push(Tile::new(row, rect(x, y, width, ROW_PX), CHIP_PX, pitch, None));
                 x += step;
             }
         }

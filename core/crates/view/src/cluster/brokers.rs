@@ -77,6 +77,14 @@ impl<'a> Source<'a> {
         }
     }
 
+    /// An in-sync follower that is holding back the high watermark.
+    fn stalled_follower(self, view: PartitionView<'_>, known: &Known, leader: BrokerView<'_>) -> Option<BrokerId> {
+        let uncommitted = leader.log.batches_from(leader.high_watermark).next()?;
+        let lacks_it = |id: &BrokerId| view.broker(*id).is_some_and(|at| at.log.log_end() < uncommitted.next_offset());
+        let is_overdue = uncommitted.created().plus_ms(LAGGING_MS) < self.now;
+        known.partition.isr.iter().copied().find(|id| is_overdue && lacks_it(id))
+    }
+
     fn replica(
         self,
         view: PartitionView<'_>,
@@ -112,7 +120,9 @@ impl<'a> Source<'a> {
         let (in_sync, replicas) = (metadata.isr.len(), metadata.replicas.len());
         notes.extend(match role {
             ReplicaRole::Leader if in_sync < known.min_in_sync() => Some(Note::BelowMinIsr),
-            ReplicaRole::Leader => Some(Note::Isr { in_sync, replicas }),
+            ReplicaRole::Leader => Some(
+                self.stalled_follower(view, known, replica).map_or(Note::Isr { in_sync, replicas }, Note::WaitingFor),
+            ),
             ReplicaRole::DeadLeader | ReplicaRole::StaleLeader => Some(Note::Role(role)),
             _ if metadata.leader.is_none() => Some(Note::NoLeader),
             _ if is_lagging => Some(Note::Behind(target_end.0 - log_end.0)),

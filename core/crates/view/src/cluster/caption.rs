@@ -10,7 +10,7 @@ impl Source<'_> {
     pub(super) fn caption(self, state: &ClusterState, lost: usize) -> String {
         let latest = self.activity.recent(self.now).next().map(|change| self.describe_change(change, state));
         let text = sentence_case(latest.or_else(|| self.problem(state)).unwrap_or_else(|| self.overview(state)));
-        if lost == 0 { text } else { format!("{text} {} lost so far.", count(lost, "record")) }
+        if lost == 0 { text } else { format!("{text} Records lost so far: {lost}.") }
     }
 
     fn describe_change(self, change: Change, state: &ClusterState) -> String {
@@ -67,6 +67,11 @@ impl Source<'_> {
         if let Some(row) = replicas().find(|row| row.notes.contains(&Note::BelowMinIsr)) {
             return Some(format!("too few replicas of {} are in sync to accept acks=all writes.", row.partition));
         }
+        for row in replicas() {
+            if let Some(Note::WaitingFor(id)) = row.notes.last() {
+                return Some(format!("{} can't commit until broker {id} catches up or leaves the ISR.", row.partition));
+            }
+        }
         if let Some(node) = state.nodes().find(|node| node.notes.contains(&Note::NoCoordinator)) {
             return Some(format!("{} has no coordinator, so it can't rebalance or commit.", node.name));
         }
@@ -109,7 +114,7 @@ impl Source<'_> {
 
 fn outlook(node: &Node) -> &'static str {
     match node.entity {
-        Entity::Broker(_) => " The controller won't react until its session expires.",
+        Entity::Broker(_) => " The controller won't react until the broker's session expires.",
         _ => " It stays in its group until its session expires.",
     }
 }

@@ -45,6 +45,7 @@ impl Source<'_> {
             let to = producer.traffic().map(|traffic| traffic.to).filter(|to| to.topic == partition.topic);
             to.is_some_and(|to| to.partition.is_none_or(|index| index == partition.index))
                 || backlog.delayed.contains(partition)
+                || self.activity.transfers.is_sending(producer.id.into(), *partition, self.now)
         };
         let connections = self.connections(producer.id.into(), self.partitions.iter().copied().filter(is_used));
         Client { node, connections, backlog }

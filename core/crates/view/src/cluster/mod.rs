@@ -213,6 +213,6 @@ impl ClusterState {
     pub fn nodes(&self) -> impl Iterator<Item = &Node> {
         let servers = self.brokers.iter().map(|broker| &broker.node).chain(&self.controllers);
         let groups = self.groups.iter().filter_map(|group| group.node.as_ref());
-        servers.chain(self.clients().map(|client| &client.node)).chain(groups)
+        servers.chain(groups).chain(self.clients().map(|client| &client.node))
     }
 }

@@ -82,6 +82,12 @@ impl Transfers {
         self.recent.iter().filter(|transfer| now < transfer.end()).cloned().collect()
     }
 
+    pub(super) fn is_sending(&self, from: Endpoint, partition: PartitionId, now: Tick) -> bool {
+        self.recent
+            .iter()
+            .any(|transfer| transfer.from == from && now < transfer.end() && transfer.partition == partition)
+    }
+
     fn cancel(&mut self, endpoint: Endpoint) {
         self.recent.retain(|transfer| transfer.from != endpoint && transfer.to != endpoint);
     }

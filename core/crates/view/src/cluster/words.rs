@@ -2,13 +2,13 @@
 
 use super::{Backlog, ClusterFrame, Countdown, Entity, Health, Node, ReplicaRole, ReplicaRow};
 use crate::command::{Acks, Rate};
-use crate::ids::{PartitionId, Rack};
+use crate::ids::{BrokerId, PartitionId, Rack};
 use crate::words::{count, duration, sentence_case};
 use std::fmt;
 
 pub const LABEL: &str = "The cluster";
 pub const CONTROLLERS: &str = "controllers";
-pub const REPLAY_NOTE: &str = "Moving records are a slow replay of real deliveries.";
+pub const REPLAY_NOTE: &str = "Moving records replay each delivery in slow motion.";
 
 /// A short fact about a node or a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +28,7 @@ pub enum Note {
     NoLeader,
     Isr { in_sync: usize, replicas: usize },
     BelowMinIsr,
+    WaitingFor(BrokerId),
     Behind(i64),
     Truncated { records: i64, to: i64 },
     Lost(usize),
@@ -65,7 +66,9 @@ impl Note {
             Note::Acks(_) | Note::Rate(_) | Note::Stable | Note::Empty | Note::Assigned(_) => Tone::Quiet,
             Note::NewLeader | Note::Health(Health::Frozen | Health::Stopped) => Tone::Notice,
             Note::SlowLink(_) | Note::SlowDisk(_) | Note::Behind(_) | Note::Busy | Note::Unread(_) => Tone::Warning,
-            Note::Rebalancing | Note::Joining | Note::Role(ReplicaRole::OutOfSync) => Tone::Warning,
+            Note::Rebalancing | Note::Joining | Note::WaitingFor(_) | Note::Role(ReplicaRole::OutOfSync) => {
+                Tone::Warning
+            }
             _ => Tone::Danger,
         }
     }
@@ -98,6 +101,7 @@ impl fmt::Display for Note {
             Note::NoLeader => f.write_str("no leader"),
             Note::Isr { in_sync, replicas } => write!(f, "{in_sync}/{replicas} in sync"),
             Note::BelowMinIsr => f.write_str("below min ISR"),
+            Note::WaitingFor(follower) => write!(f, "needs broker {follower}"),
             Note::Behind(records) => write!(f, "{} behind", abbreviate(*records)),
             Note::Truncated { records, .. } => write!(f, "{} truncated", abbreviate(*records)),
             Note::Lost(records) => write!(f, "{records} lost"),
@@ -124,7 +128,7 @@ impl fmt::Display for Countdown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.remaining_ms {
             0 => f.write_str("session expired"),
-            ms => write!(f, "session expires in {}.{} s", ms / 1_000, ms % 1_000 / 100),
+            ms => write!(f, "session expires in {}s", (ms + 999) / 1_000),
         }
     }
 }
