@@ -42,7 +42,7 @@ case "$*" in
   cluster | cluster\ *)
     verb=Stories patience_s=2400
     shift
-    [[ ${1:-} == --write ]] && mode=write && shift
+    [[ ${1:-} == --write ]] && mode='write' && shift
     for story in "$@"; do
       more+=("tests/interop/scripts/$story.lab")
       [[ -f ${more[-1]} ]] || wrong "there is no story '$story'; there are: $(cd tests/interop/scripts && echo *)"
@@ -54,7 +54,7 @@ case "$*" in
     shift
     while (($#)); do
       case $1 in
-        --write) mode=write ;;
+        --write) mode='write' ;;
         --seeds) seeds=${2:-} && shift ;;
         *) wrong "'interop random' takes --write and --seeds A..B, found '$1'" ;;
       esac
