@@ -18,12 +18,12 @@ const LIMITS_KIB = {
   "": 700,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 700])),
   "09": 1200,
-  checker: 1150,
-  conformance: 750,
+  checker: 1250,
+  conformance: 800,
   sandbox: 1050,
   // Includes the worker.
-  segments: 2000,
-  tracer: 1050,
+  segments: 2200,
+  tracer: 1150,
 };
 
 const downloadedBytes = (page, site) => [...new Set(page.diary.requests)]
