@@ -12,6 +12,8 @@ pub(super) const STARTS: [(&str, &str); 5] = [
 pub(super) const START_FROM: &str = "Start over";
 pub(super) const OWN_SCRIPT: &str = "Write your own script";
 pub(super) const HINT: &str = "Select anything to change it, or to crash it.";
+pub(super) const NEEDS_SCRIPT: &str = "This is a still picture of the cluster that you start with. With JavaScript, it \
+    runs in your browser, and you can add brokers, crash them and rewind.";
 pub(super) const CLOSE: &str = "Close";
 pub(super) const PLAY: &str = "Play";
 pub(super) const PAUSE: &str = "Pause";

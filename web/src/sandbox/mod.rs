@@ -38,11 +38,24 @@ pub(crate) fn SandboxPage(route: Signal<Route>) -> impl IntoView {
         view! {
             <div class="live-page">
                 <div class="page"><h1 tabindex="-1">{HEADING}</h1><p class="lead">{LEAD}</p></div>
+                {cfg!(feature = "ssr").then(still_picture)}
                 <Late class="live-late" part=move || live_page(route)/>
             </div>
         }
         .into_any()
     }
+}
+
+/// The first starting point, for the prerendered page.
+fn still_picture() -> AnyView {
+    const SIZE_PX: (f64, f64) = (1_100.0, 560.0);
+    let [(_, script), ..] = words::STARTS;
+    let svg = crate::cluster::picture(&session::Session::start(script).frame(), SIZE_PX.0, SIZE_PX.1);
+    view! {
+        <div class="cluster live-still" inner_html=svg></div>
+        <div class="page"><p class="note">{words::NEEDS_SCRIPT}</p></div>
+    }
+    .into_any()
 }
 
 chunk! { sandbox:
