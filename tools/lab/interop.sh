@@ -16,7 +16,7 @@
 #                for its briefs, and what --describe prints must be read back as the same design
 #   cluster      three brokers and three controllers play the lab's scripts, with crashes, frozen processes, cut
 #                connections and groups of consumers; at each mark both must say the same of leaders, replicas, logs and
-#                clients. Without the names of stories (tests/interop/scripts) all are played, which takes twenty minutes
+#                clients. Without the names of stories (tests/interop/scripts) all are played, which takes 20 minutes
 #   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100, a quarter
 #                of an hour). Logs, reads, positions, committed offsets and errors must match the lab's after every
 #                step. A script that differs is printed with both results
