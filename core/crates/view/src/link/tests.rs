@@ -187,3 +187,21 @@ fn links_of_format_1_open_at_the_picture_that_they_were_made_of() {
         }
     }
 }
+
+#[test]
+fn a_link_into_idle_time_opens_at_its_moment_whether_or_not_its_engine_skipped_it() {
+    let script = Script::parse("cluster brokers=2 controllers=1\nproducer p1\nsend p1\nwait 5m\ncrash 1").script;
+    let played = Run::play_without_skipping(&script, usize::MAX);
+    let moment = played.next_boundary(played.len() / 2);
+    let saved = played.world_at(moment);
+    for place in [Place::of(&played, moment), Place::Events(moment)] {
+        let shared = read(&pack(format!("at {place} {:08x}\n{script}", picture(&saved)))).shared.expect("whole");
+        let run = Run::play(&shared.script);
+        assert!(run.world_at(shared.open(&run).moment).has_same_state(&saved), "{place}");
+        assert!(run.end().has_same_state(played.end()) && run.len() < played.len() / 2, "{place}");
+    }
+
+    let skipped = Run::play(&script);
+    let shared = read(&write(&skipped, skipped.len() / 2)).shared.expect("whole");
+    assert_eq!(shared.open(&Run::play(&shared.script)).moment, skipped.len() / 2);
+}
