@@ -7,6 +7,7 @@ mod core_is_pure;
 mod dead_files;
 mod docs;
 mod floors;
+mod layers;
 mod portable_hash;
 mod tests;
 mod text;
@@ -65,6 +66,11 @@ fn the_core_knows_no_browser_no_clock_no_thread_and_no_file() {
 #[test]
 fn no_floor_of_the_core_knows_one_above_it() {
     expect_clean("imports from a higher floor", floors::check);
+}
+
+#[test]
+fn the_app_s_imports_point_one_way() {
+    expect_none("imports against the app's layers", layers::check(&Tree::of_this_repository().texts));
 }
 
 #[test]

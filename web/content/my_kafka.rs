@@ -1,54 +1,54 @@
 //! The strings of My Kafka.
 
-pub(super) const HEADING: &str = "My Kafka";
-pub(super) const SHARED_HEADING: &str = "A shared Kafka";
-pub(super) const EMPTY: &str = "Ten of Kafka's decisions are yours to write. Choose one to build it.";
+pub(crate) const HEADING: &str = "My Kafka";
+pub(crate) const SHARED_HEADING: &str = "A shared Kafka";
+pub(crate) const EMPTY: &str = "Ten of Kafka's decisions are yours to write. Choose one to build it.";
 const SHARED: &str = "These parts came from a link or a file. Your own are unchanged.";
 
 pub(crate) fn passed(parts: usize, all: usize) -> String {
     format!("You have built {parts} of {all} parts.")
 }
 
-pub(super) const PRODUCER: &str = "producer";
-pub(super) const CONTROLLER: &str = "controller";
-pub(super) const LEADER: &str = "leader";
-pub(super) const FOLLOWER: &str = "follower";
-pub(super) const CONSUMERS: &str = "consumers";
+pub(crate) const PRODUCER: &str = "producer";
+pub(crate) const CONTROLLER: &str = "controller";
+pub(crate) const LEADER: &str = "leader";
+pub(crate) const FOLLOWER: &str = "follower";
+pub(crate) const CONSUMERS: &str = "consumers";
 
-pub(super) const KAFKAS: &str = "Kafka's";
-pub(super) const YOURS: &str = "yours";
-pub(super) const THEIRS: &str = "shared";
-pub(super) const PASSED: &str = "passed";
-pub(super) const UNPROVEN: &str = "unproven";
-pub(super) const FAILED: &str = "failed";
-pub(super) const CALL: &str = "call";
+pub(crate) const KAFKAS: &str = "Kafka's";
+pub(crate) const YOURS: &str = "yours";
+pub(crate) const THEIRS: &str = "shared";
+pub(crate) const PASSED: &str = "passed";
+pub(crate) const UNPROVEN: &str = "unproven";
+pub(crate) const FAILED: &str = "failed";
+pub(crate) const CALL: &str = "call";
 
-pub(super) const RUN: &str = "Run the cluster";
-pub(super) const STOP: &str = "Close the cluster";
-pub(super) const TRY: &str = "Select a broker and crash it to put the election and truncation rules to work. This \
+pub(crate) const RUN: &str = "Run the cluster";
+pub(crate) const STOP: &str = "Close the cluster";
+pub(crate) const TRY: &str = "Select a broker and crash it to put the election and truncation rules to work. This \
     cluster has very short segments and retention. Skip ahead to see compaction, and five minutes ahead for deletion.";
 pub(crate) const LINKED_CLUSTER: &str = "Code from the link replaces some of Kafka's rules in this cluster.";
-pub(super) const ATTACK_ALL: &str = "Attack these parts";
-pub(super) const CANCEL: &str = "Cancel";
-pub(super) const ATTACKING: &str = "Attacking ";
-pub(super) const EXPORT: &str = "Export";
-pub(super) const IMPORT: &str = "Import";
-pub(super) const FILE_NAME: &str = "my-kafka.rhai";
-pub(super) const CODE: &str = "Read the code";
-pub(super) const ADOPT: &str = "Use these parts in my Kafka";
-pub(super) const ADOPT_NOTE: &str = "Where they replace yours, your code stays available in that scene's Build it.";
-pub(super) const BACK: &str = "Back to my Kafka";
-pub(super) const BAD_LINK: &str = "The link is damaged";
-pub(super) const TOO_LARGE: &str = "It is too large to be a set of parts.";
-pub(super) const NOT_TEXT: &str = "The file can't be read as text.";
-pub(super) const NO_PARTS: &str = "It doesn't contain any of the ten parts.";
-pub(super) const NOT_LOADED: &str = "The interpreter couldn't be downloaded. Reload the page to try again.";
+pub(crate) const ATTACK_ALL: &str = "Attack these parts";
+pub(crate) const CANCEL: &str = "Cancel";
+pub(crate) const ATTACKING: &str = "Attacking ";
+pub(crate) const EXPORT: &str = "Export";
+pub(crate) const IMPORT: &str = "Import";
+pub(crate) const FILE_NAME: &str = "my-kafka.rhai";
+pub(crate) const CODE: &str = "Read the code";
+pub(crate) const ADOPT: &str = "Use these parts in my Kafka";
+pub(crate) const ADOPT_NOTE: &str = "Where they replace yours, your code stays available in that scene's Build it.";
+pub(crate) const BACK: &str = "Back to my Kafka";
+pub(crate) const BAD_LINK: &str = "The link is damaged";
+pub(crate) const TOO_LARGE: &str = "It is too large to be a set of parts.";
+pub(crate) const NOT_TEXT: &str = "The file can't be read as text.";
+pub(crate) const NO_PARTS: &str = "It doesn't contain any of the ten parts.";
+pub(crate) const NOT_LOADED: &str = "The interpreter couldn't be downloaded. Reload the page to try again.";
 
-pub(super) fn unreadable(reason: &str) -> String {
+pub(crate) fn unreadable(reason: &str) -> String {
     format!("The code couldn't be opened. {reason}")
 }
 
-pub(super) fn left_out(function: &str, error: &str) -> String {
+pub(crate) fn left_out(function: &str, error: &str) -> String {
     format!("Kafka's rule is running instead of {function}, which doesn't compile: {error}")
 }
 
@@ -56,6 +56,6 @@ pub(crate) fn stopped(function: &str, error: &str) -> String {
     format!("The cluster stopped at a call of {function}: {}", error.replace('`', ""))
 }
 
-pub(super) fn shared_passed(parts: usize, all: usize) -> String {
+pub(crate) fn shared_passed(parts: usize, all: usize) -> String {
     format!("{SHARED} Passed an attack in this browser: {parts} of {all}.")
 }

@@ -24,7 +24,7 @@ pub(crate) mod explanation {
 }
 
 pub(crate) mod transport {
-    use crate::player::BeatKind;
+    use crate::playback::player::BeatKind;
 
     pub(crate) const LABEL: &str = "Playback";
     pub(crate) const PLAY: &str = "Play";
@@ -66,7 +66,7 @@ pub(crate) mod transport {
 }
 
 pub(crate) mod keys {
-    use crate::player::KeyAction;
+    use crate::playback::player::KeyAction;
 
     /// What a key does, for the list behind `?`.
     pub(crate) fn does(action: KeyAction) -> &'static str {

@@ -7,6 +7,10 @@ pub(crate) const SITE_DESCRIPTION: &str = "See how Apache Kafka works internally
     Play it, pause it, step back, change something, and ask why things happened.";
 pub(crate) const SKIP: &str = "Skip to content";
 
+pub(crate) fn page_title(heading: &str) -> String {
+    format!("{heading} \u{b7} {LAB}")
+}
+
 pub(crate) mod course {
     pub(crate) const LABEL: &str = "Course";
     pub(crate) const FINISHED: &str = "finished";

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 use std::{env, fs, io};
 
-use kafka_lab_web::stage::{View, layers, sample, svg_text};
+use kafka_lab_web::drawing::stage::{View, layers, sample, svg_text};
 
 fn main() -> io::Result<()> {
     let folder = PathBuf::from(env::args().nth(1).unwrap_or_else(|| "stage-pictures".to_owned()));

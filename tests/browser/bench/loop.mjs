@@ -69,7 +69,7 @@ async function timeEdits(page) {
     await page.getByText("Edited prose.").waitFor();
   });
   await time("component", async () => {
-    edit("web/src/app.rs", "<Header route/>", '<Header route/><p>"Edited component."</p>');
+    edit("web/src/app/mod.rs", "<Header route/>", '<Header route/><p>"Edited component."</p>');
     await page.getByText("Edited component.").waitFor();
   });
   await serverPrints(/· app:/);

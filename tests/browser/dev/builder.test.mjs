@@ -18,7 +18,7 @@ for (const [path, expected] of [
   ["web/content/sandbox.lab", ["app", "content"]],
   ["web/style/late/drawer.css", ["styles"]],
   ["web/embed/embed.js", ["page"]],
-  ["web/src/app.rs", ["app"]],
+  ["web/src/app/mod.rs", ["app"]],
   ["core/crates/model/src/rules/mod.rs", ["app", "content compiler", "content"]],
   ["core/tests/it/main.rs", []],
 ]) {
@@ -32,9 +32,9 @@ for (const [path, expected] of [
 test("saves during a build cause one more build", async () => {
   let builds = 0;
   const builder = dryBuilder(() => {
-    if (++builds === 1) for (const path of ["web/src/app.rs", "web/src/lib.rs"]) builder.invalidate(path);
+    if (++builds === 1) for (const path of ["web/src/app/mod.rs", "web/src/lib.rs"]) builder.invalidate(path);
   });
-  await builder.invalidate("web/src/app.rs");
+  await builder.invalidate("web/src/app/mod.rs");
   assert.equal(builds, 2);
 });
 
@@ -46,6 +46,6 @@ test("an error stays until its own step succeeds", async () => {
   await builder.buildAll();
   assert.equal(builder.status.error, "mismatched types");
   broken = undefined;
-  await builder.invalidate("web/src/app.rs");
+  await builder.invalidate("web/src/app/mod.rs");
   assert.equal(builder.status.error, undefined);
 });

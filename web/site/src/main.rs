@@ -43,7 +43,7 @@ use minify::{Language, minified};
 /// Fonts that the first picture needs; the others come when the style sheet asks for them, or for a letter of theirs.
 const FONTS_PRELOADED: [&str; 3] = ["serif-400.woff2", "serif-600.woff2", "mono-400.woff2"];
 
-/// What the app asks for by this name (`web/src/late.rs`).
+/// What the app asks for by this name (`web/src/platform/late.rs`).
 const LATE_STYLE: &str = "late.css";
 
 /// Runs when a file fails to load. Pages from earlier builds ask for it too, so its name has no hash.
@@ -118,7 +118,7 @@ fn main() -> ExitCode {
 
 /// Writes the whole site; says how many pages it has.
 fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
-    let content = kafka_lab_web::pages::content_files().map_err(Problem::Content)?;
+    let content = kafka_lab_web::app::prerender::content_files().map_err(Problem::Content)?;
     let mut site = Site::begin(out)?;
 
     let app = bundle::bundle(&mut site, wasm)?;
@@ -146,7 +146,7 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     let fonts = fonts.into_iter().filter_map(preloaded).collect();
     let parts = page::Parts { app, boot, style, early, icon, late_files, fonts };
     let template = files::text(Path::new("index.html"))?;
-    let pages = kafka_lab_web::pages::pages();
+    let pages = kafka_lab_web::app::prerender::pages();
     for page in &pages {
         site.write_page(&page.folder, &page::html(&template, page, &parts))?;
     }

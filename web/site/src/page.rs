@@ -1,6 +1,6 @@
 //! The HTML of one page.
 
-use kafka_lab_web::pages::Page;
+use kafka_lab_web::app::prerender::Page;
 
 use crate::bundle::Bundle;
 

@@ -1,0 +1,49 @@
+//! Loads the stage's code before a route is shown, so that the page appears in one piece.
+
+use crate::pages::{front, incidents};
+use crate::platform::content::{Content, SceneText};
+use crate::platform::course::SceneId;
+use crate::platform::late::chunk;
+use crate::platform::route::{EmbedTarget, Route};
+
+chunk! { lesson:
+fn load_opener() -> () {}
+}
+
+chunk! { steps:
+fn load_steps() -> () {}
+}
+
+/// Errors are ignored here: the page tries again, and reports them.
+pub async fn preload(route: &Route) {
+    if matches!(route, Route::Checker { .. }) {
+        let _ = load_steps().await;
+    }
+    let Route::Scene { scene, beat, .. } = route else { return };
+    if *scene == SceneId::CANVAS {
+        return;
+    }
+    let _ = load_opener().await;
+    // Only the course's scenes have an opener.
+    if beat.is_some() || scene.offset().is_none() {
+        let _ = load_steps().await;
+    }
+}
+
+/// Fetches what a page shows first. The prerendered page stays until then.
+pub async fn preload_content(content: Content, route: &Route) {
+    match route {
+        Route::Front => _ = front::load().await,
+        Route::Incidents { .. } => {
+            _ = incidents::request(content).await;
+            content.arrival(kafka_lab_content::incidents::FILE).await;
+        }
+        Route::Scene { scene, .. } | Route::Embed { target: EmbedTarget::Scene(scene), .. }
+            if *scene != SceneId::CANVAS =>
+        {
+            leptos::prelude::untrack(|| content.scene(*scene));
+            content.arrival(&SceneText::file(scene.entry().slug)).await;
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,92 @@
+//! Each replica: a chip that shows its role, the end of its log, and its most important note.
+
+use kafka_lab::cluster::{ClusterState, Health, Note, ReplicaRole, ReplicaRow, Tone};
+use kafka_lab::frame::Term;
+
+use super::{cross, xy};
+use crate::drawing::cluster::layout::{Layout, Tile, grow, label, rect, tone_class};
+use crate::drawing::stage::key_fill::swatch_of_hash;
+use crate::drawing::stage::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point};
+use crate::drawing::stage::text::{elide, width_px};
+
+pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for broker in &state.brokers {
+        let Some(card) = layout.card(broker.node.entity) else { continue };
+        let is_down = matches!(broker.node.health, Health::Crashed | Health::Stopped);
+        for (row, tile) in broker.replicas.iter().zip(&card.tiles) {
+            let class = match row.role {
+                ReplicaRole::Leader => "cv-leader",
+                ReplicaRole::DeadLeader => "cv-false-leader cv-offline",
+                ReplicaRole::StaleLeader => "cv-false-leader",
+                _ if is_down => "cv-offline",
+                ReplicaRole::InSync => "cv-follower",
+                ReplicaRole::OutOfSync => "cv-follower cv-out-of-sync",
+            };
+            let shape = Shape::new(format!("{}/{}", broker.node.name, row.partition), card.origin(), class);
+            shapes.push(note(log(chip(shape, row, tile), row, tile, state), row, tile));
+        }
+    }
+    shapes
+}
+
+fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let mut name = row.partition.index.to_string();
+    if tile.note_px.is_some() {
+        let room = tile.chip.width - 10.0 - width_px(&name, TextStyle::Small);
+        name = format!("{}-{name}", elide(row.partition.topic.as_str(), TextStyle::Small, room));
+    }
+    if row.notes.contains(&Note::NewLeader) {
+        shape = shape.rect(grow(tile.bounds, -0.5), 4.0, "cv-elected").rect(grow(tile.chip, 2.5), 5.0, "cv-halo");
+    }
+    let centre = tile.chip.center();
+    let name = Line { anchor: Anchor::Middle, ..label(centre.x, centre.y + 4.0, name, "cv-chip-name") };
+    shape.rect(tile.chip, 3.0, "cv-chip").text(name)
+}
+
+fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
+    let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
+    for cell in &row.tail {
+        let Some(bounds) = tile.cell(cell.offset) else { continue };
+        // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
+        shape = shape.rect(bounds, 2.0, if cell.diverged { "cv-diverged" } else { swatch_of_hash(cell.key) });
+        if leads && state.shows(Term::Committed) && !cell.diverged && cell.offset >= row.high_watermark {
+            shape = shape.ink(Ink::Hatch { bounds, radius: 2.0 });
+        }
+    }
+    let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
+    shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
+    match tile.boundary(row.high_watermark).filter(|_| leads && state.shows(Term::HighWatermark)) {
+        Some(x) => shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "high-watermark-fill"),
+        None => shape,
+    }
+}
+
+fn lost(shape: Shape, bounds: Bounds) -> Shape {
+    shape.rect(bounds, 2.0, "cv-lost").path(cross(bounds.center(), 3), "cv-cross")
+}
+
+/// A tile without room for text gets a mark on its chip's corner instead.
+fn note(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let Some(note) = row.notes.first() else { return shape };
+    let middle = tile.bounds.center().y;
+    let mut mark = rect(tile.chip.right() - 7.0, tile.chip.y - 3.0, 10.0, 10.0);
+    if let Some(room) = tile.note_px {
+        let text = elide(&note.to_string(), TextStyle::Small, room);
+        mark = rect(tile.bounds.right() - width_px(&text, TextStyle::Small) - 24.0, middle - 7.5, 15.0, 15.0);
+        let line = label(tile.bounds.right() - 3.0, middle + 4.0, text, tone_class(note.tone()));
+        shape = shape.text(Line { anchor: Anchor::End, ..line });
+    }
+    match (note, note.tone()) {
+        (Note::Lost(_), _) => lost(shape, mark),
+        (Note::Truncated { to, .. }, _) => {
+            let top = point(tile.boundary(*to).unwrap_or(mark.center().x) - 2.0, middle - 10.0);
+            shape.path(format!("M{}l4 4l-4 4l4 4l-4 4l4 4", xy(top)), "cv-tear")
+        }
+        (Note::Role(_), _) | (_, Tone::Quiet | Tone::Notice) => shape,
+        (_, tone) if tile.note_px.is_none() => {
+            shape.rect(mark, 5.0, "cv-cover").rect(grow(mark, -1.5), 4.0, tone_class(tone))
+        }
+        _ => shape,
+    }
+}

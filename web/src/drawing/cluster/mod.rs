@@ -1,0 +1,28 @@
+//! The cluster view: producers, brokers, controllers and groups, with records travelling between them.
+//!
+//! A `layout` places everything in a frame, and `layers` turn both into shapes for the stage's painter. Real `buttons`
+//! lie on top of the picture.
+
+mod buttons;
+mod layers;
+mod layout;
+mod surface;
+#[cfg(test)]
+mod tests;
+mod view;
+
+pub use kafka_lab::cluster::Entity;
+pub use view::{ClusterView, Selection};
+
+use kafka_lab::cluster::ClusterFrame;
+
+use crate::drawing::stage::svg_text;
+
+/// A still picture as SVG text. It is taller than `height_px` if even its most compact layout doesn't fit.
+#[must_use]
+pub fn picture(frame: &ClusterFrame, width_px: f64, height_px: f64) -> String {
+    let layout = layout::Layout::new(&frame.state, width_px, height_px);
+    let mut shapes = layers::still(&frame.state, &layout);
+    shapes.extend(layers::moving(frame, &layout, true));
+    svg_text::of_shapes(&shapes, layout.bounds, &frame.describe())
+}

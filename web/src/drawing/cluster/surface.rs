@@ -1,0 +1,140 @@
+//! Keeps the document's picture and buttons up to date, writing only what has changed.
+
+use std::mem;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use kafka_lab::cluster::{ClusterFrame, Entity};
+use leptos::prelude::document;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::HtmlElement;
+
+use super::buttons::{Button, buttons};
+use super::layers;
+use super::layout::Layout;
+use crate::drawing::stage::element::number;
+use crate::drawing::stage::painter::Painter;
+use crate::drawing::stage::shape::Bounds;
+use crate::platform::animation::wants_motion;
+
+/// During playback, only moving records are redrawn more often than this, in simulated time.
+const STILL_INTERVAL_MS: i64 = 60;
+
+pub(super) struct Surface {
+    painter: Painter,
+    overlay: HtmlElement,
+    has_buttons: bool,
+    buttons: Vec<ButtonElement>,
+    drawn: Option<Drawn>,
+}
+
+struct Drawn {
+    frame: Arc<ClusterFrame>,
+    size: (f64, f64),
+    layout: Layout,
+}
+
+struct ButtonElement {
+    button: Button,
+    element: HtmlElement,
+    is_selected: bool,
+}
+
+impl Surface {
+    pub(super) fn new(canvas: &HtmlElement, has_buttons: bool) -> Result<Self, JsValue> {
+        // Stages number their painters upwards from 0.
+        static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX);
+        let painter = Painter::new(canvas, NEXT_ID.fetch_sub(1, Ordering::Relaxed))?;
+        let overlay: HtmlElement = document().create_element("div")?.unchecked_into();
+        canvas.append_child(&overlay)?;
+        Ok(Surface { painter, overlay, has_buttons, buttons: Vec::new(), drawn: None })
+    }
+
+    pub(super) fn draw(&mut self, frame: Arc<ClusterFrame>, size: (f64, f64), is_playing: bool) -> Result<(), JsValue> {
+        let is_current = |drawn: &ClusterFrame| {
+            is_playing && (1..STILL_INTERVAL_MS).contains(&(frame.now.0 - drawn.now.0)) || drawn.state == frame.state
+        };
+        if let Some(drawn) = self.drawn.as_ref().filter(|drawn| drawn.size == size && is_current(&drawn.frame)) {
+            return self.painter.renew_fixed(&layers::moving(&frame, &drawn.layout, wants_motion()));
+        }
+        let layout = Layout::new(&frame.state, size.0, size.1);
+        if self.drawn.as_ref().is_none_or(|drawn| drawn.layout.bounds != layout.bounds) {
+            self.painter.set_size(size.0, size.0, layout.bounds.height)?;
+        }
+        let mut shapes = layers::still(&frame.state, &layout);
+        shapes.extend(layers::moving(&frame, &layout, wants_motion()));
+        self.painter.forget_others(&shapes);
+        self.painter.add(&shapes)?;
+        self.painter.form(&shapes)?;
+        shapes.iter().try_for_each(|shape| self.painter.place(&shape.key, shape.at))?;
+        if self.has_buttons {
+            self.update_buttons(buttons(&frame.state, &layout))?;
+        }
+        self.follow_subject(&frame, &layout, size);
+        self.drawn = Some(Drawn { frame, size, layout });
+        Ok(())
+    }
+
+    /// Scrolls a lesson's subject into the middle, whenever it has moved.
+    fn follow_subject(&self, frame: &ClusterFrame, layout: &Layout, size: (f64, f64)) {
+        let boxes = layers::subject_bounds(&frame.state, layout);
+        let is_same = |old: &Drawn| old.size == size && layers::subject_bounds(&old.frame.state, &old.layout) == boxes;
+        if let (Some(first), Some(last), Some(canvas)) = (boxes.first(), boxes.last(), self.overlay.parent_element())
+            && !self.drawn.as_ref().is_some_and(is_same)
+        {
+            canvas.set_scroll_top(((first.y + last.bottom() - size.1) / 2.0).min(first.y) as i32);
+        }
+    }
+
+    pub(super) fn select(&mut self, selected: Option<Entity>) -> Result<(), JsValue> {
+        for shown in &mut self.buttons {
+            if shown.is_selected != (selected == Some(shown.button.entity)) {
+                shown.is_selected = shown.element.class_list().toggle("is-selected")?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn entity_of(&self, element: &HtmlElement) -> Option<Entity> {
+        self.buttons.iter().find(|shown| shown.element == *element).map(|shown| shown.button.entity)
+    }
+
+    /// A button keeps its element for as long as it exists, and so keeps the focus.
+    fn update_buttons(&mut self, buttons: Vec<Button>) -> Result<(), JsValue> {
+        let mut old = mem::take(&mut self.buttons);
+        for button in buttons.into_iter().rev() {
+            let is_same = |old: &ButtonElement| (old.button.card, old.button.entity) == (button.card, button.entity);
+            let shown = if let Some(index) = old.iter().rposition(is_same) {
+                let shown = old.remove(index);
+                if shown.button != button {
+                    write(&shown.element, &button)?;
+                }
+                ButtonElement { button, ..shown }
+            } else {
+                let element: HtmlElement = document().create_element("button")?.unchecked_into();
+                element.set_class_name("cluster-button");
+                element.set_attribute("type", "button")?;
+                write(&element, &button)?;
+                self.overlay.insert_before(&element, self.buttons.last().map(|next| next.element.as_ref()))?;
+                ButtonElement { button, element, is_selected: false }
+            };
+            self.buttons.push(shown);
+        }
+        self.buttons.reverse();
+        old.iter().for_each(|shown| shown.element.remove());
+        Ok(())
+    }
+}
+
+fn write(element: &HtmlElement, button: &Button) -> Result<(), JsValue> {
+    let label = format!("{}{}{}", button.name, if button.status.is_empty() { "" } else { ": " }, button.status);
+    element.set_attribute("data-entity", &button.name)?;
+    element.set_attribute("aria-label", &label)?;
+    element.set_attribute("title", &label)?;
+    element.set_attribute("tabindex", if button.is_tab_stop { "0" } else { "-1" })?;
+    let Bounds { x, y, width, height } = button.bounds;
+    for (property, px) in [("left", x), ("top", y), ("width", width), ("height", height)] {
+        element.style().set_property(property, &format!("{}px", number(px)))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,127 @@
+//! The component: the picture with its buttons, a caption and a text description.
+
+use std::sync::Arc;
+
+use kafka_lab::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
+use leptos::html::Div;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use web_sys::{HtmlElement, MouseEvent, ResizeObserver};
+
+use super::layout::rect;
+use super::surface::Surface;
+use crate::drawing::stage::shape::Bounds;
+
+const WIDTH_PX_MIN: f64 = 300.0;
+/// How often the description changes during playback, in real time.
+const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Selection {
+    pub entity: Entity,
+    /// The button that was pressed, in viewport coordinates.
+    pub anchor: Bounds,
+}
+
+/// Draws `frame` whenever it changes. It fills its parent, which must be a flex column with a definite height.
+#[component]
+pub fn ClusterView(
+    #[prop(into)] frame: Signal<Arc<ClusterFrame>>,
+    #[prop(optional, into)] selected: Signal<Option<Entity>>,
+    /// Without it, the picture has no buttons.
+    #[prop(optional, into)]
+    on_select: Option<Callback<Selection>>,
+    #[prop(into)] playing: Signal<bool>,
+    /// The run follows the wall clock, so a state that lasts only a frame or two may be skipped.
+    #[prop(optional)]
+    is_live: bool,
+    /// A prerendered page gets a still picture in each of these sizes, narrowest first.
+    #[prop(optional)]
+    still_sizes: Option<[(f64, f64); 3]>,
+) -> impl IntoView {
+    let stills =
+        if cfg!(feature = "ssr") { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
+    let canvas: NodeRef<Div> = NodeRef::new();
+    let size = RwSignal::new(None::<(f64, f64)>);
+    let mounted = StoredValue::new_local(None::<(Surface, SizeObserver)>);
+    Effect::new(move |_| {
+        if let Some(canvas) = canvas.get() {
+            mounted.set_value(Surface::new(&canvas, on_select.is_some()).ok().zip(SizeObserver::new(&canvas, size)));
+        }
+    });
+    Effect::new(move |_| {
+        let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
+        mounted.update_value(|mounted| {
+            let Some((surface, _)) = mounted else { return };
+            if let Err(error) =
+                surface.draw(frame, size, is_live && playing.get()).and_then(|()| surface.select(selected))
+            {
+                web_sys::console::error_1(&error);
+            }
+        });
+    });
+    let on_click = move |event: MouseEvent| {
+        let Some(on_select) = on_select else { return };
+        let Some(button) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
+        let Some(entity) = mounted.with_value(|mounted| mounted.as_ref()?.0.entity_of(&button)) else { return };
+        // Safari doesn't focus a button that is clicked.
+        _ = button.focus();
+        let at = button.get_bounding_client_rect();
+        on_select.run(Selection { entity, anchor: rect(at.x(), at.y(), at.width(), at.height()) });
+    };
+    let caption = Memo::new(move |_| frame.get().caption.clone());
+    let described_at = StoredValue::new(0.0);
+    let description = Memo::new(move |last: Option<&String>| {
+        let (frame, playing) = (frame.get(), playing.get());
+        let now = if cfg!(feature = "csr") { js_sys::Date::now() } else { 0.0 };
+        let is_fresh = playing && (now - described_at.get_value()).abs() < DESCRIPTION_INTERVAL_MS;
+        last.filter(|_| is_fresh).cloned().unwrap_or_else(|| {
+            described_at.set_value(now);
+            frame.describe()
+        })
+    });
+    view! {
+        <figure class="cluster">
+            <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=canvas on:click=on_click
+                tabindex=on_select.is_none().then_some("0")>{stills}</div>
+            <div class="unseen cluster-description">{move || description.get()}</div>
+            <figcaption>
+                <p class="cluster-caption" aria-live="polite">{move || caption.get()}</p>
+                <p class="cluster-note">{REPLAY_NOTE}</p>
+            </figcaption>
+        </figure>
+    }
+}
+
+/// The style sheet shows the one that fits.
+fn stills(frame: &ClusterFrame, sizes: [(f64, f64); 3]) -> AnyView {
+    let pictures = ["phone", "middle", "wide"].into_iter().zip(sizes).map(|(name, (width, height))| {
+        view! { <div class=format!("first-picture {name}") inner_html=super::picture(frame, width, height)></div> }
+    });
+    pictures.collect_view().into_any()
+}
+
+/// Reports an element's size until it is dropped.
+struct SizeObserver {
+    observer: ResizeObserver,
+    _callback: Closure<dyn FnMut()>,
+}
+
+impl SizeObserver {
+    fn new(element: &HtmlElement, size: RwSignal<Option<(f64, f64)>>) -> Option<Self> {
+        let measured = element.clone();
+        let callback = Closure::<dyn FnMut()>::new(move || {
+            let (width, height) = (f64::from(measured.client_width()), f64::from(measured.client_height()));
+            size.try_set((width > 0.0).then_some((width.max(WIDTH_PX_MIN), height)));
+        });
+        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+        observer.observe(element);
+        Some(SizeObserver { observer, _callback: callback })
+    }
+}
+
+impl Drop for SizeObserver {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}

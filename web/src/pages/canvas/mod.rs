@@ -1,0 +1,100 @@
+//! Scene 09, the design canvas: a brief, a picture with knobs, attacks, and what can be taken away.
+//!
+//! `kafka_lab::design` computes and judges everything. All but the heading is loaded late.
+
+mod address;
+#[path = "../../../content/attack.rs"]
+mod attack_words;
+mod attacking;
+mod board;
+mod brief;
+mod diagnosis;
+mod page;
+mod panels;
+mod picture;
+mod promises;
+#[cfg(test)]
+#[cfg(feature = "ssr")]
+mod tests;
+mod watch;
+#[path = "../../../content/canvas.rs"]
+pub(crate) mod words;
+
+use leptos::prelude::*;
+use serde::Serialize;
+
+use crate::platform::course::SceneId;
+use crate::platform::late::{Late, chunk};
+use crate::platform::route::Route;
+
+/// What the page around an embedded canvas is told.
+#[derive(Clone, Debug)]
+pub enum Notice {
+    /// With the names of all briefs.
+    Opened {
+        briefs: Vec<String>,
+    },
+    /// The brief could be read. `max` is its highest score.
+    Started {
+        brief: String,
+        title: String,
+        max: usize,
+    },
+    Attacked(Score),
+    Decided {
+        brief: String,
+        markdown: String,
+        /// Called if the host confirms that it has the record.
+        on_received: Callback<()>,
+    },
+    /// What is wrong with the address.
+    Unreadable(String),
+}
+
+/// How an attack came out. The fields are part of version 1 of the embed messages.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Score {
+    brief: String,
+    promises: Vec<Scored>,
+    /// The weights of the kept promises, and of all.
+    pub(crate) points: usize,
+    pub(crate) total: usize,
+    /// The same over both rounds, before and after the surprise, so that stopping early never scores better.
+    pub(crate) score: usize,
+    max: usize,
+    /// All are kept, and no surprise is left.
+    pub(crate) solved: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+struct Scored {
+    id: String,
+    says: String,
+    weight: u8,
+    kept: bool,
+    reason: String,
+}
+
+/// `host` is there if the canvas is embedded.
+#[component]
+pub fn CanvasPage(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl IntoView {
+    // The page that is made at build time shows the first brief.
+    let canvas = match cfg!(feature = "ssr") {
+        true => view! { <div class="canvas-late"><page::Page route host/></div> }.into_any(),
+        false => view! { <Late class="canvas-late" part=move || canvas(route, host)/> }.into_any(),
+    };
+    view! {
+        <div class="canvas-head">
+            <h1 tabindex="-1">{SceneId::CANVAS.entry().title}</h1>
+            <p class="note">{words::LEAD}</p>
+            {cfg!(feature = "ssr").then(|| view! { <p class="note">{words::NEEDS_SCRIPT}</p> })}
+        </div>
+        {canvas}
+    }
+}
+
+chunk! { canvas:
+fn canvas(route: Signal<Route>, host: Option<Callback<Notice>>) -> AnyView {
+    view! { <page::Page route host/> }.into_any()
+}
+}

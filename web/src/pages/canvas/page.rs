@@ -1,0 +1,153 @@
+//! The canvas as a whole: the brief on one side, the picture and its panels on the other, or a run in their place.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+
+use super::address::{OWN, Opened, slugs};
+use super::board::Board;
+use super::brief::BriefColumn;
+use super::panels::Panels;
+use super::picture::Picture;
+use super::watch::Watch;
+use super::{Notice, words};
+use crate::platform::content::{CanvasText, Content};
+use crate::platform::course::SceneId;
+use crate::platform::events::use_window_event;
+use crate::platform::links::href;
+use crate::platform::progress::Progress;
+use crate::platform::route::{Query, Route};
+use crate::platform::words::notices;
+use crate::widgets::share::{self, ShareButton, ShareTarget};
+
+#[component]
+pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl IntoView {
+    let content = Content::use_context();
+    // On the way to another page, it stays as it is.
+    let place = Memo::new(move |before: Option<&(Option<String>, Query)>| match route.get() {
+        Route::Scene { scene: SceneId::CANVAS, beat, query } => (beat, query),
+        _ => before.cloned().unwrap_or_default(),
+    });
+    Effect::new(move |before: Option<()>| {
+        let _ = place.get();
+        if before.is_some() && host.is_none() {
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+            super::board::focus_soon(".canvas-title");
+        }
+    });
+    let shown = move || match content.get::<CanvasText>(CanvasText::FILE) {
+        None => view! { <p class="page" role="status">{notices::LOADING}</p> }.into_any(),
+        Some(Err(problem)) => view! {
+            <div class="page">
+                <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
+                <button class="button" type="button" on:click=move |_| content.ask_again(CanvasText::FILE)>
+                    {notices::AGAIN}
+                </button>
+            </div>
+        }
+        .into_any(),
+        // Keyed, so that nothing of one brief's elements is reused for the next.
+        Some(Ok(text)) => view! {
+            <For each=move || [place.get()] key=|(slug, query)| (slug.clone(), query.to_string())
+                children=move |(slug, query)| untrack(|| opened(slug.as_deref(), &query, Arc::clone(&text), host))/>
+        }
+        .into_any(),
+    };
+    view! { {move || shown()} }
+}
+
+fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> AnyView {
+    host.inspect(|host| host.run(Notice::Opened { briefs: slugs(&text) }));
+    match Opened::at(slug, query, &text) {
+        Ok(opened) => view! { <Canvas board=Board::new(opened, text, host)/> }.into_any(),
+        Err(says) => {
+            host.inspect(|host| host.run(Notice::Unreadable(says.clone())));
+            let first = href(&Route::scene(SceneId::CANVAS));
+            view! { <div class="page"><p role="alert">{says}</p><a href=first>{words::FIRST_BRIEF}</a></div> }
+                .into_any()
+        }
+    }
+}
+
+#[component]
+fn Canvas(board: Board) -> impl IntoView {
+    report(board);
+    use_window_event(leptos::ev::keydown, move |event| {
+        let is_in_text = event_target::<web_sys::Element>(&event).tag_name() == "TEXTAREA";
+        match event.key().as_str() {
+            "Escape" => board.close(),
+            "z" | "Z" if (event.ctrl_key() || event.meta_key()) && !is_in_text => {
+                event.prevent_default();
+                board.close();
+                board.travel(if event.shift_key() { 1 } else { -1 });
+            }
+            _ => {}
+        }
+    });
+    view! {
+        <div class="canvas" hidden=move || board.watched.with(Option::is_some)>
+            <BriefColumn board/>
+            <div class="canvas-work">
+                <section class="canvas-stage" aria-label=words::PICTURE>
+                    <Tools board/>
+                    <Picture board is_live=true/>
+                </section>
+                <Panels board/>
+            </div>
+        </div>
+        {move || board.watched.get().map(|watched| view! { <Watch board watched/> })}
+    }
+}
+
+/// Tells the host and the learner's progress how attacks come out.
+fn report(board: Board) {
+    let progress = Progress::use_context();
+    let (is_of_course, route) =
+        board.opened.with_value(|at| (at.packed.is_none() && at.slug != OWN, at.route(None, false)));
+    if is_of_course && board.host.is_none() {
+        progress.stand_at(&route);
+    }
+    let (brief, title) = board.opened.with_value(|opened| (opened.name(), opened.brief.title.clone()));
+    board.tell(Notice::Started { brief, title, max: board.score_max() });
+    let score = Memo::new(move |_| board.score());
+    Effect::new(move |_| {
+        let Some(score) = score.get() else { return };
+        if score.solved && is_of_course {
+            progress.solve(SceneId::CANVAS, &score.brief);
+            progress.finish(SceneId::CANVAS);
+        }
+        board.tell(Notice::Attacked(score));
+    });
+}
+
+#[component]
+fn Tools(board: Board) -> impl IntoView {
+    let is_untouched = RwSignal::new(true);
+    Effect::new(move |before: Option<()>| {
+        let _ = board.sizing.get();
+        is_untouched.set(before.is_none());
+    });
+    let hint = move || if is_untouched.get() && board.can_travel(-1) { words::FROM_LINK } else { words::HINT };
+    let travel = move |steps, label: &'static str| {
+        view! {
+            <button class="button-plain" type="button" aria-disabled=move || (!board.can_travel(steps)).to_string()
+                on:click=move |_| board.travel(steps)>{label}</button>
+        }
+    };
+    let targets = move || {
+        let opened = board.opened.read_value();
+        let design = opened.route(Some(&board.sizing.get().design), board.is_surprised.get());
+        let routes = [(share::words::DESIGN, design), (share::words::BRIEF, opened.route(None, false))];
+        routes.map(|(label, route)| ShareTarget::new(label, &opened.brief.title, route)).to_vec()
+    };
+    let start_over = move |_| board.change(board.opened.with_value(|opened| opened.brief.start()));
+    view! {
+        <div class="canvas-tools">
+            <p class="note">{move || hint()}</p>
+            {travel(-1, words::UNDO)}
+            {travel(1, words::REDO)}
+            <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
+            <ShareButton targets/>
+        </div>
+    }
+}

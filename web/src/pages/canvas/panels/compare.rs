@@ -1,0 +1,142 @@
+//! Two designs side by side: the knobs that differ, what that changes, and both attacked promise by promise.
+
+use std::sync::Arc;
+
+use kafka_lab::design::{Brief, Design, Difference, Example, Figure, Sizing};
+use leptos::prelude::*;
+
+use super::figures::reading;
+use crate::pages::canvas::attacking::Attacking;
+use crate::pages::canvas::board::Board;
+use crate::pages::canvas::promises::mark;
+use crate::pages::canvas::words;
+
+/// The design next to the learner's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Rival {
+    name: String,
+    why: String,
+    pub design: Design,
+}
+
+impl Rival {
+    pub(super) fn of(brief: &Brief, example: &Example) -> Rival {
+        Rival { name: example.name.clone(), why: example.why.clone(), design: brief.design_of(example) }
+    }
+}
+
+#[component]
+pub(super) fn Compare(board: Board, rival: RwSignal<Option<Rival>>) -> impl IntoView {
+    let brief = board.opened.get_value().brief;
+    let choice = move |this: Rival| {
+        let (name, chosen) = (this.name.clone(), Some(this.clone()));
+        view! {
+            <button class="button" type="button" aria-pressed=move || (rival.get() == chosen).to_string()
+                on:click=move |_| rival.set(Some(this.clone()))>{name}</button>
+        }
+    };
+    let row = |label: &'static str, examples: &[Example]| {
+        let choices = examples.iter().map(|example| choice(Rival::of(&brief, example))).collect_view();
+        view! { <p class="canvas-choices" hidden=examples.is_empty()><span>{label}</span>{choices}</p> }.into_any()
+    };
+    // The table would begin below the fold.
+    Effect::new(move |before: Option<()>| {
+        let panel = document().get_element_by_id("canvas-panel");
+        if let Some(panel) = rival.get().and(before).and(panel) {
+            request_animation_frame(move || panel.scroll_into_view());
+        }
+    });
+    let pin = move |_| {
+        let design = board.sizing.get_untracked().design.clone();
+        rival.set(Some(Rival { name: words::PINNED.to_owned(), why: words::PINNED_WHY.to_owned(), design }));
+    };
+    view! {
+        <p class="note">{words::NO_ONE_ANSWER}</p>
+        <p class="canvas-choices">
+            <span>{words::OWN_DESIGNS}</span>
+            {choice(Rival { name: words::START.to_owned(), why: String::new(), design: brief.start() })}
+            <button class="button" type="button" on:click=pin>{words::PIN}</button>
+        </p>
+        {row(words::REFERENCES, &brief.references)}
+        // Some of them would give the surprise away.
+        <div hidden=move || board.has_surprise_left()>{row(words::TEMPTING, &brief.tempting)}</div>
+        {move || rival.get().map(|rival| view! { <SideBySide board rival/> })}
+    }
+}
+
+#[component]
+pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
+    let Rival { name, why, design } = rival;
+    let theirs = Memo::new(move |_| {
+        Arc::new(Sizing::new(design.clone(), board.opened.read_value().brief.workload(board.is_surprised.get())))
+    });
+    let attacking = Attacking::new();
+    Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get()));
+    board.keep_attacking();
+    let knobs = move || {
+        let both = [board.sizing.get(), theirs.get()];
+        let [mine, other] = both.each_ref().map(|sizing| &sizing.design);
+        let matters =
+            |it: &Difference| both.iter().any(|of| of.design.knobs_in_use(it.part, &of.workload).contains(&it.knob));
+        let rows = mine.differences(other).into_iter().filter(matters).map(|differs| {
+            let name = format!("{}: {}", mine.name_of(differs.part), differs.knob.name());
+            (name, [differs.left, differs.right].map(|position| view! { <b>{position}</b> }.into_any()))
+        });
+        table(words::KNOBS_DIFFER, rows.collect())
+            .unwrap_or_else(|| view! { <tr><td colspan="3">{words::NO_DIFFERENCE}</td></tr> }.into_any())
+    };
+    let promises = move || {
+        let rows = board.promises.get().into_iter().enumerate().map(|(place, promise)| {
+            let mut verdicts =
+                [board.attacking.verdict(place).filter(|_| board.is_current.get()), attacking.verdict(place)];
+            if let [Some(mine), Some(theirs)] = &mut verdicts
+                && mine.says == theirs.says
+            {
+                words::SAME.clone_into(&mut theirs.says);
+            }
+            let cells = verdicts.map(|verdict| {
+                let (outcome, says) = verdict.map(|verdict| (verdict.outcome, verdict.says)).unzip();
+                view! { {mark(outcome)} {says.unwrap_or_else(|| words::NOT_ATTACKED.to_owned())} }.into_any()
+            });
+            (promise.says, cells)
+        });
+        table(words::PROMISES, rows.collect())
+    };
+    let take = move |_| board.change(theirs.get_untracked().design.clone());
+    view! {
+        <p>{why}</p>
+        <table class="canvas-compare">
+            <thead><tr><td></td><th scope="col">{words::YOURS}</th><th scope="col">{name}</th></tr></thead>
+            <tbody>{move || knobs()}</tbody>
+            <tbody>{move || table(words::FIGURES_DIFFER, differing(board.figures.get(), &theirs.get()))}</tbody>
+            <tbody>{move || promises()}</tbody>
+        </table>
+        <p><button class="button" type="button" on:click=take>{words::TAKE}</button></p>
+    }
+}
+
+type Row = (String, [AnyView; 2]);
+
+fn differing(mine: Vec<Figure>, theirs: &Sizing) -> Vec<Row> {
+    let (theirs, [.., when]) = (theirs.figures(), words::FIGURE_HEADS);
+    let mut rows = Vec::new();
+    for mine in mine {
+        let Some(theirs) = theirs.iter().find(|figure| figure.name == mine.name).cloned() else { continue };
+        let degraded = mine.degraded.zip(theirs.degraded).map(|both| (format!("{} (with {when})", mine.name), both));
+        let pairs = [(mine.name, (mine.normal, theirs.normal))].into_iter().chain(degraded);
+        rows.extend(
+            pairs
+                .filter(|(_, (mine, theirs))| mine != theirs)
+                .map(|(name, (mine, theirs))| (name, [mine, theirs].map(reading))),
+        );
+    }
+    rows
+}
+
+fn table(heading: &'static str, rows: Vec<Row>) -> Option<AnyView> {
+    rows.first()?;
+    let row =
+        |(name, [mine, theirs]): Row| view! { <tr><th scope="row">{name}</th><td>{mine}</td><td>{theirs}</td></tr> };
+    let rows = rows.into_iter().map(row).collect_view();
+    Some(view! { <tr><th scope="rowgroup" colspan="3">{heading}</th></tr> {rows} }.into_any())
+}

@@ -1,0 +1,38 @@
+//! A brief of one's own. It lives in the address, so using it and passing it on are the same thing.
+
+use kafka_lab::design::{Brief, Design};
+use kafka_lab::link::write_document;
+use leptos::prelude::*;
+
+use crate::pages::canvas::address::Opened;
+use crate::pages::canvas::board::Board;
+use crate::pages::canvas::words;
+use crate::widgets::share::{self, ShareButton, ShareTarget};
+
+#[component]
+pub(super) fn Editor(board: Board, draft: RwSignal<String>) -> impl IntoView {
+    let read = Memo::new(move |_| Brief::parse(&draft.get()));
+    let edited = move || Opened { packed: Some(write_document(&draft.get())), ..board.opened.get_value() };
+    // The design comes along, unless the new brief begins with another one.
+    let address = move || {
+        let brief = read.get().ok().filter(|brief| brief.start() == board.opened.read_value().brief.start());
+        let design =
+            brief.and_then(|brief| Design::parse(&board.sizing.get().design.to_string(), &brief.workload(false)).ok());
+        edited().route(design.as_ref(), false).to_string()
+    };
+    let targets = move || {
+        let title = read.get().map(|brief| brief.title).unwrap_or_default();
+        vec![ShareTarget::new(share::words::BRIEF, title, edited().route(None, false))]
+    };
+    view! {
+        <label class="note" for="brief-text">{words::EDIT_LABEL}</label>
+        <textarea id="brief-text" rows="18" spellcheck="false" autocapitalize="off" prop:value=move || draft.get()
+            aria-invalid=move || read.with(Result::is_err).to_string()
+            on:input=move |event| draft.set(event_target_value(&event))></textarea>
+        <p class="canvas-bad" role="status">{move || read.get().err().map(|problem| problem.to_string())}</p>
+        <div class="canvas-row" hidden=move || read.with(Result::is_err)>
+            <a class="button primary" href=move || address()>{words::USE_BRIEF}</a>
+            <ShareButton label=words::SHARE_BRIEF class="button" targets/>
+        </div>
+    }
+}

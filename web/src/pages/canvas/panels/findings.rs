@@ -1,0 +1,125 @@
+//! The audit's report: its headline, what went unread, the findings, and what was assumed.
+
+use std::sync::Arc;
+
+use kafka_lab::audit::{Message, Report, Risk, Severity};
+use kafka_lab::design::{Outcome, Verdict};
+use leptos::prelude::*;
+
+use super::paste::{Pasting, Status};
+use crate::pages::canvas::board::focus_soon;
+use crate::pages::canvas::promises::watch_button;
+use crate::pages::canvas::words;
+use crate::platform::worker::AuditResult;
+
+impl AuditResult {
+    /// The index of a finding's first topic.
+    pub(super) fn topic_of(&self, risk: &Risk) -> Option<usize> {
+        self.topics.iter().position(|topic| risk.topics.contains(&topic.name))
+    }
+}
+
+#[component]
+pub(super) fn Findings(pasting: Pasting) -> impl IntoView {
+    let headline = move || match pasting.status.get() {
+        Status::Idle(reason) => reason,
+        Status::Reading => words::READING.to_owned(),
+        Status::Proving { done, total } => words::proving(done, total),
+        Status::Done(result) => result.report.headline.clone(),
+    };
+    let verdict = move || match pasting.status.get() {
+        Status::Done(result) if !result.report.unread.is_empty() => Some("incomplete"),
+        Status::Done(result) => Some(if result.report.fails(Severity::Warning) { "fail" } else { "pass" }),
+        _ => None,
+    };
+    let body = move || match pasting.status.get() {
+        Status::Idle(_) => ().into_any(),
+        Status::Reading => view! { <progress aria-labelledby="audit-headline"></progress> }.into_any(),
+        Status::Proving { done, total } => {
+            view! { <progress aria-labelledby="audit-headline" value=done max=total.max(1)></progress> }.into_any()
+        }
+        Status::Done(result) => report(pasting, &result),
+    };
+    view! {
+        <p role="status" id="audit-headline" data-verdict=move || verdict()>{move || headline()}</p>
+        {move || body()}
+    }
+}
+
+fn report(pasting: Pasting, result: &Arc<AuditResult>) -> AnyView {
+    let Report { unread, findings, context, assumptions, notes, .. } = &result.report;
+    let texts = |messages: &[Message]| messages.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let findings = findings.iter().enumerate().map(|(index, risk)| finding(pasting, result, index, risk));
+    view! {
+        {section(words::NOT_READ, &texts(unread), true)}
+        <ol class="canvas-findings">{findings.collect_view()}</ol>
+        {section(words::JUDGED_AS, &texts(context), true)}
+        {section(words::ASSUMED, assumptions, true)}
+        {section(words::INPUT_NOTES, &texts(notes), false)}
+        <p class="note">{Report::SCOPE}</p>
+        {(!result.topics.is_empty()).then(|| topic_picker(pasting, Arc::clone(result)))}
+    }
+    .into_any()
+}
+
+fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) -> AnyView {
+    let (id, topic) = (format!("finding-{index}"), result.topic_of(risk));
+    let watch = risk.proof.clone().and_then(|proof| {
+        let says = format!("{} {}", risk.consequence, proof.legend.unwrap_or_default());
+        let (script, steps) = (Some(proof.script), proof.steps);
+        let verdict = Verdict { outcome: Outcome::Unknown, says, script, steps, down: Vec::new() };
+        watch_button(pasting.board, &proof.promise, verdict, &id)
+    });
+    let show = topic.map(|_| {
+        view! {
+            <button class="canvas-link" type="button" aria-describedby=id.clone()
+                on:click=move |_| focus_soon(".design-zones")>{words::SHOW_TOPIC}</button>
+        }
+    });
+    let places = result.places.get(index).into_iter().flatten().map(|place| view! { <p>{place.clone()}</p> });
+    // Both buttons need this finding's topic on the canvas, because a run takes its names from there.
+    let select_topic = move |_| topic.into_iter().for_each(|topic| pasting.show(topic));
+    view! {
+        <li data-severity=risk.severity.label()>
+            <p id=id.clone()>
+                <span class="audit-severity">{risk.severity.label()}</span>" "<b>{risk.title.clone()}</b>
+            </p>
+            <p>{risk.consequence.clone()}</p>
+            <div class="audit-places">{places.collect_view()}</div>
+            <p><b>{words::FIX}</b>{risk.fix.clone()}</p>
+            <p><b>{words::FIX_COST}</b>{risk.cost.clone()}</p>
+            <p class="canvas-row" on:click:capture=select_topic>{watch}{show}</p>
+        </li>
+    }
+    .into_any()
+}
+
+fn topic_picker(pasting: Pasting, result: Arc<AuditResult>) -> AnyView {
+    let options = result.topics.iter().enumerate().map(|(index, topic)| {
+        let name = topic.name.clone();
+        view! { <option value=index.to_string() prop:selected=move || pasting.shown.get() == index>{name}</option> }
+    });
+    let options = options.collect_view();
+    view! {
+        <label class="canvas-row">
+            <b>{words::ON_CANVAS}</b>
+            <select on:change=move |event| pasting.show(event_target_value(&event).parse().unwrap_or(0))>
+                {options}
+            </select>
+        </label>
+        {move || section(words::CANVAS_ASSUMES, &result.topics.get(pasting.shown.get())?.assumed, false)}
+    }
+    .into_any()
+}
+
+fn section(heading: &'static str, lines: &[String], is_open: bool) -> Option<AnyView> {
+    lines.first()?;
+    let items = lines.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view();
+    let section = view! {
+        <details class="audit-details" open=is_open>
+            <summary>{heading}</summary>
+            <ul class="canvas-notes" tabindex="0">{items}</ul>
+        </details>
+    };
+    Some(section.into_any())
+}

@@ -1,0 +1,236 @@
+//! The audit's input: pasted text, and chosen or dropped files. A worker reads and judges them.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use js_sys::Array;
+use kafka_lab::audit::Options;
+use kafka_lab::design::Design;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use super::findings::Findings;
+use crate::pages::canvas::address::OWN;
+use crate::pages::canvas::board::{Board, focus_soon};
+use crate::pages::canvas::words;
+use crate::platform::course::SceneId;
+use crate::platform::dropped::{self, Picked};
+use crate::platform::events::use_window_event;
+use crate::platform::links::href;
+use crate::platform::route::Route;
+use crate::platform::worker::{AuditReply, AuditRequest, AuditResult, Client, Heard, Trade, part};
+
+/// A longer paste is attached like a file, because laying it out in the text area would block the page.
+const MAX_TYPED_LENGTH: u32 = 100_000;
+
+#[derive(Clone)]
+pub(super) enum Status {
+    /// With the reason why there is no result, if there is one.
+    Idle(String),
+    Reading,
+    Proving {
+        done: usize,
+        total: usize,
+    },
+    Done(Arc<AuditResult>),
+}
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy)]
+pub(super) struct Pasting {
+    pub board: Board,
+    pub status: RwSignal<Status>,
+    /// The index of the topic that is on the canvas.
+    pub shown: RwSignal<usize>,
+    typed: RwSignal<String>,
+    /// The values of the fields in [`words::OVERRIDES`].
+    overrides: [RwSignal<String>; 5],
+    file_names: RwSignal<Vec<String>>,
+    files: StoredValue<Vec<Picked>, LocalStorage>,
+    worker: StoredValue<Option<Client>, LocalStorage>,
+}
+
+impl Pasting {
+    pub(super) fn new(board: Board) -> Pasting {
+        Pasting {
+            board,
+            status: RwSignal::new(Status::Idle(String::new())),
+            shown: RwSignal::default(),
+            typed: RwSignal::default(),
+            overrides: Default::default(),
+            file_names: RwSignal::default(),
+            files: StoredValue::new_local(Vec::new()),
+            worker: StoredValue::new_local(None),
+        }
+    }
+
+    fn stop(self, reason: &str) {
+        self.worker.set_value(None);
+        self.status.set(Status::Idle(reason.to_owned()));
+    }
+
+    fn start(self) {
+        match self.start_worker() {
+            Ok(worker) => {
+                self.worker.set_value(Some(worker));
+                self.status.set(Status::Reading);
+            }
+            Err(reason) => self.stop(&reason),
+        }
+    }
+
+    fn start_worker(self) -> Result<Client, String> {
+        let typed = Some(self.typed.get_untracked()).filter(|text| !text.trim().is_empty());
+        let mut files = self.files.get_value();
+        files.extend(typed.map(|text| (words::PASTED.to_owned(), JsValue::from(text))));
+        files.first().ok_or(words::NO_INPUT)?;
+        let [version, provider, client, client_version, exclude] = self.overrides.map(|field| field.get_untracked());
+        let parse =
+            |text: &str| (!text.trim().is_empty()).then(|| text.parse().or(Err(words::BAD_VERSION))).transpose();
+        let mut options = Options::default();
+        (options.kafka_version, options.client_version) = (parse(&version)?, parse(&client_version)?);
+        (options.provider, options.client) = (provider.parse().ok(), client.parse().ok());
+        options.exclude = exclude.split([',', ' ']).filter(|it| !it.is_empty()).map(str::to_owned).collect();
+        let request = AuditRequest { names: files.iter().map(|(name, _)| name.clone()).collect(), options };
+        let worker = Client::begin(Rc::new(move |heard| self.receive(heard))).or(Err(words::AUDIT_FAILED))?;
+        let handles: Array = files.iter().map(|(_, file)| file).collect();
+        worker.ask(Trade::Audit, &postcard::to_allocvec(&request).or(Err(words::AUDIT_FAILED))?, &handles);
+        Ok(worker)
+    }
+
+    fn receive(self, heard: Heard) {
+        let reply = if let Heard::Reply(bytes) = heard { postcard::from_bytes(&bytes).ok() } else { None };
+        match reply {
+            Some(AuditReply::Progress { done, total }) => self.status.set(Status::Proving { done, total }),
+            Some(AuditReply::Done(result)) => {
+                let worst = result.report.findings.iter().find_map(|risk| result.topic_of(risk));
+                self.status.set(Status::Done(result.into()));
+                self.show(worst.unwrap_or(0));
+            }
+            None => self.status.set(Status::Idle(words::AUDIT_FAILED.to_owned())),
+        }
+    }
+
+    /// Puts a topic on the canvas. A cluster doesn't say what its records' key is, so that is the brief's first.
+    pub(super) fn show(self, index: usize) {
+        let Status::Done(result) = self.status.get_untracked() else { return };
+        let Some(topic) = result.topics.get(index) else { return };
+        let workload = &self.board.sizing.get_untracked().workload;
+        let key = workload.keys.first().map_or("none", |key| &key.name);
+        if let Ok(design) = Design::parse(&format!("{}\n[producer]\nkey={key}", topic.design), workload) {
+            self.shown.set(index);
+            self.board.change(design);
+        }
+    }
+
+    /// Files of the same name are all kept, because every broker has a `server.properties`.
+    fn add_files(self, added: Vec<Picked>) {
+        let mut files = self.files.get_value();
+        files.extend(added);
+        self.set_files(files);
+    }
+
+    fn set_files(self, files: Vec<Picked>) {
+        self.file_names.set(files.iter().map(|(name, _)| name.clone()).collect());
+        self.files.set_value(files);
+        self.start();
+    }
+
+    fn attach_long_paste(self, event: &web_sys::Event) {
+        let clipboard = part(event, "clipboardData");
+        let text = js_sys::Function::from(part(&clipboard, "getData")).call1(&clipboard, &"text".into());
+        let text = text.ok().map(js_sys::JsString::from).filter(|text| text.length() > MAX_TYPED_LENGTH);
+        if let Some(text) = text {
+            event.prevent_default();
+            self.add_files(vec![(format!("{} {}", words::PASTED, self.files.with_value(Vec::len) + 1), text.into())]);
+        }
+    }
+}
+
+#[component]
+pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
+    use_window_event(leptos::ev::dragover, |event| event.prevent_default());
+    use_window_event(leptos::ev::drop, move |event| {
+        let files = dropped::picked(&part(&part(&event, "dataTransfer"), "files"));
+        if !files.is_empty() {
+            event.prevent_default();
+            pasting.add_files(files);
+        }
+    });
+    let choose = move |event: web_sys::Event| {
+        let field = event_target::<web_sys::HtmlInputElement>(&event);
+        pasting.add_files(dropped::picked(&part(&field, "files")));
+        field.set_value("");
+    };
+    // A verdict must not outlive the input that it was about.
+    let edit = move |event: web_sys::Event| {
+        pasting.typed.set(event_target_value(&event));
+        pasting.stop("");
+    };
+    let cancel = move |_| {
+        pasting.stop(words::CANCELLED);
+        focus_soon("#audit-start");
+    };
+    let try_example = move |_| {
+        pasting.typed.set(words::AUDIT_EXAMPLE.to_owned());
+        pasting.start();
+        focus_soon("#audit-start");
+    };
+    let is_running = move || pasting.status.with(|status| matches!(status, Status::Reading | Status::Proving { .. }));
+    let has_files = move || !pasting.file_names.with(Vec::is_empty);
+    view! {
+        <label class="note" for="cluster-text">{words::PASTE_LABEL}</label>
+        <textarea id="cluster-text" rows="5" wrap="off" spellcheck="false" prop:value=move || pasting.typed.get()
+            on:input=edit on:paste=move |event| pasting.attach_long_paste(&event)></textarea>
+        <div class="canvas-row">
+            <button class="button primary" id="audit-start" type="button" on:click=move |_| pasting.start()>
+                {words::READ}
+            </button>
+            <label class="button">
+                <input class="unseen" type="file" multiple=true on:change=choose/>
+                {words::CHOOSE_FILES}
+            </label>
+            <button class="button" type="button" hidden=move || !is_running() on:click=cancel>{words::CANCEL}</button>
+            <button class="button-plain" type="button" on:click=try_example
+                hidden=move || has_files() || !pasting.typed.with(String::is_empty)>{words::TRY_EXAMPLE}</button>
+            <code hidden=move || !has_files()>{move || pasting.file_names.get().join(", ")}</code>
+            <button class="button-plain" type="button" hidden=move || !has_files()
+                on:click=move |_| pasting.set_files(Vec::new())>{words::REMOVE_FILES}</button>
+        </div>
+        {overrides(pasting)}
+        <Findings pasting/>
+    }
+}
+
+fn overrides(pasting: Pasting) -> AnyView {
+    let fields = words::OVERRIDES.into_iter().zip(pasting.overrides).map(|((label, choices), value)| {
+        let change = move |event: web_sys::Event| {
+            value.set(event_target_value(&event));
+            pasting.start();
+        };
+        let options = choices.iter().map(|&(id, name)| {
+            view! { <option value=id selected=value.get_untracked() == id>{name}</option> }
+        });
+        let field = if choices.is_empty() {
+            view! { <input type="text" size="14" value=value.get_untracked() on:change=change/> }.into_any()
+        } else {
+            view! { <select on:change=change>{options.collect_view()}</select> }.into_any()
+        };
+        view! { <label>{label}{field}</label> }
+    });
+    view! {
+        <details class="audit-details">
+            <summary>{words::OVERRIDE}</summary>
+            <div class="canvas-row audit-overrides">{fields.collect_view()}</div>
+        </details>
+    }
+    .into_any()
+}
+
+#[component]
+pub(super) fn Elsewhere() -> impl IntoView {
+    view! {
+        <p class="note">{words::PASTE_ELSEWHERE}</p>
+        <p><a class="button" href=href(&Route::beat(SceneId::CANVAS, OWN))>{words::TO_OWN}</a></p>
+    }
+}

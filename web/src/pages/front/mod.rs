@@ -1,0 +1,53 @@
+//! The front page: a running cluster with a broker to crash, then the course.
+
+mod demo;
+mod view;
+#[path = "../../../content/front.rs"]
+mod words;
+
+use leptos::prelude::*;
+
+use crate::platform::late::{Late, chunk};
+use crate::widgets::contents::Contents;
+use crate::widgets::navigation::{described_links, experiments, tools};
+
+#[component]
+pub(crate) fn FrontPage() -> impl IntoView {
+    let cluster = match cfg!(feature = "ssr") {
+        true => view! { <view::RunningCluster/> }.into_any(),
+        false => view! { <Late class="hero-late" part=running_cluster/> }.into_any(),
+    };
+    view! {
+        <div class="hero">
+            <div class="hero-intro">
+                <h1 tabindex="-1">{words::HEADING[0]}<em>{words::HEADING[1]}</em></h1>
+                <p>{words::LEAD}</p>
+                {cfg!(feature = "ssr").then(|| view! { <noscript>{words::NEEDS_SCRIPT}</noscript> })}
+            </div>
+            {cluster}
+        </div>
+        <div class="front-contents">{contents()}</div>
+    }
+}
+
+/// The front page without its cluster.
+#[component]
+pub(crate) fn ContentsPage() -> impl IntoView {
+    view! { <div class="front-contents"><h1 tabindex="-1">{crate::platform::words::LAB}</h1>{contents()}</div> }
+}
+
+fn contents() -> AnyView {
+    let links = described_links("", experiments().into_iter().chain(tools()).collect());
+    view! { <Contents/> <section class="front-more"><h2>{words::MORE}</h2>{links}</section> }.into_any()
+}
+
+chunk! { front:
+fn running_cluster() -> AnyView {
+    view! { <view::RunningCluster/> }.into_any()
+}
+}
+
+#[cfg(feature = "csr")]
+chunk! { front:
+pub(crate) fn load() -> () {}
+}

@@ -1,0 +1,111 @@
+//! One incident: its two runs, its cause and its fix.
+
+use kafka_lab::command::{Command, Script};
+use kafka_lab::link::{self, live};
+use kafka_lab::timeline::Run;
+use kafka_lab_content::incidents::Incident;
+use leptos::prelude::*;
+
+use super::{script, words};
+use crate::platform::content::Inline;
+use crate::platform::course::SceneId;
+use crate::platform::links::href;
+use crate::platform::route::{Query, Route};
+use crate::widgets::cluster_player::{ClusterPlayer, CueCommand, Side};
+use crate::widgets::present::{Direction, PresentButton, present};
+use crate::widgets::share::{self, ShareButton, ShareTarget};
+
+/// The running sandbox doesn't skip idle time, so a longer script opens as a finished run.
+const LIVE_MS_MAX: u64 = 600_000;
+
+pub(super) fn page(incident: &Incident) -> AnyView {
+    let window_title = super::title(incident);
+    // After the app has set the general title.
+    Effect::new(move |_| {
+        let title = window_title.clone();
+        request_animation_frame(move || document().set_title(&title));
+    });
+    let Incident { title, symptom, errors, cause, fix, step, broken, fixed, cues, sources, .. } = incident.clone();
+    let (broken_script, fixed_script) = (script(&broken), script(&fixed));
+    let sides = vec![
+        Side::new([words::BROKEN, &broken.title].concat(), &broken_script),
+        Side::new([words::FIXED, &fixed.title].concat(), &fixed_script),
+    ];
+    let lesson = SceneId::from_slug(&step.scene).map(|scene| href(&Route::beat(scene, &step.step)));
+    let remote = RwSignal::new(None);
+    let start_at = cues[0].0.clone();
+    let errors = (!errors.is_empty()).then(|| {
+        let items = errors.into_iter().map(|error| view! { <li><code>{error}</code></li> });
+        view! { <h2>{words::ERRORS}</h2> <ul>{items.collect_view()}</ul> }
+    });
+    let sources = sources.into_iter().map(|it| view! { <li><a href=it.url rel="noreferrer">{it.title}</a></li> });
+    view! {
+        <article class="incident">
+            <div class="incident-head">
+                <a href=href(&Route::Incidents { slug: None })>{words::ALL}</a>
+                {tools(incident, remote)}
+                <h1 tabindex="-1">{title}</h1>
+                <p class="incident-lead">{symptom}</p>
+            </div>
+            <ClusterPlayer sides start_at cues remote autoplay=true/>
+            <div class="incident-text">
+                {section(words::CAUSE, &cause, words::OPEN_BROKEN, &broken_script)}
+                {section(words::FIX, &fix, words::OPEN_FIXED, &fixed_script)}
+                <section>{errors}<p class="note">{words::SIMULATED}</p></section>
+                <section>
+                    <h2>{words::LESSON}</h2>
+                    <p><a class="incident-step" href=lesson>{words::step(&step.scene, &step.title)}</a></p>
+                    <h2>{words::SOURCES}</h2>
+                    <ul>{sources.collect_view()}</ul>
+                </section>
+            </div>
+        </article>
+    }
+    .into_any()
+}
+
+fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
+    let target = ShareTarget::new(share::words::INCIDENT, &incident.title, super::route(incident));
+    let clicker = Callback::new(move |direction| {
+        remote.set(Some(if direction == Direction::Next { CueCommand::Next } else { CueCommand::Previous }));
+        None
+    });
+    let tool = move |is_open| {
+        remote.set(Some(CueCommand::Rewind));
+        present(clicker, is_open)
+    };
+    view! { <div class="page-tools"><ShareButton targets=move || vec![target.clone()]/><PresentButton tool/></div> }
+        .into_any()
+}
+
+fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Script) -> AnyView {
+    let spans = text.iter().map(|span| match span {
+        Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
+        other => other.text().to_owned().into_any(),
+    });
+    view! {
+        <section>
+            <h2>{heading}</h2>
+            <p>{spans.collect_view()}</p>
+            <p><a class="button" href=href(&sandbox_route(script))>{button}</a></p>
+        </section>
+    }
+    .into_any()
+}
+
+/// Opens at the first mark, with the incident still to come.
+pub(super) fn sandbox_route(script: &Script) -> Route {
+    let wait_ms = |command: &Command| if let Command::Wait { ms } = command { u64::from(*ms) } else { 0 };
+    let setup = script.commands().take_while(|command| !matches!(command, Command::Mark { .. }));
+    let parameters = if script.commands().map(wait_ms).sum::<u64>() > LIVE_MS_MAX {
+        let run = Run::play(script);
+        let start = run.performed().get(setup.count()).map_or(0, |mark| mark.to);
+        vec![(link::RUN.to_owned(), link::write(&run, start))]
+    } else {
+        vec![
+            (live::SCRIPT.to_owned(), link::write_document(&script.to_string())),
+            (live::TIME.to_owned(), setup.map(wait_ms).sum::<u64>().to_string()),
+        ]
+    };
+    Route::Sandbox { query: Query(parameters) }
+}

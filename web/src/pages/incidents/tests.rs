@@ -1,0 +1,99 @@
+use kafka_lab::cluster::LiveCluster;
+use kafka_lab::event::EventKind;
+use kafka_lab::link::{self, live};
+use kafka_lab::summary::Summary;
+use kafka_lab::timeline::Run;
+use kafka_lab_content::incidents::{Variant, search};
+
+use super::page::sandbox_route;
+use super::{all, outcome, script};
+use crate::drawing::cluster::picture;
+
+fn summary(variant: &Variant) -> Summary {
+    let run = Run::play(&script(variant));
+    let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
+    assert!(refused.is_none() && !run.is_cut(), "{}: {refused:?}", variant.title);
+    Summary::of(&run, run.len())
+}
+
+#[test]
+fn each_incident_has_a_finding_that_its_fix_removes() {
+    assert!(all().len() >= 12);
+    for incident in all() {
+        let (broken, fixed) = (summary(&incident.broken), summary(&incident.fixed));
+        assert!(fixed.findings.len() < broken.findings.len(), "{}: {fixed:?}", incident.slug);
+        let is_old = |cause| broken.findings.iter().any(|finding| finding.cause == cause);
+        assert!(fixed.findings.iter().all(|finding| is_old(finding.cause)), "{}: {fixed:?}", incident.slug);
+        assert!(fixed.counts.read > 0 && fixed.counts.pending == 0, "{}: {fixed:?}", incident.slug);
+    }
+}
+
+#[test]
+fn only_the_broken_picture_shows_the_symptom() {
+    for incident in all() {
+        for (variant, expected) in [(&incident.broken, true), (&incident.fixed, false)] {
+            let frame = outcome(variant).frame;
+            assert_eq!(frame.describe().contains(&incident.shows), expected, "{}", frame.describe());
+            for (width, height) in [(390.0, 440.0), (630.0, 440.0)] {
+                let svg = picture(&frame, width, height);
+                let texts = svg.split('<').filter_map(|element| Some(element.split_once('>')?.1));
+                let drawn = texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
+                assert_eq!(drawn.contains(&incident.shows), expected, "{} at {width}: {drawn}", incident.slug);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_sandbox_link_plays_the_same_incident() {
+    for incident in all() {
+        let (script, expected) = (script(&incident.broken), summary(&incident.broken).counts);
+        let route = sandbox_route(&script);
+        let query = route.query().unwrap();
+        let counts = if let Some(packed) = query.get(live::SCRIPT) {
+            let mut cluster = LiveCluster::new(&live::unpack(packed, None).unwrap().0);
+            cluster.seek(Run::play(&script).end().tick);
+            cluster.summarizer().counts()
+        } else {
+            let run = Run::play(&link::read(query.get(link::RUN).unwrap()).shared.unwrap().script);
+            Summary::of(&run, run.len()).counts
+        };
+        assert_eq!(counts, expected, "{}", incident.slug);
+    }
+}
+
+#[test]
+fn each_incident_is_found_by_its_title_and_errors() {
+    let incidents = all();
+    for incident in &incidents {
+        assert_eq!(incidents.iter().filter(|other| other.slug == incident.slug).count(), 1);
+        for query in incident.errors.iter().chain([&incident.title]) {
+            assert!(search(&incidents, query).contains(&incident), "{query}");
+        }
+    }
+}
+
+#[test]
+fn symptoms_and_logs_find_the_right_incident_first() {
+    let incidents = all();
+    let cases = [
+        ("my consumer keeps rebalancing", "rebalance-loop"),
+        ("messages are out of order", "reordered-by-retry"),
+        ("data loss after a crash", "lost-after-failover"),
+        ("max.poll.interval.ms", "rebalance-loop"),
+        ("RecordTooLar", "record-too-large"),
+        ("kafka.errors.CommitFailedError", "rebalance-loop"),
+        ("TimeoutException: Timeout expired after 60000ms while awaiting InitProducerId", "transactions-on-one-broker"),
+        (
+            "Caused by: org.apache.kafka.common.errors.TimeoutException: Expiring 37 record(s) for a-3:120001 ms has \
+             passed since batch creation\n\tat com.example.Shop.run(Shop.java:12)",
+            "expiring-records",
+        ),
+        ("org.apache.kafka.common.errors.SaslAuthenticationException: Authentication failed", ""),
+        ("TransactionalIdAuthorizationException", ""),
+        ("ein\u{1f4a5}\u{1f4a5}", ""),
+    ];
+    let found = cases.map(|(query, _)| (query, search(&incidents, query).first().map_or("", |it| it.slug.as_str())));
+    assert_eq!(found, cases);
+    assert_eq!(search(&incidents, " ").len(), incidents.len());
+}

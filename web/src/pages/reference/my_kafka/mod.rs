@@ -1,0 +1,65 @@
+//! My Kafka: the parts that a learner has written, as a picture, a running cluster, a file and a link.
+
+mod picture;
+mod running;
+mod view;
+
+use kafka_lab::parts::join;
+use kafka_lab::seam::Part;
+use leptos::prelude::*;
+
+use crate::platform::parts::Store;
+
+pub(crate) use self::view::MyKafka;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Status {
+    Unproven,
+    Passed,
+    /// With the harm, or the error.
+    Failed(String),
+}
+
+#[derive(Clone, Debug)]
+struct CustomPart {
+    part: Part,
+    source: String,
+    status: RwSignal<Status>,
+}
+
+/// The parts on the page: the learner's own, or those of a link.
+#[derive(Clone, Copy)]
+struct PartSet {
+    parts: StoredValue<Vec<CustomPart>>,
+    is_shared: bool,
+    store: Store,
+    /// How often the running cluster has called each of [`Part::ALL`].
+    calls: RwSignal<Option<[u64; Part::ALL.len()]>>,
+}
+
+impl PartSet {
+    /// Shared parts are unproven until they are attacked here.
+    fn new(shared: Option<Vec<(Part, String)>>) -> Self {
+        let store = Store::new();
+        let parts = Part::ALL.into_iter().filter_map(|part| {
+            let saved = untrack(|| store.read(part));
+            let (source, is_passed) = match &shared {
+                Some(shared) => (&shared.iter().find(|(other, _)| *other == part)?.1, false),
+                None => (saved.code()?, saved.passed.is_some()),
+            };
+            let status = RwSignal::new(if is_passed { Status::Passed } else { Status::Unproven });
+            Some(CustomPart { part, source: source.clone(), status })
+        });
+        let parts = StoredValue::new(parts.collect());
+        PartSet { parts, is_shared: shared.is_some(), store, calls: RwSignal::new(None) }
+    }
+
+    fn count(self, status: &Status) -> usize {
+        self.parts.read_value().iter().filter(|custom| custom.status.get() == *status).count()
+    }
+
+    /// The file that `kafka-lab attack` reads.
+    fn file(self) -> String {
+        join(self.parts.read_value().iter().map(|custom| (custom.part, custom.source.as_str())))
+    }
+}

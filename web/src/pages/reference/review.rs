@@ -1,0 +1,117 @@
+//! The course's last page: My Kafka, the cards, the missed questions and what to do next.
+
+use std::sync::Arc;
+
+use kafka_lab_content::glossary::StepLink;
+use kafka_lab_content::review::ReviewText;
+use leptos::prelude::*;
+
+use crate::pages::reference::my_kafka::MyKafka;
+use crate::platform::content::with_file;
+use crate::platform::course::{SceneId, words};
+use crate::platform::links::href;
+use crate::platform::progress::Progress;
+use crate::platform::query::FROM;
+use crate::platform::route::{Query, REVIEW, Route};
+use crate::widgets::contents::{ContinueButton, summary};
+
+pub(crate) fn page(query: Query) -> AnyView {
+    let progress = Progress::use_context();
+    with_file(ReviewText::FILE, move |text: Arc<ReviewText>| {
+        let cards = cards(&text);
+        view! {
+            <p class="review-row">
+                <span>{move || summary(progress)}</span>
+                {move || progress.next_step().map(|_| view! { <ContinueButton/> })}
+            </p>
+            <MyKafka query=query.clone()/>
+            <div class="review">
+                <div class="review-tasks">
+                    {move || vec![missed(&text, progress), designs(&text, progress)]}
+                    {next_steps()}
+                </div>
+                {cards}
+            </div>
+        }
+        .into_any()
+    })
+}
+
+fn cards(text: &ReviewText) -> AnyView {
+    let cards = text.cards.iter().filter_map(|(slug, card)| {
+        let scene = SceneId::from_slug(slug)?;
+        Some(view! {
+            <li>
+                <h3>
+                    <span class="contents-number">{slug.clone()}</span>
+                    <a href=href(&Route::beat(scene, "card"))>{scene.entry().title}</a>
+                </h3>
+                <p>{card.clone()}</p>
+            </li>
+        })
+    });
+    view! {
+        <section class="review-sheet">
+            <div class="review-row">
+                <h2>{words::CARDS}</h2>
+                <button class="button" type="button" on:click=|_| drop(window().print())>{words::PRINT}</button>
+            </div>
+            <ol>{cards.collect_view()}</ol>
+        </section>
+    }
+    .into_any()
+}
+
+fn missed(text: &ReviewText, progress: Progress) -> AnyView {
+    let (mut right, mut missed) = (0, Vec::new());
+    for (link, question) in &text.questions {
+        let Some(scene) = SceneId::from_slug(&link.scene) else { continue };
+        match progress.answer(scene, &link.step) {
+            Some(answer) if answer.is_right() => right += 1,
+            Some(_) => missed.push(missed_question(progress, scene, link, question)),
+            None => {}
+        }
+    }
+    let score = match right + missed.len() {
+        0 => words::NOTHING_ANSWERED.to_owned(),
+        answered => words::score(right, answered),
+    };
+    view! { <section class="review-missed"><h2>{words::MISSED}</h2><p>{score}</p><ul>{missed}</ul></section> }
+        .into_any()
+}
+
+fn missed_question(progress: Progress, scene: SceneId, link: &StepLink, question: &str) -> AnyView {
+    let route = Route::beat(scene, &link.step).with_query(Query(vec![(FROM.to_owned(), REVIEW.to_owned())]));
+    let (id, step) = (format!("missed-{scene}-{}", link.step), link.step.clone());
+    view! {
+        <li>
+            <p class="step-link">{words::step(&link.scene, &link.title)}</p>
+            <p id=id.clone()>{question.to_owned()}</p>
+            <a class="button" href=href(&route) aria-describedby=id.clone()
+                on:click=move |_| progress.reopen(scene, &step)>{words::TRY_AGAIN}</a>
+        </li>
+    }
+    .into_any()
+}
+
+fn designs(text: &ReviewText, progress: Progress) -> AnyView {
+    let solved = text.briefs.iter().filter(|(slug, _)| progress.is_solved(SceneId::CANVAS, slug));
+    let links: Vec<_> = solved
+        .map(|(slug, title)| view! { <li><a href=href(&Route::beat(SceneId::CANVAS, slug))>{title.clone()}</a></li> })
+        .collect();
+    (!links.is_empty()).then(|| view! { <section><h2>{words::DESIGNS}</h2><ul>{links}</ul></section> }).into_any()
+}
+
+fn next_steps() -> AnyView {
+    let items = words::SUGGESTIONS.into_iter().map(|(address, label, about)| {
+        view! { <li><a href=href(&Route::parse(address))>{label}</a><p class="note">{about}</p></li> }
+    });
+    view! {
+        <section>
+            <h2>{words::NEXT_STEPS}</h2>
+            <ul>{items.collect_view()}</ul>
+            <p class="note">{words::NOT_COVERED}</p>
+        </section>
+    }
+    .into_any()
+}

@@ -1,0 +1,74 @@
+//! The sandbox's address: a running cluster, or a finished run to step through.
+
+use kafka_lab::link::RUN;
+use leptos::prelude::*;
+
+use crate::platform::late::{Late, chunk, prerendered};
+use crate::platform::route::{Query, Route};
+use crate::platform::words::sandbox::{self, HEADING};
+use crate::playback::player::Moment;
+use crate::playback::run::lab::Lab;
+use crate::widgets::sandbox::{LivePage, SCRIPT_VIEW, still_picture, words};
+use crate::widgets::stage_column::StageColumn;
+
+/// A link to one event of a finished run opens the script page. Every other address opens the running cluster.
+#[component]
+pub(crate) fn SandboxPage(route: Signal<Route>) -> impl IntoView {
+    let is_script =
+        |query: &Query| query.get(RUN).or(query.get("at")).is_some() || query.get(SCRIPT_VIEW.0) == Some(SCRIPT_VIEW.1);
+    let shows_script = Memo::new(move |_| route.with(|route| route.query().is_some_and(is_script)));
+    move || {
+        if shows_script.get() {
+            return view! { <ScriptPage route/> }.into_any();
+        }
+        view! {
+            <div class="live-page">
+                <div class="page"><h1 tabindex="-1">{HEADING}</h1><p class="lead">{words::LEAD}</p></div>
+                {cfg!(feature = "ssr").then(still_picture)}
+                <Late class="live-late" part=move || live_page(route)/>
+            </div>
+        }
+        .into_any()
+    }
+}
+
+chunk! { sandbox:
+fn live_page(route: Signal<Route>) -> AnyView {
+    view! { <LivePage route/> }.into_any()
+}
+}
+
+/// The sandbox for a finished run, event by event: a link's script, or a small one to edit.
+#[component]
+pub fn ScriptPage(route: Signal<Route>) -> impl IntoView {
+    prerendered(move || script_page(route))
+}
+
+chunk! { steps:
+fn script_page(route: Signal<Route>) -> AnyView {
+    view! { <Script route/> }.into_any()
+}
+}
+
+#[component]
+fn Script(route: Signal<Route>) -> impl IntoView {
+    let lab = Lab::new(SANDBOX);
+    lab.playback.seek(Moment(usize::MAX));
+    let text = sandbox::TEXT.map(|text| view! { <p>{text}</p> });
+    let base = Route::Sandbox { query: Query::default() };
+    let cluster = crate::platform::links::href(&base);
+    view! {
+        <div class="scene sandbox">
+            <article class="prose">
+                <h1 tabindex="-1">{sandbox::HEADING}</h1>
+                <p class="lead">{sandbox::LEAD}</p>
+                {text.into_iter().collect_view()}
+                <p><a href=cluster>{sandbox::TO_CLUSTER}</a></p>
+            </article>
+            <StageColumn lab base route/>
+        </div>
+    }
+}
+
+/// What the sandbox begins with: brokers and clients, and nothing sent.
+const SANDBOX: &str = include_str!("../../content/sandbox.lab");

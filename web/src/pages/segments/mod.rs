@@ -1,0 +1,63 @@
+//! The page about segments: a partition's folder of the reader's own, or two, as tape, batches, records, bytes, and
+//! what is wrong with them; or a broker's whole data folder as a table of partitions.
+//!
+//! The files are read in a worker (`web/worker`), piece by piece; this page holds what is shown of them and no more.
+//! Nothing here decides anything about files: it asks (`kafka_lab::inspect::Ask`) and shows what is answered. But for
+//! the heading all of it is fetched when the page is first opened.
+
+mod batches;
+mod bytes;
+mod cleaning;
+mod examples;
+mod far;
+mod findings;
+mod go_to;
+mod head;
+mod hearing;
+mod marks;
+mod opening;
+mod overview;
+mod page;
+mod partitions;
+mod picture;
+mod pointing;
+mod reading;
+mod records;
+mod running;
+mod said;
+mod salvage;
+mod saving;
+mod sources;
+mod survey;
+mod table;
+mod tape;
+#[path = "../../../content/segments.rs"]
+pub(crate) mod words;
+
+use leptos::prelude::*;
+
+use crate::platform::late::{Late, chunk};
+use crate::platform::route::Route;
+use page::Page;
+
+/// The whole page. Which example it begins with, the route may say.
+#[component]
+pub fn Segments(route: Signal<Route>) -> impl IntoView {
+    let inside = if cfg!(feature = "ssr") {
+        view! { <Page route/> }.into_any()
+    } else {
+        view! { <Late class="segments-late" part=move || late_page(route)/> }.into_any()
+    };
+    view! {
+        <div class="segments">
+            <h1 tabindex="-1">{words::HEADING}</h1>
+            {inside}
+        </div>
+    }
+}
+
+chunk! { segments:
+fn late_page(route: Signal<Route>) -> AnyView {
+    view! { <Page route/> }.into_any()
+}
+}

@@ -1,0 +1,113 @@
+//! A tape is gone through with the arrow keys, and a click chooses what is on it.
+
+use std::sync::Arc;
+
+use kafka_lab::inspect::{Place, Window};
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, KeyboardEvent, MouseEvent, SvgElement};
+
+use super::picture::part_of;
+use super::reading::Reading;
+use crate::drawing::stage::focus::{Direction, neighbour};
+use crate::drawing::stage::shape::Shape;
+use crate::drawing::stage::{Layout, Subject};
+
+/// What was drawn, for what is done on it.
+pub(super) struct Pointing {
+    pub(super) shapes: Vec<Shape>,
+    pub(super) layout: Layout,
+    pub(super) window: Arc<Window>,
+    /// The one thing that Tab reaches.
+    pub(super) stop: RwSignal<String>,
+    pub(super) reading: Reading,
+}
+
+impl Pointing {
+    pub(super) fn click(&self, event: &MouseEvent) {
+        hit(event).into_iter().for_each(|(_, key)| self.choose(&key));
+    }
+
+    pub(super) fn key(&self, event: &KeyboardEvent) {
+        let Some((element, key)) = hit(event) else { return };
+        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+            return;
+        }
+        match event.key().as_str() {
+            "ArrowLeft" => self.step(&element, &key, Direction::Left),
+            "ArrowRight" => self.step(&element, &key, Direction::Right),
+            "ArrowUp" => self.step(&element, &key, Direction::Up),
+            "ArrowDown" => self.step(&element, &key, Direction::Down),
+            "PageUp" => self.turn(Reading::earlier),
+            "PageDown" => self.turn(Reading::later),
+            "Enter" | " " => self.choose(&key),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    }
+
+    fn choose(&self, key: &str) {
+        let target = self.shapes.iter().find(|shape| shape.key == key).and_then(|shape| shape.target.as_ref());
+        let (tape, offset) = match target.map(|target| &target.subject) {
+            Some(Subject::Cell { tape, offset } | Subject::Batch { tape, base: offset, .. }) => (tape, *offset),
+            _ => return,
+        };
+        self.stop.set(key.to_owned());
+        let batches = part_of(&self.window, tape).map(|part| part.batches.as_slice()).unwrap_or_default();
+        if let Some(row) = batches.iter().find(|row| row.place.offset <= offset && offset <= row.last) {
+            self.reading.choose(Place { offset, ..row.place });
+        }
+    }
+
+    /// To the next thing that way; at either end of a tape to another window.
+    fn step(&self, from: &Element, key: &str, direction: Direction) {
+        match (neighbour(&self.shapes, &self.layout, key, direction), direction) {
+            (Some(next), _) => {
+                self.stop.set(next.to_owned());
+                let picture = from.closest("svg").ok().flatten();
+                let next = picture.and_then(|all| all.query_selector(&format!("g[role][data-key='{next}']")).ok()?);
+                next.iter().for_each(focus);
+            }
+            (None, Direction::Left) => self.turn(Reading::earlier),
+            (None, Direction::Right) => self.turn(Reading::later),
+            (None, Direction::Up | Direction::Down) => {}
+        }
+    }
+
+    /// To another window; the focus stays on the tape.
+    fn turn(&self, step: fn(Reading) -> bool) {
+        self.reading.takes_focus.set_value(step(self.reading));
+    }
+}
+
+/// The thing that an event is about, with its key.
+fn hit(event: &Event) -> Option<(Element, String)> {
+    let element: Element = event.target()?.dyn_into().ok()?;
+    let thing = element.closest("g[data-key][role]").ok()??;
+    let key = thing.get_attribute("data-key")?;
+    Some((thing, key))
+}
+
+/// The thing that Tab reaches is scrolled to; after a step to another window the focus goes along.
+pub(super) fn show_stop(picture: &SvgElement, reading: Reading) {
+    let Ok(Some(stop)) = picture.query_selector("g[tabindex='0']") else { return };
+    if let Ok(Some(scroller)) = picture.closest(".stage-scroll") {
+        let (cell, all) = (stop.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+        if cell.left() < all.left() || cell.left() + cell.width() > all.left() + all.width() {
+            #[expect(clippy::cast_possible_truncation, reason = "a place on a screen; `as` saturates")]
+            scroller.set_scroll_left(scroller.scroll_left() + (cell.left() - all.left() - all.width() / 2.0) as i32);
+        }
+    }
+    if reading.takes_focus.get_value() {
+        reading.takes_focus.set_value(false);
+        focus(&stop);
+    }
+}
+
+fn focus(element: &Element) {
+    if let Some(element) = element.dyn_ref::<SvgElement>() {
+        // What can't have the focus leaves it where it is.
+        let _ = element.focus();
+    }
+}

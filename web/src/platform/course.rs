@@ -1,0 +1,156 @@
+//! The course: thirteen scenes in their order, its contents, its glossary and its last page.
+
+mod authored;
+#[path = "../../content/course.rs"]
+pub(crate) mod words;
+
+use std::fmt;
+
+/// A page that shows one stage: a scene of the course, the tracer that comes before it, or a teacher's lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SceneId(usize);
+
+/// What the course tape says of a scene.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entry {
+    /// Its name in links and on the tape: `02a`.
+    pub slug: &'static str,
+    pub title: &'static str,
+}
+
+/// The tracer first, which is no record of the course tape; then the course.
+const ENTRIES: [Entry; 14] = [
+    entry("tracer", "How a record is written and read"),
+    entry("01", "Foundations: what Kafka is, the words you'll hear"),
+    entry("01a", "Hello Kafka: topic, brokers, records"),
+    entry("02", "The log is the database"),
+    entry("02a", "Offsets, retention, and where bookmarks live"),
+    entry("03", "Partitions: splitting the log"),
+    entry("04", "Replication: ISR is not a quorum"),
+    entry("04a", "Cluster, controller, and metadata"),
+    entry("05", "Durability is four knobs, not one"),
+    entry("05a", "Log compaction: keep the last value per key"),
+    entry("06", "Leader epoch: the vector clock that fixes truncation"),
+    entry("07", "Rebalance: stop-the-world vs. cooperative"),
+    entry("08", "Exactly-once: three monotonic counters"),
+    entry("09", "Design canvas: pick the knobs"),
+];
+
+const fn entry(slug: &'static str, title: &'static str) -> Entry {
+    Entry { slug, title }
+}
+
+impl SceneId {
+    /// The beat that stands before the course.
+    pub const TRACER: SceneId = SceneId(0);
+
+    /// The scene whose hook is on the front page.
+    pub const SHOWN_FIRST: SceneId = SceneId(1);
+
+    /// The design canvas, the only scene that has no script and no steps.
+    pub const CANVAS: SceneId = SceneId(ENTRIES.len() - 1);
+
+    /// The scene with this name in links.
+    #[must_use]
+    pub fn from_slug(slug: &str) -> Option<SceneId> {
+        let built_in = ENTRIES.iter().position(|entry| entry.slug == slug);
+        built_in.or_else(|| Some(ENTRIES.len() + authored::intern(slug)?)).map(SceneId)
+    }
+
+    /// Whether it is a teacher's lesson, whose slug is `lesson-<id>.<link format>.<checksum>.<text>`.
+    #[must_use]
+    pub fn is_authored(self) -> bool {
+        self.0 >= ENTRIES.len()
+    }
+
+    /// A short name that editing a lesson doesn't change: `04` or `lesson-<id>`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.entry().slug.split('.').next().unwrap_or_default()
+    }
+
+    /// Like [`SceneId::name`], but with a lesson's checksum, because an edit can change its answers.
+    pub(crate) fn edition(self) -> &'static str {
+        self.entry().slug.rsplit_once('.').map_or(self.name(), |(edition, _text)| edition)
+    }
+
+    pub(crate) fn set_title(self, title: &str) {
+        if let Some(index) = self.0.checked_sub(ENTRIES.len()) {
+            authored::set_title(index, title);
+        }
+    }
+
+    /// The course's scenes in order, without the tracer.
+    pub fn course() -> impl ExactSizeIterator<Item = SceneId> {
+        (1..ENTRIES.len()).map(SceneId)
+    }
+
+    /// The tracer, and then the course.
+    pub fn all() -> impl Iterator<Item = SceneId> {
+        (0..ENTRIES.len()).map(SceneId)
+    }
+
+    /// Those that have a folder in `content`: all but the canvas.
+    pub fn lessons() -> impl Iterator<Item = SceneId> {
+        SceneId::all().filter(|scene| *scene != SceneId::CANVAS)
+    }
+
+    /// After the tracer, which comes before the course, its first scene.
+    #[must_use]
+    pub fn next(self) -> Option<SceneId> {
+        SceneId::all().find(|next| *next > self)
+    }
+
+    #[must_use]
+    pub fn entry(self) -> &'static Entry {
+        ENTRIES.get(self.0).unwrap_or_else(|| authored::entry(self.0 - ENTRIES.len()))
+    }
+
+    /// Its offset on the course tape, 0 to 12; the tracer has none.
+    #[must_use]
+    pub fn offset(self) -> Option<usize> {
+        self.0.checked_sub(1).filter(|_| !self.is_authored())
+    }
+}
+
+impl fmt::Display for SceneId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.entry().slug)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_course_has_thirteen_records() {
+        assert_eq!(SceneId::course().len(), 13);
+        assert_eq!(SceneId::course().next().and_then(SceneId::offset), Some(0));
+    }
+
+    #[test]
+    fn it_begins_with_the_foundations_and_ends_with_the_canvas() {
+        assert_eq!([SceneId::SHOWN_FIRST, SceneId::CANVAS].map(|scene| scene.entry().slug), ["01", "09"]);
+    }
+
+    #[test]
+    fn every_folder_of_content_is_a_scene() {
+        let content = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/content")).unwrap();
+        let scenes = content.filter(|entry| entry.as_ref().unwrap().path().join("scene.toml").exists());
+        assert_eq!(SceneId::lessons().count(), scenes.count());
+    }
+
+    #[test]
+    fn each_scene_but_the_last_leads_to_the_next() {
+        let after = |slug| SceneId::from_slug(slug).and_then(SceneId::next).map(|next| next.entry().slug);
+        assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
+    }
+
+    #[test]
+    fn every_slug_names_one_scene() {
+        for scene in SceneId::course() {
+            assert_eq!(SceneId::from_slug(scene.entry().slug), Some(scene));
+        }
+    }
+}

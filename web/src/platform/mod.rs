@@ -1,0 +1,22 @@
+//! The browser and the site: addresses, storage, focus, late loading, the worker and content.
+
+pub(crate) mod animation;
+pub mod content;
+pub(crate) mod course;
+pub(crate) mod dropped;
+pub(crate) mod events;
+pub(crate) mod exercise;
+pub(crate) mod fetch;
+pub(crate) mod focus;
+pub(crate) mod late;
+pub(crate) mod links;
+pub mod panic;
+pub(crate) mod parts;
+pub(crate) mod progress;
+pub(crate) mod query;
+pub mod route;
+pub(crate) mod slices;
+pub(crate) mod storage;
+#[path = "../../content/words.rs"]
+pub(crate) mod words;
+pub(crate) mod worker;

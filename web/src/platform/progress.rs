@@ -1,0 +1,167 @@
+//! The learner's progress: one attempt per scene, and the last step that was open. It never leaves the browser.
+
+mod attempt;
+
+use leptos::prelude::*;
+use litemap::LiteMap;
+
+pub(crate) use self::attempt::{Answer, Attempt};
+use crate::platform::course::SceneId;
+use crate::platform::route::Route;
+use crate::platform::storage::Keep;
+
+const PLACE: &str = "place";
+/// The keys of earlier releases. They are read for any scene that has no attempt yet.
+const LEGACY: [&str; 2] = ["finished", "solved"];
+
+/// A reactive view of what is stored. Nothing is cached, because several tabs or embeds may share the storage.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    keep: Keep,
+    changed: Trigger,
+    /// While it is set, it takes the place of the storage.
+    scratch: StoredValue<Option<LiteMap<String, String>>>,
+}
+
+/// The stored keys and values before a reset, for undoing it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Forgotten(Vec<(String, String)>);
+
+fn attempt_key(scene: SceneId) -> String {
+    format!("attempt.{}", scene.edition())
+}
+
+impl Progress {
+    #[must_use]
+    pub fn new(keep: Keep) -> Self {
+        Progress { keep, changed: Trigger::new(), scratch: StoredValue::new(None) }
+    }
+
+    #[must_use]
+    pub fn use_context() -> Self {
+        use_context::<Progress>().unwrap_or_else(|| Progress::new(Keep::use_context()))
+    }
+
+    pub(crate) fn attempt(self, scene: SceneId) -> Attempt {
+        Attempt::parse(&self.read(&attempt_key(scene))).unwrap_or_else(|| {
+            let [finished, solved] = LEGACY.map(|key| self.read(key));
+            Attempt::migrate(scene.entry().slug, &finished, &solved)
+        })
+    }
+
+    pub(crate) fn set_attempt(self, scene: SceneId, attempt: &Attempt) {
+        self.write(&attempt_key(scene), &attempt.to_string());
+    }
+
+    fn update(self, scene: SceneId, change: impl FnOnce(&mut Attempt)) {
+        let mut attempt = untrack(|| self.attempt(scene));
+        change(&mut attempt);
+        self.set_attempt(scene, &attempt);
+    }
+
+    #[must_use]
+    pub fn is_finished(self, scene: SceneId) -> bool {
+        self.attempt(scene).is_finished
+    }
+
+    #[must_use]
+    pub fn is_solved(self, scene: SceneId, challenge: &str) -> bool {
+        self.attempt(scene).solved.iter().any(|id| id == challenge)
+    }
+
+    pub(crate) fn is_started(self, scene: SceneId) -> bool {
+        !self.attempt(scene).is_empty()
+    }
+
+    /// Whether there is anything to forget.
+    #[must_use]
+    pub fn is_begun(self) -> bool {
+        SceneId::all().any(|scene| self.is_started(scene))
+    }
+
+    pub(crate) fn answer(self, scene: SceneId, step: &str) -> Option<Answer> {
+        self.attempt(scene).answers.get(step).copied()
+    }
+
+    pub fn finish(self, scene: SceneId) {
+        self.update(scene, |attempt| attempt.is_finished = true);
+    }
+
+    pub fn solve(self, scene: SceneId, challenge: &str) {
+        if !untrack(|| self.is_solved(scene, challenge)) {
+            self.update(scene, |attempt| attempt.solved.push(challenge.to_owned()));
+        }
+    }
+
+    pub(crate) fn set_answer(self, scene: SceneId, step: String, answer: Answer) {
+        self.update(scene, |attempt| attempt.set_answer(step, answer));
+    }
+
+    /// Asks a question again. A missed one stays missed until it is answered correctly.
+    pub(crate) fn reopen(self, scene: SceneId, step: &str) {
+        self.update(scene, |attempt| {
+            if attempt.answers.remove(step).is_some_and(|answer| !answer.is_right()) {
+                attempt.set_answer(step.to_owned(), Answer::Retry);
+            }
+        });
+    }
+
+    /// Records the step that is open, if it belongs to the course.
+    pub fn stand_at(self, step: &Route) {
+        if !matches!(step, Route::Scene { scene, .. } if scene.is_authored()) {
+            self.write(PLACE, &step.to_string());
+        }
+    }
+
+    /// The last step that was open or, if its scene is finished, the next unfinished scene. None once all are finished.
+    #[must_use]
+    pub fn next_step(self) -> Option<(SceneId, Route)> {
+        let unfinished = || SceneId::course().filter(|scene| !self.is_finished(*scene));
+        let first = unfinished().next()?;
+        let place = Route::parse(&self.read(PLACE));
+        let next = match place {
+            Route::Scene { scene, .. } if !self.is_finished(scene) => return Some((scene, place)),
+            Route::Scene { scene, .. } => unfinished().find(|next| *next > scene).unwrap_or(first),
+            _ => first,
+        };
+        Some((next, Route::scene(next)))
+    }
+
+    /// Resets the course.
+    pub fn forget(self) -> Forgotten {
+        let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE]).map(str::to_owned));
+        let stored: Vec<_> = keys.filter_map(|key| self.keep.read(&key).map(|value| (key, value))).collect();
+        stored.iter().for_each(|(key, _)| self.write(key, ""));
+        Forgotten(stored)
+    }
+
+    /// Undoes a reset.
+    pub fn remember(self, Forgotten(stored): Forgotten) {
+        stored.iter().for_each(|(key, value)| self.write(key, value));
+    }
+
+    /// Switches to blank progress that is never saved, or back to the saved progress.
+    pub(crate) fn use_scratch(self, is_scratch: bool) {
+        self.scratch.set_value(is_scratch.then(LiteMap::new));
+        self.changed.notify();
+    }
+
+    fn stored(self, key: &str) -> Option<String> {
+        self.scratch.read_value().as_ref().map_or_else(|| self.keep.read(key), |scratch| scratch.get(key).cloned())
+    }
+
+    fn read(self, key: &str) -> String {
+        self.changed.track();
+        self.stored(key).unwrap_or_default()
+    }
+
+    fn write(self, key: &str, value: &str) {
+        if self.stored(key).as_deref() != Some(value) {
+            match self.scratch.write_value().as_mut() {
+                Some(scratch) => _ = scratch.insert(key.to_owned(), value.to_owned()),
+                None => self.keep.write(key, value),
+            }
+            self.changed.notify();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! Query parameters that one part of the app writes and another reads.
+
+use crate::platform::route::Query;
+
+pub(crate) const BRIEF: &str = "brief";
+pub(crate) const DESIGN: &str = "design";
+pub(crate) const SURPRISE: &str = "surprise";
+/// The canvas's own names in a query.
+pub(crate) const IN_LINKS: [&str; 3] = [BRIEF, DESIGN, SURPRISE];
+/// The query parameter for a script from the sandbox, in which blank lines separate the setup and the steps.
+pub(crate) const RECORDING: &str = "recording";
+/// Marks the address of a question that was opened from this page.
+pub(crate) const FROM: &str = "from";
+
+/// The `beat` that shows a scene's opening experiment.
+pub(crate) const OPENER: &str = "opener";
+
+/// The rest of the page's own query, such as the checker's settings.
+pub(crate) const PARAMS: &str = "params";
+
+/// A query as the value of one option.
+pub(crate) fn nested(query: &Query) -> String {
+    query.to_string().trim_start_matches('?').to_owned()
+}
+
+/// Replaces or removes one option.
+pub(crate) fn with(query: &Query, name: &str, value: Option<&str>) -> Query {
+    let others = query.0.iter().filter(|(key, _)| key != name).cloned();
+    Query(others.chain(value.map(|value| (name.to_owned(), value.to_owned()))).collect())
+}

@@ -1,0 +1,4 @@
+//! The run being shown, its cursor and its pace.
+
+pub(crate) mod player;
+pub(crate) mod run;

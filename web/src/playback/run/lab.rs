@@ -1,0 +1,548 @@
+//! The run that a page shows, its forks, and what of it is looked at. The page's only way to the engine.
+
+mod links;
+mod recorded;
+
+use std::sync::Arc;
+
+use kafka_lab::command::{Command, Problem, Script};
+use kafka_lab::event::{Event, Refusal};
+use kafka_lab::frame::{Term, Terms, term_of_event};
+use kafka_lab::goal::Sight;
+use kafka_lab::ids::{EventId, GroupIndex};
+use kafka_lab::link::LinkProblem;
+use kafka_lab::timeline::{BranchId, Run, Timeline};
+use kafka_lab::words::{self, Noun, Sentence};
+use kafka_lab::world::World;
+
+use super::moves::moves;
+use super::reel::{reel_of, reel_of_group};
+use super::refusal::try_commands;
+use crate::platform::content::{ChallengeText, PracticeText};
+use crate::playback::player::{Moment, Playback};
+use kafka_lab_content::picture::Pacing;
+use leptos::prelude::*;
+
+/// Whether who knows these terms understands the story's sentence about an event.
+pub(crate) fn can_tell(event: &Event, terms: Terms) -> bool {
+    let speaks_of_mark = || words::story(event).speaks_of(Noun::HighWatermark);
+    term_of_event(&event.kind).is_none_or(|term| terms.contains(term))
+        && (terms.contains(Term::HighWatermark) || !speaks_of_mark())
+}
+
+/// What is to be said of a link that was opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkNote {
+    Problem(LinkProblem),
+    /// It shows something else than when it was made.
+    Differs,
+    /// Why its code can't be used.
+    BadCode(String),
+}
+
+/// A handle that is copied freely and put in context.
+#[derive(Clone, Copy, Debug)]
+pub struct Lab {
+    pub playback: Playback,
+    timeline: StoredValue<Timeline>,
+    branch: RwSignal<BranchId>,
+    /// What the run that is shown is compared with.
+    beside: RwSignal<BranchId>,
+    /// Where the lesson stood when it was left.
+    left_at: StoredValue<Moment>,
+    /// Where playing the lesson stops to let the learner read.
+    stops: StoredValue<Arc<[Moment]>>,
+    /// Where the last act ends: another act comes after it, also while it is still being shown.
+    act_ends: StoredValue<Option<Moment>>,
+    /// An event that the drawer speaks of, as long as this moment is shown.
+    chosen: RwSignal<Option<(Moment, EventId)>>,
+    /// Whether both runs are wanted beside each other, where there are two.
+    comparing: RwSignal<bool>,
+    /// Where the run that is compared with begins when both are shown; none is where it stands at the same tick.
+    pub(crate) beside_begins: StoredValue<Option<Moment>>,
+    /// Whether what is shown is played, together with another run.
+    pub(crate) both_play: StoredValue<bool>,
+    /// What is said above the picture of what a run has come to; nothing while it plays.
+    outcome: RwSignal<Option<Outcome>>,
+    /// What can be done stands beside what is to be reached by it, not under the stage.
+    has_acts_at_hand: RwSignal<bool>,
+    /// How often somebody wanted to look closer, and at what.
+    wanted: RwSignal<(u32, LookAt)>,
+    /// What was tried at each challenge, where it was left.
+    attempts: StoredValue<Vec<(String, Attempt)>>,
+    /// The group whose lanes replace the usual picture.
+    group: Option<GroupIndex>,
+    pacing: StoredValue<Pacing>,
+    /// The id of the myth that was played last.
+    pub(crate) myth: RwSignal<String>,
+}
+
+/// Where somebody stood in a run of their own.
+#[derive(Clone, Copy, Debug)]
+struct Attempt {
+    /// The run that it was forked from first.
+    begun: BranchId,
+    branch: BranchId,
+    moment: Moment,
+}
+
+type Outcome = Callback<(), Option<AnyView>>;
+
+impl Lab {
+    /// Plays a script, and stands at its start.
+    #[must_use]
+    pub fn new(script: &str) -> Self {
+        let timeline = Timeline::new(&Script::parse(script).script);
+        let playback = Playback::new(reel_of(timeline.run(Timeline::TRUNK)));
+        let lab = Lab {
+            playback,
+            timeline: StoredValue::new(timeline),
+            branch: RwSignal::new(Timeline::TRUNK),
+            beside: RwSignal::new(Timeline::TRUNK),
+            left_at: StoredValue::new(Moment::START),
+            stops: StoredValue::new(Arc::default()),
+            act_ends: StoredValue::new(None),
+            chosen: RwSignal::new(None),
+            comparing: RwSignal::new(false),
+            beside_begins: StoredValue::new(None),
+            both_play: StoredValue::new(false),
+            outcome: RwSignal::new(None),
+            has_acts_at_hand: RwSignal::new(false),
+            wanted: RwSignal::new((0, LookAt::Why)),
+            attempts: StoredValue::new(Vec::new()),
+            group: None,
+            pacing: StoredValue::new(Pacing::default()),
+            myth: RwSignal::new(String::new()),
+        };
+        Effect::new(move |_| {
+            playback.in_sight().track();
+            lab.finish_act_out_of_sight();
+        });
+        lab
+    }
+
+    /// Whether two runs are shown beside each other: they are asked for, and there are two.
+    #[must_use]
+    pub fn is_comparing(self) -> bool {
+        self.comparing.get() && self.beside.get() != self.branch.get()
+    }
+
+    /// Says above the picture what the run has come to, as long as it is shown.
+    pub(crate) fn set_outcome(self, outcome: Outcome) {
+        self.outcome.set(Some(outcome));
+    }
+
+    pub(crate) fn clear_outcome(self) {
+        self.outcome.set(None);
+    }
+
+    /// What is said above the picture. The outer one is whether there is a place for it.
+    pub(crate) fn outcome(self) -> Option<Option<AnyView>> {
+        self.outcome.get()?.try_run(())
+    }
+
+    /// What can be done is shown elsewhere than under the stage.
+    pub(crate) fn put_acts_at_hand(self) {
+        self.has_acts_at_hand.set(true);
+    }
+
+    pub(crate) fn has_acts_at_hand(self) -> bool {
+        self.has_acts_at_hand.get()
+    }
+
+    /// Shows both runs beside each other, or one alone.
+    pub fn compare(self, comparing: bool) {
+        self.comparing.set(comparing);
+    }
+
+    /// The run that is shown.
+    #[must_use]
+    pub fn run(self) -> Arc<Run> {
+        let branch = self.branch.get();
+        self.timeline.with_value(|timeline| Arc::clone(timeline.run(branch)))
+    }
+
+    /// The run of the lesson, which nothing changes.
+    #[must_use]
+    pub fn lesson(self) -> Arc<Run> {
+        self.timeline.with_value(|timeline| Arc::clone(timeline.run(Timeline::TRUNK)))
+    }
+
+    /// The run of a branch.
+    #[must_use]
+    pub fn run_of(self, branch: BranchId) -> Arc<Run> {
+        self.timeline.with_value(|timeline| Arc::clone(timeline.run(branch)))
+    }
+
+    /// Which branch of the timeline is shown.
+    #[must_use]
+    pub fn branch(self) -> BranchId {
+        self.branch.get()
+    }
+
+    #[must_use]
+    pub fn is_forked(self) -> bool {
+        self.branch.get() != Timeline::TRUNK
+    }
+
+    /// The moment where the run that is shown left the lesson.
+    #[must_use]
+    pub fn forked_at(self) -> Option<Moment> {
+        let mut branch = self.branch.get();
+        self.timeline.with_value(|timeline| {
+            let mut at = None;
+            while let Some((parent, moment)) = timeline.branch(branch).parent {
+                (branch, at) = (parent, Some(Moment(moment)));
+            }
+            at
+        })
+    }
+
+    /// As [`Lab::forked_at`]; for a script of the learner's own, which forks from nothing, its beginning.
+    #[must_use]
+    pub fn left_lesson_at(self) -> Option<Moment> {
+        self.is_forked().then(|| self.forked_at().unwrap_or(Moment::START))
+    }
+
+    /// Where the lesson stands, also while a fork is shown.
+    #[must_use]
+    pub fn lesson_moment(self) -> Moment {
+        if self.is_forked() { self.left_at.get_value() } else { self.playback.moment().get() }
+    }
+
+    /// The run that the shown one was forked from first: the lesson, or a script that was opened beside it.
+    #[must_use]
+    pub fn root(self) -> BranchId {
+        let mut branch = self.branch.get();
+        self.timeline.with_value(|timeline| {
+            while let Some((parent, _)) = timeline.branch(branch).parent {
+                branch = parent;
+            }
+        });
+        branch
+    }
+
+    /// How many moves were made in the run since it was opened.
+    #[must_use]
+    pub fn acts_done(self) -> usize {
+        let acts = |run: &Run| moves(&run.script());
+        let root = self.root();
+        let begun = self.timeline.with_value(|timeline| acts(timeline.run(root)));
+        acts(&self.run()).saturating_sub(begun)
+    }
+
+    /// The moment that is shown, to be read from.
+    #[must_use]
+    pub fn sight(self) -> Sight {
+        Sight::new(&self.run(), self.playback.moment().get().0)
+    }
+
+    /// The world at the moment that is shown.
+    #[must_use]
+    pub fn world(self) -> World {
+        self.run().world_at(self.playback.moment().get().0)
+    }
+
+    /// Whether the reader has been told enough to understand the story's sentence about an event.
+    #[must_use]
+    pub fn can_tell(self, event: &Event) -> bool {
+        can_tell(event, self.playback.known_terms())
+    }
+
+    /// That sentence, without what the reader has not been told yet.
+    #[must_use]
+    pub fn story(self, event: &Event) -> Sentence {
+        words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.known_terms())
+    }
+
+    /// The world once the handler at work has finished, turned to the partition whose replicas are on the stage.
+    #[must_use]
+    pub fn settled_world_on_stage(self) -> World {
+        let run = self.run();
+        let world = run.world_at(run.next_boundary(self.playback.moment().get().0));
+        self.playback.unfolded.get().map_or(world.clone(), |partition| world.showing(partition))
+    }
+
+    /// The same, turned to the partition whose replicas are on the stage.
+    #[must_use]
+    pub fn world_on_stage(self) -> World {
+        let world = self.world();
+        self.playback.unfolded.get().map_or(world.clone(), |partition| world.showing(partition))
+    }
+
+    /// As [`Lab::can`], outside of the reactive graph.
+    ///
+    /// # Errors
+    /// The first refusal.
+    pub fn can_all(self, commands: &[Command]) -> Result<(), Refusal> {
+        untrack(|| self.can(commands))
+    }
+
+    /// Whether these commands can be carried out now.
+    ///
+    /// # Errors
+    /// The first refusal.
+    pub fn can(self, commands: &[Command]) -> Result<(), Refusal> {
+        try_commands(self.world(), commands)
+    }
+
+    /// Whether what somebody did is still being shown.
+    #[must_use]
+    pub fn is_showing_act(self) -> bool {
+        self.playback.playing().get() && self.act_ends.get_value().is_some()
+    }
+
+    /// Whether the stage stands still, and all that came of the last act has been shown.
+    #[must_use]
+    pub fn is_settled(self) -> bool {
+        let (playing, shown) = (self.playback.playing().get(), self.playback.moment().get());
+        !playing && self.act_ends.get_value().is_none_or(|end| end <= shown)
+    }
+
+    /// An act that is still being shown is shown whole, at once: what comes next comes after it.
+    pub fn finish_act(self) {
+        let plays = self.playback.playing().get_untracked() || self.both_play.get_value();
+        let shown = self.playback.moment().get_untracked();
+        if let Some(end) = self.act_ends.get_value().filter(|end| plays && *end > shown) {
+            self.playback.seek(end);
+        }
+    }
+
+    /// Off the screen nothing turns. What is read there instead tells what came of the act, and does not wait for it.
+    fn finish_act_out_of_sight(self) {
+        if self.playback.playing().get_untracked() && !self.playback.in_sight().get_untracked() {
+            self.finish_act();
+        }
+    }
+
+    /// Forks the run at the moment that is shown, does this there, and plays it. No command: a fork like the lesson.
+    pub fn act(self, commands: &[Command]) {
+        let from = self.branch.get_untracked();
+        self.finish_act();
+        let moment = self.playback.moment().get_untracked();
+        self.leave_lesson();
+        let forked = self.timeline.try_update_value(|timeline| {
+            let (branch, parted) = timeline.fork(from, moment.0, commands);
+            (branch, parted, Arc::clone(timeline.run(branch)))
+        });
+        let Some((branch, parted, run)) = forked else { return };
+        self.show(branch, &run, Moment(parted));
+        let begun = run.performed().iter().filter(|performed| performed.from >= parted);
+        let Some(last) = begun.take(commands.len()).last() else { return };
+        self.playback.play_until(Moment(last.to));
+        self.act_ends.set_value(Some(Moment(last.to)));
+        self.finish_act_out_of_sight();
+    }
+
+    /// Whether the run that is shown was forked from another.
+    #[must_use]
+    pub fn can_undo(self) -> bool {
+        let branch = self.branch.get();
+        self.timeline.with_value(|timeline| timeline.branch(branch).parent.is_some())
+    }
+
+    /// Shows the run as it was before the last act, where it was acted in. It is still there, and so can be redone
+    /// by acting again.
+    pub fn undo(self) {
+        let branch = self.branch.get_untracked();
+        let parent = self.timeline.with_value(|timeline| {
+            let (parent, moment) = timeline.branch(branch).parent?;
+            Some((parent, moment, Arc::clone(timeline.run(parent))))
+        });
+        if let Some((parent, moment, run)) = parent {
+            self.show(parent, &run, Moment(moment));
+        }
+    }
+
+    /// Keeps what is shown as the attempt at a challenge, or forgets the one that was kept.
+    pub(crate) fn keep_attempt(self, challenge: &str, is_worth_it: bool) {
+        // What is still being shown has been done.
+        let moment = if self.is_settled() { self.playback.moment().get() } else { Moment(usize::MAX) };
+        let branch = self.branch.get();
+        let attempt = Attempt { begun: self.root(), branch, moment };
+        self.attempts.update_value(|attempts| {
+            attempts.retain(|(name, _)| name != challenge);
+            if is_worth_it {
+                attempts.push((challenge.to_owned(), attempt));
+            }
+        });
+    }
+
+    /// Shows the attempt at a challenge that was kept; the run that it began with.
+    pub(crate) fn resume(self, challenge: &str) -> Option<BranchId> {
+        let kept = self.attempts.with_value(|all| all.iter().find(|(name, _)| name == challenge).cloned());
+        let (_, Attempt { begun, branch, moment }) = kept?;
+        self.leave_lesson();
+        self.outcome.set(None);
+        self.playback.selected.set(None);
+        self.beside.set(begun);
+        self.show(branch, &untrack(|| self.run_of(branch)), moment);
+        Some(begun)
+    }
+
+    /// Shows the lesson again, where it was left.
+    pub fn back_to_lesson(self) {
+        if self.branch.get_untracked() != Timeline::TRUNK {
+            self.beside.set(Timeline::TRUNK);
+            self.comparing.set(false);
+            self.playback.selected.set(None);
+            self.outcome.set(None);
+            self.has_acts_at_hand.set(false);
+            self.show(Timeline::TRUNK, &self.lesson(), self.left_at.get_value());
+        }
+    }
+
+    /// Another script takes the lesson's place, and is shown at its end; what was forked from the lesson is gone.
+    pub fn begin_anew(self, script: &Script) {
+        let timeline = Timeline::new(script);
+        let run = Arc::clone(timeline.run(Timeline::TRUNK));
+        self.timeline.set_value(timeline);
+        self.show(Timeline::TRUNK, &run, Moment(usize::MAX));
+    }
+
+    /// Plays another script beside the lesson; says what of it was not understood, and plays the rest.
+    pub fn play_text(self, text: &str) -> Vec<Problem> {
+        let parsed = Script::parse(text);
+        self.play_script(&parsed.script, self.playback.moment().get_untracked());
+        parsed.problems
+    }
+
+    /// Opens another script beside the lesson and stands at its `mark here`, its `mark show` or its end, the first that
+    /// there is; or plays to its end from `mark show` or `mark here` on.
+    pub fn open(self, script: &str, plays: bool) -> BranchId {
+        let end = Moment(usize::MAX);
+        let script = Script::parse(script).script;
+        let run = self.play_script(&script, end);
+        let branch = self.branch.get_untracked();
+        self.beside.set(branch);
+        let at = |mark| run.as_ref().and_then(|run| run.moment_of_mark(mark)).map(Moment);
+        if plays {
+            let begins = at(PracticeText::SHOW).or_else(|| at(ChallengeText::HERE));
+            self.playback.seek(begins.unwrap_or(Moment::START));
+            self.playback.play_out();
+        } else if let Some(here) = at(ChallengeText::HERE).or_else(|| at(PracticeText::SHOW)) {
+            self.playback.seek(here);
+        }
+        branch
+    }
+
+    fn play_script(self, script: &Script, moment: Moment) -> Option<Arc<Run>> {
+        self.leave_lesson();
+        self.outcome.set(None);
+        self.playback.selected.set(None);
+        self.beside.set(Timeline::TRUNK);
+        let (branch, run) = self.timeline.try_update_value(|timeline| {
+            let branch = timeline.add(script);
+            (branch, Arc::clone(timeline.run(branch)))
+        })?;
+        self.show(branch, &run, moment);
+        Some(run)
+    }
+
+    fn leave_lesson(self) {
+        if self.branch.get_untracked() == Timeline::TRUNK {
+            self.left_at.set_value(self.playback.moment().get_untracked());
+        }
+    }
+
+    fn show(self, branch: BranchId, run: &Arc<Run>, moment: Moment) {
+        self.branch.set(branch);
+        self.act_ends.set_value(None);
+        let mut reel = reel_of_group(run, self.group);
+        if branch == Timeline::TRUNK {
+            reel.beats = self.pacing.read_value().apply(&reel.beats, run);
+        } else if let Some(picture) = untrack(|| self.playback.picture().filter(|_| self.playback.shows_cluster()))
+            && (picture.is_recorded || untrack(|| self.can_undo()))
+        {
+            reel.beats = Pacing::real_time_until(run.len(), &picture).apply(&reel.beats, run);
+        }
+        self.playback.load(reel, moment);
+        if branch == Timeline::TRUNK {
+            self.playback.stop_at(self.stops.get_value());
+        }
+    }
+
+    /// Sets the lesson's pacing. Call it before anything is played.
+    pub(crate) fn set_pacing(self, pacing: Pacing) {
+        if pacing != Pacing::default() {
+            self.pacing.set_value(pacing);
+            self.show(Timeline::TRUNK, &self.lesson(), Moment::START);
+        }
+    }
+
+    /// Playing the lesson stops at these moments, which ascend.
+    pub fn stop_at(self, stops: Arc<[Moment]>) {
+        self.stops.set_value(Arc::clone(&stops));
+        self.playback.stop_at(stops);
+    }
+
+    /// The run that the shown one is compared with: the lesson, or what was opened beside it for the learner to act in.
+    /// None if it is what is shown.
+    #[must_use]
+    pub fn compared_with(self) -> Option<Arc<Run>> {
+        let beside = self.beside.get();
+        (beside != self.branch.get()).then(|| self.run_of(beside))
+    }
+
+    /// The event that the drawer speaks of: the chosen one, or the last that the eye saw.
+    #[must_use]
+    pub fn event(self) -> Option<Arc<Event>> {
+        let run = self.run();
+        let moment = self.playback.moment().get();
+        if let Some(id) = self.chosen() {
+            return usize::try_from(id.0).ok().and_then(|index| run.event(index).cloned());
+        }
+        let happened = run.events().get(..moment.0).unwrap_or_default();
+        happened.iter().rev().find(|event| !event.kind.is_bookkeeping()).cloned()
+    }
+
+    /// The event that was chosen at this moment, if one was.
+    #[must_use]
+    pub fn chosen(self) -> Option<EventId> {
+        let moment = self.playback.moment().get();
+        self.chosen.get().filter(|(at, _)| *at == moment).map(|(_, id)| id)
+    }
+
+    /// Speaks of this event from now on, and stands right after it.
+    pub fn choose(self, id: EventId) {
+        if let Ok(index) = usize::try_from(id.0) {
+            self.playback.seek(Moment(index + 1));
+            self.look_at(id);
+        }
+    }
+
+    /// Speaks of this event, and of what led to it.
+    pub fn ask_why(self, id: EventId) {
+        self.look_closer(id, LookAt::Why);
+    }
+
+    /// Shows the code that decided this event.
+    pub fn show_code(self, id: EventId) {
+        self.look_closer(id, LookAt::Code);
+    }
+
+    fn look_closer(self, id: EventId, at: LookAt) {
+        // While it plays, the drawer speaks of what happens.
+        self.playback.pause();
+        self.look_at(id);
+        self.wanted.update(|(times, wanted)| (*times, *wanted) = (*times + 1, at));
+    }
+
+    /// Changes when somebody wants to look closer.
+    #[must_use]
+    pub fn wanted(self) -> (u32, LookAt) {
+        self.wanted.get()
+    }
+
+    /// Speaks of this event, and stays at the moment that is shown.
+    pub fn look_at(self, id: EventId) {
+        self.chosen.set(Some((self.playback.moment().get_untracked(), id)));
+    }
+}
+
+/// What of an event one wants to see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LookAt {
+    Why,
+    Code,
+}

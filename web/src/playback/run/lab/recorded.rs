@@ -1,0 +1,43 @@
+//! A lab for runs that were played elsewhere.
+
+use std::sync::Arc;
+
+use kafka_lab::ids::GroupIndex;
+use kafka_lab::timeline::{BranchId, Run, Timeline};
+use leptos::prelude::*;
+
+use super::Lab;
+use crate::playback::player::Moment;
+
+impl Lab {
+    /// Shows a run beside the lesson, at its start.
+    pub(crate) fn open_run(self, run: Arc<Run>) -> BranchId {
+        self.leave_lesson();
+        self.playback.selected.set(None);
+        let branch = self.timeline.write_value().add_run(Arc::clone(&run));
+        self.beside.set(branch);
+        self.show(branch, &run, Moment::START);
+        branch
+    }
+
+    /// Shows a run at a moment. With a `baseline`, which it was forked from at the given moment, the two are compared.
+    pub(crate) fn recorded(
+        run: Arc<Run>,
+        moment: Moment,
+        baseline: Option<(Arc<Run>, Moment)>,
+        group: Option<GroupIndex>,
+    ) -> Self {
+        let (lab, shown) = (Lab { group, ..Lab::new("") }, Arc::clone(&run));
+        lab.compare(baseline.is_some());
+        let (timeline, branch) = match baseline {
+            Some((baseline, forked_at)) => {
+                lab.left_at.set_value(forked_at);
+                (Timeline::of_runs(baseline, Some((run, forked_at.0))), BranchId(1))
+            }
+            None => (Timeline::of_runs(run, None), Timeline::TRUNK),
+        };
+        lab.timeline.set_value(timeline);
+        lab.show(branch, &shown, moment);
+        lab
+    }
+}

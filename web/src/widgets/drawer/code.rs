@@ -1,0 +1,67 @@
+//! The code that ran: the rule behind the event at hand, its real source text, the line that decided marked.
+
+use kafka_lab::explain::decided;
+use leptos::prelude::*;
+
+use super::reveal::reveal;
+use crate::drawing::sentence::sentence;
+use crate::platform::content::{Content, RuleText};
+use crate::platform::words::{drawer as say, notices};
+use crate::playback::run::lab::Lab;
+
+#[component]
+pub(super) fn Code(lab: Lab) -> impl IntoView {
+    let content = Content::use_context();
+    // The rule behind the event at hand, or behind the last one that had a rule.
+    let decision = Memo::new(move |_| {
+        let run = lab.run();
+        let event = lab.event()?;
+        let mut at = usize::try_from(event.id.0).ok()?;
+        loop {
+            let event = run.event(at)?;
+            if let Some(decided) = decided(&run, event.id) {
+                return Some((decided, event.clone()));
+            }
+            at = at.checked_sub(1)?;
+        }
+    });
+    let hint = || view! { <p class="note">{say::CODE_HINT}</p> }.into_any();
+    let shown = move || {
+        let Some((decided, event)) = decision.get() else { return hint() };
+        match content.rules() {
+            Some(Ok(rules)) => match rules.iter().find(|rule| rule.name == decided.rule) {
+                Some(rule) => view! {
+                    <p class="code-event">{sentence(kafka_lab::words::story(&event))}</p>
+                    {source(rule, decided.variant.as_str())}
+                }
+                .into_any(),
+                None => hint(),
+            },
+            None => view! { <p class="note" role="status">{notices::LOADING}</p> }.into_any(),
+            Some(Err(problem)) => view! { <p class="note" role="alert">{problem.0}</p> }.into_any(),
+        }
+    };
+    view! { {move || shown()} }
+}
+
+/// The rule's source text; the line that decided is marked.
+fn source(rule: &RuleText, variant: &str) -> AnyView {
+    let marked = rule.marks.iter().find(|(name, _)| name == variant).map(|(_, line)| *line);
+    let place = format!("{}:{}", rule.file, marked.map_or(rule.first_line, |line| rule.first_line + line));
+    let lines = rule.lines.iter().enumerate().map(|(number, pieces)| line(pieces, marked == Some(number)));
+    let lines = lines.collect_view();
+    reveal(".code-line.marked");
+    view! { <figure class="rule"><figcaption>{place}</figcaption><pre tabindex="0"><code>{lines}</code></pre></figure> }
+        .into_any()
+}
+
+/// A line of source, its pieces in their colours; `runs` marks the one that decided.
+fn line(pieces: &[(String, String)], runs: bool) -> AnyView {
+    let pieces = pieces.iter().map(|(class, text)| {
+        let class = (!class.is_empty()).then(|| format!("code-{class}"));
+        view! { <span class=class>{text.clone()}</span> }
+    });
+    let said = runs.then(|| view! { <span class="unseen">" // " {say::CODE_LINE}</span> });
+    let class = if runs { "code-line marked" } else { "code-line" };
+    view! { <span class=class>{pieces.collect_view()} {said} "\n"</span> }.into_any()
+}

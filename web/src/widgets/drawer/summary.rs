@@ -1,0 +1,48 @@
+//! What went wrong in the sandbox's run. It covers the whole run, so it stays put while the reader visits its events.
+
+use kafka_lab::summary::{Finding, Summary};
+use kafka_lab::timeline::Run;
+use kafka_lab::words::{FindingText, describe_counts, describe_finding, describe_limit, story, with_partitions};
+use leptos::prelude::*;
+
+use crate::drawing::sentence::{seconds, sentence};
+use crate::platform::words::drawer as say;
+use crate::playback::run::lab::Lab;
+
+#[component]
+pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
+    move || {
+        // A summary needs every event. The running sandbox has its counters instead.
+        let run = Some(lab.run()).filter(|run| !run.is_excerpt())?;
+        let (summary, limit) = (Summary::of(&run, run.len()), describe_limit(&run));
+        let problems = summary.findings.len() + usize::from(limit.is_some());
+        let findings = summary.findings.iter().map(|finding| item(lab, &run, finding)).collect_view();
+        (problems > 0).then(|| {
+            view! {
+                <details class="run-summary">
+                    <summary>{format!("{} ({problems})", say::WHAT_WENT_WRONG)}</summary>
+                    <ul tabindex="0">
+                        <li>{describe_counts(summary.counts)}</li>
+                        {limit.map(|limit| view! { <li>{limit}</li> })}
+                        {findings}
+                    </ul>
+                </details>
+            }
+        })
+    }
+}
+
+fn item(lab: Lab, run: &Run, finding: &Finding) -> AnyView {
+    let FindingText { label, text, settings, .. } = describe_finding(run, finding);
+    let id = finding.event;
+    let event = usize::try_from(id.0).ok().and_then(|index| run.event(index));
+    let button = event.map(|event| {
+        let (time, line) = (seconds(event.tick), with_partitions(event, story(event)));
+        view! {
+            <button class="run-summary-event" type="button" on:click=move |_| lab.choose(id)>
+                {time}" "{sentence(line)}
+            </button>
+        }
+    });
+    view! { <li><strong>{label}": "</strong>{text}" "{settings}{button}</li> }.into_any()
+}

@@ -1,0 +1,43 @@
+//! "Look inside": the switch between a lesson's simple controls and all of the lab's tools.
+
+use leptos::prelude::*;
+
+use crate::platform::storage::Keep;
+
+const STORAGE_KEY: &str = "inside";
+const OPEN: &str = "open";
+
+/// Only a lesson provides this context. Without it, all tools are shown.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Inside {
+    is_open: RwSignal<bool>,
+    keep: Keep,
+}
+
+impl Inside {
+    pub(crate) fn new() -> Self {
+        let keep = Keep::use_context();
+        Inside { is_open: RwSignal::new(keep.read(STORAGE_KEY).as_deref() == Some(OPEN)), keep }
+    }
+
+    pub(crate) fn is_open(self) -> bool {
+        self.is_open.get()
+    }
+
+    /// Opens it for this visit to the scene, because the reader asked for one of the tools.
+    pub(crate) fn reveal(self) {
+        self.is_open.set(true);
+    }
+
+    /// Doesn't change the choice that is remembered.
+    pub(crate) fn set_open(self, is_open: bool) {
+        self.is_open.set(is_open);
+    }
+
+    /// The reader's own choice, which is remembered.
+    pub(crate) fn toggle(self) {
+        let is_open = !self.is_open.get_untracked();
+        self.is_open.set(is_open);
+        self.keep.write(STORAGE_KEY, if is_open { OPEN } else { "closed" });
+    }
+}

@@ -1,0 +1,182 @@
+//! "Build it": the learner writes one of Kafka's rules, the stage runs on it, and the lab attacks it.
+
+mod calls;
+mod state;
+mod verdict;
+#[path = "../../../../../content/workshop.rs"]
+mod words;
+
+use kafka_lab::link::RUN;
+use kafka_lab::parts::attack::{Verdict, promises};
+use kafka_lab::seam::{CodeError, Part};
+use leptos::prelude::*;
+
+use self::calls::Calls;
+use self::state::Workshop;
+use crate::drawing::sentence::unbroken;
+use crate::platform::content::BuildText;
+use crate::platform::course::SceneId;
+use crate::platform::events::use_window_event;
+use crate::platform::late::chunk;
+use crate::platform::route::Route;
+use crate::platform::storage::Keep;
+use crate::playback::run::lab::Lab;
+use crate::widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
+use crate::widgets::lesson::prose::{spans, still};
+use crate::widgets::scroll::make_room;
+use crate::widgets::shortcut::Shortcuts;
+
+/// Where the style sheets put the stage beside the prose.
+const TWO_COLUMNS: &str = "(min-width: 68.01rem)";
+
+chunk! { workshop:
+pub(super) fn build(lab: Lab, scene: SceneId, route: Signal<Route>, text: BuildText) -> AnyView {
+    let part = Part::ALL.into_iter().find(|part| part.scene() == scene.entry().slug);
+    part.map(|part| view! { <Build lab scene part route text/> }).into_any()
+}
+}
+
+#[component]
+fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: BuildText) -> impl IntoView {
+    let introduction = still(&text.text);
+    let shop = Workshop::new(lab, scene, part, text);
+    if route.read_untracked().query().is_none_or(|query| query.get(RUN).is_none()) {
+        shop.show_demo(true);
+    }
+    make_room();
+    let has_two_columns = || window().match_media(TWO_COLUMNS).ok().flatten().is_some_and(|query| query.matches());
+    let resized = Trigger::new();
+    use_window_event(leptos::ev::resize, move |_| resized.notify());
+    let is_wide = Memo::new(move |_| {
+        resized.track();
+        has_two_columns()
+    });
+    // The lab forgets its outcome when it opens another script.
+    let outcome = Callback::new(move |()| verdict::above_stage(shop, is_wide.get()));
+    Effect::new(move |_| {
+        let _ = lab.branch();
+        lab.set_outcome(outcome);
+    });
+    let diagnostic = |error: CodeError| Diagnostic {
+        line: error.position.map(|(line, _)| line),
+        message: error.message.replace('`', ""),
+    };
+    let diagnostics = Memo::new(move |_| Vec::from_iter(shop.error().map(diagnostic)));
+    view! {
+        <div class="beat-body workshop" class:is-editing=move || shop.is_editing.get()>
+            {introduction}
+            <Promises shop/>
+            <Versions shop/>
+            <div on:focusin=move |_| shop.is_editing.set(true)>
+                <CodeEditor text=shop.source label=words::YOUR_CODE language=Language::Rhai diagnostics
+                    on_input=Callback::new(move |source| shop.edit(source))
+                    on_submit=Callback::new(move |()| shop.attack())/>
+            </div>
+            <Actions shop/>
+            {(!Keep::use_context().lasts()).then(|| view! { <p class="note">{words::NOT_STORED}</p> })}
+            {move || verdict::under_editor(shop, is_wide.get())}
+            <Calls shop/>
+            <details class="workshop-language">
+                <summary>{words::LANGUAGE}</summary>
+                <p class="note">{words::LANGUAGE_LEAD}</p>
+                <CodeBlock code=words::LANGUAGE_EXAMPLES language=Language::Rhai/>
+            </details>
+            <Shortcuts to=&[(words::TO_CHOICES, ".workshop .choices"), (words::TO_ATTACK, ".workshop-actions")]/>
+        </div>
+    }
+}
+
+#[component]
+fn Promises(shop: Workshop) -> impl IntoView {
+    let item = move |(index, promise)| {
+        let (class, sign, label) = match shop.verdict.get().as_deref() {
+            Some(Verdict::Passed(_)) => ("holds", "\u{2713}", words::KEPT),
+            Some(Verdict::Refuted(refutation)) if refutation.promise == index => ("missed", "\u{2717}", words::BROKEN),
+            _ => ("", "\u{b7}", ""),
+        };
+        view! {
+            <li class=class>
+                <span class="condition-sign" aria-hidden="true">{sign}</span>
+                <span><span class="unseen">{label}</span> {with_code(promise)}</span>
+            </li>
+        }
+    };
+    view! {
+        <p class="kicker">{words::PROMISES}</p>
+        <ul class="conditions">{move || promises(shop.part).into_iter().enumerate().map(item).collect_view()}</ul>
+    }
+}
+
+/// The starting points, then the learner's own versions.
+#[component]
+fn Versions(shop: Workshop) -> impl IntoView {
+    let button = move |name: &str, code: String, is_own: bool| {
+        let opens = code.clone();
+        view! {
+            <button class="button" class:is-own=is_own type="button" on:click=move |_| shop.open(opens.clone())
+                aria-pressed=move || (*shop.source.read() == code).to_string()>
+                <span>{unbroken(name)}</span>
+            </button>
+        }
+        .into_any()
+    };
+    let starts = shop.text.read_value().starts.iter().map(|it| button(&it.name, it.code.clone(), false)).collect_view();
+    let own = Memo::new(move |_| {
+        let saved = shop.store.read(shop.part);
+        let passed = saved.passed.filter(|code| !saved.versions.contains(code) && !shop.is_start(code));
+        let versions = (1..).map(words::version).zip(saved.versions);
+        versions.chain(passed.map(|code| (words::LAST_PASSED.to_owned(), code))).collect::<Vec<_>>()
+    });
+    view! {
+        <p class="kicker" aria-hidden="true">{words::START_FROM}</p>
+        <div class="choices" role="group" aria-label=words::START_FROM>
+            {starts}
+            {move || own.get().into_iter().map(|(name, code)| button(&name, code, true)).collect_view()}
+        </div>
+    }
+}
+
+#[component]
+fn Actions(shop: Workshop) -> impl IntoView {
+    let is_attacking = Memo::new(move |_| shop.attacking.read().is_some());
+    let toggle = move |_| if is_attacking.get_untracked() { shop.cancel() } else { shop.attack() };
+    let progress = move || {
+        let attacking = shop.attacking.read();
+        let progress = attacking.as_ref()?;
+        Some(view! {
+            <div class="workshop-progress">
+                <progress aria-label=words::ATTACKING max=progress.total value=progress.done></progress>
+                <span>{progress.activity.clone()}</span>
+            </div>
+        })
+    };
+    let (given, all) = (RwSignal::new(0), shop.text.read_value().hints.len());
+    let hints = move || {
+        let text = shop.text.read_value();
+        text.hints.iter().take(given.get()).map(|hint| view! { <li>{spans(hint)}</li> }).collect_view()
+    };
+    let is_out_of_hints = move || (given.get() >= all).to_string();
+    view! {
+        <div class="workshop-actions">
+            <button class="button primary" type="button" on:click=toggle>
+                {move || if is_attacking.get() { words::CANCEL } else { words::ATTACK }}
+            </button>
+            {move || progress()}
+            <button class="button-plain" type="button" hidden=move || is_attacking.get() aria-disabled=is_out_of_hints
+                on:click=move |_| given.update(|given| *given += 1)>
+                {move || if given.get() == 0 { words::HINT } else { words::NEXT_HINT }}
+            </button>
+            <span class="note" role="status">{move || shop.is_cancelled.get().then_some(words::CANCELLED)}</span>
+        </div>
+        <ol class="workshop-hints" aria-live="polite">{move || hints()}</ol>
+    }
+}
+
+/// A sentence from the core, in which backticks mark code.
+fn with_code(sentence: &str) -> AnyView {
+    let pieces = sentence.split('`').enumerate().map(|(index, piece)| match index % 2 {
+        0 => unbroken(piece),
+        _ => view! { <code>{piece.to_owned()}</code> }.into_any(),
+    });
+    pieces.collect_view().into_any()
+}

@@ -1,0 +1,110 @@
+//! What there is to do after the beats. Its code and its texts are fetched when it is first opened.
+
+mod build;
+mod challenge;
+mod deployment;
+mod myths;
+mod pipeline;
+mod proof;
+
+use std::sync::Arc;
+
+use kafka_lab::goal::Sight;
+use leptos::prelude::*;
+
+use self::build::build;
+use self::challenge::Challenge;
+use self::myths::Myths;
+use self::proof::Stage;
+use super::prose::{blocks, spans};
+use crate::platform::content::{Content, PartHead, PartKind, PracticeText};
+use crate::platform::course::SceneId;
+use crate::platform::late::{Late, chunk};
+use crate::platform::progress::Progress;
+use crate::platform::route::Route;
+use crate::platform::words::{notices, practice as words};
+use crate::playback::run::lab::Lab;
+use crate::widgets::checker::SearchPanel;
+use crate::widgets::lesson::practice::deployment::Deployment;
+use crate::widgets::lesson::practice::pipeline::Pipeline;
+use crate::widgets::shortcut::Shortcuts;
+
+const TO_SEARCH: &[(&str, &str)] = &[(words::TO_SEARCH, ".beat.open :is(.checker-controls, .pipeline) > .primary")];
+
+chunk! { practice:
+pub(crate) fn practice(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead) -> AnyView {
+    view! { <Part lab scene route head/> }.into_any()
+}
+}
+
+#[component]
+fn Part(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead) -> impl IntoView {
+    let content = Content::use_context();
+    let part = move || match content.practice(scene) {
+        Some(Ok(practice)) => view! { <Shown lab scene route head=head.clone() practice/> }.into_any(),
+        None => view! { <p class="note" role="status">{notices::LOADING}</p> }.into_any(),
+        Some(Err(problem)) => view! {
+            <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
+            <button class="button" type="button" on:click=move |_| content.practice_again(scene)>
+                {notices::AGAIN}
+            </button>
+        }
+        .into_any(),
+    };
+    view! { {move || part()} }
+}
+
+/// The content compiler compared the parts with what stands behind them: each is there.
+#[component]
+fn Shown(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead, practice: Arc<PracticeText>) -> impl IntoView {
+    let sight = Sight::new(&lab.lesson(), 0);
+    crate::widgets::scroll::make_room();
+    match head.kind {
+        PartKind::Build => {
+            let Some(text) = practice.build.clone() else { return ().into_any() };
+            view! { <Late class="build-late" part=move || build(lab, scene, route, text.clone())/> }.into_any()
+        }
+        PartKind::Challenge => {
+            let is_it = |id: &str| head.id.strip_prefix("challenge-") == Some(id);
+            let challenge = practice.challenges.iter().find(|challenge| is_it(&challenge.id)).cloned();
+            challenge.map(|challenge| view! { <Challenge lab scene challenge/> }).into_any()
+        }
+        PartKind::Search => {
+            let base = Route::beat(scene, &head.id);
+            let search = practice.search.clone();
+            let search = search.map(|text| view! { {blocks(&text.text, &sight)} <SearchPanel lab base route text/> });
+            view! { <div class="production">{search} <Shortcuts to=TO_SEARCH/></div> }.into_any()
+        }
+        PartKind::Deployment => {
+            let text = practice.deployment.as_deref().unwrap_or_default();
+            view! { <div class="production">{blocks(text, &sight)} <Deployment lab/></div> }.into_any()
+        }
+        PartKind::Pipeline => {
+            let text = practice.pipeline.as_deref().unwrap_or_default();
+            view! { <div class="production">{blocks(text, &sight)} <Pipeline lab/> <Shortcuts to=TO_SEARCH/></div> }
+                .into_any()
+        }
+        PartKind::Production => {
+            view! { <div class="production">{blocks(&practice.production, &sight)}</div> }.into_any()
+        }
+        PartKind::Myths => view! { <Myths lab myths=practice.myths.clone()/> }.into_any(),
+        PartKind::Card => view! { <End scene practice/> }.into_any(),
+    }
+}
+
+/// The end of the scene: what the learner can explain now, the trade-off in a sentence, and the way on. The card is the
+/// learner's once the scene has been played to its end.
+#[component]
+fn End(scene: SceneId, practice: Arc<PracticeText>) -> impl IntoView {
+    let progress = Progress::use_context();
+    let kept = move || if progress.is_finished(scene) { words::CARD_KEPT } else { words::CARD_NOT_YET };
+    let explains = practice.explains.iter().map(|line| view! { <li>{spans(line)}</li> }).collect_view();
+    let card = practice.card.clone();
+    view! {
+        <div>
+            <ul class="explains">{explains}</ul>
+            <p class="card">{card}</p>
+            <p class="note">{move || kept()}</p>
+        </div>
+    }
+}

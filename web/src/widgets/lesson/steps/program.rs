@@ -1,0 +1,111 @@
+//! The program that does what a beat plays, in the language that the reader chose. The line that runs is marked.
+
+use leptos::prelude::*;
+
+use super::{Step, Steps};
+use crate::platform::content::{LanguageText, LineText};
+use crate::platform::events::use_window_event;
+use crate::platform::storage::Keep;
+use crate::platform::words::program as words;
+
+/// What the chosen language is kept as.
+const KEPT_AS: &str = "language";
+/// Until one is chosen.
+const AT_FIRST: &str = "Java";
+
+/// Where the picture has a side of its own, as in the style sheet.
+const WIDE: &str = "(min-width: 68.01rem)";
+
+impl Steps {
+    pub(super) fn program_of(self, beat: usize) -> Option<usize> {
+        self.beat(beat, |beat| beat.program.filter(|_| !beat.opens_batch))?
+    }
+
+    /// Moves the open step's program out of the prose and into the returned view, while the window is wide.
+    pub(crate) fn program_beside_picture(self) -> ViewFn {
+        let measure = move || {
+            let is_wide = || window().match_media(WIDE).ok().flatten().is_some_and(|query| query.matches());
+            self.is_program_beside.set(cfg!(feature = "csr") && is_wide());
+        };
+        measure();
+        use_window_event(leptos::ev::resize, move |_| measure());
+        let program = Memo::new(move |_| match self.opened.get() {
+            Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
+            _ => None,
+        });
+        ViewFn::from(move || program.get().map(|program| view! { <Program steps=self program/> }))
+    }
+}
+
+#[component]
+pub(super) fn Program(steps: Steps, program: usize) -> impl IntoView {
+    let keep = Keep::use_context();
+    let languages = steps.text.with_value(|text| text.programs.get(program).map(|program| program.languages.clone()));
+    let languages = StoredValue::new(languages.unwrap_or_default());
+    let kept = keep.read(KEPT_AS).unwrap_or_else(|| AT_FIRST.to_owned());
+    let place = languages.with_value(|all| all.iter().position(|language| language.name == kept));
+    let chosen = RwSignal::new(place.unwrap_or_default());
+    let choose = move |place: usize, name: &str| {
+        chosen.set(place);
+        keep.write(KEPT_AS, name);
+    };
+    let options = languages.with_value(|all| {
+        let option = |(place, language): (usize, &LanguageText)| {
+            let name = language.name.clone();
+            view! {
+                <label>
+                    <input type="radio" name="language" prop:checked=move || chosen.get() == place
+                        on:change=move |_| choose(place, &name)/>
+                    {language.name.clone()}
+                </label>
+            }
+        };
+        all.iter().enumerate().map(option).collect_view()
+    });
+    let source = move || {
+        let lines = languages.with_value(|all| all.get(chosen.get()).map(|language| language.lines.clone()));
+        source(steps, &lines.unwrap_or_default())
+    };
+    view! {
+        <div class="program">
+            <fieldset class="languages"><legend class="unseen">{words::LANGUAGE}</legend>{options}</fieldset>
+            {move || source()}
+        </div>
+    }
+}
+
+/// How far a line is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stands {
+    ToCome,
+    Runs,
+    HasRun,
+}
+
+fn source(steps: Steps, lines: &[LineText]) -> AnyView {
+    let run = steps.lab.lesson();
+    // Where each line begins to run.
+    let begins = |line: &LineText| line.steps.iter().filter_map(|step| run.moment_of_mark(step)).collect::<Vec<_>>();
+    let all: Vec<Vec<usize>> = lines.iter().map(begins).collect();
+    let marks: Vec<usize> = all.iter().flatten().copied().collect();
+    // The last that has been reached.
+    let reached = Memo::new(move |_| {
+        let now = steps.lab.lesson_moment().0;
+        marks.iter().copied().filter(|mark| *mark < now).max()
+    });
+    let lines = lines.iter().zip(all).map(|(line, begins)| {
+        let stands = Memo::new(move |_| match reached.get() {
+            Some(reached) if begins.contains(&reached) => Stands::Runs,
+            Some(reached) if begins.iter().any(|begins| *begins < reached) => Stands::HasRun,
+            _ => Stands::ToCome,
+        });
+        view! {
+            <span class="program-line" class:runs=move || stands.get() == Stands::Runs
+                class:has-run=move || stands.get() == Stands::HasRun
+                aria-current=move || (stands.get() == Stands::Runs).then_some("step")>
+                {line.text.clone()} "\n"
+            </span>
+        }
+    });
+    view! { <pre tabindex="0" aria-label=words::SOURCE><code>{lines.collect_view()}</code></pre> }.into_any()
+}

@@ -1,0 +1,29 @@
+//! The components that pages are built from.
+
+pub(crate) mod acting;
+pub(crate) mod checker;
+pub(crate) mod cluster_player;
+pub(crate) mod code_editor;
+pub(crate) mod compare;
+pub(crate) mod contents;
+pub(crate) mod definition;
+pub(crate) mod drawer;
+pub(crate) mod dropdown;
+pub(crate) mod glossary;
+pub(crate) mod inside;
+pub(crate) mod lesson;
+pub(crate) mod lesson_cluster;
+pub(crate) mod menu;
+pub(crate) mod navigation;
+pub(crate) mod news;
+pub(crate) mod not_found;
+pub(crate) mod overlay;
+pub(crate) mod present;
+pub(crate) mod sandbox;
+pub(crate) mod scroll;
+pub(crate) mod share;
+pub(crate) mod shortcut;
+pub(crate) mod stage;
+pub(crate) mod stage_column;
+pub(crate) mod terminal;
+pub(crate) mod transport;

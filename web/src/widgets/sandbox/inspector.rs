@@ -1,0 +1,60 @@
+//! Opens an excerpt of the run on a lesson's stage, with its drawer and its comparison.
+
+use kafka_lab::words::describe_counts;
+use leptos::prelude::*;
+
+use super::replay::{Comparison, Excerpt, Inspection};
+use super::state::Sandbox;
+use super::words;
+use crate::platform::focus::focus;
+use crate::platform::route::{Query, Route};
+use crate::playback::player::Moment;
+use crate::playback::run::lab::Lab;
+use crate::widgets::stage_column::StageColumn;
+
+#[component]
+pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
+    let Excerpt { inspection, run, comparison } = excerpt;
+    let outcomes = comparison.as_ref().map(|&Comparison { counts: [without, with], counted_at, .. }| {
+        view! {
+            <ul class="live-outcomes">
+                <li>{words::totals_at(counted_at)}</li>
+                <li>{words::WITHOUT_CHANGE}{describe_counts(without)}</li>
+                <li>{words::WITH_CHANGE}{describe_counts(with)}</li>
+            </ul>
+        }
+    });
+    let baseline = comparison.map(|Comparison { baseline, changed_at, .. }| {
+        let forked_at = baseline.events().partition_point(|event| event.over_at() <= changed_at);
+        (baseline, Moment(forked_at))
+    });
+    let group = if let Inspection::Group(id) = inspection { Some(id) } else { None };
+    let (note, end) = (words::excerpt_note(run.world_at(0).tick, run.end().tick), Moment(run.len()));
+    let lab = Lab::recorded(run, end, baseline, group);
+    match inspection {
+        Inspection::Overview | Inspection::Group(_) | Inspection::Comparison => {}
+        Inspection::Partition(id) => lab.playback.unfolded.set(Some(id)),
+        Inspection::Event(id, _, partition) => {
+            lab.playback.unfolded.set(partition);
+            lab.choose(id);
+            lab.ask_why(id);
+        }
+    }
+    request_animation_frame(|| focus(".live-back"));
+    let back = move |_| {
+        sandbox.excerpt.set(None);
+        request_animation_frame(|| focus(".live-play"));
+    };
+    let base = Route::Sandbox { query: Query::default() };
+    let route = Signal::stored(base.clone());
+    view! {
+        <div class="live-inspector">
+            <div class="live-toolbar">
+                <button class="button primary live-back" type="button" on:click=back>{words::BACK}</button>
+                <p class="note">{note}</p>
+                {outcomes}
+            </div>
+            <div class="scene"><StageColumn lab base route/></div>
+        </div>
+    }
+}

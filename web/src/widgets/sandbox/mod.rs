@@ -1,0 +1,36 @@
+//! The sandbox: a running cluster that the reader can change, rewind and share.
+
+mod clock;
+mod counters;
+mod inspector;
+mod page;
+mod popup;
+mod recorder;
+mod replay;
+mod session;
+mod state;
+#[cfg(test)]
+mod tests;
+mod transport;
+#[path = "../../../content/sandbox.rs"]
+pub(crate) mod words;
+
+use leptos::prelude::*;
+
+pub(crate) use self::page::{LivePage, custom_cluster};
+pub(crate) use self::recorder::Recorder;
+
+/// Opens the script page without a saved run.
+pub(crate) const SCRIPT_VIEW: (&str, &str) = ("view", "script");
+
+/// The first starting point, for the prerendered page.
+pub(crate) fn still_picture() -> AnyView {
+    const SIZE_PX: (f64, f64) = (1_100.0, 560.0);
+    let [words::Start { script, .. }, ..] = words::STARTS;
+    let svg = crate::drawing::cluster::picture(&session::Session::start(script).live().frame(), SIZE_PX.0, SIZE_PX.1);
+    view! {
+        <div class="cluster live-still" inner_html=svg></div>
+        <div class="page"><p class="note">{words::NEEDS_SCRIPT}</p></div>
+    }
+    .into_any()
+}

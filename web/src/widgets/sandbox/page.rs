@@ -1,0 +1,178 @@
+//! The sandbox's layout: the toolbar, the picture, the counters and the controls.
+
+use std::sync::Arc;
+
+use kafka_lab::cluster::ClusterFrame;
+use kafka_lab::command::Command;
+use kafka_lab::seam::SharedRules;
+use kafka_lab::world::World;
+use leptos::prelude::*;
+
+use super::clock::use_clock;
+use super::counters::Counters;
+use super::inspector::Inspector;
+use super::popup::{Anchor, Popup, PopupButton, PopupDialog};
+use super::recorder::split_at_changes;
+use super::replay::Inspection;
+use super::state::Sandbox;
+use super::transport::{SKIP_MS, Transport};
+use super::words;
+use crate::drawing::cluster::{ClusterView, Selection};
+use crate::platform::focus::focus;
+use crate::platform::route::{Query, Route};
+use crate::widgets::menu::{Target, words as menu_words};
+use crate::widgets::present::{Direction, PresentButton, present};
+use crate::widgets::share::{self, ShareButton, ShareTarget};
+use crate::widgets::terminal::{TerminalHost, TerminalPanel};
+
+#[component]
+pub(crate) fn LivePage(route: Signal<Route>) -> impl IntoView {
+    let sandbox = Sandbox::new();
+    sandbox.open(&route.get_untracked().query().cloned().unwrap_or_default());
+    Effect::new(move |previous: Option<()>| {
+        if let (Route::Sandbox { query }, Some(())) = (route.get(), previous) {
+            untrack(|| sandbox.open(&query));
+        }
+    });
+    view! { <LiveSandbox sandbox/> }
+}
+
+/// The sandbox as part of another page, running on custom rules. `observe` sees each new state of its world.
+pub(crate) fn custom_cluster(script: &str, rules: Option<SharedRules>, observe: impl Fn(&World) + 'static) -> AnyView {
+    let sandbox = Sandbox::new();
+    sandbox.rules.set(rules);
+    sandbox.start(script);
+    Effect::new(move |_| observe(sandbox.session.read().live().world()));
+    view! { <LiveSandbox sandbox/> }.into_any()
+}
+
+#[component]
+pub(super) fn LiveSandbox(sandbox: Sandbox) -> impl IntoView {
+    on_cleanup(|| crate::platform::panic::remember_route(None));
+    use_clock(sandbox);
+    let is_inspecting = Memo::new(move |_| sandbox.excerpt.read().is_some());
+    let body = move || match is_inspecting.get().then(|| sandbox.excerpt.get_untracked()).flatten() {
+        Some(excerpt) => view! { <Inspector sandbox excerpt/> }.into_any(),
+        None => view! { <RunningCluster sandbox/> }.into_any(),
+    };
+    view! { {move || body()} <PopupDialog sandbox/> }
+}
+
+#[component]
+fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
+    let additions = [
+        (menu_words::BROKER, Target::NewBroker),
+        (menu_words::TOPIC, Target::NewTopic),
+        (menu_words::PRODUCER, Target::NewProducer),
+        (menu_words::GROUP, Target::NewGroup),
+    ]
+    .map(|(name, target)| view! { <PopupButton sandbox popup=Popup::Menu(target) label=format!("+ {name}")/> });
+    let limit = Memo::new(move |_| sandbox.limit());
+    let progress = Memo::new(move |_| sandbox.progress());
+    let is_busy = Memo::new(move |_| progress.get().is_some());
+    let has_terminal = RwSignal::new(false);
+    view! {
+        <div class="live" aria-busy=move || is_busy.get().to_string()>
+            <div class="live-toolbar">
+                <Show when=move || sandbox.recording_from.get().is_none()>
+                    <PopupButton sandbox popup=Popup::Starts label=words::START_FROM/>
+                </Show>
+                <PopupButton sandbox popup=Popup::Menu(Target::Cluster) label=menu_words::CLUSTER/>
+                {additions.collect_view()}
+                <Counters sandbox/>
+            </div>
+            <p class="live-status" role="status">{move || sandbox.status.get()}</p>
+            {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
+            <Show when=move || is_busy.get()>
+                <div class="live-progress">
+                    <label>{words::SIMULATING}<progress max="100" value=move || progress.get()></progress></label>
+                    <button class="button" type="button" on:click=move |_| sandbox.pause()>{words::STOP}</button>
+                </div>
+            </Show>
+            <Picture sandbox/>
+            <div class="live-controls">
+                <Transport sandbox/>
+                <Tools sandbox has_terminal/>
+                <Show when=move || has_terminal.get()><TerminalPanel host=terminal_host(sandbox)/></Show>
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn Picture(sandbox: Sandbox) -> impl IntoView {
+    let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
+        (Some(shown), Some(_)) => Arc::clone(shown),
+        _ => Arc::new(sandbox.session.read().live().frame()),
+    });
+    let selected = Signal::derive(move || match sandbox.popup.get() {
+        Some((Popup::Menu(Target::Entity(entity)), _)) => Some(entity),
+        _ => None,
+    });
+    let on_select = Callback::new(move |Selection { entity, anchor }| {
+        let anchor = Anchor { left: anchor.x, top: anchor.y, bottom: anchor.y + anchor.height };
+        sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor)));
+    });
+    let playing = Signal::derive(move || sandbox.is_running());
+    view! { <div class="live-picture"><ClusterView frame selected on_select playing is_live=true/></div> }
+}
+
+#[component]
+fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
+    let is_unchanged = Memo::new(move |_| sandbox.session.read().change_times().next().is_none());
+    let targets = move || {
+        vec![ShareTarget::new(share::words::CLUSTER, crate::platform::words::sandbox::HEADING, sandbox.route())]
+    };
+    let clicker = Callback::new(move |direction| {
+        match direction {
+            Direction::Next => sandbox.toggle(),
+            Direction::Previous => sandbox.skip(-SKIP_MS),
+        }
+        None
+    });
+    let is_embedded = use_context::<crate::platform::links::Frame>().is_some();
+    let toggle_terminal = move |_| {
+        has_terminal.update(|is_open| *is_open = !*is_open);
+        request_animation_frame(|| focus(".terminal-line"));
+    };
+    view! {
+        <div class="live-tools">
+            // Not `disabled`, which would drop the focus after the last undo.
+            <button class="button-plain" type="button" aria-disabled=move || is_unchanged.get().to_string()
+                on:click=move |_| sandbox.undo()>{words::UNDO}</button>
+            <button class="button-plain" type="button" disabled=move || is_unchanged.get()
+                on:click=move |_| sandbox.inspect(Inspection::Comparison)>{words::COMPARE}</button>
+            <button class="button-plain" type="button" aria-expanded=move || has_terminal.get().to_string()
+                on:click=toggle_terminal>{words::TERMINAL}</button>
+            <Show when=move || sandbox.recording_from.get().is_none()>
+                <ShareButton targets/>
+                <PresentButton tool=move |is_open| present(clicker, is_open)/>
+                <button class="button-plain" type="button" hidden=move || is_embedded || sandbox.rules.read().is_some()
+                    on:click=move |_| make_lesson(sandbox)>
+                    {words::MAKE_LESSON}
+                </button>
+            </Show>
+            <button class="button" type="button" on:click=move |_| sandbox.inspect(Inspection::Overview)>
+                {words::INSPECT}
+            </button>
+        </div>
+    }
+}
+
+fn make_lesson(sandbox: Sandbox) {
+    let recording = kafka_lab::link::write_document(&split_at_changes(&sandbox.session.read_untracked()));
+    crate::platform::links::navigate(&Route::Author {
+        query: Query(vec![(crate::platform::query::RECORDING.to_owned(), recording)]),
+    });
+}
+
+fn terminal_host(sandbox: Sandbox) -> TerminalHost {
+    let context =
+        move |()| sandbox.session.with_untracked(|it| (it.live().script().clone(), it.live().world().clone()));
+    TerminalHost {
+        context: Callback::new(context),
+        perform: Callback::new(move |commands: Vec<Command>| sandbox.act(&commands)),
+        example: Signal::stored(words::EXAMPLE.to_owned()),
+        clear: Trigger::new(),
+    }
+}

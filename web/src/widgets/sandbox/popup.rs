@@ -1,0 +1,150 @@
+//! The panel that opens next to whatever was selected. On a phone, it is a sheet at the bottom.
+
+use leptos::html::Dialog;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlDialogElement, HtmlElement, MouseEvent};
+
+use super::counters::{Counter, explanation};
+use super::replay::Inspection;
+use super::state::Sandbox;
+use super::{SCRIPT_VIEW, words};
+use crate::drawing::cluster::Entity;
+use crate::platform::links::href;
+use crate::platform::route::{Query, Route};
+use crate::widgets::menu::{Item, Row, Target, words as menu_words};
+
+const GAP_PX: f64 = 8.0;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Popup {
+    Menu(Target),
+    Starts,
+    Counter(Counter),
+}
+
+/// The edges of what opened a popup, in the viewport.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Anchor {
+    pub left: f64,
+    pub top: f64,
+    pub bottom: f64,
+}
+
+impl Anchor {
+    pub(super) fn of_button(event: &MouseEvent) -> Self {
+        let button = event_target::<Element>(event).closest("button").ok().flatten();
+        let bounds = button.map(|button| button.get_bounding_client_rect());
+        bounds
+            .map(|bounds| Anchor { left: bounds.left(), top: bounds.top(), bottom: bounds.bottom() })
+            .unwrap_or_default()
+    }
+}
+
+#[component]
+pub(super) fn PopupButton(sandbox: Sandbox, popup: Popup, #[prop(into)] label: String) -> impl IntoView {
+    let open = move |event| sandbox.popup.set(Some((popup, Anchor::of_button(&event))));
+    view! { <button class="button" type="button" aria-haspopup="dialog" on:click=open>{label}</button> }
+}
+
+#[component]
+pub(super) fn PopupDialog(sandbox: Sandbox) -> impl IntoView {
+    let dialog = NodeRef::<Dialog>::new();
+    Effect::new(move |_| match (dialog.get(), sandbox.popup.get()) {
+        // Its size is only known once the content has been rendered.
+        (Some(dialog), Some(_)) => request_animation_frame(move || {
+            if let Some((_, anchor)) = sandbox.popup.try_get_untracked().flatten() {
+                show(&dialog, anchor);
+            }
+        }),
+        (Some(dialog), None) => dialog.close(),
+        (None, _) => {}
+    });
+    let content = move || {
+        let (popup, _) = sandbox.popup.get()?;
+        let (title, body) = untrack(|| content(sandbox, popup));
+        Some(view! {
+            <div class="live-popup-body">
+                <h2 id="live-popup-title">{title}</h2>
+                {body}
+                <button class="button-plain live-popup-close" type="button" on:click=move |_| sandbox.popup.set(None)>
+                    {words::CLOSE}
+                </button>
+            </div>
+        })
+    };
+    let close_on_backdrop = move |event: MouseEvent| {
+        if event.target().is_some_and(|target| target.has_type::<HtmlDialogElement>()) {
+            sandbox.popup.set(None);
+        }
+    };
+    view! {
+        <dialog class="live-popup" aria-labelledby="live-popup-title" node_ref=dialog on:click=close_on_backdrop
+            on:cancel=move |_: web_sys::Event| sandbox.popup.set(None)>
+            {move || content()}
+        </dialog>
+    }
+}
+
+/// Opens below the anchor, or else above it, or else wherever it fits.
+fn show(dialog: &HtmlDialogElement, anchor: Anchor) -> Option<()> {
+    dialog.show_modal().ok()?;
+    let (size, viewport) = (dialog.get_bounding_client_rect(), document().document_element()?);
+    let left_max = f64::from(viewport.client_width()) - size.width() - GAP_PX;
+    let top_max = f64::from(viewport.client_height()) - size.height() - GAP_PX;
+    let tops = [anchor.bottom + GAP_PX, anchor.top - GAP_PX - size.height()];
+    let top = tops.into_iter().find(|top| (GAP_PX..=top_max).contains(top)).unwrap_or(top_max);
+    for (name, px) in [("--popup-left", anchor.left.min(left_max)), ("--popup-top", top)] {
+        HtmlElement::style(dialog).set_property(name, &format!("{}px", px.max(GAP_PX) as i32)).ok()?;
+    }
+    Some(())
+}
+
+fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
+    match popup {
+        Popup::Menu(target) => menu(sandbox, target),
+        Popup::Starts => (words::START_FROM.to_owned(), starts(sandbox)),
+        Popup::Counter(counter) => explanation(sandbox, counter),
+    }
+}
+
+fn starts(sandbox: Sandbox) -> AnyView {
+    let starts = words::STARTS.map(|words::Start { name, note, script }| {
+        view! {
+            <div>
+                <button class="button" type="button" on:click=move |_| sandbox.start(script)>{name}</button>
+                <p class="note">{note}</p>
+            </div>
+        }
+    });
+    let query = Query(vec![(SCRIPT_VIEW.0.to_owned(), SCRIPT_VIEW.1.to_owned())]);
+    let editor = href(&Route::Sandbox { query });
+    view! { {starts.collect_view()} <a class="button-plain" href=editor>{words::OWN_SCRIPT}</a> }.into_any()
+}
+
+fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
+    let menu = sandbox.session.read().menu(target);
+    let details = match target {
+        Target::Entity(Entity::Partition(id)) => Some((words::SHOW_REPLICAS, Inspection::Partition(id))),
+        Target::Entity(Entity::Group(id)) => Some((words::SHOW_LANES, Inspection::Group(id))),
+        _ => None,
+    };
+    let details = details.map(|(label, inspection)| {
+        let open = move |_| sandbox.inspect(inspection);
+        view! { <button class="button primary" type="button" on:click=open>{label}</button> }
+    });
+    let nothing = menu.rows.is_empty().then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
+    let rows = menu.rows.into_iter().map(|Row { label, items, note }| {
+        let legend = (!label.is_empty()).then(|| view! { <legend>{label}</legend> });
+        let note = note.map(|note| view! { <p class="note">{note}</p> });
+        view! { <fieldset>{legend} {items.into_iter().map(|it| item(sandbox, it)).collect_view()} {note}</fieldset> }
+    });
+    (menu.title, view! { {details} {nothing} {rows.collect_view()} }.into_any())
+}
+
+fn item(sandbox: Sandbox, Item { label, script, is_current }: Item) -> AnyView {
+    let (title, pressed) = (script.clone(), is_current.map(|is_current| is_current.to_string()));
+    let choose = move |_| if is_current == Some(true) { sandbox.popup.set(None) } else { sandbox.choose(&script) };
+    view! { <button class="button" type="button" title=title aria-pressed=pressed on:click=choose>{label}</button> }
+        .into_any()
+}

@@ -1,0 +1,110 @@
+//! A live cluster with its undo history. Nothing here depends on the browser.
+
+use kafka_lab::cluster::LiveCluster;
+use kafka_lab::command::{Command, Script};
+use kafka_lab::event::Refusal;
+use kafka_lab::ids::Tick;
+use kafka_lab::seam::SharedRules;
+
+use crate::playback::run::refusal::try_commands;
+use crate::widgets::menu::{Menu, Target, parse_lines, possible_menu};
+
+pub(super) struct Session {
+    live: LiveCluster,
+    /// The latest time that the clock has shown.
+    horizon: Tick,
+    changes: Vec<Change>,
+}
+
+struct Change {
+    at: Tick,
+    script_before: Script,
+}
+
+impl Session {
+    /// Starts a script at time 0.
+    pub(super) fn new(script: &Script) -> Self {
+        Session::with_rules(script, None)
+    }
+
+    pub(super) fn with_rules(script: &Script, rules: Option<SharedRules>) -> Self {
+        let live = rules.map_or_else(|| LiveCluster::new(script), |rules| LiveCluster::with_rules(script, rules));
+        Session { live, horizon: Tick::ZERO, changes: Vec::new() }
+    }
+
+    /// Plays a starting point to its end.
+    pub(super) fn start(text: &str) -> Self {
+        Session::start_with_rules(text, None)
+    }
+
+    pub(super) fn start_with_rules(text: &str, rules: Option<SharedRules>) -> Self {
+        let script = Script::parse(text).script;
+        let mut session = Session::with_rules(&script, rules);
+        session.seek(Tick(script.commands().map(duration_ms).sum()));
+        session
+    }
+
+    pub(super) fn live(&self) -> &LiveCluster {
+        &self.live
+    }
+
+    pub(super) fn horizon(&self) -> Tick {
+        self.horizon
+    }
+
+    pub(super) fn change_times(&self) -> impl Iterator<Item = Tick> {
+        self.changes.iter().map(|change| change.at)
+    }
+
+    pub(super) fn jump_towards(&mut self, to: Tick) {
+        self.live.jump_towards(to);
+    }
+
+    pub(super) fn seek(&mut self, to: Tick) {
+        self.live.seek(to);
+        self.horizon = self.horizon.max(self.live.now());
+    }
+
+    pub(super) fn menu(&self, target: Target) -> Menu {
+        possible_menu(self.live.script(), self.live.world(), target)
+    }
+
+    pub(super) fn parse(&self, lines: &str) -> Option<Vec<Command>> {
+        parse_lines(self.live.script(), self.live.world(), lines)
+    }
+
+    /// Keeps the changes so far from being undone.
+    pub(super) fn forget_changes(&mut self) {
+        self.changes.clear();
+    }
+
+    fn check(&self, commands: &[Command]) -> Result<(), Refusal> {
+        try_commands(self.live.world().clone(), commands)
+    }
+
+    /// Applies all of the commands as one change, or none of them.
+    pub(super) fn act(&mut self, commands: &[Command]) -> Result<(), Refusal> {
+        self.check(commands)?;
+        self.changes.push(Change { at: self.live.now(), script_before: self.live.script().clone() });
+        self.live.insert(commands);
+        Ok(())
+    }
+
+    /// Removes the last change, and returns when it was made. The clock ends up at or before that time.
+    pub(super) fn undo(&mut self) -> Option<Tick> {
+        let change = self.changes.pop()?;
+        self.live.revert(change.script_before, change.at);
+        Some(change.at)
+    }
+
+    /// The cluster as it would be without the last change, and the time of that change.
+    pub(super) fn without_last_change(&self) -> Option<(LiveCluster, Tick)> {
+        let (change, mut other) = (self.changes.last()?, self.live.clone());
+        other.revert(change.script_before.clone(), change.at);
+        Some((other, change.at))
+    }
+}
+
+pub(super) fn duration_ms(command: &Command) -> i64 {
+    if let Command::Wait { ms } = command { i64::from(*ms) } else { 0 }
+}

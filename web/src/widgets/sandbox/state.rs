@@ -1,0 +1,214 @@
+//! The signals that the sandbox's components share, and the actions that change them.
+
+use kafka_lab::command::{Command, Script};
+use kafka_lab::ids::Tick;
+use kafka_lab::link::{self, live};
+use kafka_lab::seam::SharedRules;
+use kafka_lab::timeline::LiveRun;
+use leptos::prelude::*;
+
+use super::popup::{Anchor, Popup};
+use super::replay::{Excerpt, Inspection, Replay, percent};
+use super::session::Session;
+use super::words;
+use crate::platform::animation::wants_motion;
+use crate::platform::parts;
+use crate::platform::parts::{with_linked_rules, with_rules};
+use crate::platform::route::{Query, Route};
+use crate::playback::run::refusal::describe_refusal;
+use crate::widgets::menu::words as menu_words;
+
+/// A jump of the clock that takes several frames to simulate.
+#[derive(Clone, Copy)]
+pub(super) struct Seek {
+    pub from: Tick,
+    pub to: Tick,
+    /// It returns to a time that was shown before, so the times on the way aren't drawn.
+    pub is_return: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Sandbox {
+    pub session: RwSignal<Session>,
+    pub playing: RwSignal<bool>,
+    pub speed: RwSignal<f64>,
+    pub seeking: RwSignal<Option<Seek>>,
+    pub popup: RwSignal<Option<(Popup, Anchor)>>,
+    /// Prepares the `excerpt` that the inspector shows.
+    pub replay: RwSignal<Option<Replay>>,
+    pub excerpt: RwSignal<Option<Excerpt>>,
+    /// The outcome of the last action.
+    pub status: RwSignal<String>,
+    /// A learner's parts, which every starting point then runs on.
+    pub rules: RwSignal<Option<SharedRules>>,
+    /// In the lesson editor, everything before this time is part of the lesson and can't be changed here.
+    pub recording_from: RwSignal<Option<Tick>>,
+}
+
+impl Sandbox {
+    pub(super) fn new() -> Self {
+        Sandbox {
+            session: RwSignal::new(Session::new(&Script::of(0, Vec::new()))),
+            playing: RwSignal::new(false),
+            speed: RwSignal::new(1.0),
+            seeking: RwSignal::new(None),
+            popup: RwSignal::new(None),
+            replay: RwSignal::new(None),
+            excerpt: RwSignal::new(None),
+            recording_from: RwSignal::new(None),
+            rules: RwSignal::new(None),
+            status: RwSignal::new(String::new()),
+        }
+    }
+
+    pub(super) fn start(self, script: &str) {
+        self.load(Session::start_with_rules(script, self.rules.get_untracked()));
+        self.playing.set(wants_motion());
+    }
+
+    /// Opens a shared cluster, paused at its time, or else the first starting point.
+    pub(super) fn open(self, query: &Query) {
+        let linked = query.clone();
+        with_linked_rules(query, move |rules| {
+            self.rules.set(rules.clone().ok().flatten());
+            self.open_script(&linked);
+            match rules {
+                Ok(None) => {}
+                Ok(Some(_)) => self.status.set(parts::words::LINKED_CLUSTER.to_owned()),
+                Err(reason) => self.status.set(reason),
+            }
+        });
+    }
+
+    /// Why the clock can't advance, if it can't.
+    pub(super) fn limit(self) -> Option<String> {
+        let session = self.session.read();
+        let error = session.live().world().failed_decision().and_then(|call| {
+            Some(parts::words::stopped(call.question.part().name(), &call.answer.as_ref().err()?.message))
+        });
+        error.or_else(|| session.live().is_at_limit().then(|| words::AT_LIMIT.to_owned()))
+    }
+
+    fn open_script(self, query: &Query) {
+        match query.get(live::SCRIPT).map(|script| live::unpack(script, query.get(live::TIME))) {
+            Some(Ok((script, time))) => {
+                self.load(Session::with_rules(&script, self.rules.get_untracked()));
+                self.seek(time);
+            }
+            Some(Err(problem)) => {
+                self.start(words::STARTS[0].script);
+                self.status.set(format!("{}: {problem}.", words::BAD_LINK));
+            }
+            None => self.start(words::STARTS[0].script),
+        }
+    }
+
+    pub(super) fn load(self, session: Session) {
+        self.pause();
+        self.session.set(session);
+        self.popup.set(None);
+        self.excerpt.set(None);
+        self.status.set(words::HINT.to_owned());
+        self.remember_for_panic();
+    }
+
+    /// The address of what is shown now.
+    pub(super) fn route(self) -> Route {
+        let script = link::write_document(&self.session.read_untracked().live().script().to_string());
+        let parameters = vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.now().0.to_string())];
+        Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
+    }
+
+    fn remember_for_panic(self) {
+        crate::platform::panic::remember_route(Some(self.route()));
+    }
+
+    pub(super) fn now(self) -> Tick {
+        self.session.read_untracked().live().now()
+    }
+
+    pub(super) fn earliest(self) -> Tick {
+        self.recording_from.get_untracked().unwrap_or(Tick::ZERO)
+    }
+
+    pub(super) fn pause(self) {
+        self.playing.set(false);
+        self.seeking.set(None);
+        self.replay.set(None);
+    }
+
+    /// Whether the clock is playing, seeking or replaying.
+    pub(super) fn is_running(self) -> bool {
+        self.playing.get() || self.seeking.get().is_some() || self.replay.read().is_some()
+    }
+
+    pub(super) fn toggle(self) {
+        if untrack(|| self.is_running()) { self.pause() } else { self.playing.set(true) }
+    }
+
+    /// Jumps to the nearest checkpoint, and leaves the rest of the way to the clock.
+    pub(super) fn seek(self, to: Tick) {
+        let to = to.max(self.earliest());
+        self.replay.set(None);
+        self.session.write().jump_towards(to);
+        let is_return = to <= self.session.read_untracked().horizon();
+        self.seeking.set(Some(Seek { from: self.now(), to, is_return }).filter(|seek| seek.from < to));
+    }
+
+    pub(super) fn skip(self, ms: i64) {
+        self.seek(self.seeking.get_untracked().map_or_else(|| self.now(), |seek| seek.to).plus_ms(ms));
+    }
+
+    /// The earlier time that the clock is on its way back to.
+    pub(super) fn returning_to(self) -> Option<Tick> {
+        self.seeking.get().filter(|seek| seek.is_return).map(|seek| seek.to)
+    }
+
+    /// How much of a seek or a replay is done, in percent.
+    pub(super) fn progress(self) -> Option<i64> {
+        let seek = self.seeking.get().map(|seek| percent(seek.from, self.session.read().live().now(), seek.to));
+        seek.or_else(|| self.replay.read().as_ref().map(Replay::percent))
+    }
+
+    /// Carries out commands now, or says why not. A `wait` only moves the clock.
+    pub(super) fn act(self, commands: &[Command]) -> Result<(), String> {
+        match commands {
+            [] => {}
+            _ if let Some(limit) = untrack(|| self.limit()) => return Err(limit),
+            [Command::Wait { ms }] => self.skip(i64::from(*ms)),
+            _ if untrack(|| self.returning_to()).is_some() || self.now() < self.earliest() => {
+                return Err(words::STILL_SEEKING.to_owned());
+            }
+            _ if !commands.iter().all(LiveRun::accepts) => return Err(words::NO_STEPS.to_owned()),
+            _ => {
+                self.replay.set(None);
+                let result = self.session.write().act(commands);
+                let session = self.session.read_untracked();
+                result.map_err(|refusal| describe_refusal(session.live().world(), commands, refusal))?;
+                self.remember_for_panic();
+            }
+        }
+        Ok(())
+    }
+
+    /// Carries out a menu item. The cluster may have changed since its menu opened.
+    pub(super) fn choose(self, lines: &str) {
+        self.popup.set(None);
+        let commands = self.session.read_untracked().parse(lines);
+        let result = commands.ok_or_else(|| menu_words::NOTHING.to_owned()).and_then(|commands| self.act(&commands));
+        self.status.set(result.err().unwrap_or_else(|| words::echo(lines)));
+    }
+
+    pub(super) fn undo(self) {
+        let Some(at) = self.session.write().undo() else { return };
+        self.seek(at);
+        self.status.set(words::UNDONE.to_owned());
+        self.remember_for_panic();
+    }
+
+    pub(super) fn inspect(self, inspection: Inspection) {
+        self.pause();
+        self.popup.set(None);
+        self.replay.set(Some(Replay::new(&self.session.read_untracked(), inspection)));
+    }
+}

@@ -1,0 +1,84 @@
+//! "Share": one dialog with a link, the HTML for an embed, and the current picture as a file.
+
+mod dialog;
+mod embed_code;
+pub(crate) mod embed_spec;
+mod fonts;
+mod picture;
+mod save;
+#[path = "../../../content/share.rs"]
+pub(crate) mod words;
+
+use leptos::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+pub(crate) use self::dialog::share_dialog;
+use crate::platform::late::chunk;
+use crate::platform::route::Route;
+use crate::widgets::overlay::OverlayButton;
+
+/// Something that can be shared.
+#[derive(Clone, Debug)]
+pub(crate) struct ShareTarget {
+    /// Its name among the dialog's choices.
+    label: &'static str,
+    /// Its name on someone else's page.
+    title: String,
+    route: Route,
+    embedding: Embedding,
+}
+
+/// How much of a target's page an embed shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Embedding {
+    Page,
+    Opener,
+    Step,
+    Exercise,
+    Unavailable,
+}
+
+impl ShareTarget {
+    pub(crate) fn new(label: &'static str, title: impl Into<String>, route: Route) -> Self {
+        // An embed can't run a link's code.
+        let has_code = route.query().is_some_and(|query| query.get(kafka_lab::parts::LINK_PARAMETER).is_some());
+        let embedding = if has_code { Embedding::Unavailable } else { Embedding::Page };
+        ShareTarget { label, title: title.into(), route, embedding }
+    }
+
+    pub(crate) fn embedding(self, embedding: Embedding) -> Self {
+        if self.embedding == Embedding::Unavailable { self } else { ShareTarget { embedding, ..self } }
+    }
+
+    pub(crate) fn link_only(self) -> Self {
+        self.embedding(Embedding::Unavailable)
+    }
+}
+
+/// `targets` runs on each press. The first target is selected.
+#[component]
+pub(crate) fn ShareButton(
+    targets: impl Fn() -> Vec<ShareTarget> + Send + Sync + 'static,
+    #[prop(default = words::SHARE)] label: &'static str,
+    #[prop(default = "button-plain")] class: &'static str,
+) -> impl IntoView {
+    let targets = Callback::new(move |()| untrack(&targets));
+    view! { <OverlayButton label class tool=move |is_open| late_dialog(targets.run(()), is_open)/> }
+}
+
+chunk! { share:
+fn late_dialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> AnyView {
+    share_dialog(targets, is_open)
+}
+}
+
+/// Returns whether the browser allowed it.
+pub(crate) async fn copy(text: &str) -> bool {
+    let clipboard = window().navigator().clipboard();
+    // Pages served over plain HTTP have none.
+    !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(text)).await.is_ok()
+}
+
+pub(crate) fn download(file_name: &str, mime_type: &str, text: &str) {
+    save::download_url(file_name, &save::data_url(mime_type, text));
+}

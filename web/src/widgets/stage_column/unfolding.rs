@@ -1,0 +1,44 @@
+//! Of several partitions a stage shows the leader's log. The copies of one of them are shown when they are asked for.
+
+use kafka_lab::frame::TapeId;
+use kafka_lab::ids::PartitionId;
+use leptos::prelude::*;
+
+use crate::drawing::stage::Subject;
+use crate::platform::words::unfolding as words;
+use crate::playback::run::lab::Lab;
+
+#[component]
+pub(crate) fn Unfolding(lab: Lab) -> impl IntoView {
+    let unfolded = lab.playback.unfolded;
+    let choose = move |partition: Option<PartitionId>| {
+        lab.playback.selected.set(None);
+        unfolded.set(partition);
+    };
+    let shown = move || match (unfolded.get(), chosen(lab)) {
+        (Some(_), _) => {
+            let back = move |_| choose(None);
+            Some(view! { <button class="button" type="button" on:click=back>{words::FOLD}</button> }.into_any())
+        }
+        (None, Some(partition)) => {
+            let label = format!("{} {}", words::UNFOLD, partition.index);
+            let open = move |_| choose(Some(partition));
+            Some(view! { <button class="button" type="button" on:click=open>{label}</button> }.into_any())
+        }
+        (None, None) => None,
+    };
+    view! { {move || shown()} }
+}
+
+/// The partition that was clicked, if it has more than one copy.
+fn chosen(lab: Lab) -> Option<PartitionId> {
+    let partition = match lab.playback.selected.get()? {
+        Subject::Tape(TapeId::Partition(partition))
+        | Subject::Cell { tape: TapeId::Partition(partition), .. }
+        | Subject::Batch { tape: TapeId::Partition(partition), .. } => partition,
+        _ => return None,
+    };
+    let world = lab.world().showing(partition);
+    let (leader, _) = world.leader()?;
+    (leader.image.partition.replicas.len() > 1).then_some(partition)
+}
