@@ -9,6 +9,7 @@ pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
 pub(super) const SOLVED_MARK: &str = " (solved)";
 pub(super) const FIRST_BRIEF: &str = "Open the first brief";
 pub(super) const FROM_LINK: &str = "This design came from a link. Undo brings back the one you had.";
+pub(super) const FROM_PASTE: &str = "This design isn't saved, because it may contain what you pasted.";
 
 pub(super) fn no_such_brief(wanted: &str, known: &[String]) -> String {
     format!("There is no brief called \u{201c}{wanted}\u{201d}. The briefs are: {}.", known.join(", "))

@@ -53,6 +53,10 @@ pub(super) const FORWARD: &str = "+10 s";
 pub(super) const TIME: &str = "Simulated time";
 pub(super) const SPEED: &str = "Speed";
 pub(super) const UNDO: &str = "Undo";
+pub(super) const RESTORED: &str = "Your cluster is as you left it.";
+pub(super) const NOT_RESTORED: &str = "Your saved cluster is damaged or needs a newer version of the lab, so here is a \
+    new one. Changing it replaces the saved one.";
+pub(super) const RESTORE: &str = "Restore my changes";
 pub(super) const UNDONE: &str = "Your last change was undone.";
 pub(super) const COMPARE: &str = "Compare";
 pub(super) const MAKE_LESSON: &str = "Make a lesson";

@@ -37,8 +37,6 @@ pub(crate) mod settings {
     pub(crate) const FORGET: &str = "Reset my progress";
     pub(crate) const FORGOTTEN: &str = "Progress reset. ";
     pub(crate) const REMEMBER: &str = "Undo";
-    pub(crate) const NOT_KEPT: &str =
-        "This browser doesn't let the page save anything, so your settings and progress will be lost when you leave.";
 }
 
 pub(crate) mod help {
@@ -50,6 +48,8 @@ pub(crate) mod help {
 }
 
 pub(crate) mod notices {
+    pub(crate) const NOT_SAVED: &str = "This browser's storage is full or blocked, so your work may be lost when you \
+        reload or close this tab. Share, copy or download what you want to keep.";
     pub(crate) const LOADING: &str = "Loading the scene\u{2026}";
     pub(crate) const PART_LOADING: &str = "Loading\u{2026}";
     pub(crate) const BAD_LESSON: &str = "This lesson can't be opened.";

@@ -6,7 +6,6 @@ pub(super) const BROKEN: &str = "Broken: ";
 pub(super) const START_FROM: &str = "Start from";
 pub(super) const LAST_PASSED: &str = "my last pass";
 pub(super) const YOUR_CODE: &str = "Your code";
-pub(super) const NOT_STORED: &str = "This browser doesn't let the lab store anything, so copy your code before you go.";
 pub(super) const ATTACK: &str = "Attack it";
 pub(super) const CANCEL: &str = "Cancel";
 pub(super) const CANCELLED: &str = "You cancelled the attack, so there is no verdict.";

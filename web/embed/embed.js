@@ -106,6 +106,10 @@
       this.#requested = { height: FIRST_HEIGHT_PX };
       address.hash = `/embed/v1/${encodeURIComponent(this.getAttribute("scene") ?? "tracer")}?${this.#query()}`;
       const frame = document.createElement("iframe");
+      // The lab saves each frame's work under its name, which is hashed to keep the page's address private.
+      const place = this.id || [...this.getRootNode().querySelectorAll(this.localName)].indexOf(this);
+      const hash = [...location.href.split("#")[0]].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);
+      frame.name = `${NAMESPACE}-${hash}-${place}`;
       frame.loading = "lazy";
       frame.sandbox = "allow-scripts allow-same-origin allow-forms allow-downloads";
       frame.allow = "clipboard-write";

@@ -52,7 +52,6 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   await field(page, "Title").fill("Failover");
   await markStep(page, 1, "Healthy", "All is well.");
   await actAndWait(page, "broker 1", "Crash");
-  await page.getByText("but the recording isn't").waitFor();
   await markStep(page, 2, "A crash", "It is gone.");
   await page.getByText("Your draft is saved").waitFor();
   await menu(page, "Ask about").selectOption({ label: "Number of in-sync replicas of orders-0: 3 → 2" });

@@ -73,8 +73,8 @@ test("where the browser keeps nothing, the settings hold for the visit and the p
   await page.goto(lab.address);
   await appRuns(page);
   await page.locator(".settings summary").click();
-  assert.match(await page.locator(".settings-panel:has(input)").innerText(), /doesn't let the page save anything/);
   await page.getByRole("radio", { name: "Dark" }).check();
+  await page.getByText("storage is full or blocked").waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "dark");
   await closeClean(page);
 });

@@ -16,6 +16,7 @@ mod stage_tests;
 use leptos::prelude::*;
 
 use crate::app::embed::Embed;
+use crate::app::shell::StorageNotice;
 use crate::app::shell::{Header, Help, HelpOpen};
 use crate::pages::author::AuthorPage;
 use crate::pages::canvas::CanvasPage;
@@ -32,6 +33,7 @@ use crate::platform::content::Content;
 use crate::platform::course::SceneId;
 use crate::platform::events::use_window_event;
 use crate::platform::focus::focus;
+use crate::platform::history::use_history;
 use crate::platform::late::LateStyle;
 use crate::platform::progress::Progress;
 use crate::platform::route::{EmbedTarget, Route};
@@ -61,6 +63,7 @@ pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoVie
         },
     );
     listen_for_help(open);
+    use_history();
     Effect::new(move |before: Option<()>| arrive(&page.get(), before.is_some()));
     if route.with_untracked(Route::is_embedded) {
         return view! { {late_style} <Embed route/> <Definitions/> }.into_any();
@@ -85,6 +88,7 @@ pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoVie
     view! {
         <a class="skip" href="#main" on:click=skip>{words::SKIP}</a>
         <Header route/>
+        <StorageNotice is_embedded=false/>
         <main id="main" tabindex="-1">{move || shown()}</main>
         <Help/>
         <Definitions/>

@@ -8,6 +8,7 @@ pub(crate) mod events;
 pub(crate) mod exercise;
 pub(crate) mod fetch;
 pub(crate) mod focus;
+pub(crate) mod history;
 pub(crate) mod late;
 pub(crate) mod links;
 pub mod panic;
@@ -19,4 +20,5 @@ pub(crate) mod slices;
 pub(crate) mod storage;
 #[path = "../../content/words.rs"]
 pub(crate) mod words;
+pub(crate) mod work;
 pub(crate) mod worker;

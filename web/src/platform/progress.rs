@@ -3,12 +3,12 @@
 mod attempt;
 
 use leptos::prelude::*;
-use litemap::LiteMap;
 
 pub(crate) use self::attempt::{Answer, Attempt};
 use crate::platform::course::SceneId;
 use crate::platform::route::Route;
 use crate::platform::storage::Keep;
+use crate::platform::work::{self, Work};
 
 const PLACE: &str = "place";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
@@ -19,8 +19,9 @@ const LEGACY: [&str; 2] = ["finished", "solved"];
 pub struct Progress {
     keep: Keep,
     changed: Trigger,
-    /// While it is set, it takes the place of the storage.
-    scratch: StoredValue<Option<LiteMap<String, String>>>,
+    /// Takes the place of `keep` while nothing should be saved.
+    scratch: Keep,
+    is_scratch: StoredValue<bool>,
 }
 
 /// The stored keys and values before a reset, for undoing it.
@@ -31,10 +32,14 @@ fn attempt_key(scene: SceneId) -> String {
     format!("attempt.{}", scene.edition())
 }
 
+fn challenge_prefix(scene: SceneId) -> String {
+    format!("challenge.{}.", scene.edition())
+}
+
 impl Progress {
     #[must_use]
     pub fn new(keep: Keep) -> Self {
-        Progress { keep, changed: Trigger::new(), scratch: StoredValue::new(None) }
+        Progress { keep, changed: Trigger::new(), scratch: Keep::new(), is_scratch: StoredValue::new(false) }
     }
 
     #[must_use]
@@ -51,6 +56,11 @@ impl Progress {
 
     pub(crate) fn set_attempt(self, scene: SceneId, attempt: &Attempt) {
         self.write(&attempt_key(scene), &attempt.to_string());
+    }
+
+    /// Where a half-done challenge is saved.
+    pub(crate) fn challenge_work(self, scene: SceneId, challenge: &str) -> Work {
+        Work::new(self.storage(), &(challenge_prefix(scene) + challenge))
     }
 
     fn update(self, scene: SceneId, change: impl FnOnce(&mut Attempt)) {
@@ -130,6 +140,10 @@ impl Progress {
     /// Resets the course.
     pub fn forget(self) -> Forgotten {
         let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE]).map(str::to_owned));
+        let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
+        let challenges =
+            self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));
+        let keys = keys.chain(challenges);
         let stored: Vec<_> = keys.filter_map(|key| self.keep.read(&key).map(|value| (key, value))).collect();
         stored.iter().for_each(|(key, _)| self.write(key, ""));
         Forgotten(stored)
@@ -142,25 +156,23 @@ impl Progress {
 
     /// Switches to blank progress that is never saved, or back to the saved progress.
     pub(crate) fn use_scratch(self, is_scratch: bool) {
-        self.scratch.set_value(is_scratch.then(LiteMap::new));
+        self.scratch.detach();
+        self.is_scratch.set_value(is_scratch);
         self.changed.notify();
     }
 
-    fn stored(self, key: &str) -> Option<String> {
-        self.scratch.read_value().as_ref().map_or_else(|| self.keep.read(key), |scratch| scratch.get(key).cloned())
+    fn storage(self) -> Keep {
+        if self.is_scratch.get_value() { self.scratch } else { self.keep }
     }
 
     fn read(self, key: &str) -> String {
         self.changed.track();
-        self.stored(key).unwrap_or_default()
+        self.storage().read(key).unwrap_or_default()
     }
 
     fn write(self, key: &str, value: &str) {
-        if self.stored(key).as_deref() != Some(value) {
-            match self.scratch.write_value().as_mut() {
-                Some(scratch) => _ = scratch.insert(key.to_owned(), value.to_owned()),
-                None => self.keep.write(key, value),
-            }
+        if self.storage().read(key).as_deref() != Some(value) {
+            self.storage().write(key, value);
             self.changed.notify();
         }
     }

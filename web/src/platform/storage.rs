@@ -1,28 +1,31 @@
-//! What the browser keeps for the reader: in its storage when that is allowed, else until the page is left.
-
-use litemap::LiteMap;
+//! The only access to the browser's storage. What can't be stored stays in memory until the page is closed.
 
 use leptos::prelude::*;
+use litemap::LiteMap;
 
-/// A handle on what is kept, by name.
+const PREFIX: &str = "kafka-lab.";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Area {
+    /// `sessionStorage`. A value here hides the shared one.
+    Tab,
+    /// `localStorage`.
+    Shared,
+}
+
+/// A handle on the stored values, by name.
 #[derive(Clone, Copy, Debug)]
 pub struct Keep {
+    /// Only a fallback, so that it doesn't hide what another tab stores later.
     memory: StoredValue<LiteMap<String, String>>,
-    lasts: bool,
     is_detached: StoredValue<bool>,
     changed: Trigger,
 }
 
 impl Keep {
-    /// Finds out whether the browser keeps anything.
     #[must_use]
     pub fn new() -> Self {
-        Keep {
-            memory: StoredValue::new(LiteMap::new()),
-            lasts: storage().is_some(),
-            is_detached: StoredValue::new(false),
-            changed: Trigger::new(),
-        }
+        Keep { memory: StoredValue::default(), is_detached: StoredValue::new(false), changed: Trigger::new() }
     }
 
     /// The one of the surrounding page.
@@ -31,34 +34,54 @@ impl Keep {
         use_context::<Keep>().unwrap_or_default()
     }
 
-    /// Whether what is written outlives the page.
-    #[must_use]
-    pub fn lasts(self) -> bool {
-        self.lasts
-    }
-
     #[must_use]
     pub fn read(self, name: &str) -> Option<String> {
         let in_memory = self.memory.with_value(|memory| memory.get(name).cloned());
-        in_memory.or_else(|| self.storage()?.get_item(&full(name)).ok().flatten())
+        in_memory.or_else(|| self.read_from(Area::Tab, name)).or_else(|| self.read_from(Area::Shared, name))
     }
 
-    /// False if the last write only reached memory, as when the storage is full.
-    pub(crate) fn is_stored(self, name: &str) -> bool {
-        !self.memory.read_value().contains_key(name)
+    /// Like [`Keep::read`], but from now on other tabs can't change the value for this one.
+    pub(crate) fn read_own(self, name: &str) -> Option<String> {
+        self.read(name).inspect(|value| _ = self.try_write(Area::Tab, name, value))
     }
 
+    pub(crate) fn read_from(self, area: Area, name: &str) -> Option<String> {
+        self.storage(area)?.get_item(&key(name)).ok()?
+    }
+
+    /// Sets the value for all tabs. Read it right before changing it, or another tab's update may be lost.
     pub fn write(self, name: &str, value: &str) {
-        let is_stored = self.storage().is_some_and(|storage| storage.set_item(&full(name), value).is_ok());
-        // Memory is only a fallback, so that it doesn't hide what another tab stores later.
-        self.memory.update_value(|memory| {
-            if is_stored {
-                memory.remove(name);
-            } else {
-                memory.insert(name.to_owned(), value.to_owned());
-            }
-        });
+        self.write_to(&[Area::Shared], name, value);
+    }
+
+    /// Sets the value for this tab, and for tabs that don't have their own.
+    pub(crate) fn write_own(self, name: &str, value: &str) {
+        self.write_to(&[Area::Tab, Area::Shared], name, value);
+    }
+
+    pub(super) fn write_to(self, areas: &[Area], name: &str, value: &str) {
+        self.remove(Area::Tab, name);
+        let stored = areas.iter().filter(|area| self.try_write(**area, name, value)).count();
+        if stored > 0 && stored == areas.len() {
+            self.memory.write_value().remove(name);
+        } else {
+            self.memory.write_value().insert(name.to_owned(), value.to_owned());
+        }
         self.changed.notify();
+    }
+
+    fn try_write(self, area: Area, name: &str, value: &str) -> bool {
+        self.storage(area).is_some_and(|storage| storage.set_item(&key(name), value).is_ok())
+    }
+
+    pub(super) fn remove(self, area: Area, name: &str) {
+        self.storage(area).map(|storage| storage.remove_item(&key(name)));
+    }
+
+    /// Whether the storage refused the last write to any name with this prefix. Reactive.
+    pub(crate) fn has_unsaved(self, prefix: &str) -> bool {
+        self.track();
+        !self.is_detached.get_value() && self.memory.read_value().keys().any(|name| name.starts_with(prefix))
     }
 
     /// Starts empty, and leaves the browser's storage alone from now on.
@@ -75,17 +98,22 @@ impl Keep {
     /// Every name that has a value, sorted.
     pub(crate) fn names(self) -> Vec<String> {
         let mut entries = self.memory.get_value();
-        let storage = self.storage();
-        for key in (0..).map_while(|index| storage.as_ref()?.key(index).ok()?) {
-            if let Some(name) = key.strip_prefix(&full("")) {
-                entries.insert(name.to_owned(), String::new());
+        for storage in [Area::Tab, Area::Shared].into_iter().filter_map(|area| self.storage(area)) {
+            for key in (0..).map_while(|index| storage.key(index).ok()?) {
+                if let Some(name) = key.strip_prefix(PREFIX) {
+                    entries.insert(name.to_owned(), String::new());
+                }
             }
         }
         entries.keys().cloned().collect()
     }
 
-    fn storage(self) -> Option<web_sys::Storage> {
-        storage().filter(|_| !self.is_detached.get_value())
+    fn storage(self, area: Area) -> Option<web_sys::Storage> {
+        match area {
+            _ if cfg!(feature = "ssr") || self.is_detached.get_value() => None,
+            Area::Tab => window().session_storage().ok()?,
+            Area::Shared => window().local_storage().ok()?,
+        }
     }
 }
 
@@ -95,11 +123,6 @@ impl Default for Keep {
     }
 }
 
-fn full(name: &str) -> String {
-    format!("kafka-lab.{name}")
-}
-
-/// The browser's storage, unless it is forbidden (a sandboxed frame, a strict reader).
-fn storage() -> Option<web_sys::Storage> {
-    if cfg!(feature = "ssr") { None } else { window().local_storage().ok().flatten() }
+fn key(name: &str) -> String {
+    format!("{PREFIX}{name}")
 }

@@ -42,7 +42,8 @@ fn grade_brief(session: Session, brief: &str, title: &str, max: usize) -> Callba
     let activity = book.activity.child(Kind::Brief, brief, title);
     let brief_key = format!("{}.{brief}", work_key(SCENE));
     let best_key = format!("{brief_key}.best");
-    let best = RwSignal::new(keep.read(&best_key).and_then(|best| best.parse().ok()).unwrap_or(0_usize).min(max));
+    let stored = move |key: &str| keep.read(key).and_then(|best| best.parse().ok()).unwrap_or(0_usize).min(max);
+    let best = RwSignal::new(stored(&best_key));
     let grade = move |score| Grade { score, max, complete: score == max };
     book.report_attempts(SCENE, brief_key, Signal::derive(move || grade(best.get())));
     let is_completed = StoredValue::new(false);
@@ -52,7 +53,7 @@ fn grade_brief(session: Session, brief: &str, title: &str, max: usize) -> Callba
         book.record("attempted", &activity, grade(score), None);
         if score > best.get_untracked() {
             best.set(score);
-            keep.write(&best_key, &score.to_string());
+            keep.write(&best_key, &score.max(stored(&best_key)).to_string());
         }
         if is_solved && !is_completed.get_value() {
             is_completed.set_value(true);

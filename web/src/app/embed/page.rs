@@ -18,6 +18,7 @@ use super::report::Ready;
 use super::scenario::{Scenario, standalone_run};
 use super::session::Session;
 use super::{input, words};
+use crate::app::shell::StorageNotice;
 use crate::pages::checker::CheckerPage;
 use crate::pages::incidents::IncidentsPage;
 use crate::pages::sandbox::SandboxPage;
@@ -91,6 +92,7 @@ pub(super) fn Page(route: Signal<Route>, content: NodeRef<Main>) -> impl IntoVie
     };
     view! {
         <EnglishOnly options/>
+        <StorageNotice is_embedded=true/>
         {move || page()}
     }
 }

@@ -3,6 +3,8 @@
 mod header;
 mod help;
 mod settings;
+mod storage_notice;
 
 pub use header::Header;
 pub use help::{Help, HelpOpen};
+pub(crate) use storage_notice::StorageNotice;

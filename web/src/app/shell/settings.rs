@@ -92,16 +92,20 @@ fn settings() -> AnyView {
 #[component]
 fn Panel() -> impl IntoView {
     let keep = Keep::use_context();
-    let settings = RwSignal::new(Settings::parse(&keep.read(KEPT_AS).unwrap_or_default()));
-    Effect::new(move |_| {
-        let settings = settings.get();
-        settings.apply();
-        keep.write(KEPT_AS, &settings.to_string());
+    let stored = move || Settings::parse(&keep.read(KEPT_AS).unwrap_or_default());
+    let settings = RwSignal::new(stored());
+    Effect::new(move |_| settings.get().apply());
+    let choose = Callback::new(move |(at, option): (usize, usize)| {
+        // Another tab may have changed the other choices.
+        let mut chosen = stored();
+        chosen.0[at] = option;
+        keep.write(KEPT_AS, &chosen.to_string());
+        settings.set(chosen);
     });
     view! {
-        {(0..CHOICES.len()).map(|at| view! { <Group at settings/> }).collect_view()}
+        {(0..CHOICES.len()).map(|at| view! { <Group at settings choose/> }).collect_view()}
         <ForgetProgress/>
-        <p class="note">{if keep.lasts() { words::KEPT } else { words::NOT_KEPT }}</p>
+        <p class="note" hidden=move || keep.has_unsaved("")>{words::KEPT}</p>
     }
 }
 
@@ -140,14 +144,14 @@ fn ForgetProgress() -> impl IntoView {
 
 /// The options of one choice.
 #[component]
-fn Group(at: usize, settings: RwSignal<Settings>) -> impl IntoView {
+fn Group(at: usize, settings: RwSignal<Settings>, choose: Callback<(usize, usize)>) -> impl IntoView {
     let (attribute, label, options) = CHOICES[at];
     let options = options.iter().enumerate().map(|(option, (word, text))| {
         view! {
             <label class="settings-option">
                 <input type="radio" name=attribute value=*word
                     prop:checked=move || settings.get().0[at] == option
-                    on:change=move |_| settings.update(|settings| settings.0[at] = option)/>
+                    on:change=move |_| choose.run((at, option))/>
                 {*text}
             </label>
         }

@@ -24,7 +24,7 @@ impl Drafts {
         self.0.read(&key(number)).filter(|text| !text.is_empty()).map(Document)
     }
 
-    /// The draft that was edited last.
+    /// The draft that was edited last, preferably in this tab.
     pub(super) fn current(self) -> Option<Document> {
         self.get(self.number(CURRENT)).or_else(|| Some(self.all().pop()?.1))
     }
@@ -37,11 +37,10 @@ impl Drafts {
         number
     }
 
-    /// Returns whether it will survive a reload. An empty document deletes the draft.
-    pub(super) fn save(self, number: usize, document: &Document) -> bool {
+    /// An empty document deletes the draft.
+    pub(super) fn save(self, number: usize, document: &Document) {
         self.0.write(&key(number), &document.0);
-        self.0.write(CURRENT, &number.to_string());
-        self.0.is_stored(&key(number)) && self.0.is_stored(COUNT)
+        self.0.write_own(CURRENT, &number.to_string());
     }
 
     fn number(self, key: &str) -> usize {

@@ -33,7 +33,6 @@ pub(super) struct Editor {
     pub redo: RwSignal<Vec<Document>>,
     pub drafts: Drafts,
     pub draft_number: RwSignal<usize>,
-    pub is_saved: RwSignal<bool>,
     pub recorder: Recorder,
     runs: StoredValue<Runs>,
     pending_check: StoredValue<Option<Timeout>, LocalStorage>,
@@ -60,7 +59,6 @@ impl Editor {
             redo: RwSignal::default(),
             drafts: Drafts(Keep::use_context()),
             draft_number: RwSignal::default(),
-            is_saved: RwSignal::default(),
             recorder: Recorder::new(),
             runs: StoredValue::default(),
             pending_check: StoredValue::new_local(None),
@@ -123,8 +121,18 @@ impl Editor {
     }
 
     /// Takes over another tab's changes to this draft, so that the next keystroke here doesn't overwrite them.
-    pub(super) fn follow_storage(self) {
-        if let Some(stored) = self.drafts.get(self.draft_number.get_untracked()) {
+    /// If that would discard unmarked actions, this tab continues in a copy instead.
+    pub(super) fn follow_storage(self, notice: RwSignal<String>) {
+        let (own, draft) = (self.document.get_untracked(), self.draft_number.get_untracked());
+        let Some(stored) = self.drafts.get(draft).filter(|stored| *stored != own) else { return };
+        let has_actions = self.recorder.continues(own.script()) && untrack(|| self.recorder.extent()).0 > 0;
+        if has_actions && stored.script() != own.script() {
+            let copy = self.drafts.number_for(&own);
+            self.draft_number.set(copy);
+            self.recorder.move_to(copy, own.script());
+            self.store(own);
+            notice.set(words::FORKED.to_owned());
+        } else {
             self.document.set(stored);
             self.pending_check.set_value(Some(Timeout::new(PAUSE_MS, move || self.finish_typing())));
         }
@@ -135,7 +143,7 @@ impl Editor {
     }
 
     fn store(self, document: Document) {
-        self.is_saved.set(self.drafts.save(self.draft_number.get_untracked(), &document));
+        self.drafts.save(self.draft_number.get_untracked(), &document);
         self.document.set(document);
     }
 
@@ -148,8 +156,10 @@ impl Editor {
             Err(_) if document.is_editable() && document.steps().is_empty() => self.lesson.set(None),
             Err(_) => {}
         }
-        if !self.recorder.continues(document.script()) && self.play(document.script()).is_ok() {
-            self.recorder.load(document.script());
+        let draft = self.draft_number.get_untracked();
+        let is_loaded = self.recorder.draft() == draft && self.recorder.continues(document.script());
+        if !is_loaded && self.play(document.script()).is_ok() {
+            self.recorder.load(draft, document.script());
         }
         self.checked.set(document);
     }

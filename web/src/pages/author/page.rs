@@ -25,7 +25,7 @@ use crate::widgets::share::{ShareButton, ShareTarget, download};
 pub(super) fn EditorPage(route: Signal<Route>) -> impl IntoView {
     let (editor, notice) = (Editor::new(), RwSignal::new(String::new()));
     untrack(|| open_first(editor, &route.get(), notice));
-    use_window_event(leptos::ev::Custom::<web_sys::Event>::new("storage"), move |_| editor.follow_storage());
+    use_window_event(leptos::ev::Custom::<web_sys::Event>::new("storage"), move |_| editor.follow_storage(notice));
     use_undo_keys(editor);
     let (has_library, shows_preview, area) = (RwSignal::new(false), RwSignal::new(false), NodeRef::new());
     let is_editable = Memo::new(move |_| editor.checked.read().is_editable());
@@ -100,11 +100,6 @@ fn Status(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
             |it: &Document| it.is_editable() && it.steps().is_empty() && editor.recorder.continues(it.script());
         editor.problem.get().filter(|_| editor.shows_source.get() || !editor.checked.with(is_new))
     });
-    let saved = Memo::new(move |_| match (editor.is_saved.get(), editor.recorder.extent()) {
-        (false, _) => words::NOT_SAVED,
-        (true, (0, 0)) => words::SAVED,
-        (true, _) => words::PARTLY_SAVED,
-    });
     let show = move |line: usize| {
         editor.shows_source.set(true);
         request_animation_frame(move || _ = area.try_get_untracked().flatten().map(|area| go_to_line(&area, line)));
@@ -113,9 +108,7 @@ fn Status(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
     view! {
         <div class="author-status" role="status">
             {move || problem.get().map(|it| view! { <p class="author-problem">{it.line.map(link)} {it.message}</p> })}
-            <p class:author-problem=move || !editor.is_saved.get()>
-                {move || saved.get()}
-            </p>
+            <p hidden=move || editor.drafts.0.has_unsaved("")>{words::SAVED}</p>
         </div>
     }
 }

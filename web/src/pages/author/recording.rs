@@ -48,7 +48,7 @@ fn record(editor: Editor, make: Use) -> Result<(), String> {
     editor.play(new.script()).map_err(advise)?;
     // A challenge's solution isn't part of the script, so the sandbox goes back to before it.
     if new.script() == old.script() {
-        editor.recorder.load(new.script());
+        editor.recorder.discard();
     } else {
         editor.recorder.commit(new.script());
     }
@@ -75,7 +75,7 @@ fn add_setup(_: Editor, lesson: &mut Document, commands: &str) -> Result<String,
 
 fn add_challenge(editor: Editor, lesson: &mut Document, commands: &str) -> Result<String, String> {
     if editor.recorder.extent().0 == 0 {
-        editor.recorder.load(lesson.script());
+        editor.recorder.discard();
         return Err(words::NO_SOLUTION.to_owned());
     }
     let id = lesson.add_challenge(commands);

@@ -12,7 +12,8 @@ use super::watch::Watched;
 use super::{Notice, Score, Scored};
 use crate::platform::content::CanvasText;
 use crate::platform::links::whole_address;
-use crate::platform::storage::Keep;
+use crate::platform::storage::{Area, Keep};
+use crate::platform::work::in_memory;
 
 const DESIGN: &str = "design";
 const SURPRISED: &str = "surprised";
@@ -40,7 +41,12 @@ pub(super) struct Board {
     /// The id of what opened the knob or the run, which gets the focus back.
     opener: StoredValue<String>,
     keep: Keep,
+    pasted: PastedDesign,
 }
+
+/// Once a pasted topic has been on the canvas, any later design may contain its settings, so it is only kept here.
+#[derive(Clone, Copy, Default)]
+struct PastedDesign(RwSignal<Option<String>>);
 
 /// Invariant: `now` is a place in `versions`.
 #[derive(Clone)]
@@ -57,10 +63,14 @@ impl Board {
     /// It begins with the link's design, or else with the one that the browser has kept, or else with the brief's.
     pub(super) fn new(opened: Opened, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> Board {
         let keep = Keep::use_context();
-        let kept = keep.read(&stored_as(&opened, DESIGN));
-        let kept = kept.and_then(|text| Design::parse(&text, &opened.brief.workload(false)).ok());
+        let pasted = if opened.slug == OWN { in_memory() } else { PastedDesign::default() };
+        let name = stored_as(&opened, DESIGN);
+        // If another tab has saved a different design, Undo leads to it.
+        let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.0.get_untracked()];
+        let kept =
+            kept.into_iter().flatten().filter_map(|text| Design::parse(&text, &opened.brief.workload(false)).ok());
         let (linked, is_surprised) = opened.linked.clone().unzip();
-        let mut versions: Vec<Design> = kept.into_iter().chain(linked).collect();
+        let mut versions: Vec<Design> = kept.chain(linked).collect();
         versions.dedup();
         if versions.is_empty() {
             versions.push(opened.brief.start());
@@ -91,6 +101,7 @@ impl Board {
             revealed: RwSignal::new(Vec::new()),
             opener: StoredValue::new(String::new()),
             keep,
+            pasted,
         }
     }
 
@@ -100,7 +111,7 @@ impl Board {
     }
 
     pub(super) fn store(self, what: &str, value: &str) {
-        self.keep.write(&stored_as(&self.opened.read_value(), what), value);
+        self.keep.write_own(&stored_as(&self.opened.read_value(), what), value);
     }
 
     /// The only way to change the design, apart from undo and redo.
@@ -114,6 +125,15 @@ impl Board {
         }
     }
 
+    pub(super) fn change_to_pasted(self, design: Design) {
+        self.pasted.0.set(Some(design.to_string()));
+        self.change(design);
+    }
+
+    pub(super) fn is_pasted(self) -> bool {
+        self.pasted.0.read().is_some()
+    }
+
     /// Whether there is a version so many steps away: −1 is undo.
     pub(super) fn can_travel(self, steps: isize) -> bool {
         self.history.with(|history| history.now.checked_add_signed(steps).is_some_and(|to| to < history.versions.len()))
@@ -123,7 +143,8 @@ impl Board {
         if untrack(|| self.can_travel(steps)) {
             self.attacking.stop();
             self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
-            self.store(DESIGN, &self.sizing.get_untracked().design.to_string());
+            let design = self.sizing.get_untracked().design.to_string();
+            if untrack(|| self.is_pasted()) { self.pasted.0.set(Some(design)) } else { self.store(DESIGN, &design) }
         }
     }
 

@@ -127,7 +127,11 @@ fn Tools(board: Board) -> impl IntoView {
         let _ = board.sizing.get();
         is_untouched.set(before.is_none());
     });
-    let hint = move || if is_untouched.get() && board.can_travel(-1) { words::FROM_LINK } else { words::HINT };
+    let hint = move || match board.opened.read_value().linked {
+        Some(_) if is_untouched.get() && board.can_travel(-1) => words::FROM_LINK,
+        _ if board.is_pasted() => words::FROM_PASTE,
+        _ => words::HINT,
+    };
     let travel = move |steps, label: &'static str| {
         view! {
             <button class="button-plain" type="button" aria-disabled=move || (!board.can_travel(steps)).to_string()

@@ -11,6 +11,7 @@ use super::board::{Board, focus_soon};
 use super::diagnosis::Guess;
 use super::words;
 use crate::platform::content::PracticeText;
+use crate::platform::history::close_on_back;
 use crate::platform::route::{Query, Route};
 use crate::widgets::cluster_player::{ClusterPlayer, Side};
 
@@ -41,6 +42,7 @@ impl Watched {
 #[component]
 pub(super) fn Watch(board: Board, watched: Watched) -> impl IntoView {
     let Watched { promise, verdict, index } = watched;
+    close_on_back(move || board.close());
     // The design may have changed since its promises were attacked.
     let sizing = index.and(board.attacking.target.get_untracked()).unwrap_or_else(|| board.sizing.get_untracked());
     let check = index.and_then(|index| Some(board.promises.get_untracked().get(index)?.check.clone()));

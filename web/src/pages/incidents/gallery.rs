@@ -1,6 +1,5 @@
 //! The list of incidents, with its search and a preview.
 
-use std::cell::RefCell;
 use std::sync::Arc;
 
 use kafka_lab::words::count;
@@ -10,22 +9,21 @@ use leptos::prelude::*;
 use super::{outcome, route, words};
 use crate::drawing::cluster::ClusterView;
 use crate::platform::links::href;
+use crate::platform::work::in_memory;
 
 const PREVIEW_SIZES: [(f64, f64); 3] = [(460.0, 460.0), (630.0, 485.0), (880.0, 485.0)];
 
-thread_local! {
-    /// Survives a visit to an incident. A pasted log doesn't belong in the address or in storage.
-    static LAST_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
-}
+/// Survives a visit to an incident. A pasted log doesn't belong in the address or in storage.
+#[derive(Clone, Copy, Default)]
+struct Search(RwSignal<String>);
 
 pub(super) fn gallery(incidents: Arc<Vec<Incident>>) -> AnyView {
-    let (incidents, query) = (StoredValue::new(incidents), RwSignal::new(LAST_QUERY.with_borrow(String::clone)));
+    let (incidents, query) = (StoredValue::new(incidents), in_memory::<Search>().0);
     let found =
         Memo::new(move |_| search(&incidents.get_value(), &query.read()).into_iter().cloned().collect::<Vec<_>>());
     let pointed_at = RwSignal::new(None::<Incident>);
     let on_input = move |event| {
         query.set(event_target_value(&event));
-        LAST_QUERY.set(query.get_untracked());
         pointed_at.set(None);
     };
     let status = move || match found.read().len() {

@@ -6,6 +6,7 @@ use kafka_lab::seam::Part;
 use leptos::prelude::*;
 
 use crate::platform::storage::Keep;
+use crate::platform::work::{Snapshot, Work};
 
 const HEADER: &str = "part 1";
 
@@ -101,13 +102,24 @@ impl Store {
 
     pub(crate) fn read(self, part: Part) -> Saved {
         self.changed.track();
-        self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default()
+        let mut saved = self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default();
+        // Another tab may have opened other code, or gone on editing this tab's version.
+        if let Some(Snapshot { numbers, mut versions }) = Work::new(self.keep, &key(part)).load() {
+            saved.open = versions.pop().map(|(_, code)| code);
+            saved.open.clone().into_iter().filter(|_| numbers == [1]).for_each(|code| saved.add_version(code));
+        }
+        saved
     }
 
     pub(crate) fn update(self, part: Part, change: impl FnOnce(&mut Saved)) {
         let mut saved = untrack(|| self.read(part));
         change(&mut saved);
         self.keep.write(&key(part), &saved.to_string());
+        if let Some(open) = saved.open {
+            let is_version = saved.versions.contains(&open);
+            let snapshot = Snapshot { numbers: vec![is_version.into()], versions: vec![(0, open)] };
+            Work::new(self.keep, &key(part)).update(&snapshot);
+        }
         self.changed.notify();
     }
 }

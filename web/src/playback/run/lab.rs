@@ -68,22 +68,11 @@ pub struct Lab {
     has_acts_at_hand: RwSignal<bool>,
     /// How often somebody wanted to look closer, and at what.
     wanted: RwSignal<(u32, LookAt)>,
-    /// What was tried at each challenge, where it was left.
-    attempts: StoredValue<Vec<(String, Attempt)>>,
     /// The group whose lanes replace the usual picture.
     group: Option<GroupIndex>,
     pacing: StoredValue<Pacing>,
     /// The id of the myth that was played last.
     pub(crate) myth: RwSignal<String>,
-}
-
-/// Where somebody stood in a run of their own.
-#[derive(Clone, Copy, Debug)]
-struct Attempt {
-    /// The run that it was forked from first.
-    begun: BranchId,
-    branch: BranchId,
-    moment: Moment,
 }
 
 type Outcome = Callback<(), Option<AnyView>>;
@@ -109,7 +98,6 @@ impl Lab {
             outcome: RwSignal::new(None),
             has_acts_at_hand: RwSignal::new(false),
             wanted: RwSignal::new((0, LookAt::Why)),
-            attempts: StoredValue::new(Vec::new()),
             group: None,
             pacing: StoredValue::new(Pacing::default()),
             myth: RwSignal::new(String::new()),
@@ -337,8 +325,7 @@ impl Lab {
     /// Whether the run that is shown was forked from another.
     #[must_use]
     pub fn can_undo(self) -> bool {
-        let branch = self.branch.get();
-        self.timeline.with_value(|timeline| timeline.branch(branch).parent.is_some())
+        self.parent_of(self.branch.get()).is_some()
     }
 
     /// Shows the run as it was before the last act, where it was acted in. It is still there, and so can be redone
@@ -354,30 +341,22 @@ impl Lab {
         }
     }
 
-    /// Keeps what is shown as the attempt at a challenge, or forgets the one that was kept.
-    pub(crate) fn keep_attempt(self, challenge: &str, is_worth_it: bool) {
-        // What is still being shown has been done.
-        let moment = if self.is_settled() { self.playback.moment().get() } else { Moment(usize::MAX) };
-        let branch = self.branch.get();
-        let attempt = Attempt { begun: self.root(), branch, moment };
-        self.attempts.update_value(|attempts| {
-            attempts.retain(|(name, _)| name != challenge);
-            if is_worth_it {
-                attempts.push((challenge.to_owned(), attempt));
-            }
-        });
+    /// The branch that this one was forked from, and the moment.
+    pub(crate) fn parent_of(self, branch: BranchId) -> Option<(BranchId, usize)> {
+        self.timeline.read_value().branch(branch).parent
     }
 
-    /// Shows the attempt at a challenge that was kept; the run that it began with.
-    pub(crate) fn resume(self, challenge: &str) -> Option<BranchId> {
-        let kept = self.attempts.with_value(|all| all.iter().find(|(name, _)| name == challenge).cloned());
-        let (_, Attempt { begun, branch, moment }) = kept?;
-        self.leave_lesson();
-        self.outcome.set(None);
-        self.playback.selected.set(None);
-        self.beside.set(begun);
-        self.show(branch, &untrack(|| self.run_of(branch)), moment);
-        Some(begun)
+    /// The moment that is shown or, until the stage has settled, the end of the run.
+    pub(crate) fn resting_moment(self) -> Moment {
+        if self.is_settled() { self.playback.moment().get() } else { Moment(self.run().len()) }
+    }
+
+    /// Shows a saved fork of the run on the stage, unless its script can't be read.
+    pub(crate) fn restore_fork(self, forked_at: Moment, script: &str, moment: Moment) -> Option<BranchId> {
+        let parsed = Some(Script::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
+        let branch = self.timeline.write_value().add_fork(self.branch.get_untracked(), forked_at.0, &parsed.script);
+        self.show(branch, &self.run_of(branch), moment);
+        Some(branch)
     }
 
     /// Shows the lesson again, where it was left.

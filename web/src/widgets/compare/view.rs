@@ -15,6 +15,7 @@ use web_sys::{Event, HtmlDivElement, HtmlElement};
 use super::list::{List, Now, in_words, is_worth_a_line};
 use crate::drawing::sentence::seconds;
 use crate::drawing::stage::layers::{More, beside};
+use crate::platform::history::close_on_back;
 use crate::platform::words::compare as words;
 use crate::playback::player::{Moment, Playback};
 use crate::playback::run::lab::Lab;
@@ -32,6 +33,7 @@ enum Shown {
 /// The lab's run beside the one that it is compared with. What is played here is sought in the lab, and the other way.
 #[component]
 pub(super) fn OfLab(lab: Lab, forking: Option<Forking>, controls: bool) -> impl IntoView {
+    close_on_back(move || lab.compare(false));
     // Another act makes another run, and so another pair.
     let both = move || {
         let right = lab.run();
@@ -67,6 +69,7 @@ fn OfRuns(lab: Lab, left: Arc<Run>, right: Arc<Run>, forking: Option<Forking>, c
 /// The runs of two labs, from where they stand; what differs stands under them.
 #[component]
 pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
+    close_on_back(move || comparing.set(false));
     let [(left_name, left), (right_name, right)] = labs;
     let at = |lab: Lab| lab.playback.moment().get_untracked().0;
     let names = [left_name, right_name];

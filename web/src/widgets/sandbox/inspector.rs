@@ -7,6 +7,7 @@ use super::replay::{Comparison, Excerpt, Inspection};
 use super::state::Sandbox;
 use super::words;
 use crate::platform::focus::focus;
+use crate::platform::history::close_on_back;
 use crate::platform::route::{Query, Route};
 use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
@@ -41,16 +42,17 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
         }
     }
     request_animation_frame(|| focus(".live-back"));
-    let back = move |_| {
+    let back = move || {
         sandbox.excerpt.set(None);
         request_animation_frame(|| focus(".live-play"));
     };
+    close_on_back(back);
     let base = Route::Sandbox { query: Query::default() };
     let route = Signal::stored(base.clone());
     view! {
         <div class="live-inspector">
             <div class="live-toolbar">
-                <button class="button primary live-back" type="button" on:click=back>{words::BACK}</button>
+                <button class="button primary live-back" type="button" on:click=move |_| back()>{words::BACK}</button>
                 <p class="note">{note}</p>
                 {outcomes}
             </div>

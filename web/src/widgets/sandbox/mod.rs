@@ -7,6 +7,7 @@ mod page;
 mod popup;
 mod recorder;
 mod replay;
+mod saving;
 mod session;
 mod state;
 #[cfg(test)]

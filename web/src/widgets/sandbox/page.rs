@@ -14,6 +14,7 @@ use super::inspector::Inspector;
 use super::popup::{Anchor, Popup, PopupButton, PopupDialog};
 use super::recorder::split_at_changes;
 use super::replay::Inspection;
+use super::saving::{RestoreButton, use_saving};
 use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
@@ -28,6 +29,7 @@ use crate::widgets::terminal::{TerminalHost, TerminalPanel};
 #[component]
 pub(crate) fn LivePage(route: Signal<Route>) -> impl IntoView {
     let sandbox = Sandbox::new();
+    use_saving(sandbox);
     sandbox.open(&route.get_untracked().query().cloned().unwrap_or_default());
     Effect::new(move |previous: Option<()>| {
         if let (Route::Sandbox { query }, Some(())) = (route.get(), previous) {
@@ -79,6 +81,7 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
                 </Show>
                 <PopupButton sandbox popup=Popup::Menu(Target::Cluster) label=menu_words::CLUSTER/>
                 {additions.collect_view()}
+                <RestoreButton sandbox/>
                 <Counters sandbox/>
             </div>
             <p class="live-status" role="status">{move || sandbox.status.get()}</p>

@@ -5,8 +5,10 @@ use kafka_lab::ids::Tick;
 use leptos::prelude::*;
 
 use super::page::LiveSandbox;
+use super::saving::use_saving;
 use super::session::{Session, duration_ms};
 use super::state::Sandbox;
+use crate::platform::work::{Snapshot, Work, checksum};
 
 /// Changes that are closer together than this become one step.
 const STEP_MS_MIN: i64 = 3_000;
@@ -14,7 +16,7 @@ const STEP_MS_MIN: i64 = 3_000;
 #[derive(Clone, Copy)]
 pub(crate) struct Recorder {
     sandbox: Sandbox,
-    /// The script that is being continued, and how many actions it has.
+    /// The script that is being continued, and the number of its draft.
     base: StoredValue<(String, usize)>,
 }
 
@@ -22,6 +24,7 @@ impl Recorder {
     pub(crate) fn new() -> Self {
         let sandbox = Sandbox::new();
         sandbox.recording_from.set(Some(Tick::ZERO));
+        use_saving(sandbox);
         Recorder { sandbox, base: StoredValue::default() }
     }
 
@@ -33,14 +36,49 @@ impl Recorder {
         self.base.read_value().0 == script
     }
 
-    /// Discards the recording, and goes to the end of this script.
-    pub(crate) fn load(self, text: &str) {
+    pub(crate) fn draft(self) -> usize {
+        self.base.read_value().1
+    }
+
+    /// Goes to the end of this script, and restores whatever the draft had recorded after it.
+    pub(crate) fn load(self, draft: usize, text: &str) {
+        self.sandbox.stop_saving();
         let script = Script::parse(text).script;
         let (session, end) = (Session::new(&script), Tick(script.commands().map(duration_ms).sum()));
-        self.base.set_value((text.to_owned(), actions(session.live().script()).len()));
+        self.base.set_value((text.to_owned(), draft));
+        self.sandbox.saving.marked_actions.set_value(actions(session.live().script()).len());
         self.sandbox.load(session);
         self.sandbox.recording_from.set(Some(end));
         self.sandbox.seek(end);
+        if let Some(snapshot) = self.work().load() {
+            self.sandbox.restore(&snapshot);
+        }
+        self.sandbox.start_saving(self.work());
+    }
+
+    /// Discards the recording, and goes back to the end of the script.
+    pub(crate) fn discard(self) {
+        let (script, draft) = self.base.get_value();
+        self.forget_saved();
+        self.load(draft, &script);
+    }
+
+    /// Saves the recording with this draft and script from now on.
+    pub(crate) fn move_to(self, draft: usize, script: &str) {
+        self.forget_saved();
+        self.base.set_value((script.to_owned(), draft));
+        self.sandbox.start_saving(self.work());
+        self.sandbox.save();
+    }
+
+    fn forget_saved(self) {
+        self.sandbox.stop_saving();
+        self.work().update(&Snapshot::default());
+    }
+
+    fn work(self) -> Work {
+        let (script, draft) = &*self.base.read_value();
+        Work::new(self.sandbox.saving.keep, &format!("recording.{draft}.{}", checksum(script)))
     }
 
     /// The number of recorded commands other than waits, and the recorded milliseconds.
@@ -70,14 +108,15 @@ impl Recorder {
 
     /// The recording has been appended to the script, so the next one starts here.
     pub(crate) fn commit(self, script: &str) {
-        let count = self.base.read_value().1 + self.recorded(&self.sandbox.session.read_untracked()).len();
-        self.base.set_value((script.to_owned(), count));
+        let count = self.recorded(&self.sandbox.session.read_untracked()).len();
+        *self.sandbox.saving.marked_actions.write_value() += count;
         self.sandbox.recording_from.set(Some(self.sandbox.now()));
         self.sandbox.session.write().forget_changes();
+        self.move_to(self.draft(), script);
     }
 
     fn recorded(self, session: &Session) -> Vec<Action> {
-        let new = actions(session.live().script()).into_iter().skip(self.base.read_value().1);
+        let new = actions(session.live().script()).into_iter().skip(self.sandbox.saving.marked_actions.get_value());
         new.filter(|(at, _)| *at <= session.live().now()).collect()
     }
 }

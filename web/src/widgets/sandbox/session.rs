@@ -18,7 +18,8 @@ pub(super) struct Session {
 
 struct Change {
     at: Tick,
-    script_before: Script,
+    /// As text, so that saving doesn't print every version again.
+    script_before: String,
 }
 
 impl Session {
@@ -46,6 +47,22 @@ impl Session {
 
     pub(super) fn live(&self) -> &LiveCluster {
         &self.live
+    }
+
+    /// The script before each change with that change's time, and then the current script with the horizon.
+    pub(super) fn versions(&self) -> Vec<(usize, String)> {
+        let earlier = self.changes.iter().map(|change| (change.at.0 as usize, change.script_before.clone()));
+        earlier.chain([(self.horizon.0 as usize, self.live.script().to_string())]).collect()
+    }
+
+    /// The inverse of [`Session::versions`], at time 0.
+    pub(super) fn restore(versions: &[(usize, String)], rules: Option<SharedRules>) -> Option<Self> {
+        let ((horizon_ms, script), earlier) = versions.split_last()?;
+        let mut session = Session::with_rules(&parse_saved(script)?, rules);
+        session.horizon = Tick(*horizon_ms as i64);
+        let changes = earlier.iter().cloned().map(|(ms, script_before)| Change { at: Tick(ms as i64), script_before });
+        session.changes = changes.collect();
+        Some(session)
     }
 
     pub(super) fn horizon(&self) -> Tick {
@@ -85,7 +102,7 @@ impl Session {
     /// Applies all of the commands as one change, or none of them.
     pub(super) fn act(&mut self, commands: &[Command]) -> Result<(), Refusal> {
         self.check(commands)?;
-        self.changes.push(Change { at: self.live.now(), script_before: self.live.script().clone() });
+        self.changes.push(Change { at: self.live.now(), script_before: self.live.script().to_string() });
         self.live.insert(commands);
         Ok(())
     }
@@ -93,18 +110,23 @@ impl Session {
     /// Removes the last change, and returns when it was made. The clock ends up at or before that time.
     pub(super) fn undo(&mut self) -> Option<Tick> {
         let change = self.changes.pop()?;
-        self.live.revert(change.script_before, change.at);
+        self.live.revert(parse_saved(&change.script_before)?, change.at);
         Some(change.at)
     }
 
     /// The cluster as it would be without the last change, and the time of that change.
     pub(super) fn without_last_change(&self) -> Option<(LiveCluster, Tick)> {
         let (change, mut other) = (self.changes.last()?, self.live.clone());
-        other.revert(change.script_before.clone(), change.at);
+        other.revert(parse_saved(&change.script_before)?, change.at);
         Some((other, change.at))
     }
 }
 
 pub(super) fn duration_ms(command: &Command) -> i64 {
     if let Command::Wait { ms } = command { i64::from(*ms) } else { 0 }
+}
+
+fn parse_saved(text: &str) -> Option<Script> {
+    let parsed = Script::parse_saved(text);
+    parsed.problems.is_empty().then_some(parsed.script)
 }

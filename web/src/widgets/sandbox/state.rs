@@ -9,6 +9,7 @@ use leptos::prelude::*;
 
 use super::popup::{Anchor, Popup};
 use super::replay::{Excerpt, Inspection, Replay, percent};
+use super::saving::Saving;
 use super::session::Session;
 use super::words;
 use crate::platform::animation::wants_motion;
@@ -43,6 +44,7 @@ pub(super) struct Sandbox {
     pub rules: RwSignal<Option<SharedRules>>,
     /// In the lesson editor, everything before this time is part of the lesson and can't be changed here.
     pub recording_from: RwSignal<Option<Tick>>,
+    pub saving: Saving,
 }
 
 impl Sandbox {
@@ -58,6 +60,7 @@ impl Sandbox {
             recording_from: RwSignal::new(None),
             rules: RwSignal::new(None),
             status: RwSignal::new(String::new()),
+            saving: Saving::new(),
         }
     }
 
@@ -66,12 +69,12 @@ impl Sandbox {
         self.playing.set(wants_motion());
     }
 
-    /// Opens a shared cluster, paused at its time, or else the first starting point.
+    /// Opens a shared cluster, paused at its time, or else the reader's own.
     pub(super) fn open(self, query: &Query) {
         let linked = query.clone();
         with_linked_rules(query, move |rules| {
             self.rules.set(rules.clone().ok().flatten());
-            self.open_script(&linked);
+            self.restore_or(&linked, || self.open_script(&linked));
             match rules {
                 Ok(None) => {}
                 Ok(Some(_)) => self.status.set(parts::words::LINKED_CLUSTER.to_owned()),
@@ -109,7 +112,7 @@ impl Sandbox {
         self.popup.set(None);
         self.excerpt.set(None);
         self.status.set(words::HINT.to_owned());
-        self.remember_for_panic();
+        self.record_change();
     }
 
     /// The address of what is shown now.
@@ -119,8 +122,9 @@ impl Sandbox {
         Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
     }
 
-    fn remember_for_panic(self) {
+    fn record_change(self) {
         crate::platform::panic::remember_route(Some(self.route()));
+        self.save();
     }
 
     pub(super) fn now(self) -> Tick {
@@ -185,7 +189,7 @@ impl Sandbox {
                 let result = self.session.write().act(commands);
                 let session = self.session.read_untracked();
                 result.map_err(|refusal| describe_refusal(session.live().world(), commands, refusal))?;
-                self.remember_for_panic();
+                self.record_change();
             }
         }
         Ok(())
@@ -203,7 +207,7 @@ impl Sandbox {
         let Some(at) = self.session.write().undo() else { return };
         self.seek(at);
         self.status.set(words::UNDONE.to_owned());
-        self.remember_for_panic();
+        self.record_change();
     }
 
     pub(super) fn inspect(self, inspection: Inspection) {

@@ -13,12 +13,12 @@ use crate::widgets::share::{self, ShareButton, ShareTarget};
 pub(super) fn Editor(board: Board, draft: RwSignal<String>) -> impl IntoView {
     let read = Memo::new(move |_| Brief::parse(&draft.get()));
     let edited = move || Opened { packed: Some(write_document(&draft.get())), ..board.opened.get_value() };
-    // The design comes along, unless the new brief begins with another one.
+    // The design comes along, unless the new brief begins with another one. A pasted one needs no address.
     let address = move || {
         let brief = read.get().ok().filter(|brief| brief.start() == board.opened.read_value().brief.start());
         let design =
             brief.and_then(|brief| Design::parse(&board.sizing.get().design.to_string(), &brief.workload(false)).ok());
-        edited().route(design.as_ref(), false).to_string()
+        edited().route(design.as_ref().filter(|_| !board.is_pasted()), false).to_string()
     };
     let targets = move || {
         let title = read.get().map(|brief| brief.title).unwrap_or_default();

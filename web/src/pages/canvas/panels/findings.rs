@@ -21,18 +21,18 @@ impl AuditResult {
 
 #[component]
 pub(super) fn Findings(pasting: Pasting) -> impl IntoView {
-    let headline = move || match pasting.status.get() {
+    let headline = move || match pasting.audit.status.get() {
         Status::Idle(reason) => reason,
         Status::Reading => words::READING.to_owned(),
         Status::Proving { done, total } => words::proving(done, total),
         Status::Done(result) => result.report.headline.clone(),
     };
-    let verdict = move || match pasting.status.get() {
+    let verdict = move || match pasting.audit.status.get() {
         Status::Done(result) if !result.report.unread.is_empty() => Some("incomplete"),
         Status::Done(result) => Some(if result.report.fails(Severity::Warning) { "fail" } else { "pass" }),
         _ => None,
     };
-    let body = move || match pasting.status.get() {
+    let body = move || match pasting.audit.status.get() {
         Status::Idle(_) => ().into_any(),
         Status::Reading => view! { <progress aria-labelledby="audit-headline"></progress> }.into_any(),
         Status::Proving { done, total } => {
@@ -97,7 +97,8 @@ fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) ->
 fn topic_picker(pasting: Pasting, result: Arc<AuditResult>) -> AnyView {
     let options = result.topics.iter().enumerate().map(|(index, topic)| {
         let name = topic.name.clone();
-        view! { <option value=index.to_string() prop:selected=move || pasting.shown.get() == index>{name}</option> }
+        let shown = pasting.audit.shown;
+        view! { <option value=index.to_string() prop:selected=move || shown.get() == index>{name}</option> }
     });
     let options = options.collect_view();
     view! {
@@ -107,7 +108,7 @@ fn topic_picker(pasting: Pasting, result: Arc<AuditResult>) -> AnyView {
                 {options}
             </select>
         </label>
-        {move || section(words::CANVAS_ASSUMES, &result.topics.get(pasting.shown.get())?.assumed, false)}
+        {move || section(words::CANVAS_ASSUMES, &result.topics.get(pasting.audit.shown.get())?.assumed, false)}
     }
     .into_any()
 }

@@ -18,6 +18,7 @@ use crate::platform::dropped::{self, Picked};
 use crate::platform::events::use_window_event;
 use crate::platform::links::href;
 use crate::platform::route::Route;
+use crate::platform::work::in_memory;
 use crate::platform::worker::{AuditReply, AuditRequest, AuditResult, Client, Heard, Trade, part};
 
 /// A longer paste is attached like a file, because laying it out in the text area would block the page.
@@ -35,10 +36,23 @@ pub(super) enum Status {
     Done(Arc<AuditResult>),
 }
 
+impl Default for Status {
+    fn default() -> Self {
+        Status::Idle(String::new())
+    }
+}
+
 /// A handle that is copied freely.
 #[derive(Clone, Copy)]
 pub(super) struct Pasting {
     pub board: Board,
+    pub audit: Audit,
+    worker: StoredValue<Option<Client>, LocalStorage>,
+}
+
+/// The input and its result. They may contain secrets, so they survive navigation but are never stored.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Audit {
     pub status: RwSignal<Status>,
     /// The index of the topic that is on the canvas.
     pub shown: RwSignal<usize>,
@@ -47,44 +61,35 @@ pub(super) struct Pasting {
     overrides: [RwSignal<String>; 5],
     file_names: RwSignal<Vec<String>>,
     files: StoredValue<Vec<Picked>, LocalStorage>,
-    worker: StoredValue<Option<Client>, LocalStorage>,
 }
 
 impl Pasting {
     pub(super) fn new(board: Board) -> Pasting {
-        Pasting {
-            board,
-            status: RwSignal::new(Status::Idle(String::new())),
-            shown: RwSignal::default(),
-            typed: RwSignal::default(),
-            overrides: Default::default(),
-            file_names: RwSignal::default(),
-            files: StoredValue::new_local(Vec::new()),
-            worker: StoredValue::new_local(None),
-        }
+        Pasting { board, audit: in_memory(), worker: StoredValue::new_local(None) }
     }
 
     fn stop(self, reason: &str) {
         self.worker.set_value(None);
-        self.status.set(Status::Idle(reason.to_owned()));
+        self.audit.status.set(Status::Idle(reason.to_owned()));
     }
 
     fn start(self) {
         match self.start_worker() {
             Ok(worker) => {
                 self.worker.set_value(Some(worker));
-                self.status.set(Status::Reading);
+                self.audit.status.set(Status::Reading);
             }
             Err(reason) => self.stop(&reason),
         }
     }
 
     fn start_worker(self) -> Result<Client, String> {
-        let typed = Some(self.typed.get_untracked()).filter(|text| !text.trim().is_empty());
-        let mut files = self.files.get_value();
+        let typed = Some(self.audit.typed.get_untracked()).filter(|text| !text.trim().is_empty());
+        let mut files = self.audit.files.get_value();
         files.extend(typed.map(|text| (words::PASTED.to_owned(), JsValue::from(text))));
         files.first().ok_or(words::NO_INPUT)?;
-        let [version, provider, client, client_version, exclude] = self.overrides.map(|field| field.get_untracked());
+        let [version, provider, client, client_version, exclude] =
+            self.audit.overrides.map(|field| field.get_untracked());
         let parse =
             |text: &str| (!text.trim().is_empty()).then(|| text.parse().or(Err(words::BAD_VERSION))).transpose();
         let mut options = Options::default();
@@ -101,38 +106,38 @@ impl Pasting {
     fn receive(self, heard: Heard) {
         let reply = if let Heard::Reply(bytes) = heard { postcard::from_bytes(&bytes).ok() } else { None };
         match reply {
-            Some(AuditReply::Progress { done, total }) => self.status.set(Status::Proving { done, total }),
+            Some(AuditReply::Progress { done, total }) => self.audit.status.set(Status::Proving { done, total }),
             Some(AuditReply::Done(result)) => {
                 let worst = result.report.findings.iter().find_map(|risk| result.topic_of(risk));
-                self.status.set(Status::Done(result.into()));
+                self.audit.status.set(Status::Done(result.into()));
                 self.show(worst.unwrap_or(0));
             }
-            None => self.status.set(Status::Idle(words::AUDIT_FAILED.to_owned())),
+            None => self.audit.status.set(Status::Idle(words::AUDIT_FAILED.to_owned())),
         }
     }
 
     /// Puts a topic on the canvas. A cluster doesn't say what its records' key is, so that is the brief's first.
     pub(super) fn show(self, index: usize) {
-        let Status::Done(result) = self.status.get_untracked() else { return };
+        let Status::Done(result) = self.audit.status.get_untracked() else { return };
         let Some(topic) = result.topics.get(index) else { return };
         let workload = &self.board.sizing.get_untracked().workload;
         let key = workload.keys.first().map_or("none", |key| &key.name);
         if let Ok(design) = Design::parse(&format!("{}\n[producer]\nkey={key}", topic.design), workload) {
-            self.shown.set(index);
-            self.board.change(design);
+            self.audit.shown.set(index);
+            self.board.change_to_pasted(design);
         }
     }
 
     /// Files of the same name are all kept, because every broker has a `server.properties`.
     fn add_files(self, added: Vec<Picked>) {
-        let mut files = self.files.get_value();
+        let mut files = self.audit.files.get_value();
         files.extend(added);
         self.set_files(files);
     }
 
     fn set_files(self, files: Vec<Picked>) {
-        self.file_names.set(files.iter().map(|(name, _)| name.clone()).collect());
-        self.files.set_value(files);
+        self.audit.file_names.set(files.iter().map(|(name, _)| name.clone()).collect());
+        self.audit.files.set_value(files);
         self.start();
     }
 
@@ -142,7 +147,10 @@ impl Pasting {
         let text = text.ok().map(js_sys::JsString::from).filter(|text| text.length() > MAX_TYPED_LENGTH);
         if let Some(text) = text {
             event.prevent_default();
-            self.add_files(vec![(format!("{} {}", words::PASTED, self.files.with_value(Vec::len) + 1), text.into())]);
+            self.add_files(vec![(
+                format!("{} {}", words::PASTED, self.audit.files.with_value(Vec::len) + 1),
+                text.into(),
+            )]);
         }
     }
 }
@@ -164,7 +172,7 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
     };
     // A verdict must not outlive the input that it was about.
     let edit = move |event: web_sys::Event| {
-        pasting.typed.set(event_target_value(&event));
+        pasting.audit.typed.set(event_target_value(&event));
         pasting.stop("");
     };
     let cancel = move |_| {
@@ -172,16 +180,22 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
         focus_soon("#audit-start");
     };
     let try_example = move |_| {
-        pasting.typed.set(words::AUDIT_EXAMPLE.to_owned());
+        pasting.audit.typed.set(words::AUDIT_EXAMPLE.to_owned());
         pasting.start();
         focus_soon("#audit-start");
     };
-    let is_running = move || pasting.status.with(|status| matches!(status, Status::Reading | Status::Proving { .. }));
-    let has_files = move || !pasting.file_names.with(Vec::is_empty);
+    let is_running = move || matches!(*pasting.audit.status.read(), Status::Reading | Status::Proving { .. });
+    // Leaving the page stopped the worker.
+    if untrack(is_running) && pasting.worker.read_value().is_none() {
+        pasting.start();
+    }
+    let has_files = move || !pasting.audit.file_names.with(Vec::is_empty);
     view! {
         <label class="note" for="cluster-text">{words::PASTE_LABEL}</label>
-        <textarea id="cluster-text" rows="5" wrap="off" spellcheck="false" prop:value=move || pasting.typed.get()
-            on:input=edit on:paste=move |event| pasting.attach_long_paste(&event)></textarea>
+        // With autocomplete, the browser itself would save the text in its session history.
+        <textarea id="cluster-text" rows="5" wrap="off" spellcheck="false" autocomplete="off"
+            prop:value=move || pasting.audit.typed.get() on:input=edit
+            on:paste=move |event| pasting.attach_long_paste(&event)></textarea>
         <div class="canvas-row">
             <button class="button primary" id="audit-start" type="button" on:click=move |_| pasting.start()>
                 {words::READ}
@@ -192,8 +206,8 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
             </label>
             <button class="button" type="button" hidden=move || !is_running() on:click=cancel>{words::CANCEL}</button>
             <button class="button-plain" type="button" on:click=try_example
-                hidden=move || has_files() || !pasting.typed.with(String::is_empty)>{words::TRY_EXAMPLE}</button>
-            <code hidden=move || !has_files()>{move || pasting.file_names.get().join(", ")}</code>
+                hidden=move || has_files() || !pasting.audit.typed.read().is_empty()>{words::TRY_EXAMPLE}</button>
+            <code hidden=move || !has_files()>{move || pasting.audit.file_names.get().join(", ")}</code>
             <button class="button-plain" type="button" hidden=move || !has_files()
                 on:click=move |_| pasting.set_files(Vec::new())>{words::REMOVE_FILES}</button>
         </div>
@@ -203,7 +217,7 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
 }
 
 fn overrides(pasting: Pasting) -> AnyView {
-    let fields = words::OVERRIDES.into_iter().zip(pasting.overrides).map(|((label, choices), value)| {
+    let fields = words::OVERRIDES.into_iter().zip(pasting.audit.overrides).map(|((label, choices), value)| {
         let change = move |event: web_sys::Event| {
             value.set(event_target_value(&event));
             pasting.start();

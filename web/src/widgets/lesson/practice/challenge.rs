@@ -6,6 +6,7 @@ use kafka_lab::goal::{Goal, Sight};
 use leptos::prelude::*;
 
 use super::Stage;
+use super::attempt::Attempt;
 use super::proof::{Goals, goal_of};
 use crate::platform::content::{ChallengeText, GoalText};
 use crate::platform::course::SceneId;
@@ -41,21 +42,14 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
         was_shown.set(false);
         stage.hand_over(&opened.script);
     };
-    // What was begun before somebody looked elsewhere goes on.
-    match lab.resume(&challenge.id) {
-        Some(begun) => stage.go_on(begun),
-        None => begin(),
-    }
-    let (id, aim) = (challenge.id.clone(), goal.clone());
-    Effect::new(move |_| {
-        if let Some((start, now)) = stage.sights() {
-            let is_done = lab.is_settled() && aim.is_reached(&start, &now);
-            let is_under_way = lab.can_undo() && !was_shown.get() && !is_done;
-            lab.keep_attempt(&id, is_under_way);
-        }
-    });
+    begin();
     // Opened above: what is on the stage is where the learner takes over.
     let sight = untrack(|| stage.sights()).map_or_else(|| Sight::new(&lab.lesson(), 0), |(_, now)| now);
+    let (attempt, aim) = (Attempt::resume(lab, scene, &challenge), goal.clone());
+    attempt.save_while(move || {
+        let (start, now) = stage.sights()?;
+        Some(lab.can_undo() && !was_shown.get() && !(lab.is_settled() && aim.is_reached(&start, &now)))
+    });
     let ways = Ways::of(scene, &challenge);
     let shown = Arc::clone(&challenge);
     let solution = RwSignal::new(String::new());
@@ -82,7 +76,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <Hints hints/>
             <div class="beat-controls">
                 <button class="button-plain" type="button" disabled=move || !(stage.is_shown() && lab.can_undo())
-                    on:click=move |_| lab.undo()>
+                    on:click=move |_| attempt.undo()>
                     {words::UNDO}
                 </button>
                 <button class="button-plain" type="button" on:click=move |_| begin()>{words::AGAIN}</button>

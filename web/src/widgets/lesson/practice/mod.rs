@@ -1,5 +1,6 @@
 //! What there is to do after the beats. Its code and its texts are fetched when it is first opened.
 
+mod attempt;
 mod build;
 mod challenge;
 mod deployment;

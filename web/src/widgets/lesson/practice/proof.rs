@@ -30,12 +30,6 @@ impl Stage {
         self.lab.put_acts_at_hand();
     }
 
-    /// The script is on the stage already.
-    pub(super) fn go_on(self, branch: BranchId) {
-        self.branch.set(Some(branch));
-        self.lab.put_acts_at_hand();
-    }
-
     /// Puts the script on the stage where it will play from.
     pub(super) fn stand(self, script: &str) {
         self.branch.set(Some(self.lab.open(script, false)));

@@ -19,7 +19,6 @@ use crate::platform::course::SceneId;
 use crate::platform::events::use_window_event;
 use crate::platform::late::chunk;
 use crate::platform::route::Route;
-use crate::platform::storage::Keep;
 use crate::playback::run::lab::Lab;
 use crate::widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
 use crate::widgets::lesson::prose::{spans, still};
@@ -73,7 +72,6 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
                     on_submit=Callback::new(move |()| shop.attack())/>
             </div>
             <Actions shop/>
-            {(!Keep::use_context().lasts()).then(|| view! { <p class="note">{words::NOT_STORED}</p> })}
             {move || verdict::under_editor(shop, is_wide.get())}
             <Calls shop/>
             <details class="workshop-language">

@@ -1,0 +1,264 @@
+// Work survives reloads, navigation, other tabs and bad storage, and Back closes replays.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { appRuns, closeClean, useLab } from "../harness.mjs";
+import { button, knob, turn } from "../support/canvas.mjs";
+import { openEmbed } from "../support/embed.mjs";
+import { openFork } from "../support/stage.mjs";
+import { animationFrames } from "../support/waiting.mjs";
+import { editor } from "../support/workshop.mjs";
+
+const lab = await useLab();
+
+const open = (route) => lab.open(route, { reducedMotion: true, clock: "real" });
+const press = (scope, name) => button(scope, name).click();
+const stored = (page) => page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state, location]));
+const viewIsLeft = (page) => page.waitForFunction(() => history.scrollRestoration === "auto");
+
+async function newTab(page, route) {
+  const tab = await page.context().newPage();
+  tab.on("pageerror", (error) => page.diary.errors.push(String(error)));
+  await tab.goto(lab.address + route);
+  return tab;
+}
+
+async function glossaryAndBack(page) {
+  await page.goto(`${lab.address}#/glossary`);
+  await page.getByRole("heading", { name: "Glossary" }).waitFor();
+  await page.goBack();
+}
+
+/** The sandbox's time, counters and picture, once its clock has arrived. */
+async function cluster(page) {
+  // A tab in the background gets few frames.
+  await page.bringToFront?.();
+  await animationFrames(page);
+  await page.locator('.live[aria-busy="false"]').waitFor();
+  await animationFrames(page);
+  return page.locator(".live-time, .live-counters, .cluster-description").allTextContents();
+}
+
+async function crash(page, broker) {
+  await cluster(page);
+  await page.locator(`.cluster-button[data-entity="broker ${broker}"]`).first().dispatchEvent("click");
+  await press(page.locator(".live-popup[open]"), "Crash");
+  await page.locator(".live-play").press("ArrowRight");
+  return cluster(page);
+}
+
+async function reloaded(page) {
+  await page.reload();
+  return cluster(page);
+}
+
+test("each tab gets its cluster back with its time and undo history, until it starts over", async () => {
+  const page = await open("#/sandbox");
+  const [fresh, mine] = [await cluster(page), await crash(page, 1)];
+  await glossaryAndBack(page);
+  assert.deepEqual(await cluster(page), mine);
+  const tab = await newTab(page, "#/sandbox");
+  assert.deepEqual(await cluster(tab), mine);
+  const theirs = await crash(tab, 2);
+  assert.deepEqual([await reloaded(page), await reloaded(tab)], [mine, theirs]);
+  for (const earlier of [mine, fresh]) {
+    await press(tab, "Undo");
+    assert.deepEqual(await cluster(tab), earlier);
+  }
+  await press(page, "Start over");
+  await page.locator(".live-popup[open] div:has(> .note) > .button").first().click();
+  assert.deepEqual(await reloaded(page), fresh);
+  await closeClean(page);
+});
+
+test("a link's changes are kept apart from one's own cluster, and a long restore can be stopped", async () => {
+  const page = await open("#/sandbox");
+  const shared = await cluster(page);
+  await press(page, "Share");
+  const link = await page.locator("dialog[open] textarea").first().inputValue();
+  await page.keyboard.press("Escape");
+  const mine = await crash(page, 1);
+  await page.goto(link);
+  assert.deepEqual(await cluster(page), shared);
+  const changed = await crash(page, 2);
+  assert.deepEqual(await reloaded(page), changed);
+  await page.goBack();
+  assert.deepEqual(await cluster(page), mine);
+  await page.goto(link);
+  assert.deepEqual(await cluster(page), shared);
+  await press(page, "Restore my changes");
+  assert.deepEqual(await cluster(page), changed);
+  await button(page, "+10 s").evaluate((skip) => Array.from({ length: 1_000 }, () => skip.click()));
+  await page.reload();
+  await press(page.locator(".live-progress"), "Stop");
+  await page.locator(".live-progress").waitFor({ state: "detached" });
+  await closeClean(page);
+});
+
+test("unreadable work is ignored, and the oldest work is evicted", async () => {
+  const page = await open("#/glossary");
+  await page.evaluate(() => {
+    for (let age = 0; age < 99; age += 1) localStorage.setItem(`kafka-lab.work.link.${age}`, `work 1 ${99 - age} `);
+  });
+  for (const text of ["work 1 5 00000000\n9 0 0\n", "work 2 {}"]) {
+    await page.goto(`${lab.address}#/glossary`);
+    await page.getByRole("heading", { name: "Glossary" }).waitFor();
+    await page.evaluate((text) => localStorage.setItem("kafka-lab.work.sandbox", text), text);
+    await page.goto(`${lab.address}#/sandbox`);
+    await page.getByText("Your saved cluster is damaged or needs a newer version").waitFor();
+  }
+  await page.goto(`${lab.address}#/02/challenge-repair`);
+  await press(page, "Let c1 poll");
+  const text = await stored(page);
+  assert.deepEqual(["work 2 {}", "link.61", "link.62"].map((part) => text.includes(part)), [true, true, false]);
+  await closeClean(page);
+});
+
+const BAD_STORAGE = {
+  full() {
+    for (const area of [localStorage, sessionStorage]) {
+      for (let size = 1 << 23; size > 0; size >>= 1) {
+        try { area.setItem(size, "x".repeat(size)); } catch { /* A smaller one may fit. */ }
+      }
+    }
+  },
+  blocked() {
+    for (const name of ["localStorage", "sessionStorage"]) {
+      Object.defineProperty(window, name, { get() { throw new DOMException("no", "SecurityError"); } });
+    }
+  },
+};
+for (const [name, spoil] of Object.entries(BAD_STORAGE)) {
+  test(`with ${name} storage, work survives navigation and the page says that it isn't saved`, async () => {
+    const page = await open("#/sandbox");
+    await page.evaluate(spoil);
+    const mine = await crash(page, 1);
+    await page.getByText("storage is full or blocked").waitFor();
+    await glossaryAndBack(page);
+    assert.deepEqual(await cluster(page), mine);
+    await closeClean(page);
+  });
+}
+
+test("a half-done challenge keeps its moves, which are undone one at a time", async () => {
+  const page = await open("#/02/challenge-repair");
+  for (const move of ["poll", "run balances-v2"]) await press(page, `Let c1 ${move}`);
+  await page.reload();
+  await press(page, "Undo");
+  await press(page, "Let c1 run balances-v2");
+  await glossaryAndBack(page);
+  await press(page, "Let c1 poll");
+  await page.locator(".verdict", { hasText: "Solved in 3 moves" }).waitFor();
+  await page.reload();
+  await page.getByText("You have solved this before.").waitFor();
+  assert.ok(await button(page, "Undo").isDisabled());
+  await closeClean(page);
+});
+
+test("unmarked actions survive a reload, and another tab's new step", async () => {
+  const page = await open("#/author");
+  await crash(page, 1);
+  await press(page, "Mark step");
+  const tab = await newTab(page, "#/author");
+  await cluster(tab);
+  const mine = await crash(page, 2);
+  await press(tab, "Mark step");
+  await page.getByText("this tab continues in a copy").waitFor();
+  assert.deepEqual(await reloaded(page), mine);
+  await press(page, "Mark step");
+  await press(page, "Source");
+  const source = await page.getByRole("textbox", { name: "The lesson's source" }).inputValue();
+  assert.deepEqual(source.match(/^(mark step-|crash )\d$/gm), ["mark step-1", "crash 1", "mark step-2", "crash 2"]);
+  await closeClean(page);
+});
+
+test("two tabs keep their own code and designs", async () => {
+  const page = await open("#/03/build");
+  await editor(page).fill("// mine");
+  const tab = await newTab(page, "#/03/build");
+  await editor(tab).fill(`${await editor(tab).inputValue()} and theirs`);
+  const tabs = [[page, "// mine", "0"], [tab, "// mine and theirs", "all"]];
+  for (const [each, code, acks] of tabs) {
+    await each.bringToFront();
+    await each.reload();
+    assert.equal(await editor(each).inputValue(), code);
+    await each.goto(`${lab.address}#/09`);
+    await turn(each, "acks", acks);
+  }
+  await page.reload();
+  assert.match(await knob(page, "acks").textContent(), /0/);
+  await closeClean(page);
+});
+
+test("a paste survives navigation without being stored, and Back closes its replay", async () => {
+  const page = await open("#/09/own");
+  const [before, text] = [await stored(page), "Topic: payroll Partition: 0 Leader: 1 Replicas: 1 Isr: 1"];
+  await page.locator("#cluster-text").fill(text);
+  await press(page, "Check this cluster");
+  await page.locator("#watch-finding-0").click();
+  await page.locator(".canvas-watch").waitFor();
+  await page.goBack();
+  await page.locator("#watch-finding-0:focus").waitFor();
+  await glossaryAndBack(page);
+  await page.locator("#watch-finding-0").waitFor();
+  assert.equal(await page.locator("#cluster-text").inputValue(), text);
+  await turn(page, "acks", "0");
+  assert.equal(await stored(page), before);
+  await closeClean(page);
+});
+
+test("however the sandbox's Compare is closed, it leaves no history entry to step through", async () => {
+  const page = await open("#/contents");
+  await page.goto(`${lab.address}#/sandbox`);
+  const mine = await crash(page, 1);
+  const back = page.locator(".live-back");
+  for (const close of [() => page.goBack(), () => back.click(), () => page.reload(), () => glossaryAndBack(page)]) {
+    await cluster(page);
+    await press(page, "Compare");
+    await back.waitFor();
+    await close();
+    await viewIsLeft(page);
+    assert.deepEqual(await cluster(page), mine);
+    await page.goBack();
+    assert.match(page.url(), /contents$/);
+    await page.locator(".live").waitFor({ state: "detached" });
+    await page.goForward();
+  }
+  await page.goForward();
+  await page.waitForURL(/glossary$/);
+  await closeClean(page);
+});
+
+test("Back closes a lesson's Compare and keeps the fork", async () => {
+  const page = await openFork(lab);
+  await press(page, "Compare the two runs");
+  await page.locator(".compare-both").waitFor();
+  await page.goBack();
+  await page.locator(".compare-both").waitFor({ state: "detached" });
+  await button(page, "Compare the two runs").waitFor();
+  await closeClean(page);
+});
+
+const EMBEDS = {
+  elements: '<kafka-lab scene="sandbox"></kafka-lab>',
+  iframes: `<iframe width="900" height="700" src="${lab.address}#/embed/v1/sandbox"></iframe>`,
+};
+for (const [name, html] of Object.entries(EMBEDS)) {
+  test(`identical ${name} keep their own work, and add nothing to the host's history`, async (t) => {
+    const { page } = await openEmbed(t, lab, html.repeat(2));
+    const frame = async (index) => {
+      const element = await page.locator("iframe").nth(index).elementHandle();
+      await element.scrollIntoViewIfNeeded();
+      await appRuns(await element.contentFrame());
+      return element.contentFrame();
+    };
+    const entries = await page.evaluate(() => history.length);
+    const clusters = [await crash(await frame(0), 1), await crash(await frame(1), 2)];
+    await press(await frame(1), "Look inside");
+    await (await frame(1)).locator(".live-back").waitFor();
+    assert.equal(await page.evaluate(() => history.length), entries);
+    await page.reload();
+    assert.deepEqual([await cluster(await frame(0)), await cluster(await frame(1))], clusters);
+    await closeClean(page);
+  });
+}
