@@ -9,7 +9,7 @@
 //!
 //! ```
 //! use kafka_lab::command::Script;
-//! use kafka_lab::ids::Offset;
+//! use kafka_lab::ids::{Offset, PartitionId};
 //! use kafka_lab::timeline::Run;
 //! use kafka_lab::world::World;
 //!
@@ -23,7 +23,7 @@
 //! assert_eq!(parsed.problems, []);
 //! let run = Run::play(&parsed.script);
 //!
-//! let high_watermark = |world: &World| world.leader().map(|(broker, _)| broker.high_watermark);
+//! let high_watermark = |world: &World| Some(world.partition(PartitionId::FIRST).leader()?.0.high_watermark);
 //! let sent = run.moment_of_mark("sent").expect("the script has this mark");
 //! assert_eq!(high_watermark(&run.world_at(sent)), Some(Offset(0)));
 //! assert_eq!(high_watermark(run.end()), Some(Offset(1)));

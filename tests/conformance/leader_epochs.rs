@@ -13,7 +13,7 @@ use kafka_lab::records::{InternalTopic, Struct, Value, decode, uuid_text};
 use kafka_lab::rules::election::Registration;
 use kafka_lab::rules::epoch_cache::EpochEntry;
 use kafka_lab::timeline::Run;
-use kafka_lab::world::{Broker, MetadataRecord, World};
+use kafka_lab::world::{BrokerView, MetadataRecord, World};
 
 use super::fixtures::{files, folder, sorted};
 
@@ -96,7 +96,7 @@ impl Replica {
         }
     }
 
-    fn of_lab(broker: &Broker) -> Replica {
+    fn of_lab(broker: BrokerView<'_>) -> Replica {
         Replica {
             epochs: broker.epochs.entries().to_vec(),
             batches: broker.log.batches().map(|stored| told(&stored.batch)).collect(),
@@ -125,7 +125,7 @@ fn at_each_moment_the_replicas_hold_what_the_real_ones_held() {
             let world = story.at(&moment);
             for real in story.real {
                 let expected = Replica::of_files(&moment.join(format!("broker-{real}")), story.topic);
-                let lab = Replica::of_lab(&world.brokers[&story.lab(*real)]);
+                let lab = Replica::of_lab(world.default_partition().broker(story.lab(*real)).expect("a broker"));
                 assert_eq!(lab, expected, "{}, real broker {real}", moment.display());
                 compared += 1;
             }
@@ -152,8 +152,8 @@ fn at_each_moment_leader_isr_elr_and_mark_are_the_real_ones() {
                 story.labs(&ids)
             };
             let world = story.at(&moment);
-            let known = &world.active_controller().expect("one").image.partition;
-            let (leader, leading) = world.leader().expect("one");
+            let known = &world.default_partition().active_controller().expect("one").known.partition;
+            let (leader, leading) = world.default_partition().leader().expect("one");
             assert_eq!(vec![leader.id], list("Leader: "), "{}", moment.display());
             let sorted = |ids: &[BrokerId]| {
                 let mut ids = ids.to_vec();

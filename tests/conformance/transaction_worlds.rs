@@ -11,7 +11,7 @@ use kafka_lab::event::EventKind;
 use kafka_lab::files::ProducerSnapshot;
 use kafka_lab::ids::{BrokerId, ConsumerIndex, MessageId, MessageKind, Offset, ProducerIndex};
 use kafka_lab::transactions::ProducerStep;
-use kafka_lab::world::{Body, Broker, Recording, World};
+use kafka_lab::world::{Body, BrokerView, Recording, World};
 
 use super::fixtures::{folder, sorted};
 use super::transaction_stories::{batches, decoded};
@@ -34,8 +34,8 @@ impl Story {
         parsed.script.commands().for_each(|command| self.world.perform(command, &mut self.recording));
     }
 
-    fn broker(&self) -> &Broker {
-        &self.world.brokers[&BrokerId(1)]
+    fn broker(&self) -> BrokerView<'_> {
+        self.world.default_partition().broker(BrokerId(1)).expect("a broker")
     }
 
     fn deliver(&mut self, message: MessageId) {
@@ -161,7 +161,7 @@ fn check(case: &str, partition: &str, version: u8) {
         assert_eq!(story.read(ConsumerIndex(id), &format!("read_{isolation}")), expected, "{isolation}");
     }
 
-    let written: Vec<&RecordBatch> = story.broker().log.batches().map(|stored| &stored.batch).collect();
+    let written: Vec<&RecordBatch> = story.broker().replica.log.batches().map(|stored| &stored.batch).collect();
     for (written, real) in written.iter().zip(&story.real) {
         assert_eq!(without_times(written), without_times(real), "{written:?}\n{real:?}");
     }
@@ -178,7 +178,7 @@ fn check(case: &str, partition: &str, version: u8) {
         let open = Some(entry.current_txn_first_offset).filter(|first| first.0 >= 0);
         (entry.producer, (entry.epoch, entry.coordinator_epoch, open, Vec::from_iter(last)))
     });
-    let known = story.broker().producers.producers.iter().map(|(id, entry)| {
+    let known = story.broker().replica.producers.producers.iter().map(|(id, entry)| {
         let batches =
             entry.batches.iter().map(|at| (at.last_sequence, at.last_offset, at.last_offset.0 - at.first_offset.0));
         (*id, (entry.epoch, entry.coordinator_epoch, entry.txn_first_offset, batches.collect()))

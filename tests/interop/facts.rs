@@ -8,7 +8,7 @@ use kafka_lab::ids::{BrokerId, MessageKind, PartitionId, ProducerIndex, RecordId
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::transactions::ProducerStep;
-use kafka_lab::world::{Body, Broker, Controller, ErrorCode, Process, Producer, World};
+use kafka_lab::world::{Body, BrokerView, ControllerView, ErrorCode, Process, Producer, World};
 use std::collections::BTreeMap;
 
 pub(crate) type Facts = BTreeMap<String, String>;
@@ -29,10 +29,10 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
     let world = run.world_at(moment);
     let mut facts = Facts::new();
     let mut tell = |name: &str, value: String| facts.insert(name.to_owned(), value);
-    if let Some(known) = most_informed(&world) {
-        let partition = &known.image.partition;
+    if let Some(controller) = most_informed(&world) {
+        let partition = &controller.known.partition;
         let fenced: Vec<BrokerId> =
-            known.image.brokers.iter().filter(|(_, broker)| broker.fenced).map(|(id, _)| *id).collect();
+            controller.image.brokers.iter().filter(|(_, broker)| broker.fenced).map(|(id, _)| *id).collect();
         let mut in_sync = partition.isr.clone();
         in_sync.sort();
         tell("leader", partition.leader.map_or_else(|| String::from("none"), |id| id.to_string()));
@@ -43,16 +43,17 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
         tell("eligible leader replicas", list(&partition.elr));
         tell("last known leader", list(&partition.last_known_elr));
         tell("fenced brokers", list(&fenced));
-        let leader = partition.leader.and_then(|id| world.brokers.get(&id));
-        let asked = leader.filter(|broker| broker.process == Process::Up);
-        let answer = |of: fn(&Broker) -> i64| asked.map_or_else(|| String::from(UNKNOWN), |at| of(at).to_string());
+        let leader = partition.leader.and_then(|id| world.default_partition().broker(id));
+        let asked = leader.filter(|broker| broker.node.process == Process::Up);
+        let answer =
+            |of: fn(BrokerView<'_>) -> i64| asked.map_or_else(|| String::from(UNKNOWN), |at| of(at).to_string());
         tell("high watermark", answer(|broker| broker.high_watermark.0));
         tell("log start", answer(|broker| broker.log.log_start.0));
     }
-    for broker in world.brokers.values() {
+    for broker in world.default_partition().brokers() {
         tell(&format!("log of broker {}", broker.id), records(broker));
     }
-    for consumer in world.consumers.values().filter(|consumer| consumer.membership.is_none()) {
+    for consumer in world.default_partition().consumers().filter(|consumer| consumer.node.membership.is_none()) {
         tell(&format!("consumer {} position", consumer.id), consumer.position.to_string());
     }
     for producer in world.producers.values() {
@@ -103,11 +104,11 @@ fn coordinator_replies(run: &Run, moment: Moment) -> impl Iterator<Item = (Strin
 }
 
 /// The controller with most of the metadata log.
-fn most_informed(world: &World) -> Option<&Controller> {
-    world.controllers.values().max_by_key(|controller| controller.log_end())
+fn most_informed(world: &World) -> Option<ControllerView<'_>> {
+    world.default_partition().controllers().max_by_key(|controller| controller.log_end())
 }
 
-fn records(broker: &Broker) -> String {
+fn records(broker: BrokerView<'_>) -> String {
     let text = |bytes: &Option<Bytes>| {
         bytes.as_ref().map_or_else(|| String::from("null"), |bytes| String::from_utf8_lossy(bytes).into_owned())
     };

@@ -5,25 +5,26 @@ use kafka_lab::command::GroupProtocol;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex};
 use kafka_lab::timeline::{Moment, Run};
-use kafka_lab::world::{ErrorCode, World};
+use kafka_lab::world::{ErrorCode, PartitionView};
 use std::collections::BTreeMap;
 
 pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
     let world = run.world_at(moment);
-    let partitions: Vec<World> =
-        world.partitions_of_users().into_iter().map(|partition| world.showing(partition)).collect();
+    let partitions: Vec<PartitionView<'_>> =
+        world.partitions_of_users().into_iter().map(|partition| world.partition(partition)).collect();
     let mut facts = Facts::new();
     let mut groups: BTreeMap<GroupIndex, (Vec<u16>, i32)> = BTreeMap::new();
     for consumer in world.consumers.values() {
-        let committed = |world: &World| world.committed(consumer.id).map_or(String::from("-"), |at| at.to_string());
+        let committed =
+            |view: &PartitionView<'_>| view.committed(consumer.id).map_or(String::from("-"), |at| at.to_string());
         let committed = partitions.iter().map(committed).collect::<Vec<_>>().join(" ");
         let Some(membership) = &consumer.membership else {
             facts.insert(format!("consumer {} committed", consumer.id), committed);
             continue;
         };
         let member = &membership.member;
-        let is_assigned = |world: &&World| world.consumers.get(&consumer.id).is_some_and(|at| at.assigned);
-        let has: Vec<u16> = partitions.iter().filter(is_assigned).map(|world| world.shown().index).collect();
+        let is_assigned = |view: &&PartitionView<'_>| view.consumer(consumer.id).is_some_and(|at| at.assigned);
+        let has: Vec<u16> = partitions.iter().filter(is_assigned).map(|view| view.id.index).collect();
         // By the consumer protocol the ids of members are drawn, and with them who gets which.
         let told = match member.settings.protocol {
             GroupProtocol::Classic => list(&has),

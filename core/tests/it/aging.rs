@@ -36,14 +36,15 @@ fn check(script: &str, expected: &Expect) {
         }
     }
     let world = run.end();
-    for broker in world.brokers.values() {
+    for broker in world.default_partition().brokers() {
         let files: Vec<String> = broker.log.segments.iter().map(|segment| segment.base.to_string()).collect();
         let (start, end) = (broker.log.log_start, broker.log.log_end());
         writeln!(text, "broker {}: {start} to {end}, files {}", broker.id, files.join(" ")).expect("a string takes it");
     }
-    for consumer in world.consumers.values() {
-        let committed = world.committed(consumer.id).map_or(String::from("-"), |offset| offset.to_string());
-        writeln!(text, "{}: at {}, committed {committed}, read {}", consumer.id, consumer.position, consumer.read)
+    for consumer in world.default_partition().consumers() {
+        let committed =
+            world.default_partition().committed(consumer.id).map_or(String::from("-"), |offset| offset.to_string());
+        writeln!(text, "{}: at {}, committed {committed}, read {}", consumer.id, consumer.position, consumer.node.read)
             .expect("a string takes it");
     }
     expected.assert_eq(&text);

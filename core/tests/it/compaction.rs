@@ -26,7 +26,15 @@ fn records(world: &World, id: BrokerId) -> Vec<String> {
     let record = |record: &Record| {
         format!("{} {} {}", record.offset, text(record.key.as_deref()), text(record.value.as_deref()))
     };
-    world.brokers[&id].log.batches().flat_map(|batch| &batch.batch.records).map(record).collect()
+    world
+        .default_partition()
+        .broker(id)
+        .expect("a broker")
+        .log
+        .batches()
+        .flat_map(|batch| &batch.batch.records)
+        .map(record)
+        .collect()
 }
 
 /// What the story says of segments and of cleanings, and what each log holds in the end.
@@ -55,9 +63,9 @@ fn check(script: &str, expected: &Expect) {
         let lines: Vec<String> = records(world, *id).chunks(8).map(|some| some.join(" · ")).collect();
         writeln!(text, "broker {id}: {}", lines.join("\n          ")).expect("a string takes it");
     }
-    for consumer in world.consumers.values() {
-        let rows: Vec<String> = consumer.table.iter().map(|(key, row)| format!("{key} {row}")).collect();
-        let (id, read) = (consumer.id, consumer.read);
+    for consumer in world.default_partition().consumers() {
+        let rows: Vec<String> = consumer.node.table.iter().map(|(key, row)| format!("{key} {row}")).collect();
+        let (id, read) = (consumer.id, consumer.node.read);
         writeln!(text, "{id}: at {}, read {read}, has {}", consumer.position, rows.join(", ")).expect("it takes it");
     }
     expected.assert_eq(&text);
@@ -303,7 +311,9 @@ fn an_unused_offset_expires() {
 /// The latest value of each key that has one.
 fn table(world: &World, id: BrokerId) -> BTreeMap<String, String> {
     let mut table = BTreeMap::new();
-    for record in world.brokers[&id].log.batches().flat_map(|batch| &batch.batch.records) {
+    for record in
+        world.default_partition().broker(id).expect("a broker").log.batches().flat_map(|batch| &batch.batch.records)
+    {
         let key = text(record.key.as_deref());
         match &record.value {
             Some(value) => _ = table.insert(key, text(Some(value))),
@@ -348,7 +358,11 @@ fn a_cleaning_changes_no_table() {
             let EventKind::LogCleaned { broker, cleaned } = &event.kind else { continue };
             let [before, after] = [index, index + 1].map(|moment| run.world_at(moment));
             assert_eq!(table(&before, *broker), table(&after, *broker), "seed {seed}, {event:?}");
-            assert_eq!(before.brokers[broker].log.log_end(), after.brokers[broker].log.log_end(), "seed {seed}");
+            assert_eq!(
+                before.default_partition().broker(*broker).expect("a broker").log.log_end(),
+                after.default_partition().broker(*broker).expect("a broker").log.log_end(),
+                "seed {seed}"
+            );
             assert_eq!(after.broken_promise(), None, "seed {seed}, {event:?}");
             gone += cleaned.gone.len();
         }

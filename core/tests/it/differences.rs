@@ -30,7 +30,7 @@ fn play(text: &str) -> Run {
 }
 
 fn partition(world: &World) -> &Registration {
-    &world.active_controller().expect("a controller leads").image.partition
+    &world.default_partition().active_controller().expect("a controller leads").known.partition
 }
 
 /// When something of this kind happened, in milliseconds.
@@ -72,12 +72,12 @@ fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
 #[test]
 fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
     let run = play(&format!("{THREE}crash 1\nwait 12000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
     // While nobody leads the record waits at its producer.
     let run = play(&format!("{THREE}crash 1\nwait 1000\nsend p1 value=b\nwait 1000\nmark waits\nwait 15000\n"));
     let waits = run.world_at(run.moment_of_mark("waits").expect("marked"));
-    assert!(waits.producers.values().all(|producer| producer.asked.is_empty() && producer.open.len() == 1));
-    assert_eq!((failures(&run), run.end().ledger.acknowledged.size()), (vec![], 2));
+    assert!(waits.default_partition().producers().all(|at| at.in_flight().count() == 0 && at.unsent().count() == 1));
+    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
 }
 
 /// `NetworkClient.handleServerDisconnect`, `Metadata.timeToNextUpdate`: it asks who leads when its connection ends, and
@@ -85,9 +85,9 @@ fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
 #[test]
 fn difference_01_a_leader_that_is_back_as_a_follower_surprises_no_idle_client() {
     let run = play(&format!("{THREE}stop 1\nwait 12000\nstart 1\nwait 20000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
     let run = play(&format!("{THREE}crash 1\nwait 12000\nstart 1\nwait 400000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
 }
 
 /// `QuorumController.registerElectPreferred`.
@@ -146,8 +146,11 @@ fn difference_08_who_waits_at_a_leader_that_leads_on_is_answered_when_the_mark_p
          release 2-1\nwait 2000\n"
     ));
     let world = run.world_at(run.moment_of_mark("on-1-2-4").expect("marked"));
-    assert_eq!((partition(&world).leader_epoch, world.ledger.acknowledged.size()), (LeaderEpoch(1), 1));
-    assert_eq!((failures(&run), run.end().ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!(
+        (partition(&world).leader_epoch, world.default_partition().state.ledger.acknowledged.size()),
+        (LeaderEpoch(1), 1)
+    );
+    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
 }
 
 /// `Partition.getLocalLog` compares epochs first; `DelayedFetch`, case E.
@@ -193,7 +196,7 @@ fn difference_13_a_frozen_controller_holds_up_an_isr_for_half_a_minute() {
     );
     let asked = sent(&run, MessageKind::AlterPartition, BrokerId(1).into());
     assert!(asked.len() > 1 && asked[1] - asked[0] >= 30_000, "{asked:?}");
-    let (_, leading) = run.end().leading(BrokerId(1)).expect("it leads");
+    let (_, leading) = run.end().default_partition().leading(BrokerId(1)).expect("it leads");
     assert_eq!(leading.isr.committed.len(), 2);
 }
 
@@ -260,7 +263,7 @@ fn difference_16_a_batch_does_not_grow_over_its_size() {
             "cluster brokers=1 controllers=1\nproducer p1 acks=all linger.ms=1000 batch.size={batch_size}\n\
              {sends}wait 2000\n"
         ));
-        let log = &run.end().brokers[&BrokerId(1)].log;
+        let log = &run.end().default_partition().broker(BrokerId(1)).expect("a broker").log;
         log.batches().map(|batch| batch.names.len()).collect::<Vec<_>>()
     };
     assert_eq!([sizes(95), sizes(100), sizes(16_384)], [vec![2, 2, 1], vec![3, 2], vec![5]]);

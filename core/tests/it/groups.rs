@@ -30,11 +30,11 @@ fn check(script: &str, expected: &Expect) {
         }
     }
     let world = run.end();
-    for consumer in world.consumers.values() {
+    for consumer in world.default_partition().consumers() {
         let places = world
             .partitions_of_users()
             .into_iter()
-            .filter(|partition| world.showing(*partition).consumers.get(&consumer.id).is_some_and(|at| at.assigned));
+            .filter(|partition| world.partition(*partition).consumer(consumer.id).is_some_and(|at| at.assigned));
         let has: Vec<String> = places.map(|partition| partition.index.to_string()).collect();
         writeln!(text, "{} has {}", consumer.id, has.join(" ")).expect("a string takes it");
     }

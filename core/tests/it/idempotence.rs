@@ -20,14 +20,14 @@ fn play(text: &str) -> Run {
 
 /// The records of p1 in the leader's log, as it has numbered them.
 fn stored(world: &World) -> Vec<u32> {
-    let (leader, _) = world.leader().expect("somebody leads");
+    let (leader, _) = world.default_partition().leader().expect("somebody leads");
     let names = leader.log.batches().flat_map(|batch| &batch.names);
     names.filter(|name| name.producer == ProducerIndex(1)).map(|name| name.count).collect()
 }
 
 /// Producer epochs and first sequences of the leader's batches.
 fn numbers(world: &World) -> Vec<(i64, i16, i32)> {
-    let (leader, _) = world.leader().expect("somebody leads");
+    let (leader, _) = world.default_partition().leader().expect("somebody leads");
     let number =
         |batch: &kafka_lab::bytes::RecordBatch| (batch.producer_id.0, batch.producer_epoch.0, batch.base_sequence);
     leader.log.batches().map(|stored| number(&stored.batch)).collect()
@@ -86,7 +86,7 @@ fn a_lost_answer_makes_no_duplicate() {
     let story = "drop-next produce-response 1-p1\nsend p1 key=a value=1\nwait 5000";
     let run = play(&format!("{ONE}{IDEMPOTENT}{story}"));
     assert_eq!((stored(run.end()), duplicates_found_at(&run)), (vec![1], vec![BrokerId(1)]));
-    assert_eq!(run.end().ledger.acknowledged.size(), 1);
+    assert_eq!(run.end().default_partition().state.ledger.acknowledged.size(), 1);
     assert_eq!(stored(play(&format!("{ONE}{PLAIN}{story}")).end()), [1, 1]);
 }
 
@@ -114,7 +114,7 @@ fn whoever_leads_next_knows_the_batch() {
     let cluster = "cluster brokers=3 controllers=1 min.insync.replicas=2\nnetwork latency.ms=10\nwait 3000\n";
     let story = "drop-next produce-response 1-p1\nsend p1 key=a value=1\nwait 200\ncrash 1\nwait 60000";
     let run = play(&format!("{cluster}{IDEMPOTENT}{story}"));
-    assert_eq!((stored(run.end()), run.end().ledger.acknowledged.size()), (vec![1], 1));
+    assert_eq!((stored(run.end()), run.end().default_partition().state.ledger.acknowledged.size()), (vec![1], 1));
     assert_eq!(duplicates_found_at(&run), [BrokerId(2)]);
 }
 
@@ -140,7 +140,7 @@ fn a_producer_is_forgotten_after_a_day() {
     let after = |ms: u32| {
         let story = format!("send p1 key=a value=1\nwait {ms}\nsend p2 key=a value=1\nwait 100");
         let run = play(&format!("{ONE}{IDEMPOTENT}{two}{story}"));
-        let (leader, _) = run.end().leader().expect("it leads");
+        let (leader, _) = run.end().default_partition().leader().expect("it leads");
         leader.producers.producers.len()
     };
     assert_eq!([after(86_000_000), after(87_000_000)], [2, 1]);
@@ -151,8 +151,11 @@ fn a_restart_leaves_the_last_batch_of_each() {
     let sends = "send p1 key=a value=1\nwait 50\n".repeat(7);
     for (how, expected) in [("", 5), ("stop 1\nwait 100\nstart 1\nwait 100", 1), ("crash 1\nstart 1\nwait 100", 5)] {
         let run = play(&format!("{ONE}{IDEMPOTENT}{sends}{how}"));
-        let remembered =
-            run.end().brokers.get(&BrokerId(1)).and_then(|broker| broker.producers.producers.values().next());
+        let remembered = run
+            .end()
+            .default_partition()
+            .broker(BrokerId(1))
+            .and_then(|broker| broker.replica.producers.producers.values().next());
         assert_eq!(remembered.map(|entry| entry.batches.len()), Some(expected), "{how}");
     }
 }
@@ -191,7 +194,7 @@ fn nothing_comes_twice_whatever_is_lost() {
         let stored = stored(run.end());
         assert!(stored.is_sorted_by(|one, next| one < next), "seed {seed}: {stored:?}\n{story}");
         found += duplicates_found_at(&run).len();
-        acknowledged += run.end().ledger.acknowledged.size();
+        acknowledged += run.end().default_partition().state.ledger.acknowledged.size();
     }
     assert!(found > 8 && acknowledged > 350, "{found} duplicates, {acknowledged} acknowledged");
 }

@@ -53,7 +53,8 @@ fn the_frame_of_each_mark_in_words() {
 #[test]
 fn a_follower_learns_the_mark_one_fetch_late() {
     let run = play(ONE_RECORD);
-    let marks = |world: &World| world.brokers.values().map(|broker| broker.high_watermark.0).collect::<Vec<i64>>();
+    let marks =
+        |world: &World| world.default_partition().brokers().map(|broker| broker.high_watermark.0).collect::<Vec<i64>>();
     assert_eq!(marks(&at_mark(&run, "promised")), [0, 0]);
     assert_eq!(marks(&at_mark(&run, "read")), [1, 0]);
     assert_eq!(marks(run.end()), [1, 1]);
@@ -68,8 +69,8 @@ fn every_promise_holds_in_every_world_of_random_runs() {
         for event in run.events() {
             world.apply_event(event);
             assert_eq!(world.broken_promise(), None, "seed {seed}, after {event:?}");
-            for (leader, leading) in world.brokers.keys().filter_map(|id| world.leading(*id)) {
-                let mark = marks.entry((leader.id, leading.epoch, leader.duties.start)).or_default();
+            for (leader, leading) in world.brokers.keys().filter_map(|id| world.default_partition().leading(*id)) {
+                let mark = marks.entry((leader.id, leading.epoch, leader.node.duties.start)).or_default();
                 assert!(leader.high_watermark >= *mark, "seed {seed}: the mark went back at {event:?}");
                 *mark = leader.high_watermark;
             }
@@ -411,7 +412,9 @@ fn a_queue_that_becomes_a_log_keeps_what_comes_from_then_on() {
          poll c1\nwait 100\ncommit c1\nwait 100\nmark log\nstorage keep\nsend p1 key=ada value=+50\nwait 100\n\
          poll c1\nwait 100\ncommit c1\nwait 100\n",
     );
-    let ends = |world: &World| world.leader().map(|(leader, _)| (leader.log.log_start.0, leader.log.log_end().0));
+    let ends = |world: &World| {
+        world.default_partition().leader().map(|(leader, _)| (leader.log.log_start.0, leader.log.log_end().0))
+    };
     assert_eq!(ends(&at_mark(&run, "log")), Some((1, 1)));
     assert_eq!(ends(run.end()), Some((1, 2)));
     assert_eq!(run.end().check(), None);

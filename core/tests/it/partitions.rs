@@ -69,8 +69,7 @@ fn adding_partitions_moves_keys_and_leaves_their_past_behind() {
     let moved = before.iter().zip(after).filter(|((_, before), (_, after))| before != after).count();
     assert_eq!(moved, 482);
     let ends = |partition: PartitionId| {
-        let world = run.end().showing(partition);
-        let leader = world.leader().expect("it has a leader");
+        let leader = run.end().partition(partition).leader().expect("it has a leader");
         leader.0.log.log_end().0
     };
     let all: Vec<i64> = run.end().partitions().into_iter().map(ends).collect();
@@ -81,8 +80,8 @@ fn adding_partitions_moves_keys_and_leaves_their_past_behind() {
 fn told(world: &World) -> String {
     let mut text = String::new();
     for partition in world.partitions() {
-        let world = world.showing(partition);
-        let leader = world.leader().map(|(leader, leading)| (leader.id, leading.isr.committed, leader));
+        let view = world.partition(partition);
+        let leader = view.leader().map(|(leader, leading)| (leader.id, leading.isr.committed, leader));
         let Some((id, isr, leader)) = leader else {
             writeln!(text, "{partition}: no leader").expect("a string takes it");
             continue;
@@ -90,7 +89,7 @@ fn told(world: &World) -> String {
         let isr: Vec<String> = isr.iter().map(|id| id.to_string()).collect();
         write!(text, "{partition}: led by {id}, in sync {}, ", isr.join(",")).expect("a string takes it");
         write!(text, "ends at {}, mark {}", leader.log.log_end(), leader.high_watermark).expect("a string takes it");
-        for consumer in world.consumers.values().filter(|consumer| consumer.assigned) {
+        for consumer in view.consumers().filter(|consumer| consumer.assigned) {
             write!(text, ", {} at {}", consumer.id, consumer.position).expect("a string takes it");
         }
         text.push('\n');
@@ -145,7 +144,10 @@ fn each_broker_leads_some_partitions_and_follows_in_others() {
         t1-2: led by 3, in sync 1,3, ends at 3, mark 3, c1 at 3
     "#]]
     .assert_eq(&told(run.end()));
-    assert!(run.end().brokers[&BrokerId(2)].log.log_end() <= run.end().brokers[&BrokerId(1)].log.log_end());
+    assert!(
+        run.end().default_partition().broker(BrokerId(2)).expect("a broker").log.log_end()
+            <= run.end().default_partition().broker(BrokerId(1)).expect("a broker").log.log_end()
+    );
     assert_eq!(run.end().consumers[&ConsumerIndex(1)].read, 5);
 }
 
@@ -255,10 +257,9 @@ fn topics_have_names_and_their_replicas_stand_in_different_racks() {
          wait 1000\n",
     );
     let replicas = |partition: &PartitionId| {
-        let world = run.end().showing(*partition);
-        let image = &world.controllers.values().next().expect("it is there").image;
-        let ids: Vec<u8> = image.partition.replicas.iter().map(|id| id.0).collect();
-        format!("{partition} {ids:?} min {}", image.topic.min_in_sync)
+        let known = run.end().partition(*partition).controllers().next().expect("it is there").known;
+        let ids: Vec<u8> = known.partition.replicas.iter().map(|id| id.0).collect();
+        format!("{partition} {ids:?} min {}", known.topic.min_in_sync)
     };
     let placed: Vec<String> = run.end().partitions().iter().map(replicas).collect();
     expect![[r#"
@@ -280,7 +281,7 @@ fn topics_have_names_and_their_replicas_stand_in_different_racks() {
 #[test]
 fn five_requests_may_be_in_flight() {
     let begin = |settings: &str| format!("cluster brokers=2\nschedule hand\nproducer p1 linger.ms=0 {settings}\n");
-    let sent = |world: &World| world.producers.values().flat_map(|at| at.asked.keys()).count();
+    let sent = |world: &World| world.default_partition().producers().flat_map(|at| at.in_flight()).count();
     let run = play(&format!("{}{}", begin(""), sends(7, "")));
     assert_eq!(sent(run.end()), 5);
     let sixth = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 6 });
@@ -292,7 +293,10 @@ fn five_requests_may_be_in_flight() {
     let answered = "deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\
                     fetch 2\ndeliver fetch.2-1.2\ndeliver produce-response.1-p1.1\n";
     let run = play(&format!("{}{}{answered}", begin(""), sends(7, "")));
-    assert_eq!(run.end().producers.values().map(|at| (at.asked.len(), at.open.len())).next(), Some((5, 0)));
+    assert_eq!(
+        run.end().default_partition().producers().map(|at| (at.in_flight().count(), at.unsent().count())).next(),
+        Some((5, 0))
+    );
     let one = play(&format!("{}{}", begin("max.in.flight.requests.per.connection=1"), sends(3, "")));
     assert_eq!(sent(one.end()), 1);
 }
@@ -309,7 +313,6 @@ fn a_snapshot_shares_the_partitions_that_have_not_changed() {
     assert!(std::ptr::eq(before.partition(PartitionId::FIRST).state, after.partition(PartitionId::FIRST).state));
     let log_end = |world: &World| world.partition(second).leader().map(|(leader, _)| leader.log.log_end().0);
     assert_eq!((log_end(&before), log_end(&after)), (Some(0), Some(1)));
-    assert_eq!(after.showing(second).ledger.acknowledged.size(), 1);
-    assert_eq!(after.showing(second).showing(PartitionId::FIRST), after);
+    assert_eq!(after.partition(second).state.ledger.acknowledged.size(), 1);
     assert!(after.partition(PartitionId { index: 2, ..second }).leader().is_none());
 }

@@ -55,7 +55,11 @@ fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
     for seed in 0..30 {
         let run = play(seed, "crash k1\nsend p1 key=a value=1\nwait 1000\nmark written\nwait 8000");
         let written = run.world_at(run.moment_of_mark("written").expect("marked"));
-        assert_eq!(written.ledger.acknowledged.size(), 1, "seed {seed}: a producer does not notice");
+        assert_eq!(
+            written.default_partition().state.ledger.acknowledged.size(),
+            1,
+            "seed {seed}: a producer does not notice"
+        );
         assert_eq!(active(&written), None);
         let elected = activated(&run, Tick(3_000));
         let [(took, new)] = elected.as_slice() else { panic!("seed {seed}: {elected:?}") };
@@ -71,9 +75,15 @@ fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
 fn elections_of_partitions_wait_for_a_controller() {
     let run = play(4, "crash k1\ncrash 1\nwait 9000\nmark waits\nwait 9000");
     let waits = run.world_at(run.moment_of_mark("waits").expect("marked"));
-    assert_eq!(waits.controllers[&ControllerId(2)].image.partition.leader, Some(BrokerId(1)));
+    assert_eq!(
+        waits.default_partition().controller(ControllerId(2)).expect("a controller").known.partition.leader,
+        Some(BrokerId(1))
+    );
     let (_, new) = activated(&run, Tick(3_000))[0];
-    assert_ne!(run.end().controllers[&new].image.partition.leader, Some(BrokerId(1)));
+    assert_ne!(
+        run.end().default_partition().controller(new).expect("a controller").known.partition.leader,
+        Some(BrokerId(1))
+    );
 }
 
 #[test]
@@ -85,7 +95,10 @@ fn two_controllers_can_not_both_commit() {
         let at = |mark| run.world_at(run.moment_of_mark(mark).expect("marked"));
         let (alone, still, apart) = (at("alone"), at("still"), at("apart"));
         let old = |world: &World| {
-            (world.controllers[&ControllerId(1)].log_end(), world.controllers[&ControllerId(1)].committed)
+            (
+                world.default_partition().controller(ControllerId(1)).expect("a controller").log_end(),
+                world.default_partition().controller(ControllerId(1)).expect("a controller").committed,
+            )
         };
         assert!(old(&alone).0 > old(&alone).1, "seed {seed}: it has written");
         assert_eq!(old(&still), old(&alone), "seed {seed}: and commits nothing");
@@ -95,8 +108,12 @@ fn two_controllers_can_not_both_commit() {
             |kind: &EventKind| matches!(kind, EventKind::MetadataTruncated { controller: ControllerId(1), .. });
         assert!(run.events().iter().any(|event| truncated(&event.kind)), "seed {seed}: what it wrote is dropped");
         let logs = run.end().controllers.values().map(|controller| &controller.log);
-        assert!(logs.into_iter().all(|log| log == &run.end().controllers[&new].log), "seed {seed}");
-        assert_eq!(run.end().controllers[&new].image.topic.min_in_sync, 2);
+        assert!(
+            logs.into_iter()
+                .all(|log| log == &run.end().default_partition().controller(new).expect("a controller").log),
+            "seed {seed}"
+        );
+        assert_eq!(run.end().default_partition().controller(new).expect("a controller").known.topic.min_in_sync, 2);
     }
 }
 
@@ -116,9 +133,9 @@ fn without_a_majority_the_metadata_stands_still() {
     let run = play(3, "crash k2\ncrash k3\ncrash 3\nwait 30000\nmark alone\nstart k2\nwait 25000");
     let alone = run.world_at(run.moment_of_mark("alone").expect("marked"));
     assert_eq!(active(&alone), None);
-    assert!(alone.controllers.values().all(|controller| controller.image.partition.isr.len() == 3));
+    assert!(alone.default_partition().controllers().all(|controller| controller.known.partition.isr.len() == 3));
     let (new, _) = active(run.end()).expect("two of three are a majority");
-    assert_eq!(run.end().controllers[&new].image.partition.isr.len(), 2);
+    assert_eq!(run.end().default_partition().controller(new).expect("a controller").known.partition.isr.len(), 2);
 }
 
 #[test]

@@ -132,7 +132,7 @@ fn the_mark_goes_back_with_a_batch_that_is_cut() {
     let properties: Vec<Property> = judge(&script).found.iter().map(|found| found.violation.of()).collect();
     assert!(!properties.contains(&Property::MarkInsideLog), "{properties:?}");
     let run = Run::play(&script);
-    let broker = run.end().brokers.get(&BrokerId(3)).expect("there are three");
+    let broker = run.end().default_partition().broker(BrokerId(3)).expect("there are three");
     assert_eq!((broker.high_watermark, broker.log.log_end()), (Offset(0), Offset(0)));
 }
 
@@ -259,7 +259,7 @@ fn a_proposal_means_one_start_of_a_broker() {
     let run = Run::play(&script(ANOTHER_START));
     let refused = EventKind::IsrRefused { broker: BrokerId(1), error: AlterCheck::IneligibleReplica, falls_back: true };
     assert!(run.events().iter().any(|event| event.kind == refused));
-    let partition = &run.end().active_controller().expect("there is one").image.partition;
+    let partition = &run.end().default_partition().active_controller().expect("there is one").known.partition;
     assert_eq!(partition.leader, Some(BrokerId(3)), "it has m0; broker 2 has not");
     let judged = judge(&script(ANOTHER_START));
     assert!(judged.found.iter().all(|found| found.violation.of() != Property::AcknowledgedKept), "{:?}", judged.found);
@@ -272,6 +272,6 @@ fn a_leader_whose_proposal_came_too_late_proposes_again() {
     let error = AlterCheck::InvalidUpdateVersion;
     let refused = EventKind::IsrRefused { broker: BrokerId(1), error, falls_back: false };
     assert!(run.events().iter().any(|event| event.kind == refused));
-    let partition = &run.end().active_controller().expect("there is one").image.partition;
+    let partition = &run.end().default_partition().active_controller().expect("there is one").known.partition;
     assert_eq!(partition.isr, [BrokerId(1), BrokerId(3)]);
 }

@@ -214,12 +214,12 @@ fn late_batch(cluster: &str, producer: &str, then: &str) -> World {
     assert_eq!(parsed.problems, []);
     let run = Run::play(&parsed.script);
     assert_eq!(run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_))), None);
-    run.end().showing(PartitionId { topic: TopicName::FIRST, index: 1 })
+    run.end().clone()
 }
 
 /// The last stable offset and the log end.
-fn ends(world: &World) -> (i64, i64) {
-    let (leader, _) = world.leader().expect("it leads");
+fn ends(world: &World, index: u16) -> (i64, i64) {
+    let (leader, _) = world.partition(PartitionId { topic: TopicName::FIRST, index }).leader().expect("it leads");
     (leader.last_stable_offset().0, leader.log.log_end().0)
 }
 
@@ -228,7 +228,7 @@ fn ends(world: &World) -> (i64, i64) {
 fn a_late_batch_hangs_only_under_version_1_without_verification() {
     let after = |cluster: &str| {
         let then = "wait 1500\ntransaction p1 abort\nwait 500\nrelease p1-2\nwait 120000";
-        ends(&late_batch(cluster, "delivery.timeout.ms=1000", then))
+        ends(&late_batch(cluster, "delivery.timeout.ms=1000", then), 1)
     };
     assert_eq!(after("transaction.version=1 transaction.partition.verification.enable=false"), (1, 2));
     assert_eq!(after("transaction.version=1"), (1, 1));
@@ -240,7 +240,7 @@ fn a_late_batch_hangs_only_under_version_1_without_verification() {
 fn a_marker_that_overtakes_the_verification_stops_the_batch() {
     let then = "wait 900\nhold 1-2\nrelease p1-2\nwait 600\ntransaction p1 abort\nwait 100\n\
                 deliver write-markers.1-2.1\nrelease 1-2";
-    assert_eq!(ends(&late_batch("transaction.version=1", "delivery.timeout.ms=1000", then)), (1, 1));
+    assert_eq!(ends(&late_batch("transaction.version=1", "delivery.timeout.ms=1000", then), 1), (1, 1));
 }
 
 /// Otherwise the rest of the transaction would count without that batch.
@@ -250,7 +250,7 @@ fn a_transaction_cannot_commit_after_a_batch_was_given_up() {
         let world = late_batch("", producer, "send p1 partition=0 value=other\ntransaction p1 commit\nwait 5000");
         let step = world.producers[&ProducerIndex(1)].transacting.as_ref().map(|at| at.step());
         assert!(matches!(step, Some(ProducerStep::AbortableError(_))), "{producer}: {step:?}");
-        assert_eq!(ends(&world.showing(PartitionId::FIRST)), (0, 1), "{producer}");
+        assert_eq!(ends(&world, 0), (0, 1), "{producer}");
     }
 }
 

@@ -2,8 +2,6 @@
 //!
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
-#![cfg_attr(test, allow(deprecated, reason = "only the engine must avoid the shown partition: see `world/shown.rs`"))]
-
 pub mod command;
 pub mod deployment;
 pub mod event;

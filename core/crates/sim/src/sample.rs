@@ -206,18 +206,19 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
     match draws.below(27) {
         0 | 1 => Command::Crash { at, keep: None },
         2 => {
-            let end = world.brokers.get(&broker).map_or(0, |broker| broker.replica.log.log_end().0);
+            let end = world.default_partition().broker(broker).map_or(0, |broker| broker.replica.log.log_end().0);
             let keep = Offset(i64::try_from(draws.below(u64::try_from(end).unwrap_or(0) + 1)).unwrap_or(0));
             Command::Crash { at: Endpoint::Broker(broker), keep: Some(keep) }
         }
         3..=6 => {
-            let down = world.brokers.values().find(|broker| matches!(broker.process, Process::Down { .. }));
+            let down =
+                world.default_partition().brokers().find(|broker| matches!(broker.node.process, Process::Down { .. }));
             Command::Start { at: down.map_or(at, |broker| Endpoint::Broker(broker.id)) }
         }
         7 => Command::Stop { broker },
         8 => Command::Freeze { at },
         9 | 10 => {
-            let frozen = world.brokers.values().find(|broker| broker.process == Process::Frozen);
+            let frozen = world.default_partition().brokers().find(|broker| broker.node.process == Process::Frozen);
             Command::Thaw { at: frozen.map_or(at, |broker| Endpoint::Broker(broker.id)) }
         }
         11 if draws.below(4) == 0 => Command::Wipe { broker },

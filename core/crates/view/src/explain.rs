@@ -15,33 +15,40 @@ mod roles;
 mod transaction;
 
 pub use decided::{Decided, decided, deciding_event};
-pub use fitting::{About, questions};
+pub use fitting::{About, questions, questions_in};
 pub(crate) use path::is_lost;
 pub use reason::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
 
 use crate::event::Subject;
-use crate::world::World;
+use crate::world::{PartitionView, World};
 
 /// Why not?
 #[must_use]
 pub fn explain(world: &World, question: Question) -> Explanation {
+    explain_in(world.default_partition(), question)
+}
+
+/// Like [`explain`], for any partition.
+#[doc(hidden)]
+#[must_use]
+pub fn explain_in(view: PartitionView<'_>, question: Question) -> Explanation {
     // A record's own partition has to say what became of it.
     if let Question::NotAcknowledged(record) = question
-        && let Some(partition) = record::partition_of(world, record).filter(|partition| *partition != world.shown())
+        && let Some(partition) = record::partition_of(view.world, record).filter(|partition| *partition != view.id)
     {
-        return explain(&world.showing(partition), question);
+        return explain_in(view.world.partition(partition), question);
     }
     let mut explanation = match question {
-        Question::NotAcknowledged(record) => record::not_acknowledged(world, record),
-        Question::NotReadable { at, offset } => record::not_readable(world, at, offset),
-        Question::MarkStands => mark::mark_stands(world),
-        Question::ReadsNothing(consumer) => reader::reads_nothing(world, consumer),
-        Question::NotInSync(broker) => replica::not_in_sync(world, broker),
-        Question::NoLeader => roles::no_leader(world),
-        Question::Fenced(broker) => roles::fenced(world, broker),
+        Question::NotAcknowledged(record) => record::not_acknowledged(view, record),
+        Question::NotReadable { at, offset } => record::not_readable(view, at, offset),
+        Question::MarkStands => mark::mark_stands(view),
+        Question::ReadsNothing(consumer) => reader::reads_nothing(view, consumer),
+        Question::NotInSync(broker) => replica::not_in_sync(view, broker),
+        Question::NoLeader => roles::no_leader(view),
+        Question::Fenced(broker) => roles::fenced(view, broker),
     };
-    let subject = explanation.obstacle.and_then(touched_by_obstacle).or_else(|| touched(world, &explanation, question));
-    explanation.last_touch = subject.and_then(|subject| world.last_touch(subject));
+    let subject = explanation.obstacle.and_then(touched_by_obstacle).or_else(|| touched(view, &explanation, question));
+    explanation.last_touch = subject.and_then(|subject| view.last_touch(subject));
     explanation
 }
 
@@ -65,15 +72,15 @@ fn touched_by_obstacle(obstacle: Obstacle) -> Option<Subject> {
 }
 
 /// Whose last change made the condition what it is.
-fn touched(world: &World, explanation: &Explanation, question: Question) -> Option<Subject> {
+fn touched(view: PartitionView<'_>, explanation: &Explanation, question: Question) -> Option<Subject> {
     match explanation.reason {
         Reason::MarkBelow { held_by: Some(held), .. } => Some(Subject::FollowerEnd(held.broker)),
         Reason::MarkBelow { held_by: None, .. } | Reason::AllCommitted | Reason::BeyondLogEnd(_) => {
-            world.leader().map(|(leader, _)| Subject::Log(leader.id))
+            view.leader().map(|(leader, _)| Subject::Log(leader.id))
         }
         Reason::TransactionNotEnded { by: Some(id), .. } => Some(Subject::Transaction(id)),
         Reason::TransactionNotEnded { by: None, .. } | Reason::BelowLogStart(_) => {
-            world.leader().map(|(leader, _)| Subject::LogStart(leader.id))
+            view.leader().map(|(leader, _)| Subject::LogStart(leader.id))
         }
         Reason::NotInLeadersLog { leader, .. } => Some(Subject::Role(leader)),
         Reason::UnderMinIsr { .. } | Reason::Proposed(_) | Reason::OtherChangeProposed => Some(Subject::Isr),

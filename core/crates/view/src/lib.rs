@@ -4,6 +4,7 @@
 
 #[doc(hidden)]
 pub mod cluster;
+mod compat;
 pub mod explain;
 pub mod frame;
 pub mod goal;

@@ -191,7 +191,9 @@ impl Desk {
         let world = self.harness.world();
         let answer = match step.take("require_stable") && world.is_unstable(CONSUMER, PartitionId::FIRST) {
             true => json!({ "error": "UNSTABLE_OFFSET_COMMIT", "offset": -1 }),
-            false => json!({ "error": "NONE", "offset": world.committed(CONSUMER).map_or(-1, |offset| offset.0) }),
+            false => {
+                json!({ "error": "NONE", "offset": world.default_partition().committed(CONSUMER).map_or(-1, |offset| offset.0) })
+            }
         };
         step.compare("answer", answer);
     }

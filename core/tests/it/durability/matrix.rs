@@ -75,10 +75,10 @@ fn cells_agree(row: &Row) {
 
 fn plays_to_a_loss(question: &Question, run: &[(Action, State)]) {
     let played = play(question, run).unwrap_or_else(|stuck| panic!("{stuck:?} of {run:#?}"));
-    assert!(played.world.lost_records() > Some(0));
+    assert!(played.world.default_partition().lost_records() > Some(0));
     let parsed = Script::parse(&played.script.to_string());
     assert_eq!(parsed.problems, [], "{}", played.script);
-    assert!(Run::play(&parsed.script).end().lost_records() > Some(0), "{}", played.script);
+    assert!(Run::play(&parsed.script).end().default_partition().lost_records() > Some(0), "{}", played.script);
 }
 
 /// After the run all is done that the protocol does by itself; a record is sent to whoever leads, and never
@@ -90,9 +90,9 @@ fn writes_no_more(question: &Question, run: &[(Action, State)]) {
     }
     let acks = question.knobs().acks;
     let played = play(question, &run).unwrap_or_else(|stuck| panic!("{stuck:?} of {run:#?}"));
-    assert_eq!(played.world.ledger.acknowledged.size(), 0, "{}", played.script);
-    let is_empty = |broker: &kafka_lab::world::Broker| broker.log.log_end() == Offset(0);
-    assert!(acks != Acks::None || played.world.brokers.values().all(is_empty), "{}", played.script);
+    assert_eq!(played.world.default_partition().state.ledger.acknowledged.size(), 0, "{}", played.script);
+    let is_empty = |broker: kafka_lab::world::BrokerView<'_>| broker.log.log_end() == Offset(0);
+    assert!(acks != Acks::None || played.world.default_partition().brokers().all(is_empty), "{}", played.script);
 }
 
 /// The first thing that leads on without a fault and without mending anything.

@@ -37,10 +37,10 @@ fn loss(knobs: Knobs) -> Option<Cost> {
     let run = in_causal_order(inquiry.question(), &inquiry.run_to(found));
     assert_eq!(run.len(), usize::from(found.cost.steps));
     let played = play(inquiry.question(), &run).unwrap_or_else(|stuck| panic!("{stuck:?} of {knobs:?}: {run:#?}"));
-    assert!(played.world.lost_records() > Some(0), "{knobs:?}");
+    assert!(played.world.default_partition().lost_records() > Some(0), "{knobs:?}");
     let parsed = Script::parse(&played.script.to_string());
     assert_eq!(parsed.problems, [], "{}", played.script);
-    assert!(Run::play(&parsed.script).end().lost_records() > Some(0), "{}", played.script);
+    assert!(Run::play(&parsed.script).end().default_partition().lost_records() > Some(0), "{}", played.script);
     if let Some(fewer) = found.cost.faults.checked_sub(1) {
         assert_eq!(ask(with_faults(knobs, fewer)).found(Harm::Lost), None, "{knobs:?}");
     }
@@ -475,7 +475,7 @@ fn the_program_says_what_is_lost_and_how() {
     let (_, told) = check(&["--acks", "1", "--without-fault", "fence"]);
     assert!(told.contains("power off, no fence\n") && told.contains("FAULT broker 1 crashes"), "{told}");
     let (_, script) = check(&["--acks", "1", "--script"]);
-    assert!(Run::play(&Script::parse(&script).script).end().lost_records() > Some(0), "{script}");
+    assert!(Run::play(&Script::parse(&script).script).end().default_partition().lost_records() > Some(0), "{script}");
     let (exit, told) = check(&["--max-faults", "1", "--script"]);
     assert_eq!(exit, kafka_lab::cli::Exit::Problems);
     assert!(told.contains("not found within these bounds"), "{told}");

@@ -96,7 +96,7 @@ impl Stage {
     }
 
     fn add_producer(&mut self) {
-        let Some((leader, leading)) = self.world.leader() else { return };
+        let Some((leader, leading)) = self.world.default_partition().leader() else { return };
         let known = (leader.id, leading.epoch.0);
         if !self.producers.contains(&known) && self.producers.len() < 9 {
             let id = ProducerIndex(u8::try_from(self.producers.len() + 1).expect("few"));
@@ -142,7 +142,7 @@ impl Stage {
     }
 
     fn crash(&mut self, id: BrokerId) {
-        let end = self.world.brokers.get(&id).map_or(0, |broker| broker.log.log_end().0);
+        let end = self.world.default_partition().broker(id).map_or(0, |broker| broker.log.log_end().0);
         let takes_power = self.knobs.power_loss && end > 0 && self.draw(2) == 0;
         let keep = takes_power.then(|| Offset(end - 1));
         self.command(Command::Crash { at: id.into(), keep });
@@ -179,7 +179,7 @@ impl Stage {
         }
         let place = self.draw(self.producers.len());
         let (leader, epoch) = self.producers[place];
-        let leads = self.world.leading(leader).is_some_and(|(_, leading)| leading.epoch.0 == epoch);
+        let leads = self.world.default_partition().leading(leader).is_some_and(|(_, leading)| leading.epoch.0 == epoch);
         let producer = ProducerIndex(u8::try_from(place + 1).expect("few"));
         if !leads || !self.command(Command::Send { producer, key: None, value: Some("m".to_owned()) }) {
             return None;
@@ -187,14 +187,14 @@ impl Stage {
         self.deliver(&[MessageKind::Produce]);
         let count = self.world.producers.get(&producer).map_or(0, |producer| producer.given);
         let record = RecordId { producer, count };
-        let (broker, _) = self.world.leading(leader)?;
+        let (broker, _) = self.world.default_partition().leading(leader)?;
         let is_taken = broker.log.batches().any(|batch| batch.names.contains(&record));
         is_taken.then_some(record)
     }
 
     fn fetch(&mut self, id: BrokerId) {
         let is_asking = |following: &kafka_lab::world::Following| matches!(following.fetch, Asking::Asked(_));
-        if self.world.following(id).is_some_and(|(_, following)| is_asking(following)) {
+        if self.world.default_partition().following(id).is_some_and(|(_, following)| is_asking(following)) {
             return self.wait(500);
         }
         self.let_know_of_brokers(id);
@@ -204,10 +204,10 @@ impl Stage {
 
     /// In the model a leader that knows all of its partition knows of other brokers too.
     fn let_know_of_brokers(&mut self, follower: BrokerId) {
-        let Some((_, following)) = self.world.following(follower) else { return };
+        let Some((_, following)) = self.world.default_partition().following(follower) else { return };
         let leader = following.leader;
-        let Some((_, leading)) = self.world.leading(leader) else { return };
-        let newest = self.world.active_controller().map(|at| at.image.partition.partition_epoch);
+        let Some((_, leading)) = self.world.default_partition().leading(leader) else { return };
+        let newest = self.world.default_partition().active_controller().map(|at| at.known.partition.partition_epoch);
         if newest == Some(leading.partition_epoch) {
             self.learn(leader);
         }
@@ -240,7 +240,8 @@ fn follow(knobs: Knobs, question: &Question, seed: u64) -> Result<(usize, State)
         stage.hear_answers();
         stage.add_producer();
         record.into_iter().for_each(|record| track.note(record));
-        let newest = stage.world.active_controller().map_or(0, |at| at.image.partition.leader_epoch.0);
+        let newest =
+            stage.world.default_partition().active_controller().map_or(0, |at| at.known.partition.leader_epoch.0);
         if newest >= i32::from(knobs.bounds.epochs) {
             break;
         }

@@ -20,7 +20,7 @@ fn numbers(range: std::ops::Range<u32>) -> Vec<String> {
 
 /// The controller's leader, ISR, ELR and last known leader.
 fn at(world: &World) -> (u8, [Vec<u8>; 3]) {
-    let known = &world.active_controller().expect("a controller leads").image.partition;
+    let known = &world.default_partition().active_controller().expect("a controller leads").known.partition;
     let list = |ids: &[BrokerId]| ids.iter().map(|id| id.0).collect::<Vec<u8>>();
     (known.leader.map_or(0, |id| id.0), [list(&known.isr), list(&known.elr), list(&known.last_known_elr)])
 }
@@ -32,7 +32,7 @@ fn acks_all_with_an_isr_of_one_and_an_unclean_election_lose_what_was_answered() 
     assert_eq!(told.ends("everywhere"), [(10, 10); 3]);
     assert_eq!(told.ends("answered"), [(15, 15), (10, 10), (10, 10)]);
     assert_eq!(told.values("answered", 1), numbers(0..15));
-    let acknowledged = told.at("answered").ledger.acknowledged.iter().count();
+    let acknowledged = told.at("answered").default_partition().state.ledger.acknowledged.iter().count();
     assert_eq!(acknowledged, 15);
     assert_eq!(at(&told.at("unclean")).0, 2);
     assert_eq!(told.cuts(1), [(15, 10)]);
@@ -42,7 +42,7 @@ fn acks_all_with_an_isr_of_one_and_an_unclean_election_lose_what_was_answered() 
     }
     let lost = told.run.end().check().expect("acknowledged records are gone");
     assert!(matches!(lost, Violation::AcknowledgedMissing { offset: Offset(10), .. }), "{lost:?}");
-    let because = lost.because(told.run.end().ledger.given_up);
+    let because = lost.because(told.run.end().default_partition().state.ledger.given_up);
     assert_eq!(because, [Premise::MinInSyncTwo, Premise::CleanElections]);
 }
 
@@ -106,7 +106,7 @@ fn without_leaders_in_waiting_the_others_lose_it_too() {
         assert_eq!(told.values("all-back", broker), ["r0", "who-leads", "still-refused", "r3"]);
     }
     let lost = told.run.end().check().expect("committed records are gone");
-    let because = lost.because(told.run.end().ledger.given_up);
+    let because = lost.because(told.run.end().default_partition().state.ledger.given_up);
     assert_eq!(because, [Premise::EligibleLeaderReplicas, Premise::NoPowerLoss]);
 }
 

@@ -21,7 +21,9 @@ fn who_cuts_to_its_own_mark_loses_what_is_committed() {
     }
     let lost = told.run.end().check().expect("m2 is gone");
     assert!(matches!(lost, Violation::AcknowledgedMissing { .. }), "{lost:?}");
-    assert!(lost.because(told.run.end().ledger.given_up).contains(&Premise::KafkasTruncation));
+    assert!(
+        lost.because(told.run.end().default_partition().state.ledger.given_up).contains(&Premise::KafkasTruncation)
+    );
 }
 
 #[test]
@@ -106,7 +108,7 @@ fn a_batch_that_reaches_into_the_log_is_not_appended() {
 fn an_epoch_without_records_hides_nothing() {
     let told = tell("06-kafka-7164");
     assert_eq!(told.values("on-one", 1), ["id0"]);
-    assert_eq!(told.at("empty-epoch").leader().map(|(_, leading)| leading.epoch.0), Some(1));
+    assert_eq!(told.at("empty-epoch").default_partition().leader().map(|(_, leading)| leading.epoch.0), Some(1));
     assert_eq!(told.cuts(1), [(1, 0)]);
     for broker in 1..=3 {
         assert_eq!(told.values("all-back", broker), ["id1"]);

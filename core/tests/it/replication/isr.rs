@@ -104,8 +104,8 @@ fn a_follower_below_the_leaders_log_start_begins_again_there() {
     let told = tell("04-start-over");
     let logs = |mark: &str| {
         let world = told.at(mark);
-        let log = |broker: &kafka_lab::world::Broker| (broker.log.log_start.0, broker.log.log_end().0);
-        world.brokers.values().map(log).collect::<Vec<(i64, i64)>>()
+        let log = |broker: kafka_lab::world::BrokerView<'_>| (broker.log.log_start.0, broker.log.log_end().0);
+        world.default_partition().brokers().map(log).collect::<Vec<(i64, i64)>>()
     };
     assert_eq!(logs("deleted"), [(3, 3), (3, 3), (0, 1)]);
     assert_eq!(logs("back"), [(3, 4); 3]);

@@ -6,7 +6,7 @@ use kafka_lab::ids::{BrokerId, Offset, Tick};
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
-use kafka_lab::world::{Broker, ErrorCode, Process, Role, World};
+use kafka_lab::world::{BrokerView, ErrorCode, Process, Role, World};
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -92,12 +92,12 @@ impl Told {
 
     /// Log end and high watermark of each broker.
     pub(crate) fn ends(&self, mark: &str) -> Vec<(i64, i64)> {
-        self.at(mark).brokers.values().map(|at| (at.log.log_end().0, at.high_watermark.0)).collect()
+        self.at(mark).default_partition().brokers().map(|at| (at.log.log_end().0, at.high_watermark.0)).collect()
     }
 
     /// The values in a broker's log.
     pub(crate) fn values(&self, mark: &str, broker: u8) -> Vec<String> {
-        values(&self.at(mark).brokers[&BrokerId(broker)])
+        values(self.at(mark).default_partition().broker(BrokerId(broker)).expect("a broker"))
     }
 
     /// Where a broker cut its log, and how long it was, in order.
@@ -169,8 +169,8 @@ fn decides(kind: &EventKind) -> bool {
 /// What the partition is to each machine.
 pub(crate) fn state(world: &World) -> String {
     let mut text = String::new();
-    if let Some(controller) = world.active_controller() {
-        let at = &controller.image.partition;
+    if let Some(controller) = world.default_partition().active_controller() {
+        let at = &controller.known.partition;
         let leader = at.leader.map_or_else(|| String::from("none"), |id| id.to_string());
         let recovering = if at.recovering { ", recovering" } else { "" };
         writeln!(
@@ -184,7 +184,7 @@ pub(crate) fn state(world: &World) -> String {
         )
         .expect("a string takes it");
     }
-    for broker in world.brokers.values() {
+    for broker in world.default_partition().brokers() {
         writeln!(
             text,
             "broker {}: {}, log {} to {}, mark {}, epochs {}",
@@ -197,13 +197,13 @@ pub(crate) fn state(world: &World) -> String {
         )
         .expect("a string takes it");
     }
-    for consumer in world.consumers.values() {
+    for consumer in world.default_partition().consumers() {
         writeln!(text, "consumer {}: position {}", consumer.id, consumer.position).expect("a string takes it");
     }
     text
 }
 
-fn role(broker: &Broker) -> String {
+fn role(broker: BrokerView<'_>) -> String {
     let role = match &broker.role {
         Role::Leader(leading) => {
             let isr: Vec<BrokerId> = leading.isr.committed.iter().collect();
@@ -212,7 +212,7 @@ fn role(broker: &Broker) -> String {
         Role::Follower(following) => format!("follows {} in epoch {}", following.leader, following.epoch),
         Role::None => String::from("has no role"),
     };
-    match broker.process {
+    match broker.node.process {
         Process::Up => role,
         Process::Frozen => format!("stands still, {role}"),
         Process::Down { .. } => String::from("down"),
@@ -220,13 +220,13 @@ fn role(broker: &Broker) -> String {
 }
 
 /// The lines of its `leader-epoch-checkpoint`.
-pub(crate) fn epochs(broker: &Broker) -> String {
+pub(crate) fn epochs(broker: BrokerView<'_>) -> String {
     let lines: Vec<String> =
         broker.epochs.entries().iter().map(|entry| format!("{} {}", entry.epoch, entry.start)).collect();
     if lines.is_empty() { String::from("-") } else { lines.join("; ") }
 }
 
-fn values(broker: &Broker) -> Vec<String> {
+fn values(broker: BrokerView<'_>) -> Vec<String> {
     let records = broker.log.batches().flat_map(|batch| &batch.batch.records);
     let text = |bytes: &kafka_lab::bytes::Bytes| String::from_utf8_lossy(bytes).into_owned();
     records.map(|record| record.value.as_ref().map(text).unwrap_or_default()).collect()

@@ -78,7 +78,7 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
 /// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
 fn fetch(broker: BrokerId, world: &World) -> Act {
     let who = format!("broker {broker}");
-    let role = world.brokers.get(&broker).map(|at| &at.role);
+    let role = world.default_partition().broker(broker).map(|at| &at.replica.role);
     let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
     if has_asked && world.schedule == Schedule::ByHand {
         let label = format!("{who}: {}", words::HAS_FETCHED);
@@ -92,7 +92,7 @@ const DAY_MS: u32 = 86_400_000;
 
 /// Whether files come and go. Days can only pass where nobody sends heartbeats meanwhile.
 fn ages(world: &World) -> bool {
-    !is_busy(world) && world.brokers.values().any(|broker| broker.image.log.is_some())
+    !is_busy(world) && world.default_partition().brokers().any(|broker| broker.known.log.is_some())
 }
 
 /// With controllers so much is under way that messages are shown when they are asked for.
@@ -118,7 +118,7 @@ pub(super) fn message(message: &FlyingMessage) -> Vec<Act> {
 /// What is sent goes at once, unless the producer waits so long for more that this can be watched.
 pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
     let lingers = world.producers.get(&producer).is_some_and(|producer| producer.settings.linger_ms > WHAT_COMES_MS);
-    if world.brokers.values().any(|broker| broker.image.log.is_some_and(|log| log.cleanup.compacts())) {
+    if world.default_partition().brokers().any(|broker| broker.known.log.is_some_and(|log| log.cleanup.compacts())) {
         return STATES.into_iter().map(|(key, value)| state(producer, key, value)).collect();
     }
     let mut acts = send(frame, producer);
@@ -181,7 +181,7 @@ fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
     if ages(world) {
         acts.push(act(words::RESTART.to_owned(), Command::Restart { consumer }));
     }
-    if let Some((leader, _)) = world.leader() {
+    if let Some((leader, _)) = world.default_partition().leader() {
         let offset = leader.log.log_start;
         acts.push(act(format!("{} {offset}", words::SEEK), Command::Seek { consumer, offset }));
     }
@@ -203,7 +203,7 @@ fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 /// Where there are several partitions, there may be another.
 fn one_more_partition(world: &World) -> Option<Act> {
     let partitions = u16::try_from(world.partitions_of_users().len()).ok().filter(|partitions| *partitions > 1)?;
-    let topic = world.shown().topic;
+    let topic = world.default_partition().id.topic;
     let settings = TopicChange::default();
     let add = Command::Topic { topic, partitions: partitions + 1, replication_factor: None, settings };
     Some(Act::new(words::TOPIC, words::ONE_MORE, format!("{}: {}", words::TOPIC, words::ONE_MORE), vec![add]))

@@ -88,7 +88,7 @@ fn elections() -> [(&'static str, Command); 2] {
 
 fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
     let mut acts = at_machine(id.into());
-    let disk = world.brokers.get(&id).map(|broker| (broker.disk, broker.log.log_end()));
+    let disk = world.default_partition().broker(id).map(|broker| (broker.disk, broker.log.log_end()));
     acts.extend(disk.map(|(disk, _)| (words::LOSE_POWER, Command::Crash { at: id.into(), keep: Some(disk.flushed) })));
     let is_slow = disk.is_some_and(|(disk, _)| disk.slow_ms > 0);
     let (does, ms) = if is_slow { (words::FAST_DISK, 0) } else { (words::SLOW_DISK, SLOW_DISK_MS) };
@@ -118,7 +118,7 @@ fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
 
 /// The replicas with one at this broker too, or without the one that it has.
 fn replicas_with_or_without(id: BrokerId, world: &World) -> Option<Vec<BrokerId>> {
-    let mut replicas = world.active_controller()?.image.partition.replicas.clone();
+    let mut replicas = world.default_partition().active_controller()?.known.partition.replicas.clone();
     let before = replicas.len();
     replicas.retain(|replica| *replica != id);
     if replicas.len() == before {
@@ -178,7 +178,7 @@ fn on_link(link: Link, world: &World) -> Vec<(String, Command)> {
 
 /// What is sent this way while a follower copies its leader's log, and the words for losing one.
 fn copies_by(link: Link, world: &World) -> Option<(MessageKind, &'static str)> {
-    let leader = world.leader().map(|(leader, _)| Endpoint::Broker(leader.id))?;
+    let leader = world.default_partition().leader().map(|(leader, _)| Endpoint::Broker(leader.id))?;
     match (link.from, link.to) {
         (Endpoint::Broker(_), to) if to == leader => Some((MessageKind::Fetch, words::LOSE_FETCH)),
         (from, Endpoint::Broker(_)) if from == leader => Some((MessageKind::FetchResponse, words::LOSE_FETCH_REPLY)),

@@ -11,9 +11,9 @@ use kafka_lab::world::World;
 
 /// `min.insync.replicas`, for each number of replicas that there are, but for what it is.
 pub(super) fn min_in_sync(world: &World) -> impl Iterator<Item = (String, Command)> {
-    let active = world.active_controller();
-    let now = active.map(|active| active.image.topic);
-    let replicas = active.and_then(|active| u8::try_from(active.image.partition.replicas.len()).ok()).unwrap_or(0);
+    let active = world.default_partition().active_controller();
+    let now = active.map(|active| active.known.topic);
+    let replicas = active.and_then(|active| u8::try_from(active.known.partition.replicas.len()).ok()).unwrap_or(0);
     (1..=replicas).filter_map(move |min_in_sync| {
         now.filter(|now| now.min_in_sync != min_in_sync)?;
         Some((format!("min.insync.replicas={min_in_sync}"), Command::Config(TopicChange::min_in_sync(min_in_sync))))
@@ -22,7 +22,7 @@ pub(super) fn min_in_sync(world: &World) -> impl Iterator<Item = (String, Comman
 
 /// `unclean.leader.election.enable`, the other way round.
 pub(super) fn unclean_elections(world: &World) -> Option<(String, Command)> {
-    let to = !world.active_controller()?.image.topic.unclean_elections;
+    let to = !world.default_partition().active_controller()?.known.topic.unclean_elections;
     Some((format!("unclean.leader.election.enable={to}"), Command::Config(TopicChange::unclean_elections(to))))
 }
 

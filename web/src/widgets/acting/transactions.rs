@@ -57,7 +57,7 @@ fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
     if at.settings.transactional_id.is_none() {
         acts.extend(again_of(frame, producer).map(|(does, send)| act(&does, vec![send, Command::Flush { producer }])));
     }
-    if let Some((leader, _)) = world.leader() {
+    if let Some((leader, _)) = world.default_partition().leader() {
         let link = Link { from: leader.id.into(), to: producer.into() };
         let lose = Command::DropNext { kind: MessageKind::ProduceResponse, link };
         acts.push(act(words::LOSE_REPLY, vec![lose]));

@@ -2,9 +2,9 @@
 
 use kafka_lab::bytes::fields;
 use kafka_lab::frame::TapeId;
-use kafka_lab::ids::Offset;
+use kafka_lab::ids::{Offset, PartitionId};
 use kafka_lab::inspect::FieldRow;
-use kafka_lab::world::{Body, World};
+use kafka_lab::world::{Body, PartitionView};
 use leptos::prelude::*;
 
 use crate::drawing::stage::Subject;
@@ -27,7 +27,7 @@ struct Shown {
 pub(super) fn Bytes(lab: Lab) -> impl IntoView {
     let shown = Memo::new(move |_| {
         let thing = lab.playback.selected.get()?;
-        batch_of(&lab.world_on_stage(), &thing)
+        batch_of(lab.world().partition(lab.playback.unfolded.get().unwrap_or(PartitionId::FIRST)), &thing)
     });
     let batch = move || match shown.get() {
         Some(Shown { title, bytes }) => {
@@ -41,23 +41,23 @@ pub(super) fn Bytes(lab: Lab) -> impl IntoView {
 }
 
 /// The batch that holds a record, or that a message carries.
-fn batch_of(world: &World, thing: &Subject) -> Option<Shown> {
+fn batch_of(view: PartitionView<'_>, thing: &Subject) -> Option<Shown> {
     let stored = |tape: &TapeId, offset: Offset| {
-        let (world, id) = tape.found_in(world)?;
-        let mut batches = world.brokers.get(&id)?.log.batches();
+        let (view, id) = tape.locate(view)?;
+        let mut batches = view.broker(id)?.replica.log.batches();
         let batch = batches.find(|batch| batch.base_offset() <= offset && offset <= batch.last_offset())?;
         Some((format!("{} {}, {} {id}", say::BATCH_AT, batch.base_offset(), say::ON_BROKER), batch.batch.encode()))
     };
     let (title, bytes) = match thing {
         Subject::Cell { tape, offset } | Subject::Batch { tape, base: offset } => stored(tape, *offset)?,
         Subject::Message(id) => {
-            let message = &world.network.on_the_way.get(id)?.message;
+            let message = &view.world.network.on_the_way.get(id)?.message;
             let batch = message.parts().find_map(|(_, body)| match body {
                 Body::Produce { batch, .. } => Some(batch.clone()),
                 Body::FetchResponse { answer: Ok(fetched), .. } => fetched.batches.first().cloned(),
                 _ => None,
             })?;
-            (format!("{} {}", say::BATCH_IN, world.names().resolve(id)), batch.batch.encode())
+            (format!("{} {}", say::BATCH_IN, view.world.names().resolve(id)), batch.batch.encode())
         }
         _ => return None,
     };

@@ -1,12 +1,12 @@
 //! Why: the chain of causes of an event, and the reason for what has not happened.
 
 use kafka_lab::event::{Event, EventKind};
-use kafka_lab::explain::{About, Question, Remedy, explain, questions};
+use kafka_lab::explain::{About, Question, Remedy, explain_in, questions_in};
 use kafka_lab::frame::{Frame, TapeId, Term};
 use kafka_lab::ids::{BrokerId, Endpoint, EventId, PartitionId};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, Noun};
-use kafka_lab::world::World;
+use kafka_lab::world::{PartitionView, World};
 use leptos::prelude::*;
 use std::sync::Arc;
 
@@ -32,11 +32,11 @@ pub(super) fn Why(lab: Lab) -> impl IntoView {
         None => view! { <p class="note">{say::NOTHING_YET}</p> }.into_any(),
     };
     let reasons = move || {
-        let (world, questions) = open_questions(lab, asked.get().as_ref());
+        let (world, partition, questions) = open_questions(lab, asked.get().as_ref());
         if questions.is_empty() {
             return view! { <p class="note">{say::ALL_WELL}</p> }.into_any();
         }
-        let reasons = questions.into_iter().map(|question| reason(lab, &world, question));
+        let reasons = questions.into_iter().map(|question| reason(lab, world.partition(partition), question));
         let caveat = world.rules().map(|_| view! { <p class="note">{say::CUSTOM_RULES}</p> });
         view! { {caveat} <dl class="reasons">{reasons.collect_view()}</dl> }.into_any()
     };
@@ -49,29 +49,31 @@ pub(super) fn Why(lab: Lab) -> impl IntoView {
 }
 
 /// What hasn't happened to a thing, as far as the reader knows the terms for it.
-fn open_questions(lab: Lab, thing: Option<&Subject>) -> (World, Vec<Question>) {
+fn open_questions(lab: Lab, thing: Option<&Subject>) -> (World, PartitionId, Vec<Question>) {
     // Within a handler it isn't settled what becomes of a request.
-    let world = lab.settled_world_on_stage();
-    let (world, mut questions) = about(&world, &lab.playback.frame().get(), thing, lab.playback.unfolded.get());
+    let run = lab.run();
+    let world = run.world_at(run.next_boundary(lab.playback.moment().get().0));
+    let (partition, mut questions) = about(&world, &lab.playback.frame().get(), thing, lab.playback.unfolded.get());
     let knows_mark = lab.playback.knows(Term::HighWatermark);
     questions
         .retain(|question| !matches!(question, Question::NotInSync(_)) || lab.playback.knows(Term::InSyncReplicas));
     questions.retain(|question| knows_mark || !words::question(*question).speaks_of(Noun::HighWatermark));
-    (world, questions)
+    (world, partition, questions)
 }
 
 /// The first of those questions, with its answer.
 pub(crate) fn first_reason(lab: Lab, thing: &Subject) -> Option<AnyView> {
-    let (world, questions) = open_questions(lab, Some(thing));
+    let (world, partition, questions) = open_questions(lab, Some(thing));
     let question = *questions.first().filter(|_| world.rules().is_none())?;
-    let [question, answer] = [words::question(question), words::why_not(question, &explain(&world, question))]
-        .map(|text| sentence(text.with_names(world.names()).keep_to(lab.playback.terms())));
+    let [question, answer] =
+        [words::question(question), words::why_not(question, &explain_in(world.partition(partition), question))]
+            .map(|text| sentence(text.with_names(world.names()).keep_to(lab.playback.terms())));
     Some(view! { <p><em>{question}</em> " " {answer}</p> }.into_any())
 }
 
 /// Why something has not happened, and the event that it waits on since.
-fn reason(lab: Lab, world: &World, question: Question) -> AnyView {
-    let explained = explain(world, question);
+fn reason(lab: Lab, view: PartitionView<'_>, question: Question) -> AnyView {
+    let (world, explained) = (view.world, explain_in(view, question));
     let touched = explained.last_touch.and_then(|id| event_at(&lab.run(), id));
     let because = sentence(words::why_not(question, &explained).with_names(world.names()));
     let helping: Vec<AnyView> = explained.remedies.into_iter().map(|remedy| helps(lab, world, remedy)).collect();
@@ -148,10 +150,11 @@ fn event_at(run: &Run, id: EventId) -> Option<Arc<Event>> {
 pub(crate) fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
     use kafka_lab::event::Subject as Of;
     let frame = lab.playback.frame().get();
-    let world = lab.world_on_stage();
+    let world = lab.world();
+    let on_stage = world.partition(lab.playback.unfolded.get().unwrap_or(PartitionId::FIRST));
     let on_tape = |tape: &TapeId, of: &dyn Fn(BrokerId) -> Of| {
-        let (world, broker) = tape.found_in(&world)?;
-        world.last_touch(of(broker))
+        let (view, broker) = tape.locate(on_stage)?;
+        view.last_touch(of(broker))
     };
     let touch = match thing {
         Subject::Tape(tape) | Subject::Batch { tape, .. } => on_tape(tape, &Of::Log),
@@ -178,25 +181,28 @@ pub(crate) fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
     touch.and_then(|id| event_at(&lab.run(), id))
 }
 
-/// What could be asked about a thing; of nothing in particular, about the cluster. And the world that shows the
-/// partition that is meant: the thing's own, the one that is open on the stage, or else the first with anything to ask.
-fn about(world: &World, frame: &Frame, thing: Option<&Subject>, open: Option<PartitionId>) -> (World, Vec<Question>) {
+/// What could be asked about a thing; of nothing in particular, about the cluster. And the partition that is meant:
+/// the thing's own, the one that is open on the stage, or else the first with anything to ask.
+fn about(
+    world: &World,
+    frame: &Frame,
+    thing: Option<&Subject>,
+    open: Option<PartitionId>,
+) -> (PartitionId, Vec<Question>) {
+    let on_stage = world.partition(open.unwrap_or(PartitionId::FIRST));
     let tape = match thing {
         Some(Subject::Cell { tape, .. } | Subject::Tape(tape) | Subject::Mark { tape, .. }) => Some(tape),
         _ => None,
     };
-    if let Some((world, broker)) = tape.and_then(|tape| tape.found_in(world)) {
-        let questions = questions(&world, about_log(frame, broker, thing));
-        return (world, questions);
+    if let Some((view, broker)) = tape.and_then(|tape| tape.locate(on_stage)) {
+        return (view.id, questions_in(view, about_log(frame, broker, thing)));
     }
     let message = match thing {
         Some(Subject::Message(id)) => world.network.on_the_way.get(id).map(|travel| &travel.message),
         _ => None,
     };
     if let Some(message) = message {
-        let world = world.showing(message.partition);
-        let questions = questions(&world, About::Message(message));
-        return (world, questions);
+        return (message.partition, questions_in(world.partition(message.partition), About::Message(message)));
     }
     let about = match thing {
         Some(Subject::Actor(Endpoint::Consumer(consumer)) | Subject::Table(consumer)) => About::Consumer(*consumer),
@@ -206,12 +212,8 @@ fn about(world: &World, frame: &Frame, thing: Option<&Subject>, open: Option<Par
     };
     let mut partitions = open.map_or_else(|| world.partitions(), |open| vec![open]);
     partitions.sort_by_key(|partition| partition.topic.is_internal());
-    let mut all = partitions.into_iter().map(|partition| world.showing(partition));
-    let with_any = all.find_map(|world| {
-        let questions = questions(&world, about);
-        (!questions.is_empty()).then_some((world, questions))
-    });
-    with_any.unwrap_or_else(|| (world.clone(), Vec::new()))
+    let mut all = partitions.into_iter().map(|id| (id, questions_in(world.partition(id), about)));
+    all.find(|(_, questions)| !questions.is_empty()).unwrap_or((on_stage.id, Vec::new()))
 }
 
 /// Something on a broker's log.

@@ -11,7 +11,7 @@ pub(super) fn cluster(world: &World) -> Vec<Row> {
     let processes = servers(world).chain(consumers).map(|at| restore(world, at));
     let producers = world.producers.values().filter(|producer| producer.ended && !producer.is_closed());
     let producers = producers.map(|producer| super::clients::start_producer(producer.id, producer.settings));
-    let disks = world.brokers.values().filter(|broker| broker.disk.slow_ms > 0);
+    let disks = world.default_partition().brokers().filter(|broker| broker.disk.slow_ms > 0);
     let disks = disks.map(|broker| format!("slow-disk {} ms=0", broker.id));
     let links = world.network.cut.keys().map(|link| format!("heal {link}"));
     let restore_all = action(words::RESTORE_ALL, lines(links.chain(disks).chain(processes).chain(producers)));
@@ -30,7 +30,7 @@ pub(super) fn new_broker(world: &World) -> Vec<Row> {
 }
 
 pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
-    let Some(broker) = world.brokers.get(&id) else { return Vec::new() };
+    let Some(broker) = world.default_partition().broker(id) else { return Vec::new() };
     let own = [action(words::STOP, format!("stop {id}")), action(words::WIPE, format!("wipe {id}"))];
     let disk = |ms| choice(duration(ms), ms == broker.disk.slow_ms, format!("slow-disk {id} ms={ms}"));
     let others: Vec<_> = world.brokers.keys().filter(|other| **other != id).map(ToString::to_string).collect();
@@ -41,7 +41,7 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
         row(words::DISK, [0, 400, 3_000].map(disk)),
         network(world, id.into()),
     ];
-    rows.extend(broker.rack.map(|rack| zone(world, rack)));
+    rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
     rows.push(row("", [action(words::REMOVE, format!("remove-broker {id}"))]).with_note(words::REMOVAL_KEEPS_REPLICAS));
     rows

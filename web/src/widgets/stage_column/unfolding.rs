@@ -38,7 +38,7 @@ fn chosen(lab: Lab) -> Option<PartitionId> {
         | Subject::Batch { tape: TapeId::Partition(partition), .. } => partition,
         _ => return None,
     };
-    let world = lab.world().showing(partition);
-    let (leader, _) = world.leader()?;
-    (leader.image.partition.replicas.len() > 1).then_some(partition)
+    let world = lab.world();
+    let (leader, _) = world.partition(partition).leader()?;
+    (leader.known.partition.replicas.len() > 1).then_some(partition)
 }

@@ -10,9 +10,9 @@ use kafka_lab_sim::sample;
 use kafka_lab_sim::timeline::{Limit, Run, Timeline};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::cluster::LiveCluster;
-use kafka_lab_view::frame::{Window, of_world};
+use kafka_lab_view::frame::{Window, of_partition, of_world};
 use kafka_lab_view::summary::{Cause, Summary};
-use kafka_lab_view::words::{caption, describe, describe_limit, describe_summary, story};
+use kafka_lab_view::words::{describe, describe_limit, describe_summary, story};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
@@ -112,8 +112,9 @@ fn arbitrary_answers_play_to_the_end_and_can_be_shown() {
             for (index, decision) in run.end().decisions().iter().filter(|decision| decision.differs()).enumerate() {
                 deviations[decision.question.part() as usize] += 1;
                 if index.is_power_of_two() {
-                    let world = run.world_at(run.next_boundary(decision.moment + 1)).showing(decision.partition);
-                    _ = (caption(&world), describe(&of_world(&world, Window::ALL)));
+                    let world = run.world_at(run.next_boundary(decision.moment + 1));
+                    _ = [of_partition(&world, decision.partition, Window::ALL), of_world(&world, Window::ALL)]
+                        .map(|frame| describe(&frame));
                 }
             }
         }
@@ -132,7 +133,7 @@ const ONE_WRITE: &str = "cluster brokers=2 controllers=1\nproducer p1 acks=all\n
 fn truncating_to_the_high_watermark_loses_an_acknowledged_record() {
     let failover = "cluster brokers=3 controllers=1\nproducer p1 acks=all\nsend p1 value=5\nwait 100
         crash 1\ncrash 2\nfence 1\nwait 100\nfence 2\nwait 1000";
-    let records = |run: Run| run.end().leader().map(|(leader, _)| leader.log.log_end().0);
+    let records = |run: Run| run.end().default_partition().leader().map(|(leader, _)| leader.log.log_end().0);
     assert_eq!(records(Run::play(&script(failover))), Some(1));
     let run = Run::play_with(&script(failover), code(Part::TruncateTo, "high_watermark").rules());
     assert_eq!(Summary::of(&run, run.len()).findings[0].cause, Cause::CustomRule(Part::TruncateTo));
@@ -156,7 +157,7 @@ fn an_error_stops_runs_and_live_clusters_at_its_first_call() {
 #[test]
 fn forks_rewinds_and_recordings_keep_the_rules() {
     let (script, rules) = (script(ONE_WRITE), code(Part::HighWatermark, "0").rules());
-    let is_stuck = |world: &World| world.leader().unwrap().0.high_watermark.0 == 0;
+    let is_stuck = |world: &World| world.default_partition().leader().unwrap().0.high_watermark.0 == 0;
     assert!(!is_stuck(Run::play(&script).end()));
 
     let run = Arc::new(Run::play_with(&script, rules.clone()));

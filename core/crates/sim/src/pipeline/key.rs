@@ -46,7 +46,7 @@ pub(super) fn key(state: &PipelineState) -> u64 {
         into.number(program.next.unwrap_or(-1));
         into.flag(program.is_working);
         into.number(world.group_metadata(program.consumer).map_or(-1, |who| who.generation));
-        into.number(world.committed(program.consumer).unwrap_or(Offset(-1)).0);
+        into.number(world.default_partition().committed(program.consumer).unwrap_or(Offset(-1)).0);
         feed_producer(world, program.producer, &mut into);
     }
     feed_sorted(state.aborted.iter().map(KeyPart::key).collect(), &mut into);
@@ -138,12 +138,12 @@ fn feed_producer(world: &World, id: ProducerIndex, into: &mut Fingerprint) {
             TransactionAsk::Offsets(said) => said.feed(into),
         }
     }
-    for queue in world.partition_views().filter_map(|partition| partition.queue(id)) {
-        queue.open.iter().for_each(|send| send.name.feed(into));
-        queue.asked.values().for_each(|sent| feed_batch(&sent.batch, into));
+    for producer in world.partition_views().filter_map(|partition| partition.producer(id)) {
+        producer.unsent().for_each(|(record, _)| record.feed(into));
+        producer.in_flight().for_each(|(_, batch)| feed_batch(batch, into));
         // A batch that waits for its reply goes on differently from one that waits to be sent again.
-        into.count(queue.again.len());
-        queue.again.iter().for_each(|again| feed_batch(&again.batch, into));
-        into.number(queue.sequences.first_of_next());
+        into.count(producer.retries().count());
+        producer.retries().for_each(|batch| feed_batch(batch, into));
+        into.number(producer.sequences().first_of_next());
     }
 }

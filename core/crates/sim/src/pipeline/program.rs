@@ -52,7 +52,7 @@ impl Program {
     /// now, and ends.
     fn begins_at(&self, world: &World) -> Option<i64> {
         let reads = world.may_commit(self.consumer, ORDERS) && !world.is_unstable(self.consumer, ORDERS);
-        reads.then(|| world.committed(self.consumer).unwrap_or(Offset::ZERO).0)
+        reads.then(|| world.default_partition().committed(self.consumer).unwrap_or(Offset::ZERO).0)
     }
 
     /// What it does next, and what it is then; none if it waits, or has ended.

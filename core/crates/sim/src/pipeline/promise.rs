@@ -34,7 +34,8 @@ pub(super) fn is_quiet(state: &PipelineState) -> bool {
 /// The promises that do not hold.
 pub(super) fn broken(state: &PipelineState) -> Vec<Promise> {
     let seen = results_of(&state.world);
-    let committed = state.programs.iter().find_map(|program| state.world.committed(program.consumer));
+    let committed =
+        state.programs.iter().find_map(|program| state.world.default_partition().committed(program.consumer));
     let committed = committed.unwrap_or(Offset::ZERO).0;
     let has_result = |order: i64| seen.iter().any(|(of, _)| *of == order);
     let does_break = |promise: &Promise| match promise {

@@ -129,7 +129,7 @@ impl Running {
         let producer = program.producer;
         let ended = self.state.world.producers.get(&producer).is_none_or(|at| at.ended);
         if ended || matches!(program.step(&self.state.world), Some(ProducerStep::FatalError(_))) {
-            let settings = self.state.world.producers.get(&producer).map(|at| at.queue.settings);
+            let settings = self.state.world.producers.get(&producer).map(|at| at.settings);
             if !ended {
                 self.perform(Command::Crash { at: producer.into(), keep: None });
             }

@@ -44,7 +44,8 @@ pub(super) fn fault(plan: &Plan, draws: &mut Draws, world: &World) -> Command {
 }
 
 fn crash(plan: &Plan, draws: &mut Draws, world: &World, broker: BrokerId) -> Command {
-    let disk = world.brokers.get(&broker).map(|at| (at.replica.disk.flushed.0, at.replica.log.log_end().0));
+    let disk =
+        world.default_partition().broker(broker).map(|at| (at.replica.disk.flushed.0, at.replica.log.log_end().0));
     match disk.filter(|_| plan.gives_up(Premise::NoPowerLoss)) {
         Some((flushed, end)) => {
             let lost = i64::try_from(draws.below(u64::try_from(end - flushed + 1).unwrap_or(1))).unwrap_or(0);

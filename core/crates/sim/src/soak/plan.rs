@@ -289,7 +289,7 @@ fn message(draws: &mut Draws, world: &World) -> Option<MessageId> {
 
 /// Who takes itself for the leader in the latest epoch.
 pub(super) fn leader(world: &World) -> Option<BrokerId> {
-    world.leader().map(|(broker, _)| broker.id)
+    world.default_partition().leader().map(|(broker, _)| broker.id)
 }
 
 /// What some broker needs most to take part: it registers, is heard, learns.
@@ -312,13 +312,14 @@ fn needed(draws: &mut Draws, world: &World, broker: BrokerId) -> Command {
 }
 
 fn follower(draws: &mut Draws, world: &World) -> Option<BrokerId> {
-    let followers: Vec<BrokerId> = world.brokers.keys().copied().filter(|id| world.following(*id).is_some()).collect();
+    let followers: Vec<BrokerId> =
+        world.brokers.keys().copied().filter(|id| world.default_partition().following(*id).is_some()).collect();
     pick(draws, followers.iter()).copied()
 }
 
 fn send(draws: &mut Draws, world: &World) -> Command {
     let producer = pick(draws, world.producers.keys()).copied().unwrap_or(ProducerIndex(1));
-    if world.producers.get(&producer).is_some_and(|at| at.queue.open.len() > 1) {
+    if world.default_partition().producer(producer).is_some_and(|at| at.unsent().nth(1).is_some()) {
         return Command::Flush { producer };
     }
     // A compacted topic takes no record without a key.

@@ -38,7 +38,7 @@ pub struct Broker {
     pub process: Process,
     /// `broker.rack`.
     pub rack: Option<Rack>,
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub replica: Replica,
     /// How far its clock is ahead of the world's.
     pub clock_ahead_ms: i64,

@@ -4,7 +4,6 @@
 //! Source: `MetadataImage`, `ReplicationControlManager`, `ClusterControlManager`.
 
 use super::ClusterConfig;
-use super::partition::Known;
 use crate::command::{ClusterSettings, LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, TopicName};
 use crate::rules::election::{Elected, Registration};
@@ -132,39 +131,21 @@ pub struct Image {
     /// Records below this are replayed.
     pub end: Offset,
     pub brokers: LiteMap<BrokerId, RegisteredBroker>,
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub partition: Registration,
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub topic: TopicSettings,
     /// None: nobody has said anything of it, and the log stays as it is.
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub log: Option<LogSettings>,
 }
 
 impl Image {
+    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     #[must_use]
     pub fn empty() -> Self {
         let (brokers, topic) = (LiteMap::new(), TopicSettings::default());
         Image { end: Offset::ZERO, brokers, partition: Registration::unknown(), topic, log: None }
-    }
-
-    /// Replays the next record, which is not about another partition than this one.
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
-    pub fn replay(&mut self, record: &MetadataRecord) {
-        let mut known = self.known();
-        known.replay(record);
-        self.set_known(known);
-        self.replay_cluster(record);
-    }
-
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
-    pub(crate) fn known(&self) -> Known {
-        Known { partition: self.partition.clone(), topic: self.topic, log: self.log, ..Known::nothing() }
-    }
-
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
-    pub(crate) fn set_known(&mut self, known: Known) {
-        (self.partition, self.topic, self.log) = (known.partition, known.topic, known.log);
     }
 
     /// The brokers that a log registers, without any partition.
@@ -174,7 +155,7 @@ impl Image {
         image
     }
 
-    /// Replays what the next record says about brokers. [`Known::replay`] does the rest.
+    /// Replays what the next record says about brokers. `Known::replay` does the rest.
     pub(crate) fn replay_cluster(&mut self, record: &MetadataRecord) {
         match record {
             MetadataRecord::LeaderChange { .. }
@@ -200,28 +181,6 @@ impl Image {
             }
         }
         self.end = self.end.plus(1);
-    }
-
-    /// What a log comes to, as a world has it that shows this partition.
-    #[must_use]
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
-    pub fn of<'a>(log: impl IntoIterator<Item = &'a Written>, shown: PartitionId) -> Self {
-        let mut image = Image::empty();
-        for written in log {
-            if written.concerns(shown) {
-                image.replay(&written.record);
-            } else {
-                image.end = image.end.plus(1);
-            }
-        }
-        image
-    }
-
-    /// `min.insync.replicas`, but never more than there are replicas.
-    #[must_use]
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
-    pub fn min_in_sync(&self) -> usize {
-        self.partition.min_in_sync(self.topic.min_in_sync)
     }
 }
 

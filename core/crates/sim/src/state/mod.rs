@@ -6,6 +6,7 @@ mod broker;
 mod client_metadata;
 mod cluster_config;
 mod compaction;
+mod compat;
 mod consumer;
 mod controller;
 mod ledger;
@@ -30,6 +31,7 @@ pub use client_metadata::LeaderKnown;
 pub(crate) use client_metadata::{ClientMetadata, MetadataRefresh};
 pub(crate) use cluster_config::ClusterConfig;
 pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
+pub use compat::{Queue, Sent, UnsentRecords};
 pub(crate) use consumer::{CommitKind, CommitOffset, CommitState, FetchState, Fetcher, InFlightFetch};
 pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, PendingCommit, Place, ResetCause};
 pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
@@ -48,10 +50,9 @@ pub use network::{Network, OnTheWay};
 pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};
 pub use producer::{
-    Again, BlockedOn, BlockedSend, BlockingCall, Call, Destination, Producer, Queue, SendCall, Sent, Sticky, Traffic,
-    UnsentRecords,
+    Again, BlockedOn, BlockedSend, BlockingCall, Call, Destination, Producer, SendCall, Sticky, Traffic,
 };
-pub(crate) use producer::{Application, DrainedBatch, RecordAccumulator, max_batch_bytes};
+pub(crate) use producer::{Application, BatchDeque, DrainedBatch, RecordAccumulator, max_batch_bytes, retry_at};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
 pub use transaction::{

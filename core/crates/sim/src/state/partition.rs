@@ -1,20 +1,27 @@
 //! The state of one partition, across all brokers, controllers and clients.
 
 use super::broker::Replica;
+use super::compat::Queue;
 use super::consumer::Place;
 use super::ledger::Ledger;
 use super::metadata::{MetadataRecord, TopicId, Written};
 use crate::command::{LogSettings, TopicSettings};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, Tick};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, ProducerIndex, Tick,
+};
 use crate::rules::election::Registration;
 use litemap::LiteMap;
+use std::hash::{Hash, Hasher};
 
 /// What everybody has of one partition.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default)]
 pub struct PartitionState {
     pub replicas: LiteMap<BrokerId, Replica>,
     /// As each broker and each controller has it in its image.
     pub known: LiteMap<Endpoint, Known>,
+    /// A read-only copy of the queue of each producer that has incomplete batches for this partition.
+    #[cfg_attr(clippy, deprecated = "use `PartitionView::producer`")]
+    pub queues: LiteMap<ProducerIndex, Queue>,
     pub places: LiteMap<ConsumerIndex, Place>,
     pub committed: LiteMap<GroupId, Offset>,
     pub committed_at: LiteMap<GroupId, Tick>,
@@ -88,7 +95,46 @@ impl Known {
     }
 }
 
+impl PartialEq for PartitionState {
+    fn eq(&self, other: &Self) -> bool {
+        self.without_copies() == other.without_copies()
+    }
+}
+
+impl Eq for PartitionState {}
+
+impl Hash for PartitionState {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.without_copies().hash(state);
+    }
+}
+
 impl PartitionState {
+    /// Every field except `queues`. The pattern is exhaustive, so a new field can't be forgotten.
+    #[cfg_attr(clippy, expect(deprecated, reason = "the pattern names every field"))]
+    fn without_copies(&self) -> impl Eq + Hash {
+        let PartitionState {
+            queues: _,
+            replicas,
+            known,
+            places,
+            committed,
+            committed_at,
+            committed_epochs,
+            deleted_below,
+            ledger,
+            has_skipped_commits,
+            topic_id,
+            is_deleted,
+            reported_below_min_isr,
+            client_topic_ids,
+        } = self;
+        (
+            (replicas, known, places, committed, committed_at, committed_epochs, deleted_below, ledger),
+            (has_skipped_commits, topic_id, is_deleted, reported_below_min_isr, client_topic_ids),
+        )
+    }
+
     /// Whether the sender of this request waits for its answer here.
     #[must_use]
     pub fn awaits(&self, request: MessageId) -> bool {

@@ -16,13 +16,13 @@ use std::sync::Arc;
 pub struct Topic {
     pub storage: StorageRule,
     /// Below this a queue's rule has deleted; nothing else in this world deletes.
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub deleted_below: Offset,
     /// The groups' committed offsets (`__consumer_offsets`, here without a log of its own).
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub committed: LiteMap<GroupId, Offset>,
     /// When each of them was committed.
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub committed_at: LiteMap<GroupId, Tick>,
     pub commit_rule: CommitRule,
     pub truncation_rule: TruncationRule,

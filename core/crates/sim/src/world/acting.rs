@@ -9,9 +9,8 @@ use std::sync::Arc;
 
 impl World {
     /// Carries out a command. What happens is added to the recording and has changed the world.
-    #[cfg_attr(test, expect(deprecated, reason = "a command that names no partition means the shown one"))]
     pub fn perform(&mut self, command: &Command, recording: &mut Recording) {
-        self.act(self.shown(), recording, |acting| {
+        self.act(self.default_partition().id, recording, |acting| {
             acting.emit_then(EventKind::Commanded(command.clone()));
             let asked = acting.trigger;
             if let Err(refusal) = acting.carry_out(command) {
@@ -31,7 +30,7 @@ impl World {
         handler: impl FnOnce(&mut Acting<'_>) -> T,
     ) -> T {
         let result = handler(&mut Acting::new(self, partition, recording));
-        self.copy_shown();
+        self.refresh_copies();
         self.due_queue.update(&self.partitions);
         result
     }

@@ -19,8 +19,8 @@ impl World {
         self.fingerprint()
     }
 
-    /// Every field except the history and the queue. The pattern is exhaustive, so a new field can't be forgotten.
-    #[cfg_attr(test, expect(deprecated, reason = "the pattern names every field"))]
+    /// Every field except the history and the caches. The pattern is exhaustive, so a new field can't be forgotten.
+    #[cfg_attr(clippy, expect(deprecated, reason = "the pattern names every field"))]
     fn state(&self) -> impl Eq + Hash {
         let World {
             seed,
@@ -38,6 +38,7 @@ impl World {
             shown,
             partitions,
             client_metadata,
+            copies: _,
             due_queue: _,
             history: _,
         } = self;

@@ -8,11 +8,10 @@
 //!
 //! A world changes in one place only, [`World::apply_event`]; handlers read it and emit events.
 
-#![deny(deprecated)]
-
 mod acting;
 mod apply;
 mod broker;
+mod compat;
 mod consumer;
 mod controller;
 mod due;
@@ -28,9 +27,9 @@ mod partition_map;
 mod partition_view;
 mod partitions;
 mod producer;
+mod producer_view;
 mod recording;
 mod seam;
-mod shown;
 mod topic_ids;
 
 pub use crate::command::TopicSettings;
@@ -49,8 +48,9 @@ pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
 pub(crate) use open_wait::OpenWait;
-pub use partition_view::{BrokerView, PartitionView};
+pub use partition_view::{BrokerView, ConsumerView, ControllerView, PartitionView};
 pub use producer::producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
+pub use producer_view::ProducerView;
 pub(crate) use recording::HISTORY_MIB_MAX;
 pub use recording::{Recording, SNAPSHOT_EVERY};
 #[doc(hidden)]
@@ -96,14 +96,15 @@ pub struct World {
     pub producers: LiteMap<ProducerIndex, Producer>,
     pub consumers: LiteMap<ConsumerIndex, Consumer>,
     pub network: Network,
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub ledger: Ledger,
     /// The first that no producer has had.
     pub next_producer_id: ProducerId,
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
     names: Names,
-    shown: shown::Shown,
+    shown: compat::Shown,
+    copies: compat::Copies,
     due_queue: due::QueueCache,
     history: History,
 }
@@ -136,7 +137,7 @@ impl History {
 
 impl World {
     /// Before anything has happened.
-    #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
+    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     #[must_use]
     pub fn new(seed: u64) -> Self {
         World {
@@ -164,7 +165,8 @@ impl World {
             partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
             names: Names::default(),
-            shown: shown::Shown::FIRST,
+            shown: compat::Shown::FIRST,
+            copies: compat::Copies::default(),
             due_queue: due::QueueCache::default(),
             history: History::default(),
         }

@@ -2,8 +2,10 @@
 
 use super::{History, World};
 use crate::event::Subject;
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, PartitionId, ProducerIndex};
-use crate::state::{Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Queue, Replica};
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, MessageKind, Offset, PartitionId, RecordId,
+};
+use crate::state::{Asking, Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Replica};
 use std::ops::Deref;
 
 /// One partition of a world, from [`World::partition`].
@@ -17,9 +19,11 @@ pub struct PartitionView<'a> {
 
 /// A broker with its replica of one partition, to which it dereferences.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct BrokerView<'a> {
     pub id: BrokerId,
-    pub(super) node: &'a Broker,
+    #[doc(hidden)]
+    pub node: &'a Broker,
     pub replica: &'a Replica,
     /// The partition's metadata, as far as this broker has replayed it.
     pub known: &'a Known,
@@ -27,7 +31,8 @@ pub struct BrokerView<'a> {
 
 /// A consumer with its place in one partition, to which it dereferences.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ConsumerView<'a> {
+#[doc(hidden)]
+pub struct ConsumerView<'a> {
     pub id: ConsumerIndex,
     pub node: &'a Consumer,
     pub place: &'a Place,
@@ -35,7 +40,8 @@ pub(super) struct ConsumerView<'a> {
 
 /// A controller with its metadata for one partition.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ControllerView<'a> {
+#[doc(hidden)]
+pub struct ControllerView<'a> {
     pub node: &'a Controller,
     pub view: PartitionView<'a>,
     pub known: &'a Known,
@@ -60,27 +66,24 @@ impl<'a> PartitionView<'a> {
         current.filter_map(|id| self.leading(*id)).max_by_key(|(_, leading)| leading.epoch)
     }
 
-    /// A copy of a producer's batches for this partition.
-    #[must_use]
-    pub fn queue(self, id: ProducerIndex) -> Option<Queue> {
-        Some(self.world.producers.get(&id)?.copy_queue(self.id, self.leader_known(id.into())?))
-    }
-
     /// A consumer's position and buffer, whether or not it is assigned this partition.
     #[must_use]
     pub fn place(self, id: ConsumerIndex) -> Option<&'a Place> {
         self.state.places.get(&id)
     }
 
-    pub(super) fn consumer(self, id: ConsumerIndex) -> Option<ConsumerView<'a>> {
+    #[doc(hidden)]
+    pub fn consumer(self, id: ConsumerIndex) -> Option<ConsumerView<'a>> {
         Some(ConsumerView { id, node: self.world.consumers.get(&id)?, place: self.place(id)? })
     }
 
-    pub(super) fn consumers(self) -> impl Iterator<Item = ConsumerView<'a>> {
+    #[doc(hidden)]
+    pub fn consumers(self) -> impl Iterator<Item = ConsumerView<'a>> {
         self.state.places.keys().filter_map(move |id| self.consumer(*id))
     }
 
-    pub(super) fn controller(self, id: ControllerId) -> Option<ControllerView<'a>> {
+    #[doc(hidden)]
+    pub fn controller(self, id: ControllerId) -> Option<ControllerView<'a>> {
         Some(ControllerView {
             view: self,
             node: self.world.controllers.get(&id)?,
@@ -88,11 +91,13 @@ impl<'a> PartitionView<'a> {
         })
     }
 
-    pub(super) fn controllers(self) -> impl Iterator<Item = ControllerView<'a>> {
+    #[doc(hidden)]
+    pub fn controllers(self) -> impl Iterator<Item = ControllerView<'a>> {
         self.world.controllers.keys().filter_map(move |id| self.controller(*id))
     }
 
-    pub(super) fn active_controller(self) -> Option<ControllerView<'a>> {
+    #[doc(hidden)]
+    pub fn active_controller(self) -> Option<ControllerView<'a>> {
         self.controller(self.world.active_controller()?.id)
     }
 
@@ -118,6 +123,23 @@ impl<'a> PartitionView<'a> {
     /// All other partitions, in ascending order.
     pub(super) fn others(self) -> impl Iterator<Item = PartitionView<'a>> {
         self.world.partition_views().filter(move |other| other.id != self.id)
+    }
+}
+
+impl<'a> BrokerView<'a> {
+    /// Where it keeps its request of this kind.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn request(self, kind: MessageKind) -> Option<&'a Asking> {
+        self.node.duty(kind).or_else(|| self.replica.asking(kind))
+    }
+}
+
+impl ConsumerView<'_> {
+    /// What a poll would return now from this partition.
+    #[must_use]
+    pub fn next_records(self) -> Vec<(Offset, RecordId)> {
+        self.place.buffered_records(self.node.settings.max_poll_records)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Reading a world's partitions, all of which are in one map.
 
-use super::{Leading, PartitionView, Queue, Replica, Role, World};
+use super::{Leading, PartitionView, Replica, Role, World};
 use crate::command::ProducerSettings;
 use crate::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, TopicName};
 use crate::rules::partition_for_group::partition_for_group;
@@ -87,13 +87,6 @@ impl World {
     /// How many replicas of a partition must be in sync, as far as a broker knows.
     pub(super) fn min_in_sync(&self, id: BrokerId, partition: PartitionId) -> Option<usize> {
         Some(self.partition(partition).broker(id)?.known.min_in_sync())
-    }
-
-    /// Copies of a producer's queues for the partitions that have incomplete batches.
-    #[doc(hidden)]
-    pub fn queues(&self, id: ProducerIndex) -> impl Iterator<Item = Queue> {
-        let deques = self.producers.get(&id).into_iter().flat_map(|producer| producer.accumulator.deques());
-        deques.filter_map(move |(partition, _)| self.partition(*partition).queue(id))
     }
 
     /// Where a consumer is in a partition.

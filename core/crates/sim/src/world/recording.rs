@@ -2,7 +2,6 @@
 
 use super::{Acting, Body, World};
 use crate::event::{Event, EventKind, RoutineEvent};
-use crate::ids::PartitionId;
 use std::sync::Arc;
 
 /// The fewest events between two snapshots. Large clusters and long runs have more.
@@ -109,7 +108,7 @@ impl Acting<'_> {
             .map_or(events, |last| self.world.event_count().saturating_sub(last.event_count()));
         let spacing = (SNAPSHOT_EVERY * self.world.partitions.size()).max(events / SNAPSHOT_DENSITY);
         if since >= spacing {
-            self.recording.snapshots.push(self.world.showing(PartitionId::FIRST));
+            self.recording.snapshots.push(self.world.snapshot());
         }
     }
 

@@ -22,7 +22,9 @@ use crate::rules::read::{Readable, read_at};
 use crate::rules::storage::after_commit;
 use crate::seam::Part;
 use crate::timeline::Run;
-use crate::world::{Body, Broker, ErrorCode, Leading, Message, MetadataRecord, Waiting, Wants, World};
+use crate::world::{
+    Body, BrokerView, ErrorCode, Leading, Message, MetadataRecord, PartitionView, Waiting, Wants, World,
+};
 use std::fmt::Debug;
 use std::sync::Arc;
 
@@ -62,19 +64,21 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
     let index = usize::try_from(id.0).ok()?;
     let event = run.event(index)?;
     let here = event.partition.unwrap_or(PartitionId::FIRST);
-    let before = run.world_at(index).showing(here);
+    let world = run.world_at(index);
+    let before = world.partition(here);
     match &event.kind {
         EventKind::BatchAppended { broker, batch } => {
             let records = u32::try_from(batch.names.len()).ok()?;
-            let log_end = before.brokers.get(broker)?.log.log_end();
+            let log_end = before.broker(*broker)?.log.log_end();
             said("assign_offsets", &assign_offsets(log_end, records))
         }
         EventKind::BatchCopied { broker, batch } => {
-            let log_end = before.brokers.get(broker)?.log.log_end();
+            let log_end = before.broker(*broker)?.log.log_end();
             said("copy_batch", &copy_batch(log_end, batch.base_offset(), batch.last_offset()))
         }
         EventKind::FollowerNoted { leader, .. } => {
-            let after = run.world_at(index + 1).showing(here);
+            let world = run.world_at(index + 1);
+            let after = world.partition(here);
             let (leader, leading) = after.leading(*leader)?;
             said("advance_high_watermark", &after.decide_high_watermark(leader, leading))
         }
@@ -83,14 +87,14 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
             said("advance_high_watermark", &before.decide_high_watermark(leader, leading))
         }
         EventKind::HighWatermarkLearned { broker, from, .. } => {
-            let log = &before.brokers.get(broker)?.log;
+            let log = &before.broker(*broker)?.log;
             let told = told_mark(run, event)?;
             said("learn_high_watermark", &learn_high_watermark(*from, told, log.log_start, log.log_end()))
         }
         EventKind::IsrProposed { broker, isr } => {
             let (leader, leading) = before.leading(*broker)?;
             let partition = before.partition_at(leader, leading);
-            let now_ms = event.tick.0 + leader.clock_ahead_ms;
+            let now_ms = event.tick.0 + leader.node.clock_ahead_ms;
             match isr.minus(leading.isr.committed).first() {
                 Some(follower) => said("may_join", &asked_to_join(&partition, follower)?),
                 None => said("shrink", &shrink(leading.isr, partition.late(now_ms))),
@@ -101,13 +105,13 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
         EventKind::CleaningBegan { why, .. } => said("judge_log", why),
         // Of several records that went, the first.
         EventKind::LogCleaned { cleaned, .. } => said("judge_record", &cleaned.gone.first()?.why),
-        EventKind::OffsetCommitted { offset, .. } => by_commit(&before, *offset),
+        EventKind::OffsetCommitted { offset, .. } => by_commit(before, *offset),
         EventKind::RowChanged { consumer, offset, key, .. } | EventKind::RowLeft { consumer, offset, key, .. } => {
-            let consumer = before.consumers.get(consumer)?;
-            let value = value_at(&before, *offset)?;
+            let consumer = world.consumers.get(consumer)?;
+            let value = value_at(before, *offset)?;
             said("fold", &fold(consumer.settings.program?, consumer.table.get(key).copied(), value.as_deref()))
         }
-        EventKind::RequestParked { waiting, .. } => parked(&before, waiting),
+        EventKind::RequestParked { waiting, .. } => parked(before, waiting),
         EventKind::MetadataAppended { record, .. } => match &**record {
             MetadataRecord::PartitionChange { elected, .. } => said("elect_leader", elected.as_ref()?),
             _ => None,
@@ -116,22 +120,22 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
             said("elect_leader", &election_of(run, event, *broker, leading)?)
         }
         EventKind::QuorumTurned { controller, turn: QuorumTurn::BecameLeader, .. } => {
-            said("count_votes", &before.controllers.get(controller)?.voter.outcome())
+            said("count_votes", &world.controllers.get(controller)?.voter.outcome())
         }
         EventKind::BecameFollower { broker, .. } => {
-            let latest = before.brokers.get(broker)?.epochs.entries().last().map(|entry| entry.epoch);
-            said("begin_to_follow", &begin_to_follow(before.topic.truncation_rule, latest))
+            let latest = before.broker(*broker)?.epochs.entries().last().map(|entry| entry.epoch);
+            said("begin_to_follow", &begin_to_follow(world.topic.truncation_rule, latest))
         }
         EventKind::LogTruncated { point, .. } if !was_out_of_range(run, event) => said("truncation_point", point),
-        EventKind::RecordAccumulated { producer, record } => by_key(&before, here, *producer, record),
-        EventKind::MessageSent { message, .. } => of_message(run, &before, message),
+        EventKind::RecordAccumulated { producer, record } => by_key(&world, here, *producer, record),
+        EventKind::MessageSent { message, .. } => of_message(run, &world, message),
         EventKind::DuplicateFound { .. } => Some(Decided { rule: "check_batch", variant: "Duplicate".to_owned() }),
         kind => of_group(kind),
     }
 }
 
 /// Why a request has to wait.
-fn parked(before: &World, waiting: &Waiting) -> Option<Decided> {
+fn parked(before: PartitionView<'_>, waiting: &Waiting) -> Option<Decided> {
     match waiting.wants {
         Wants::Records { offset, .. } => read(before, waiting.request, offset),
         Wants::HighWatermark { mark, .. } => acknowledge(before, waiting.request, mark.plus(-1)),
@@ -146,9 +150,9 @@ fn of_group(kind: &EventKind) -> Option<Decided> {
 }
 
 /// What the leader keeps once a consumer has committed this offset.
-fn by_commit(before: &World, offset: Offset) -> Option<Decided> {
+fn by_commit(before: PartitionView<'_>, offset: Offset) -> Option<Decided> {
     let (leader, _) = before.leader()?;
-    let kept = after_commit(before.topic.storage, offset, leader.log.log_start, leader.high_watermark);
+    let kept = after_commit(before.world.topic.storage, offset, leader.log.log_start, leader.high_watermark);
     said("after_commit", &kept)
 }
 
@@ -197,14 +201,14 @@ fn was_out_of_range(run: &Run, event: &Event) -> bool {
 
 /// The rule that let a message go; of one about several partitions, the first part's.
 fn of_message(run: &Run, before: &World, message: &Message) -> Option<Decided> {
-    message.parts().find_map(|(partition, body)| of_body(run, &before.showing(partition), message.id, body))
+    message.parts().find_map(|(partition, body)| of_body(run, before.partition(partition), message.id, body))
 }
 
-fn of_body(run: &Run, before: &World, id: MessageId, body: &Body) -> Option<Decided> {
+fn of_body(run: &Run, before: PartitionView<'_>, id: MessageId, body: &Body) -> Option<Decided> {
     match body {
         Body::Produce { .. } => {
-            let producer = before.producers.values().find(|producer| id.from == producer.id.into())?;
-            said("batch_is_ready", &producer.open_batch_is_ready(before.tick)?)
+            let producer = before.producers().find(|producer| id.from == producer.id.into())?;
+            said("batch_is_ready", &producer.readiness(before.world.tick)?)
         }
         Body::ProduceResponse { request, answer: Ok(base) } => {
             let Body::Produce { batch, .. } = &sending_of(run, *request)?.body else { return None };
@@ -236,39 +240,39 @@ fn of_body(run: &Run, before: &World, id: MessageId, body: &Body) -> Option<Deci
 }
 
 /// What the asked broker found when it saw that the logs part.
-fn diverges(leader: &Broker, offset: Offset, last_fetched: LeaderEpoch) -> Option<Decided> {
+fn diverges(leader: BrokerView<'_>, offset: Offset, last_fetched: LeaderEpoch) -> Option<Decided> {
     said("check_divergence", &check_divergence(leader.epochs.entries(), leader.log.log_end(), offset, last_fetched))
 }
 
-fn acknowledge(before: &World, request: MessageId, last: Offset) -> Option<Decided> {
-    let producer = before.producers.values().find(|producer| request.from == producer.id.into())?;
+fn acknowledge(before: PartitionView<'_>, request: MessageId, last: Offset) -> Option<Decided> {
+    let producer = before.world.producers.values().find(|producer| request.from == producer.id.into())?;
     let mark = asked(before, request)?.high_watermark;
     said("may_acknowledge", &may_acknowledge(producer.settings.acks, last, mark))
 }
 
 /// What was asked of a leader by a produce request, and the partition as it knows it.
-fn produced(before: &World, request: MessageId) -> Option<(Acks, Partition)> {
-    let producer = before.producers.values().find(|producer| request.from == producer.id.into())?;
+fn produced(before: PartitionView<'_>, request: MessageId) -> Option<(Acks, Partition)> {
+    let producer = before.world.producers.values().find(|producer| request.from == producer.id.into())?;
     let (leader, leading) = before.leading(asked(before, request)?.id)?;
     Some((producer.settings.acks, before.partition_at(leader, leading)))
 }
 
-fn read(before: &World, request: MessageId, offset: Offset) -> Option<Decided> {
+fn read(before: PartitionView<'_>, request: MessageId, offset: Offset) -> Option<Decided> {
     let leader = asked(before, request)?;
     let log_end = leader.log.log_end();
-    let follows = before.brokers.keys().any(|id| request.from == (*id).into());
+    let follows = before.world.brokers.keys().any(|id| request.from == (*id).into());
     let readable_end = if follows { log_end } else { leader.high_watermark };
     said("read_at", &read_at(offset, Readable { log_start: leader.log.log_start, readable_end, log_end }))
 }
 
 /// The broker that a request went to.
-fn asked(before: &World, request: MessageId) -> Option<&Broker> {
-    before.brokers.values().find(|broker| request.to == broker.id.into())
+fn asked(before: PartitionView<'_>, request: MessageId) -> Option<BrokerView<'_>> {
+    before.brokers().find(|broker| request.to == broker.id.into())
 }
 
 /// The value of the leader's record at this offset.
-fn value_at(world: &World, offset: Offset) -> Option<Option<String>> {
-    let (leader, _) = world.leader()?;
+fn value_at(view: PartitionView<'_>, offset: Offset) -> Option<Option<String>> {
+    let (leader, _) = view.leader()?;
     let batch = leader.log.batches_from(offset).next()?;
     let record = batch.batch.records.iter().find(|record| record.offset == offset)?;
     Some(record.value.as_ref().map(|value| readable(value)))
@@ -306,7 +310,7 @@ fn bears_on(run: &Run, kind: &EventKind, subject: Subject) -> bool {
     if kind.subjects().contains(&subject) {
         return true;
     }
-    let leader = run.end().leader().map(|(leader, _)| leader.id);
+    let leader = run.end().default_partition().leader().map(|(leader, _)| leader.id);
     match (kind, subject) {
         (EventKind::FollowerNoted { leader: id, .. }, Subject::HighWatermark(asked)) => *id == asked,
         (EventKind::BatchAppended { broker, .. }, Subject::HighWatermark(asked)) => *broker == asked,

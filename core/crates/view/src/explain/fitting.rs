@@ -1,8 +1,8 @@
 //! Which questions fit a thing that somebody points at.
 
-use super::{Question, Reason, explain};
+use super::{Question, Reason, explain_in};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex, RecordId};
-use crate::world::{Body, Message, World};
+use crate::world::{Body, Message, PartitionView, World};
 
 /// What is pointed at.
 #[derive(Clone, Copy, Debug)]
@@ -28,10 +28,17 @@ const RECORDS_MOST: usize = 4;
 /// What can be asked about it. Of the cluster and its brokers only what is not as one would wish.
 #[must_use]
 pub fn questions(world: &World, about: About<'_>) -> Vec<Question> {
+    questions_in(world.default_partition(), about)
+}
+
+/// Like [`questions`], for any partition.
+#[doc(hidden)]
+#[must_use]
+pub fn questions_in(view: PartitionView<'_>, about: About<'_>) -> Vec<Question> {
     let mut questions = match about {
         About::Cluster => {
-            let brokers = world.brokers.keys().flat_map(|id| of_broker(*id));
-            let stuck = world.producers.keys().flat_map(|id| stuck(world, *id));
+            let brokers = view.world.brokers.keys().flat_map(|id| of_broker(*id));
+            let stuck = view.world.producers.keys().flat_map(|id| stuck(view, *id));
             [Question::NoLeader, Question::MarkStands].into_iter().chain(brokers).chain(stuck).collect()
         }
         About::Broker(id) => [Question::NoLeader, Question::MarkStands].into_iter().chain(of_broker(id)).collect(),
@@ -40,14 +47,14 @@ pub fn questions(world: &World, about: About<'_>) -> Vec<Question> {
             [Question::NotReadable { at, offset }].into_iter().chain(acknowledged).collect()
         }
         About::Mark => vec![Question::NoLeader, Question::MarkStands],
-        About::Producer(id) => of_producer(world, id),
+        About::Producer(id) => of_producer(view, id),
         About::Consumer(id) => {
-            let reads = world.consumers.get(&id).is_some_and(|consumer| consumer.assigned);
+            let reads = view.consumer(id).is_some_and(|consumer| consumer.assigned);
             return if reads { vec![Question::ReadsNothing(id)] } else { Vec::new() };
         }
-        About::Message(message) => of_message(world, message),
+        About::Message(message) => of_message(view, message),
     };
-    questions.retain(|question| explain(world, *question).reason != Reason::ItHas);
+    questions.retain(|question| explain_in(view, *question).reason != Reason::ItHas);
     // Without a leader nothing moves; that is one thing to be told, not one for each.
     if questions.first() == Some(&Question::NoLeader) {
         questions.retain(|question| !matches!(question, Question::MarkStands | Question::NotInSync(_)));
@@ -60,30 +67,28 @@ fn of_broker(id: BrokerId) -> [Question; 2] {
 }
 
 /// A producer's oldest record of a partition that it can't write to.
-fn stuck(world: &World, id: ProducerIndex) -> Option<Question> {
-    let producer = world.producers.get(&id)?;
+fn stuck(view: PartitionView<'_>, id: ProducerIndex) -> Option<Question> {
+    let producer = view.producer(id)?;
     let waits = producer.leader.usable().is_none() && producer.records().next().is_some();
-    if waits { of_producer(world, id).into_iter().next() } else { None }
+    if waits { of_producer(view, id).into_iter().next() } else { None }
 }
 
-fn of_producer(world: &World, id: ProducerIndex) -> Vec<Question> {
-    let Some(producer) = world.producers.get(&id) else { return Vec::new() };
-    let asked = producer.asked.values().flat_map(|sent| sent.batch.names.iter().copied());
-    let again = producer.again.iter().flat_map(|again| again.batch.names.iter().copied());
-    let open = producer.open.iter().map(|send| send.name);
-    let last = (producer.given > 0).then_some(RecordId { producer: id, count: producer.given });
-    let mut records: Vec<RecordId> = asked.chain(again).chain(open).chain(last).collect();
+fn of_producer(view: PartitionView<'_>, id: ProducerIndex) -> Vec<Question> {
+    let Some(producer) = view.producer(id) else { return Vec::new() };
+    let unsent = producer.unsent().map(|(record, _)| *record);
+    let last = (producer.node.given > 0).then_some(RecordId { producer: id, count: producer.node.given });
+    let mut records: Vec<RecordId> = producer.drained_records().chain(unsent).chain(last).collect();
     records.dedup();
     records.into_iter().take(RECORDS_MOST).map(Question::NotAcknowledged).collect()
 }
 
-fn of_message(world: &World, message: &Message) -> Vec<Question> {
+fn of_message(view: PartitionView<'_>, message: &Message) -> Vec<Question> {
     let request = message.body.request().unwrap_or(message.id);
     match (&message.body, request.from) {
         (Body::Produce { batch, .. }, _) => {
             batch.names.first().copied().map(Question::NotAcknowledged).into_iter().collect()
         }
-        (_, Endpoint::Producer(id)) => of_producer(world, id),
+        (_, Endpoint::Producer(id)) => of_producer(view, id),
         (_, Endpoint::Consumer(id)) => vec![Question::ReadsNothing(id)],
         (Body::AlterPartition { proposal, .. } | Body::AlterPartitionResponse { proposal, .. }, _) => {
             proposal.isr.iter().map(Question::NotInSync).collect()

@@ -4,7 +4,9 @@ use super::reason::{Explanation, Obstacle, Reason, Remedy};
 use crate::command::{Command, Link, Polls, Schedule};
 use crate::ids::{BrokerId, ControllerId, Endpoint, MessageId, MessageKind, Tick};
 use crate::rules::broker_session::expiry_seen_at;
-use crate::world::{Asked, Asking, Controller, Leading, MetadataWants, Process, Role, SESSION_TIMEOUT_MS, World};
+use crate::world::{
+    Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Process, Role, SESSION_TIMEOUT_MS, World,
+};
 
 /// An end that does not work.
 pub(super) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
@@ -27,18 +29,18 @@ pub(super) fn between(world: &World, from: Endpoint, to: Endpoint) -> Option<Obs
 }
 
 /// Where a request is whose answer is waited for.
-pub(super) fn asked(world: &World, asked: Asked) -> Obstacle {
+pub(super) fn asked(view: PartitionView<'_>, asked: Asked) -> Obstacle {
     let request = asked.request;
-    if let Some(obstacle) = between(world, request.from, request.to) {
+    if let Some(obstacle) = between(view.world, request.from, request.to) {
         return obstacle;
     }
-    if let Some(earlier) = queued_behind(world, request) {
-        return Obstacle::Parked { request: earlier, until: parked(world, earlier).flatten().unwrap_or(asked.give_up) };
+    if let Some(earlier) = queued_behind(view.world, request) {
+        return Obstacle::Parked { request: earlier, until: parked(view, earlier).flatten().unwrap_or(asked.give_up) };
     }
-    if let Some(message) = under_way(world, request) {
+    if let Some(message) = under_way(view.world, request) {
         return Obstacle::OnTheWay(message);
     }
-    match parked(world, request) {
+    match parked(view, request) {
         Some(until) => Obstacle::Parked { request, until: until.unwrap_or(asked.give_up) },
         None => Obstacle::AwaitsAnswer { request, until: asked.give_up },
     }
@@ -50,8 +52,8 @@ pub(super) fn queued_behind(world: &World, request: MessageId) -> Option<Message
 }
 
 /// The request or its answer is gone, and only its timeout is still in the way.
-pub(crate) fn is_lost(world: &World, request: Asked) -> bool {
-    matches!(asked(world, request), Obstacle::AwaitsAnswer { .. })
+pub(crate) fn is_lost(view: PartitionView<'_>, request: Asked) -> bool {
+    matches!(asked(view, request), Obstacle::AwaitsAnswer { .. })
 }
 
 /// The request itself or its answer, if one of them is on its way.
@@ -62,14 +64,14 @@ pub(super) fn under_way(world: &World, request: MessageId) -> Option<MessageId> 
 }
 
 /// Whether the request waits at a broker or a controller, and until when if its time there is bounded.
-fn parked(world: &World, request: MessageId) -> Option<Option<Tick>> {
+fn parked(view: PartitionView<'_>, request: MessageId) -> Option<Option<Tick>> {
     match request.to {
         Endpoint::Broker(id) => {
-            let (_, leading) = world.leading(id)?;
+            let (_, leading) = view.leading(id)?;
             leading.waiting.iter().find(|waiting| waiting.request == request).map(|waiting| Some(waiting.until))
         }
         Endpoint::Controller(id) => {
-            let waiting = &world.controllers.get(&id)?.waiting;
+            let waiting = &view.world.controllers.get(&id)?.waiting;
             Some(match waiting.iter().find(|waiting| waiting.request == request)?.wants {
                 MetadataWants::Records { until, .. } | MetadataWants::Voter { until, .. } => Some(until),
                 MetadataWants::Commit { .. } => None,
@@ -80,33 +82,35 @@ fn parked(world: &World, request: MessageId) -> Option<Option<Tick>> {
 }
 
 /// What a broker meets that sends requests of this kind to `to`.
-fn errand(world: &World, id: BrokerId, to: Endpoint, kind: MessageKind) -> Obstacle {
+fn errand(view: PartitionView<'_>, id: BrokerId, to: Endpoint, kind: MessageKind) -> Obstacle {
     let who = Endpoint::Broker(id);
-    let asking = world.brokers.get(&id).and_then(|broker| broker.asking(kind)).copied();
+    let asking = view.broker(id).and_then(|broker| broker.request(kind)).copied();
     if let Some(Asking::Asked(request)) = asking {
-        return asked(world, request);
+        return asked(view, request);
     }
-    if let Some(obstacle) = between(world, who, to).filter(|_| waits_for(world, to)) {
+    if let Some(obstacle) = between(view.world, who, to).filter(|_| waits_for(view.world, to)) {
         return obstacle;
     }
     // One fetch is about all that a broker follows there.
     if let (MessageKind::Fetch, Endpoint::Broker(leader)) = (kind, to)
-        && let Some(request) = world.fetches_from(id, leader)
+        && let Some(request) = view.world.fetches_from(id, leader)
     {
-        return asked(world, request);
+        return asked(view, request);
     }
     match asking {
-        Some(Asking::BackOff { until }) if world.schedule == Schedule::Automatic => Obstacle::Pauses { who, until },
-        Some(Asking::AwaitsMetadata) if knows_all(world, id) => Obstacle::AwaitsNews(who),
-        Some(Asking::AwaitsMetadata) => hears_metadata(world, id),
+        Some(Asking::BackOff { until }) if view.world.schedule == Schedule::Automatic => {
+            Obstacle::Pauses { who, until }
+        }
+        Some(Asking::AwaitsMetadata) if knows_all(view, id) => Obstacle::AwaitsNews(who),
+        Some(Asking::AwaitsMetadata) => hears_metadata(view, id),
         _ => Obstacle::NotAsked { who, kind },
     }
 }
 
 /// Whether a broker has replayed all that is committed.
-fn knows_all(world: &World, id: BrokerId) -> bool {
-    let end = world.brokers.get(&id).map(|broker| broker.image.end);
-    latest(world).is_none_or(|controller| end >= Some(controller.committed))
+fn knows_all(view: PartitionView<'_>, id: BrokerId) -> bool {
+    let end = view.world.brokers.get(&id).map(|broker| broker.image.end);
+    latest(view).is_none_or(|controller| end >= Some(controller.committed))
 }
 
 /// Whether there is nobody else to turn to: another controller may lead the quorum now.
@@ -118,39 +122,39 @@ fn waits_for(world: &World, to: Endpoint) -> bool {
 }
 
 /// What keeps a follower from fetching from its leader.
-pub(super) fn fetches(world: &World, follower: BrokerId, leader: BrokerId, leading: &Leading) -> Obstacle {
+pub(super) fn fetches(view: PartitionView<'_>, follower: BrokerId, leader: BrokerId, leading: &Leading) -> Obstacle {
     let ends = [Endpoint::Broker(follower), Endpoint::Broker(leader)];
-    if let Some(obstacle) = ends.into_iter().find_map(|end| stopped(world, end)) {
+    if let Some(obstacle) = ends.into_iter().find_map(|end| stopped(view.world, end)) {
         return obstacle;
     }
-    match world.brokers.get(&follower).map(|broker| &broker.role) {
+    match view.broker(follower).map(|broker| &broker.replica.role) {
         Some(Role::Follower(following)) if following.leader == leader && following.epoch == leading.epoch => {
-            errand(world, follower, Endpoint::Broker(leader), MessageKind::Fetch)
+            errand(view, follower, Endpoint::Broker(leader), MessageKind::Fetch)
         }
-        _ => takes_part(world, follower),
+        _ => takes_part(view, follower),
     }
 }
 
 /// What keeps a broker from knowing its part: it is registered first, and replays the metadata then.
-pub(super) fn takes_part(world: &World, id: BrokerId) -> Obstacle {
-    let Some(broker) = world.brokers.get(&id) else { return Obstacle::NoController };
-    if let Some(obstacle) = stopped(world, Endpoint::Broker(id)) {
+pub(super) fn takes_part(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+    let Some(broker) = view.world.brokers.get(&id) else { return Obstacle::NoController };
+    if let Some(obstacle) = stopped(view.world, Endpoint::Broker(id)) {
         return obstacle;
     }
-    if broker.duties.epoch.is_none() { registers(world, id) } else { hears_metadata(world, id) }
+    if broker.duties.epoch.is_none() { registers(view, id) } else { hears_metadata(view, id) }
 }
 
 /// What keeps a start of a broker from being registered.
-pub(super) fn registers(world: &World, id: BrokerId) -> Obstacle {
-    if let Some(obstacle) = no_controller(world) {
+pub(super) fn registers(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+    if let Some(obstacle) = no_controller(view.world) {
         return obstacle;
     }
-    if let Some(until) = taken_until(world, id)
-        && until > world.tick
+    if let Some(until) = taken_until(view.world, id)
+        && until > view.world.tick
     {
         return Obstacle::FormerStart { broker: id, until };
     }
-    to_controller(world, id, MessageKind::BrokerRegistration)
+    to_controller(view, id, MessageKind::BrokerRegistration)
 }
 
 /// Until when a broker's id is taken by its former start.
@@ -163,14 +167,14 @@ fn taken_until(world: &World, id: BrokerId) -> Option<Tick> {
 }
 
 /// What keeps a broker from replaying what the controller has written.
-pub(super) fn hears_metadata(world: &World, id: BrokerId) -> Obstacle {
-    no_controller(world).unwrap_or_else(|| to_controller(world, id, MessageKind::FetchMetadata))
+pub(super) fn hears_metadata(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+    no_controller(view.world).unwrap_or_else(|| to_controller(view, id, MessageKind::FetchMetadata))
 }
 
 /// What a broker meets on its way to the controller that it knows of.
-pub(super) fn to_controller(world: &World, id: BrokerId, kind: MessageKind) -> Obstacle {
-    let Some(broker) = world.brokers.get(&id) else { return Obstacle::NoController };
-    errand(world, id, Endpoint::Controller(broker.duties.controller), kind)
+pub(super) fn to_controller(view: PartitionView<'_>, id: BrokerId, kind: MessageKind) -> Obstacle {
+    let Some(broker) = view.world.brokers.get(&id) else { return Obstacle::NoController };
+    errand(view, id, Endpoint::Controller(broker.duties.controller), kind)
 }
 
 /// Why no controller can write anything down now: none is active, or the one that is has no majority.
@@ -201,9 +205,9 @@ fn no_majority(world: &World, leader: Option<ControllerId>) -> Option<Obstacle> 
 }
 
 /// The metadata of who knows most of it, and the session table, if a controller works.
-pub(super) fn latest(world: &World) -> Option<&Controller> {
-    let all = world.controllers.values();
-    world.active_controller().or_else(|| all.max_by_key(|controller| (controller.voter.epoch, controller.image.end)))
+pub(super) fn latest(view: PartitionView<'_>) -> Option<ControllerView<'_>> {
+    let all = view.controllers();
+    view.active_controller().or_else(|| all.max_by_key(|controller| (controller.voter.epoch, controller.image.end)))
 }
 
 /// When the controller will take a broker for dead of which it hears nothing any more.

@@ -2,7 +2,7 @@
 
 use super::{Cell, CellKind, CellState, Window};
 use crate::ids::{Offset, Tick};
-use crate::world::{Broker, Process, World};
+use crate::world::{BrokerView, PartitionView, Process, World};
 
 /// Of a tape whose topic is compacted.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,9 +24,9 @@ pub struct CompactionView {
 }
 
 /// None for a log that is not compacted.
-pub(super) fn view(world: &World, broker: &Broker, window: Window) -> Option<CompactionView> {
-    let settings = broker.image.log.filter(|settings| settings.cleanup.compacts())?;
-    let (cleaning, dirt) = world.dirt(&broker.replica, settings, world.tick.plus_ms(broker.clock_ahead_ms).0);
+pub(super) fn view(world: &World, broker: BrokerView<'_>, window: Window) -> Option<CompactionView> {
+    let settings = broker.known.log.filter(|settings| settings.cleanup.compacts())?;
+    let (cleaning, dirt) = world.dirt(broker.replica, settings, world.tick.plus_ms(broker.node.clock_ahead_ms).0);
     let running = broker.compaction.running.as_ref();
     let all_bytes = u128::from(dirt.clean_bytes) + u128::from(dirt.cleanable_bytes);
     let millionths = (u128::from(dirt.cleanable_bytes) * 1_000_000).checked_div(all_bytes).unwrap_or(0);
@@ -35,7 +35,7 @@ pub(super) fn view(world: &World, broker: &Broker, window: Window) -> Option<Com
     let horizons =
         horizons.filter_map(|batch| Some((batch.batch.delete_horizon_ms()?, batch))).flat_map(|(at, batch)| {
             let tombstones = batch.batch.records.iter().filter(|record| record.value.is_none());
-            tombstones.map(move |record| (record.offset, Tick(at).plus_ms(-broker.clock_ahead_ms)))
+            tombstones.map(move |record| (record.offset, Tick(at).plus_ms(-broker.node.clock_ahead_ms)))
         });
     Some(CompactionView {
         clean_to: first_dirty,
@@ -49,11 +49,11 @@ pub(super) fn view(world: &World, broker: &Broker, window: Window) -> Option<Com
 }
 
 /// Puts a cell wherever a cleaning has left none: a batch without records keeps its first offset, all others are gaps.
-pub(super) fn fill_gaps(world: &World, broker: &Broker, cells: &mut Vec<Cell>, window: Window) {
-    if world.ledger.cleaned.is_empty() {
+pub(super) fn fill_gaps(view: PartitionView<'_>, broker: BrokerView<'_>, cells: &mut Vec<Cell>, window: Window) {
+    if view.state.ledger.cleaned.is_empty() {
         return;
     }
-    let is_down = matches!(broker.process, Process::Down { .. });
+    let is_down = matches!(broker.node.process, Process::Down { .. });
     let cell = |offset: Offset, kind| Cell {
         offset,
         kind,

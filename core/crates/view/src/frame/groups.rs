@@ -4,7 +4,7 @@ use super::{Actor, FlyingMessage, Frame, metadata, of_world};
 use crate::groups::Lane;
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
 use crate::words;
-use crate::world::{Body, OnTheWay, Turn, World};
+use crate::world::{Body, OnTheWay, PartitionView, Turn, World};
 
 /// A group, until now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,15 +50,15 @@ pub fn shows_groups(world: &World) -> bool {
 }
 
 /// A world with groups, as a stage shows it: lanes over time, the coordinators and the members. None if it has none.
-pub(super) fn frame(world: &World) -> Option<Frame> {
-    shows_groups(world).then(|| frame_of(world, world.groups()))
+pub(super) fn frame(view: PartitionView<'_>) -> Option<Frame> {
+    shows_groups(view.world).then(|| frame_of(view, view.world.groups()))
 }
 
 /// One group's lanes for the topics that it reads, even in a cluster that supports transactions.
 #[doc(hidden)]
 #[must_use]
 pub fn of_group(world: &World, group: GroupIndex) -> Option<Frame> {
-    let mut frame = world.groups().contains(&group).then(|| frame_of(world, vec![group]))?;
+    let mut frame = world.groups().contains(&group).then(|| frame_of(world.default_partition(), vec![group]))?;
     let is_read = |lane: &GroupLane| {
         world.consumers.values().any(|consumer| {
             let member = consumer.settings.member.filter(|member| member.group == group);
@@ -67,35 +67,35 @@ pub fn of_group(world: &World, group: GroupIndex) -> Option<Frame> {
     };
     frame.groups.iter_mut().for_each(|view| view.lanes.retain(is_read));
     frame.caption = words::caption_of_groups(&frame.groups);
-    Some(frame.finish(world))
+    Some(frame.finish(world.default_partition()))
 }
 
-fn frame_of(world: &World, groups: Vec<GroupIndex>) -> Frame {
-    let coordinators = groups.iter().filter_map(|group| coordinator(world, *group));
-    let members = world.consumers.values().filter(|consumer| match consumer.group() {
+fn frame_of(view: PartitionView<'_>, groups: Vec<GroupIndex>) -> Frame {
+    let coordinators = groups.iter().filter_map(|group| coordinator(view.world, *group));
+    let members = view.world.consumers.values().filter(|consumer| match consumer.group() {
         GroupId::Named(group) => groups.contains(&group),
         GroupId::Alone(_) => true,
     });
     // What is written is not what such a picture is about.
-    let consumers = of_world::clients(world, members);
+    let consumers = of_world::clients(view, members);
     let consumers = consumers.into_iter().filter(|actor| !matches!(actor.id, Endpoint::Producer(_)));
     let actors: Vec<Actor> = coordinators.chain(consumers).collect();
     let is_there = |end: Endpoint| actors.iter().any(|actor| actor.id == end);
     let is_drawn = |travel: &&&OnTheWay| is_there(travel.message.id.from) && is_there(travel.message.id.to);
-    let travels = of_world::travels(world);
-    let groups: Vec<GroupView> = groups.into_iter().map(|group| view(world, group)).collect();
+    let travels = of_world::travels(view.world);
+    let groups: Vec<GroupView> = groups.into_iter().map(|group| group_view(view.world, group)).collect();
     Frame {
-        tick: world.tick,
+        tick: view.world.tick,
         caption: words::caption_of_groups(&groups),
-        messages: travels.iter().filter(is_drawn).filter_map(|travel| flying(world, travel)).collect(),
+        messages: travels.iter().filter(is_drawn).filter_map(|travel| flying(view, travel)).collect(),
         groups,
         actors,
-        metadata: metadata::view(world),
+        metadata: metadata::view(view.world),
         ..Frame::default()
     }
 }
 
-fn view(world: &World, group: GroupIndex) -> GroupView {
+fn group_view(world: &World, group: GroupIndex) -> GroupView {
     let lane = |partition: PartitionId| {
         let view = world.partition(partition);
         GroupLane {
@@ -118,11 +118,11 @@ fn coordinator(world: &World, group: GroupIndex) -> Option<Actor> {
 }
 
 /// What members and their coordinator tell each other, and commits. What is read is in the lanes.
-fn flying(world: &World, travel: &OnTheWay) -> Option<FlyingMessage> {
+fn flying(view: PartitionView<'_>, travel: &OnTheWay) -> Option<FlyingMessage> {
     let is_of_group = |body: &Body| {
         let is_commit = matches!(body, Body::OffsetCommit { .. } | Body::OffsetCommitResponse { .. });
         is_commit || matches!(body, Body::Group { .. } | Body::GroupResponse { .. })
     };
     let is_fetch = !travel.message.parts().any(|(_, body)| is_of_group(body));
-    (!is_fetch).then(|| of_world::flying(world, travel))
+    (!is_fetch).then(|| of_world::flying(view, travel))
 }

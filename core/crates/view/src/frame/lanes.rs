@@ -7,7 +7,7 @@ use super::{FlyingMessage, ReaderMark, ReaderMarkKind, ReplicaRole, Tape, TapeId
 use crate::ids::{Endpoint, MessageId, Offset, PartitionId, TopicName};
 use crate::pairs::insertion_sort_by_key;
 use crate::words;
-use crate::world::{Body, OnTheWay, World};
+use crate::world::{Body, OnTheWay, PartitionView, World};
 
 pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
     // Kafka's own topics stand below those that it is all about.
@@ -19,25 +19,25 @@ pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
     let has_transactions = world.has_transactions();
     let has_room = world.partitions_of_users().len() == 1;
     let lanes = partitions.into_iter().filter_map(|partition| {
-        let world = world.showing(partition);
-        let is_used = || world.leader().is_some_and(|(leader, _)| leader.log.log_end() > Offset::ZERO);
+        let view = world.partition(partition);
+        let is_used = || view.leader().is_some_and(|(leader, _)| leader.log.log_end() > Offset::ZERO);
         // Kafka notes much about transactions. That is shown beside one log; beside several, it would hide them.
         let is_shown = !has_transactions || !partition.topic.is_internal() || has_room && is_used();
-        if is_shown { lane(&world, window) } else { None }
+        if is_shown { lane(view, window) } else { None }
     });
     lanes.collect()
 }
 
-/// The log of the partition that the world shows.
-fn lane(world: &World, window: Window) -> Option<Tape> {
-    let current = Current::of(world);
+/// A partition's log.
+fn lane(view: PartitionView<'_>, window: Window) -> Option<Tape> {
+    let current = Current::of(view);
     let leader = current.reference()?;
-    let tape = tape(world, leader, &current, window);
+    let tape = tape(view, leader, &current, window);
     // Of the replica itself, only what keeps it from working.
     let standing = tape.standing.clone().filter(|standing| standing.health != Health::Running);
     let is_down = standing.as_ref().is_some_and(|standing| standing.health != Health::Frozen);
     Some(Tape {
-        id: TapeId::Partition(world.shown()),
+        id: TapeId::Partition(view.id),
         role: ReplicaRole::Leader,
         led_by: current.leader().or(is_down.then_some(leader.id)),
         standing,
@@ -45,25 +45,25 @@ fn lane(world: &World, window: Window) -> Option<Tape> {
         // Shown with the replicas: each of them is cleaned by its own broker.
         compaction: None,
         in_sync: true,
-        marks: marks(world),
+        marks: marks(view),
         ..tape
     })
 }
 
 /// Where each consumer is that reads this partition.
-fn marks(world: &World) -> Vec<ReaderMark> {
+fn marks(view: PartitionView<'_>) -> Vec<ReaderMark> {
     let mut marks = Vec::new();
-    for consumer in world.consumers.values().filter(|consumer| consumer.assigned) {
+    for consumer in view.consumers().filter(|consumer| consumer.assigned) {
         let mark = |kind, offset| ReaderMark { consumer: consumer.id, kind, offset };
         marks.push(mark(ReaderMarkKind::Position, consumer.position));
-        let committed = world.committed(consumer.id);
+        let committed = view.committed(consumer.id);
         marks.extend(committed.map(|offset| mark(ReaderMarkKind::Committed, offset)));
     }
     marks
 }
 
 /// What a client and a broker tell each other, a message for each lane that it is about.
-pub(super) fn flying(world: &World, tapes: &[Tape], travel: &OnTheWay) -> Vec<FlyingMessage> {
+pub(super) fn flying(view: PartitionView<'_>, tapes: &[Tape], travel: &OnTheWay) -> Vec<FlyingMessage> {
     let message = &travel.message;
     let is_client = |end| matches!(end, Endpoint::Producer(_) | Endpoint::Consumer(_));
     if !is_client(message.id.from) && !is_client(message.id.to) {
@@ -77,7 +77,7 @@ pub(super) fn flying(world: &World, tapes: &[Tape], travel: &OnTheWay) -> Vec<Fl
         label: words::label_for(message.id.to, body),
         routine: message.routine || words::says_nothing_new(body),
         records: carried(body),
-        ..of_world::flying(world, travel)
+        ..of_world::flying(view, travel)
     };
     message.parts().map(of).collect()
 }

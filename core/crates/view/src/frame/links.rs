@@ -3,7 +3,7 @@
 use super::{Frame, TapeId};
 use crate::command::Link;
 use crate::ids::{Endpoint, MessageKind};
-use crate::world::World;
+use crate::world::{PartitionView, World};
 
 /// A link both ways.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,19 +57,20 @@ pub(super) fn wires(world: &World) -> Vec<Wire> {
         .collect()
 }
 
-pub(super) fn connections(world: &World, frame: &Frame) -> Vec<Link> {
+pub(super) fn connections(view: PartitionView<'_>, frame: &Frame) -> Vec<Link> {
     let mut links = Vec::new();
     for tape in &frame.tapes {
-        let partition = if let TapeId::Partition(partition) = tape.id { partition } else { world.shown() };
-        let producers = world.producers.keys().filter(|_| !partition.topic.is_internal()).map(|id| Endpoint::from(*id));
+        let partition = if let TapeId::Partition(partition) = tape.id { partition } else { view.id };
+        let producers =
+            view.world.producers.keys().filter(|_| !partition.topic.is_internal()).map(|id| Endpoint::from(*id));
         for from in producers.chain(tape.marks.iter().map(|mark| mark.consumer.into())) {
-            let leader = world.partition(partition).leader_known(from).and_then(|known| known.leader);
+            let leader = view.world.partition(partition).leader_known(from).and_then(|known| known.leader);
             let link = leader.map(|leader| Link { from, to: leader.into() }).filter(|link| !links.contains(link));
             links.extend(link);
         }
     }
-    if let Some(active) = world.active_controller() {
-        links.extend(world.brokers.keys().map(|id| Link { from: (*id).into(), to: active.id.into() }));
+    if let Some(active) = view.world.active_controller() {
+        links.extend(view.world.brokers.keys().map(|id| Link { from: (*id).into(), to: active.id.into() }));
     }
     links
 }

@@ -37,7 +37,7 @@ use crate::ids::{
 };
 use crate::rules::fold::Program;
 use crate::words::Sentence;
-use crate::world::{Folded, TopicSettings, World};
+use crate::world::{Folded, PartitionView, TopicSettings};
 
 /// One moment, ready to be drawn.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -69,13 +69,13 @@ pub struct Frame {
 
 impl Frame {
     /// Adds what every frame takes from its world: names, connections, and which processes aren't running.
-    fn finish(mut self, world: &World) -> Frame {
-        let names = world.names();
-        let brokers = world.brokers.keys().map(|id| Endpoint::Broker(*id));
+    fn finish(mut self, view: PartitionView<'_>) -> Frame {
+        let names = view.world.names();
+        let brokers = view.world.brokers.keys().map(|id| Endpoint::Broker(*id));
         let nodes = brokers.chain(self.actors.iter().map(|actor| actor.id));
-        let health = nodes.map(|node| (node, cluster::Health::of(world, node)));
+        let health = nodes.map(|node| (node, cluster::Health::of(view.world, node)));
         self.picture.unhealthy = health.filter(|(_, health)| *health != cluster::Health::Up).collect();
-        self.picture.connections = links::connections(world, &self);
+        self.picture.connections = links::connections(view, &self);
         for line in self.actors.iter_mut().flat_map(|actor| &mut actor.lines).chain([&mut self.caption]) {
             *line = std::mem::take(line).with_names(names);
         }
@@ -97,15 +97,15 @@ pub enum TapeId {
 }
 
 impl TapeId {
-    /// The world that shows the log's partition, and the broker that has the log; none for a file.
+    /// The log's partition, and the broker that has the log; none for a file. `view` is the frame's partition.
+    #[doc(hidden)]
     #[must_use]
-    pub fn found_in(&self, world: &World) -> Option<(World, BrokerId)> {
+    pub fn locate<'a>(&self, view: PartitionView<'a>) -> Option<(PartitionView<'a>, BrokerId)> {
         match self {
-            TapeId::Broker(id) => Some((world.clone(), *id)),
+            TapeId::Broker(id) => Some((view, *id)),
             TapeId::Partition(partition) => {
-                let world = world.showing(*partition);
-                let holder = standing::Current::of(&world).reference()?.id;
-                Some((world, holder))
+                let view = view.world.partition(*partition);
+                Some((view, standing::Current::of(view).reference()?.id))
             }
             TapeId::File(_) => None,
         }

@@ -10,13 +10,13 @@ use super::{compaction, metadata, transactions};
 use super::{group_records, groups, lanes};
 use crate::bytes::Record;
 use crate::command::Schedule;
-use crate::event::PendingSend;
 use crate::format::readable;
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, RecordId, TopicName};
 use crate::records::OffsetCommit;
 use crate::words;
 use crate::world::{
-    Body, Broker, Consumer, Controller, Message, OnTheWay, Process, Producer, Queue, Role, StoredBatch, World,
+    Body, BrokerView, Consumer, ControllerView, Message, OnTheWay, PartitionView, Process, Producer, ProducerView,
+    Role, StoredBatch, World,
 };
 
 /// The offsets that a frame shows.
@@ -40,18 +40,21 @@ impl Window {
 #[must_use]
 pub fn of_world(world: &World, window: Window) -> Frame {
     if world.partitions().len() == 1 {
-        return replicas(world, window);
+        return replicas(world.default_partition(), window);
     }
-    if let Some(frame) = groups::frame(world) {
-        return frame.finish(world);
+    if let Some(frame) = groups::frame(world.default_partition()) {
+        return frame.finish(world.default_partition());
     }
     let tapes = lanes::tapes(world, window);
-    let messages = travels(world).into_iter().flat_map(|travel| lanes::flying(world, &tapes, travel)).collect();
+    let messages = travels(world)
+        .into_iter()
+        .flat_map(|travel| lanes::flying(world.default_partition(), &tapes, travel))
+        .collect();
     Frame {
         tick: world.tick,
         tapes,
         groups: Vec::new(),
-        actors: actors(world),
+        actors: actors(world.default_partition()),
         wires: Vec::new(),
         metadata: metadata::view(world),
         topic: None,
@@ -62,45 +65,45 @@ pub fn of_world(world: &World, window: Window) -> Frame {
         },
         ..Frame::default()
     }
-    .finish(world)
+    .finish(world.default_partition())
 }
 
 /// One partition of several, with the logs of all its replicas.
 #[must_use]
 pub fn of_partition(world: &World, partition: PartitionId, window: Window) -> Frame {
-    replicas(&world.showing(partition), window)
+    replicas(world.partition(partition), window)
 }
 
-/// The logs of the partition that the world shows.
-fn replicas(world: &World, window: Window) -> Frame {
-    let current = Current::of(world);
-    let tapes: Vec<Tape> = world.brokers.values().map(|broker| tape(world, broker, &current, window)).collect();
-    let differs = world.brokers.keys().zip(&tapes).find_map(|(id, tape)| Some((*id, tape.parts_at?)));
-    let caption = differs.map_or_else(|| words::caption(world), |(id, at)| words::differs_caption(id, at));
+/// The logs of one partition's replicas.
+fn replicas(view: PartitionView<'_>, window: Window) -> Frame {
+    let current = Current::of(view);
+    let tapes: Vec<Tape> = view.brokers().map(|broker| tape(view, broker, &current, window)).collect();
+    let differs = view.world.brokers.keys().zip(&tapes).find_map(|(id, tape)| Some((*id, tape.parts_at?)));
+    let caption = differs.map_or_else(|| words::caption_in(view), |(id, at)| words::differs_caption(id, at));
     Frame {
-        tick: world.tick,
+        tick: view.world.tick,
         tapes,
         groups: Vec::new(),
-        actors: actors(world),
-        wires: wires(world),
-        metadata: metadata::view(world),
+        actors: actors(view),
+        wires: wires(view.world),
+        metadata: metadata::view(view.world),
         topic: current.topic(),
-        messages: travels(world).into_iter().filter_map(|travel| about_shown(world, travel)).collect(),
+        messages: travels(view.world).into_iter().filter_map(|travel| about_partition(view, travel)).collect(),
         caption,
         ..Frame::default()
     }
-    .finish(world)
+    .finish(view)
 }
 
-fn actors(world: &World) -> Vec<Actor> {
-    let clients = clients(world, world.consumers.values());
-    clients.into_iter().chain(world.controllers.values().map(controller)).collect()
+fn actors(view: PartitionView<'_>) -> Vec<Actor> {
+    let clients = clients(view, view.world.consumers.values());
+    clients.into_iter().chain(view.controllers().map(controller)).collect()
 }
 
 /// All producers, and these consumers.
-pub(super) fn clients<'a>(world: &World, consumers: impl Iterator<Item = &'a Consumer>) -> Vec<Actor> {
-    let producers = world.producers.values().map(|producer| writer(world, producer));
-    producers.chain(consumers.map(|consumer| reader(world, consumer))).collect()
+pub(super) fn clients<'a>(view: PartitionView<'_>, consumers: impl Iterator<Item = &'a Consumer>) -> Vec<Actor> {
+    let producers = view.world.producers.values().map(|producer| writer(view, producer));
+    producers.chain(consumers.map(|consumer| reader(view, consumer))).collect()
 }
 
 /// In order of departure; what leaves together is in order of its id, as it is kept.
@@ -112,13 +115,13 @@ pub(super) fn travels(world: &World) -> Vec<&OnTheWay> {
     travels
 }
 
-/// What a message says of the partition that the world shows, if it says anything of it.
-fn about_shown(world: &World, travel: &OnTheWay) -> Option<FlyingMessage> {
-    let whole = flying(world, travel);
-    if world.partitions().len() == 1 || travel.message.id.kind.is_of_metadata() {
+/// What a message says of this partition, if it says anything of it.
+fn about_partition(view: PartitionView<'_>, travel: &OnTheWay) -> Option<FlyingMessage> {
+    let whole = flying(view, travel);
+    if view.world.partitions().len() == 1 || travel.message.id.kind.is_of_metadata() {
         return Some(whole);
     }
-    let (_, body) = travel.message.parts().find(|(partition, _)| *partition == world.shown())?;
+    let (_, body) = travel.message.parts().find(|(partition, _)| *partition == view.id)?;
     let (label, records) = (words::label(body), carried(body));
     Some(FlyingMessage { label, records, routine: travel.message.routine || words::says_nothing_new(body), ..whole })
 }
@@ -138,18 +141,18 @@ pub fn on_stage(world: &World, unfolded: Option<PartitionId>) -> Frame {
     frame
 }
 
-pub(super) fn tape(world: &World, broker: &Broker, current: &Current<'_>, window: Window) -> Tape {
+pub(super) fn tape(view: PartitionView<'_>, broker: BrokerView<'_>, current: &Current<'_>, window: Window) -> Tape {
     let shown = || broker.log.batches_from(window.from).take_while(|batch| window.shows(batch));
-    let transactions = transactions::Seen::of(world, broker);
-    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(world, batch, broker)));
+    let transactions = transactions::Seen::of(view.world, broker);
+    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(view.world, batch, broker)));
     let leads = matches!(broker.role, Role::Leader(_));
     let standing = current.standing(broker);
     let reference = current.reference();
     let is_reference = reference.is_some_and(|other| other.id == broker.id);
     let mut cells: Vec<Cell> = cells.filter(|cell| cell.offset >= window.from && cell.offset < window.to).collect();
-    compaction::fill_gaps(world, broker, &mut cells, window);
+    compaction::fill_gaps(view, broker, &mut cells, window);
     if is_reference {
-        cells.extend(lost(world, broker).into_iter().filter(|cell| cell.offset < window.to));
+        cells.extend(lost(view, broker).into_iter().filter(|cell| cell.offset < window.to));
     }
     Tape {
         id: TapeId::Broker(broker.id),
@@ -166,16 +169,17 @@ pub(super) fn tape(world: &World, broker: &Broker, current: &Current<'_>, window
         high_watermark: broker.high_watermark,
         last_stable: transactions.last_stable(broker),
         log_end: broker.log.log_end(),
-        compaction: compaction::view(world, broker, window),
-        marks: reader_marks(world, broker.id, reference.map(|other| other.id)),
+        compaction: compaction::view(view.world, broker, window),
+        marks: reader_marks(view, broker.id, reference.map(|other| other.id)),
         terms: Terms::ALL,
     }
 }
 
 /// Acknowledged records that would stand where this log, the leader's, has ended: they are gone.
-fn lost(world: &World, leader: &Broker) -> Vec<Cell> {
+fn lost(view: PartitionView<'_>, leader: BrokerView<'_>) -> Vec<Cell> {
     let mut lost: Vec<Cell> = Vec::new();
-    for (record, offset) in world.ledger.acknowledged.iter().filter(|(_, offset)| **offset >= leader.log.log_end()) {
+    for (record, offset) in view.state.ledger.acknowledged.iter().filter(|(_, offset)| **offset >= leader.log.log_end())
+    {
         let place = lost.partition_point(|cell| cell.offset < *offset);
         // Of two that were promised the same offset one is enough to see that it is lost.
         if lost.get(place).is_none_or(|cell| cell.offset != *offset) {
@@ -195,12 +199,12 @@ fn span(batch: &StoredBatch) -> BatchSpan {
     BatchSpan { base: batch.base_offset(), last: batch.last_offset(), size_bytes }
 }
 
-fn cells(world: &World, batch: &StoredBatch, broker: &Broker) -> impl Iterator<Item = Cell> {
-    batch.batch.records.iter().zip(&batch.names).map(|(record, name)| cell(world, record, *name, broker))
+fn cells(world: &World, batch: &StoredBatch, broker: BrokerView<'_>) -> impl Iterator<Item = Cell> {
+    batch.batch.records.iter().zip(&batch.names).map(move |(record, name)| cell(world, record, *name, broker))
 }
 
-fn cell(world: &World, record: &Record, name: RecordId, broker: &Broker) -> Cell {
-    let is_down = matches!(broker.process, Process::Down { .. });
+fn cell(world: &World, record: &Record, name: RecordId, broker: BrokerView<'_>) -> Cell {
+    let is_down = matches!(broker.node.process, Process::Down { .. });
     let (key, value) = texts(world, record);
     let tombstone = record.key.is_some() && record.value.is_none();
     Cell {
@@ -249,37 +253,36 @@ fn epochs<'a>(batches: impl Iterator<Item = &'a StoredBatch>) -> Vec<EpochBand> 
 }
 
 /// The consumers that read from this broker, or take nobody for the leader while this one is held to be it.
-fn reader_marks(world: &World, broker: BrokerId, reference: Option<BrokerId>) -> Vec<ReaderMark> {
+fn reader_marks(view: PartitionView<'_>, broker: BrokerId, reference: Option<BrokerId>) -> Vec<ReaderMark> {
     let mut marks = Vec::new();
-    for consumer in world.consumers.values() {
-        let reads_from = consumer.leader.leader.or(reference);
+    for consumer in view.consumers() {
+        let reads_from = view.leader_known(consumer.id.into()).and_then(|known| known.leader).or(reference);
         if reads_from != Some(broker) {
             continue;
         }
         let mark = |kind, offset| ReaderMark { consumer: consumer.id, kind, offset };
         marks.push(mark(ReaderMarkKind::Position, consumer.position));
-        if let Some(offset) = world.committed(consumer.id) {
+        if let Some(offset) = view.committed(consumer.id) {
             marks.push(mark(ReaderMarkKind::Committed, offset));
         }
     }
     marks
 }
 
-fn writer(world: &World, producer: &Producer) -> Actor {
-    let queues: Vec<Queue> = world.queues(producer.id).collect();
+fn writer(view: PartitionView<'_>, producer: &Producer) -> Actor {
     Actor {
         id: Endpoint::Producer(producer.id),
-        lines: words::producer_lines(world, producer),
-        pending: queues.iter().flat_map(Queue::open_batches).flat_map(pending).collect(),
+        lines: words::producer_lines_in(view, producer),
+        pending: view.world.producer_views(producer.id).flat_map(ProducerView::unsent).map(pending).collect(),
         table: None,
     }
 }
 
-fn reader(world: &World, consumer: &Consumer) -> Actor {
+fn reader(view: PartitionView<'_>, consumer: &Consumer) -> Actor {
     let rows = || consumer.table.iter().map(|(key, row)| (key.clone(), *row)).collect();
     Actor {
         id: Endpoint::Consumer(consumer.id),
-        lines: words::consumer_lines(world, consumer),
+        lines: words::consumer_lines_in(view, consumer),
         pending: Vec::new(),
         table: consumer.settings.program.map(|program| TableView {
             program,
@@ -289,38 +292,44 @@ fn reader(world: &World, consumer: &Consumer) -> Actor {
     }
 }
 
-fn controller(controller: &Controller) -> Actor {
+fn controller(controller: ControllerView<'_>) -> Actor {
     let id = Endpoint::Controller(controller.id);
-    Actor { id, lines: words::controller_lines(controller), pending: Vec::new(), table: None }
+    Actor {
+        id,
+        lines: words::controller_lines_in(controller.node, controller.known.topic),
+        pending: Vec::new(),
+        table: None,
+    }
 }
 
-fn pending(batch: &[PendingSend]) -> impl Iterator<Item = PendingRecord> {
-    batch.iter().enumerate().map(|(place, send)| PendingRecord {
-        record: send.name,
-        key: send.key.clone(),
-        value: send.value.clone(),
-        begins_batch: place == 0,
-    })
+fn pending((id, record): &(RecordId, Record)) -> PendingRecord {
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    PendingRecord {
+        record: *id,
+        key: record.key.as_deref().map(text),
+        value: record.value.as_deref().map(text),
+        begins_batch: record.offset == Offset::ZERO,
+    }
 }
 
-pub(super) fn flying(world: &World, travel: &OnTheWay) -> FlyingMessage {
+pub(super) fn flying(view: PartitionView<'_>, travel: &OnTheWay) -> FlyingMessage {
     let message = &travel.message;
-    let moves = world.schedule == Schedule::Automatic && !world.network.held.contains_key(&message.link());
+    let moves = view.world.schedule == Schedule::Automatic && !view.world.network.held.contains_key(&message.link());
     FlyingMessage {
         id: message.id,
         lane: None,
         label: words::message_label(message),
         sent: travel.sent,
         due: moves.then_some(travel.due),
-        routine: message.is_quiet() && !will_find_records(world, message),
+        routine: message.is_quiet() && !will_find_records(view, message),
         records: carried(&message.body),
     }
 }
 
 /// Whether it is a fetch for records that its broker already has. That is news, however often it was asked before.
-fn will_find_records(world: &World, message: &Message) -> bool {
+fn will_find_records(view: PartitionView<'_>, message: &Message) -> bool {
     let (Body::Fetch { offset, .. }, Endpoint::Broker(to)) = (&message.body, message.id.to) else { return false };
-    let leader = world.leading(to).map(|(leader, _)| leader);
+    let leader = view.leading(to).map(|(leader, _)| leader);
     leader.is_some_and(|leader| match message.id.from {
         Endpoint::Broker(_) => *offset < leader.log.log_end(),
         _ => *offset < leader.high_watermark,

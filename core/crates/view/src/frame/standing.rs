@@ -5,7 +5,7 @@
 use crate::ids::{BrokerId, LeaderEpoch, Offset, Rack};
 use crate::rules::election::Registration;
 use crate::rules::isr::Isr;
-use crate::world::{Broker, Image, Process, Role, TopicSettings, World};
+use crate::world::{Broker, BrokerView, PartitionView, Process, Role, TopicSettings};
 
 /// How the broker behind a tape is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ impl Membership {
 
 /// What is so now, whoever knows it already.
 pub(super) struct Current<'a> {
-    world: &'a World,
+    view: PartitionView<'a>,
     partition: Option<&'a Registration>,
     metadata_end: Offset,
     /// As the leader has it, if it leads in the current epoch.
@@ -94,17 +94,15 @@ pub(super) struct Current<'a> {
 }
 
 impl<'a> Current<'a> {
-    pub(super) fn of(world: &'a World) -> Self {
-        let images = || world.controllers.values().map(|controller| &controller.image);
-        let images = images().chain(world.brokers.values().map(|broker| &broker.image));
-        let newest: Option<&Image> =
-            images.max_by_key(|image| (image.partition.leader_epoch, image.partition.partition_epoch));
-        let partition = newest.map(|image| &image.partition);
+    pub(super) fn of(view: PartitionView<'a>) -> Self {
+        let known =
+            view.controllers().map(|controller| controller.known).chain(view.brokers().map(|broker| broker.known));
+        let partition = known.map(|known| &known.partition).max_by_key(|it| (it.leader_epoch, it.partition_epoch));
         let epoch = partition.map_or(LeaderEpoch(-1), |partition| partition.leader_epoch);
-        let leading = world.leader().filter(|(_, leading)| leading.epoch >= epoch);
-        let metadata_end = world.controllers.values().map(|controller| controller.committed).max();
+        let leading = view.leader().filter(|(_, leading)| leading.epoch >= epoch);
+        let metadata_end = view.world.controllers.values().map(|controller| controller.committed).max();
         Current {
-            world,
+            view,
             partition,
             metadata_end: metadata_end.unwrap_or_default(),
             isr: leading.map(|(_, leading)| leading.isr),
@@ -118,41 +116,41 @@ impl<'a> Current<'a> {
 
     /// The topic's settings, as far as they are written.
     pub(super) fn topic(&self) -> Option<TopicSettings> {
-        let newest = self.world.controllers.values().max_by_key(|controller| controller.image.end)?;
-        Some(newest.image.topic)
+        let newest = self.view.controllers().max_by_key(|controller| controller.image.end)?;
+        Some(newest.known.topic)
     }
 
     /// The replica that the others are held against: the leader's, else the one that was written to last.
-    pub(super) fn reference(&self) -> Option<&'a Broker> {
-        let leader = self.leader().and_then(|id| self.world.brokers.get(&id));
+    pub(super) fn reference(&self) -> Option<BrokerView<'a>> {
+        let leader = self.leader().and_then(|id| self.view.broker(id));
         let written =
-            |broker: &&Broker| (broker.epochs.entries().last().map(|entry| entry.epoch), broker.log.log_end());
-        leader.or_else(|| self.world.brokers.values().max_by_key(written))
+            |broker: &BrokerView<'_>| (broker.epochs.entries().last().map(|entry| entry.epoch), broker.log.log_end());
+        leader.or_else(|| self.view.brokers().max_by_key(written))
     }
 
-    pub(super) fn standing(&self, broker: &Broker) -> Standing {
-        let registered = self.world.active_controller().and_then(|active| active.image.brokers.get(&broker.id));
-        let behind = broker.process == Process::Up && broker.image.end < self.metadata_end;
+    pub(super) fn standing(&self, broker: BrokerView<'_>) -> Standing {
+        let registered = self.view.world.active_controller().and_then(|active| active.image.brokers.get(&broker.id));
+        let behind = broker.node.process == Process::Up && broker.node.image.end < self.metadata_end;
         Standing {
-            health: health(broker),
+            health: health(broker.node),
             fenced: registered.is_some_and(|registered| registered.fenced),
             belief: self.belief(broker),
             membership: self.membership(broker.id),
             disk_slow_ms: broker.disk.slow_ms,
-            clock_ahead_ms: broker.clock_ahead_ms,
-            rack: broker.rack,
-            behind: behind.then_some((broker.image.end, self.metadata_end)),
+            clock_ahead_ms: broker.node.clock_ahead_ms,
+            rack: broker.node.rack,
+            behind: behind.then_some((broker.node.image.end, self.metadata_end)),
         }
     }
 
-    fn belief(&self, broker: &Broker) -> Option<Belief> {
+    fn belief(&self, broker: BrokerView<'_>) -> Option<Belief> {
         let (leader, epoch) = match &broker.role {
             Role::Leader(leading) => (broker.id, leading.epoch),
             Role::Follower(following) => (following.leader, following.epoch),
             Role::None => return None,
         };
         let is_current = self.partition.is_none_or(|partition| epoch >= partition.leader_epoch);
-        Some(Belief { leader, epoch, is_current, can_change: !self.world.controllers.is_empty() })
+        Some(Belief { leader, epoch, is_current, can_change: !self.view.world.controllers.is_empty() })
     }
 
     fn membership(&self, id: BrokerId) -> Membership {

@@ -5,7 +5,7 @@ use crate::ids::Offset;
 use crate::rules::last_stable_offset::AbortedTxn;
 use crate::rules::producer_state::Content;
 use crate::transactions::TransactionMetadata;
-use crate::world::{Broker, StoredBatch, World};
+use crate::world::{BrokerView, StoredBatch, World};
 
 /// What a log shows of transactions, in a cluster that has any.
 pub(super) struct Seen {
@@ -14,7 +14,7 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    pub(super) fn of(world: &World, broker: &Broker) -> Seen {
+    pub(super) fn of(world: &World, broker: BrokerView<'_>) -> Seen {
         let is_there = world.has_transactions();
         let aborted = if is_there { broker.aborted(broker.log.log_start, broker.log.log_end()) } else { Vec::new() };
         Seen { is_there, aborted }
@@ -39,7 +39,7 @@ impl Seen {
         cells.map(marked).collect()
     }
 
-    pub(super) fn last_stable(&self, broker: &Broker) -> Option<Offset> {
+    pub(super) fn last_stable(&self, broker: BrokerView<'_>) -> Option<Offset> {
         self.is_there.then(|| broker.last_stable_offset())
     }
 }

@@ -11,17 +11,17 @@ use crate::rules::acknowledge::{Admission, may_append};
 use crate::rules::fences::Fences;
 use crate::rules::offset_for_leader_epoch::{LeaderAnswer, offset_for_leader_epoch};
 use crate::rules::quorum_election::majority;
-use crate::world::{Body, Broker, BrokerView, PartitionView, Premise, Process, StoredBatch, World};
+use crate::world::{Body, BrokerView, PartitionView, Premise, Process, StoredBatch, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The committed ISR as the leader has it; without a leader, as the controllers have it.
-pub(super) fn in_sync(world: &World) -> Option<BrokerSet> {
-    if let Some((_, leading)) = world.leader() {
+pub(super) fn in_sync(view: PartitionView<'_>) -> Option<BrokerSet> {
+    if let Some((_, leading)) = view.leader() {
         return Some(leading.isr.committed);
     }
-    let newest = world.controllers.values().max_by_key(|controller| controller.log_end())?;
-    Some(newest.image.partition.isr.iter().copied().collect())
+    let newest = view.controllers().max_by_key(|controller| controller.log_end())?;
+    Some(newest.known.partition.isr.iter().copied().collect())
 }
 
 /// A set of brokers as an answer: the bit of each.
@@ -133,7 +133,7 @@ pub(super) fn knobs_turned(sight: &Sight) -> Option<usize> {
         EventKind::ClusterStarted(settings) => Some(*settings),
         _ => None,
     })?;
-    let now = &sight.world.active_controller()?.image;
+    let now = sight.partition().active_controller()?.known;
     let turned = [
         now.topic.min_in_sync != started.topic.min_in_sync,
         now.topic.unclean_elections != started.topic.unclean_elections,
@@ -177,7 +177,7 @@ pub(super) fn vanished(sight: &Sight) -> usize {
         known.extend(partition.state.ledger.deleted.keys());
     }
     for producer in world.producers.values() {
-        world.queues(producer.id).for_each(|queue| known.extend(queue.records()));
+        known.extend(world.producer_views(producer.id).flat_map(|producer| producer.records()));
         known.extend(producer.blocked_send().map(|blocked| blocked.record));
     }
     for travel in world.network.on_the_way.values() {
@@ -207,16 +207,16 @@ pub(super) fn requests(sight: &Sight, producer: ProducerIndex) -> usize {
 }
 
 /// The rules that were not Kafka's at some time of the run.
-pub(super) fn wrong_rules(world: &World) -> usize {
+pub(super) fn wrong_rules(view: PartitionView<'_>) -> usize {
     let rules = [Premise::KafkasCommitRule, Premise::KafkasTruncation, Premise::KeptRecords];
-    let others = rules.into_iter().filter(|rule| world.ledger.given_up.contains(*rule)).count();
-    others + usize::from(world.topic.fences != Fences::default())
+    let others = rules.into_iter().filter(|rule| view.state.ledger.given_up.contains(*rule)).count();
+    others + usize::from(view.world.topic.fences != Fences::default())
 }
 
 /// Where the broker's log says that the epoch ended, by the truncation rule of this run; none if it does not know.
-pub(super) fn epoch_end(world: &World, broker: BrokerId, epoch: LeaderEpoch) -> Option<Offset> {
-    let broker = world.brokers.get(&broker)?;
-    let rule = world.topic.truncation_rule;
+pub(super) fn epoch_end(view: PartitionView<'_>, broker: BrokerId, epoch: LeaderEpoch) -> Option<Offset> {
+    let broker = view.broker(broker)?;
+    let rule = view.world.topic.truncation_rule;
     match offset_for_leader_epoch(rule, broker.epochs.entries(), epoch, broker.log.log_end()) {
         LeaderAnswer::Ends { end, .. } | LeaderAnswer::EndsAt(end) => Some(end),
         LeaderAnswer::Undefined => None,
@@ -224,7 +224,7 @@ pub(super) fn epoch_end(world: &World, broker: BrokerId, epoch: LeaderEpoch) -> 
 }
 
 /// Below which offset two logs hold the same batches: where they part, or where the shorter one ends.
-pub(super) fn agree_to(left: &Broker, right: &Broker) -> Offset {
+pub(super) fn agree_to(left: BrokerView<'_>, right: BrokerView<'_>) -> Offset {
     let from = left.log.log_start.max(right.log.log_start);
     let mut pairs = left.log.batches_from(from).zip(right.log.batches_from(from));
     match pairs.find(|(ours, theirs)| ours != theirs) {

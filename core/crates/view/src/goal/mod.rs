@@ -21,9 +21,10 @@ pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
 
 use crate::event::Event;
+use crate::ids::PartitionId;
 use crate::summary::Summarizer;
 use crate::timeline::{Moment, Run};
-use crate::world::World;
+use crate::world::{PartitionView, World};
 use std::sync::{Arc, OnceLock};
 
 /// A moment of a run, to be read from.
@@ -32,6 +33,8 @@ pub struct Sight {
     run: Arc<Run>,
     moment: Moment,
     pub world: World,
+    /// The partition after a quantity's `@`.
+    scope: Option<PartitionId>,
     summarizer: Arc<OnceLock<Summarizer>>,
 }
 
@@ -40,7 +43,12 @@ impl Sight {
     #[must_use]
     pub fn new(run: &Arc<Run>, moment: Moment) -> Self {
         let moment = moment.min(run.len());
-        Sight { run: Arc::clone(run), moment, world: run.world_at(moment), summarizer: Arc::default() }
+        Sight { run: Arc::clone(run), moment, world: run.world_at(moment), scope: None, summarizer: Arc::default() }
+    }
+
+    /// The partition that quantities are read from.
+    fn partition(&self) -> PartitionView<'_> {
+        self.scope.map_or_else(|| self.world.default_partition(), |id| self.world.partition(id))
     }
 
     /// The events that have happened.

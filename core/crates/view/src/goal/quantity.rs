@@ -158,13 +158,8 @@ impl Quantity {
     }
 
     fn read_in(&self, partition: PartitionId, sight: &Sight) -> Option<i64> {
-        let world = sight.world.partitions_of_users().contains(&partition).then(|| sight.world.showing(partition))?;
-        let value = self.read(&Sight {
-            run: sight.run.clone(),
-            moment: sight.moment,
-            world,
-            summarizer: sight.summarizer.clone(),
-        });
+        let scope = sight.world.partitions_of_users().into_iter().find(|id| *id == partition)?;
+        let value = self.read(&Sight { scope: Some(scope), ..sight.clone() });
         // "Nobody" is an answer too.
         value.or((*self == Quantity::Leader).then_some(0))
     }
@@ -172,15 +167,15 @@ impl Quantity {
     /// Its value at this moment; none if the moment has no such thing.
     #[must_use]
     pub fn read(&self, sight: &Sight) -> Option<i64> {
-        let world = &sight.world;
-        let broker = |id: &BrokerId| world.brokers.get(id);
+        let (world, view) = (&sight.world, sight.partition());
+        let broker = |id: &BrokerId| view.broker(*id);
         let reader = |id: &ConsumerIndex| world.consumers.get(id);
         let table = |id| reader(id).filter(|reader| reader.settings.program.is_some()).map(|reader| &reader.table);
         match self {
             Quantity::LogStart(id) => broker(id).map(|broker| offset(broker.log.log_start)),
             Quantity::HighWatermark(id) => broker(id).map(|broker| offset(broker.high_watermark)),
             Quantity::LogEnd(id) => broker(id).map(|broker| offset(broker.log.log_end())),
-            Quantity::Records(id) => broker(id).map(|broker| records(broker)),
+            Quantity::Records(id) => broker(id).map(|broker| records(broker.replica)),
             Quantity::Position(id) => partitions::position(world, *id).map(offset),
             Quantity::Committed(id) => partitions::committed(world, *id),
             Quantity::Read(id) => reader(id).map(read),
@@ -202,13 +197,13 @@ impl Quantity {
             Quantity::FewestCopies => cluster::fewest_copies(sight).map(counted),
             Quantity::HeldUnread => partitions::sum(world, cluster::held_unread).map(counted),
             Quantity::Waiting(id) => world.producers.get(id).map(|_| counted(world.in_flight(*id).values().sum())),
-            Quantity::InSync => cluster::in_sync(world).map(cluster::as_number),
-            Quantity::IsInSync(id) => cluster::in_sync(world).map(|isr| i64::from(isr.contains(*id))),
-            Quantity::Isr => cluster::in_sync(world).map(|isr| counted(isr.len())),
-            Quantity::Leader => world.leader().map(|(leader, _)| i64::from(leader.id.0)),
-            Quantity::LeaderEpoch => world.leader().map(|(_, leading)| i64::from(leading.epoch.0)),
-            Quantity::PartitionEpoch => world.leader().map(|(_, leading)| i64::from(leading.partition_epoch)),
-            Quantity::Readable => world.leader().map(|(leader, _)| offset(leader.high_watermark)),
+            Quantity::InSync => cluster::in_sync(view).map(cluster::as_number),
+            Quantity::IsInSync(id) => cluster::in_sync(view).map(|isr| i64::from(isr.contains(*id))),
+            Quantity::Isr => cluster::in_sync(view).map(|isr| counted(isr.len())),
+            Quantity::Leader => view.leader().map(|(leader, _)| i64::from(leader.id.0)),
+            Quantity::LeaderEpoch => view.leader().map(|(_, leading)| i64::from(leading.epoch.0)),
+            Quantity::PartitionEpoch => view.leader().map(|(_, leading)| i64::from(leading.partition_epoch)),
+            Quantity::Readable => view.leader().map(|(leader, _)| offset(leader.high_watermark)),
             Quantity::MarkStood => Some(cluster::mark_stood_ms(sight)),
             Quantity::Quorum => Some(i64::from(cluster::has_quorum(&sight.world))),
             Quantity::Crashes => Some(counted(cluster::crashes(sight))),
@@ -216,8 +211,8 @@ impl Quantity {
             Quantity::Down => Some(counted(cluster::down(world))),
             Quantity::TakesWrites => Some(i64::from(partitions::all(world).all(cluster::takes_writes))),
             Quantity::KnobsTurned => cluster::knobs_turned(sight).map(counted),
-            Quantity::WrongRules => Some(counted(cluster::wrong_rules(world))),
-            Quantity::EpochEnd(id, epoch) => cluster::epoch_end(world, *id, *epoch).map(offset),
+            Quantity::WrongRules => Some(counted(cluster::wrong_rules(view))),
+            Quantity::EpochEnd(id, epoch) => cluster::epoch_end(view, *id, *epoch).map(offset),
             Quantity::LastEpoch(id) => broker(id)?.epochs.entries().last().map(|entry| i64::from(entry.epoch.0)),
             Quantity::AgreeTo(left, right) => Some(offset(cluster::agree_to(broker(left)?, broker(right)?))),
             Quantity::Controller => Some(world.active_controller().map_or(0, |active| i64::from(active.id.0))),
@@ -268,7 +263,9 @@ impl Quantity {
             | Quantity::Requests(id) => Some(Subject::Producer(*id)),
             Quantity::InSync | Quantity::IsInSync(_) | Quantity::Isr => Some(Subject::Isr),
             Quantity::Leader | Quantity::LeaderEpoch | Quantity::PartitionEpoch => Some(Subject::Partition),
-            Quantity::Readable => world.leader().map(|(leader, _)| Subject::HighWatermark(leader.id)),
+            Quantity::Readable => {
+                world.default_partition().leader().map(|(leader, _)| Subject::HighWatermark(leader.id))
+            }
             Quantity::EpochEnd(id, _) | Quantity::LastEpoch(id) | Quantity::AgreeTo(_, id) => Some(Subject::Log(*id)),
             Quantity::OfGroup(of) => of.subject(),
             _ => None,

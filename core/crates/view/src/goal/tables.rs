@@ -81,7 +81,7 @@ pub(super) fn miscounted(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> 
 pub(super) fn parted(sight: &Sight, left: ConsumerIndex, right: ConsumerIndex) -> Option<Offset> {
     let program = |id: &ConsumerIndex| sight.world.consumers.get(id)?.settings.program;
     let (left, right) = (program(&left)?, program(&right)?);
-    let log = &sight.world.leader()?.0.log;
+    let log = &sight.partition().leader()?.0.log;
     let (mut one, mut other) = (Table::new(), Table::new());
     let records = log.batches().flat_map(|batch| &batch.batch.records);
     for record in records.into_iter().filter(|record| record.offset >= log.log_start) {

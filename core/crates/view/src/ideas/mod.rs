@@ -17,7 +17,7 @@ use crate::frame::picture::{Focus, Host, Parcel};
 use crate::frame::{Frame, TapeId, Term, Terms};
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, Offset, PartitionId, ProducerIndex, TopicName};
 use crate::timeline::Run;
-use crate::world::{StoredBatch, World};
+use crate::world::{PartitionView, StoredBatch, World};
 
 /// What an idea may read.
 #[derive(Clone, Copy, Debug)]
@@ -34,6 +34,11 @@ pub struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
+    /// The partition that an idea is about, unless it names another.
+    fn partition(&self) -> PartitionView<'a> {
+        self.world.default_partition()
+    }
+
     /// Every event so far.
     #[must_use]
     pub fn events(&self) -> &'a [Arc<Event>] {

@@ -34,8 +34,8 @@ fn undecode_group_records(world: &World, tape: &mut Tape) {
     if !matches!(tape.id, TapeId::Partition(id) if id.topic == TopicName::OFFSETS) {
         return;
     }
-    let Some((world, holder)) = tape.id.found_in(world) else { return };
-    let Some(broker) = world.brokers.get(&holder) else { return };
+    let Some((view, holder)) = tape.id.locate(world.default_partition()) else { return };
+    let Some(broker) = view.broker(holder) else { return };
     for cell in tape.cells.iter_mut().filter(|cell| matches!(cell.kind, CellKind::Record | CellKind::Tombstone)) {
         let mut records = broker.log.batches_from(cell.offset).take(1).flat_map(|batch| &batch.batch.records);
         let Some(record) = records.find(|record| record.offset == cell.offset) else { continue };

@@ -3,18 +3,18 @@
 use super::{Meter, Metric, Reading};
 use crate::ids::{Endpoint, Offset};
 use crate::state::Known;
-use crate::world::{BrokerView, Controller, Leading, PartitionView, Process, Role, Wants, World};
+use crate::world::{BrokerView, Controller, Leading, PartitionView, Process, Role, Wants};
 use litemap::LiteMap;
 
 /// Over all partitions: what is counted is added up, and of what is behind the farthest counts.
-pub(super) fn read(metric: Metric, world: &World, meter: &Meter) -> Vec<Reading> {
-    let partitions = world.partitions();
+pub(super) fn read(metric: Metric, view: PartitionView<'_>, meter: &Meter) -> Vec<Reading> {
+    let partitions = view.world.partitions();
     if partitions.len() == 1 || !is_of_partition(metric) {
-        return read_partition(metric, world.partition(world.shown()), meter);
+        return read_partition(metric, view, meter);
     }
     let mut all: LiteMap<Endpoint, i64> = LiteMap::new();
     for partition in partitions {
-        for Reading { of, value } in read_partition(metric, world.partition(partition), meter) {
+        for Reading { of, value } in read_partition(metric, view.world.partition(partition), meter) {
             let so_far = all.entry(of).or_insert(0);
             *so_far = if metric.is_lag() { value.max(*so_far) } else { so_far.saturating_add(value) };
         }

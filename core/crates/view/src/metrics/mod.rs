@@ -61,7 +61,7 @@ impl Metric {
     /// What each process reports, in the order of their numbers.
     #[must_use]
     pub fn read(self, world: &World, meter: &Meter) -> Vec<Reading> {
-        gauge::read(self, world, meter)
+        gauge::read(self, world.default_partition(), meter)
     }
 
     fn is_lag(self) -> bool {

@@ -12,42 +12,47 @@ use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
 use crate::seam::Part;
 use crate::state::{Asking, Role};
-use crate::world::{FETCH_BACKOFF_MS, Process, World};
+use crate::world::{FETCH_BACKOFF_MS, PartitionView, Process, World};
 
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.
 #[must_use]
 pub fn caption(world: &World) -> Sentence {
-    if world.partition(world.shown()).is_deleted() {
-        return Sentence::new().say(format!("Topic {} was deleted.", world.shown().topic));
-    }
-    rule_at_work(world).with_roles(roles_now(world))
+    caption_in(world.default_partition())
 }
 
-fn rule_at_work(world: &World) -> Sentence {
+/// Like [`caption`], for any partition.
+pub(crate) fn caption_in(view: PartitionView<'_>) -> Sentence {
+    if view.is_deleted() {
+        return Sentence::new().say(format!("Topic {} was deleted.", view.id.topic));
+    }
+    rule_at_work(view).with_roles(roles_now(view))
+}
+
+fn rule_at_work(view: PartitionView<'_>) -> Sentence {
     let say = Sentence::new();
-    let Some((leader, leading)) = world.leader() else {
-        return no_leader(world);
+    let Some((leader, leading)) = view.leader() else {
+        return no_leader(view);
     };
     let end = leader.log.log_end();
-    if world.topic.storage == StorageRule::DeleteOnAcknowledge {
+    if view.world.topic.storage == StorageRule::DeleteOnAcknowledge {
         return say.say("In a queue, a record is gone for everyone as soon as one reader is done with it.");
     }
-    if let Some(built) = built_from_log(world) {
+    if let Some(built) = built_from_log(view.world) {
         return built;
     }
     if leading.followers.is_empty() {
         // With transactions, "committing" would mean something else.
-        if world.consumers.is_empty() || world.has_transactions() {
+        if view.world.consumers.is_empty() || view.world.has_transactions() {
             return say;
         }
         return say.say("Reading and committing don't delete anything from a log.");
     }
-    if world.replaces(Part::HighWatermark) {
+    if view.world.replaces(Part::HighWatermark) {
         let placed = say.say("A custom rule has put the ").span(high_watermark());
         return placed.say(" at ").span(offset(leader.high_watermark)).say(".");
     }
-    let replicas: Vec<KnownReplica> = world.partition_at(leader, leading).known_replicas(world.tick.0).collect();
-    let commit = world.topic.commit_rule;
+    let replicas: Vec<KnownReplica> = view.partition_at(leader, leading).known_replicas(view.world.tick.0).collect();
+    let commit = view.world.topic.commit_rule;
     let (of, caught_up) = match commit {
         CommitRule::LeaderOnly => ("min", "Under this rule, only the leader counts."),
         CommitRule::Majority => ("majority", "A majority has everything."),
@@ -58,8 +63,8 @@ fn rule_at_work(world: &World) -> Sentence {
     };
     let is_joining = |replica: &KnownReplica| replica.counts && !leading.isr.committed.contains(replica.broker);
     let joins = commit == CommitRule::InSyncReplicas && replicas.iter().any(is_joining);
-    let is_gone = |replica: &KnownReplica| replica.counts && world.process(replica.broker.into()) != Process::Up;
-    let caught_up = match knows_too_much(world, &replicas) || replicas.iter().any(is_gone) {
+    let is_gone = |replica: &KnownReplica| replica.counts && view.world.process(replica.broker.into()) != Process::Up;
+    let caught_up = match knows_too_much(view, &replicas) || replicas.iter().any(is_gone) {
         true => AS_FAR_AS_KNOWN,
         false if joins => "A replica that is about to rejoin the ISR already counts.",
         false => caught_up,
@@ -69,7 +74,7 @@ fn rule_at_work(world: &World) -> Sentence {
     let ends: Vec<String> = [end.to_string()].into_iter().chain(known).collect();
     let the_mark = say.say("The ").span(high_watermark());
     let rule = format!("{of}({})", ends.join(", "));
-    match world.decide_high_watermark(leader, leading) {
+    match view.decide_high_watermark(leader, leading) {
         Advance::HeldBy { log_end: None, .. } => the_mark
             .say(" stays at ")
             .span(offset(leader.high_watermark))
@@ -86,9 +91,9 @@ fn rule_at_work(world: &World) -> Sentence {
         }
         Advance::HeldBy { log_end: Some(known), .. } => {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
-            is.say(". ").then(held_up(world, leader.id, &counted, known))
+            is.say(". ").then(held_up(view, leader.id, &counted, known))
         }
-        Advance::AtTheEnd => cut_off(world, leader.id, &counted).unwrap_or_else(|| {
+        Advance::AtTheEnd => cut_off(view, leader.id, &counted).unwrap_or_else(|| {
             let is = the_mark.say(" is ").noun(Noun::Data, format!("{rule} = {}", leader.high_watermark));
             is.say(format!(". {caught_up}"))
         }),
@@ -113,18 +118,18 @@ fn known_at(counted: &[KnownReplica], known: Option<Offset>) -> Vec<BrokerId> {
 }
 
 /// Who keeps the record at `known` from being committed, and why if the picture doesn't show it.
-fn held_up(world: &World, leader: BrokerId, counted: &[KnownReplica], known: Offset) -> Sentence {
+fn held_up(view: PartitionView<'_>, leader: BrokerId, counted: &[KnownReplica], known: Offset) -> Sentence {
     let ids = known_at(counted, Some(known));
     let waiting = Sentence::new().say("The leader is waiting for ");
-    let waiting = waiting.then(waits_for(world.topic.commit_rule, counted, Some(known)));
+    let waiting = waiting.then(waits_for(view.world.topic.commit_rule, counted, Some(known)));
     if let [id] = ids[..]
-        && let Some(retry) = retries_at(world, id, leader)
+        && let Some(retry) = retries_at(view, id, leader)
     {
         // Rounded up, so that waiting until then is enough.
         let retry = duration((retry.0 + 999) / 1_000 * 1_000);
         return waiting.say(format!(", whose last fetch failed. The next one is due at about {retry}."));
     }
-    let has_it = |id: &BrokerId| world.brokers.get(id).is_some_and(|at| at.log.log_end() > known);
+    let has_it = |id: &BrokerId| view.broker(*id).is_some_and(|at| at.log.log_end() > known);
     if ids.iter().all(has_it) {
         let (has, has_not) = if ids.len() == 1 { (" has", "hasn't") } else { (" have", "haven't") };
         let have = capital(so_many_of(&ids, ids.len())).say(has).say(" the record at offset ").span(offset(known));
@@ -134,24 +139,24 @@ fn held_up(world: &World, leader: BrokerId, counted: &[KnownReplica], known: Off
 }
 
 /// When a follower will fetch again, if its last fetch was lost or refused.
-fn retries_at(world: &World, id: BrokerId, leader: BrokerId) -> Option<Tick> {
-    let follower = world.brokers.get(&id).filter(|follower| follower.process == Process::Up)?;
+fn retries_at(view: PartitionView<'_>, id: BrokerId, leader: BrokerId) -> Option<Tick> {
+    let follower = view.broker(id).filter(|follower| follower.node.process == Process::Up)?;
     let Role::Follower(following) = &follower.role else { return None };
     match following.fetch {
         _ if following.leader != leader => None,
-        Asking::Asked(asked) => is_lost(world, asked).then(|| asked.give_up.plus_ms(FETCH_BACKOFF_MS)),
+        Asking::Asked(asked) => is_lost(view, asked).then(|| asked.give_up.plus_ms(FETCH_BACKOFF_MS)),
         Asking::BackOff { until } => Some(until),
         Asking::Idle | Asking::AwaitsMetadata => None,
     }
 }
 
 /// Why followers that can't fetch stay in sync, however long that lasts, while nothing is written.
-fn cut_off(world: &World, leader: BrokerId, counted: &[KnownReplica]) -> Option<Sentence> {
-    if world.topic.commit_rule != CommitRule::InSyncReplicas || knows_too_much(world, counted) {
+fn cut_off(view: PartitionView<'_>, leader: BrokerId, counted: &[KnownReplica]) -> Option<Sentence> {
+    if view.world.topic.commit_rule != CommitRule::InSyncReplicas || knows_too_much(view, counted) {
         return None;
     }
     let is_cut =
-        |from: BrokerId, to: BrokerId| world.network.cut.contains_key(&Link { from: from.into(), to: to.into() });
+        |from: BrokerId, to: BrokerId| view.world.network.cut.contains_key(&Link { from: from.into(), to: to.into() });
     let followers = counted.iter().map(|replica| replica.broker);
     let ids: Vec<BrokerId> = followers.filter(|id| is_cut(*id, leader) || is_cut(leader, *id)).collect();
     let why = match ids.len() {
@@ -165,10 +170,9 @@ fn cut_off(world: &World, leader: BrokerId, counted: &[KnownReplica]) -> Option<
 const AS_FAR_AS_KNOWN: &str = "As far as the leader knows, every in-sync replica is caught up.";
 
 /// Whoever has lost records since its last fetch has not told the leader yet.
-fn knows_too_much(world: &World, replicas: &[KnownReplica]) -> bool {
-    let has_lost = |known: &KnownReplica| {
-        world.brokers.get(&known.broker).is_some_and(|at| Some(at.log.log_end()) < known.log_end)
-    };
+fn knows_too_much(view: PartitionView<'_>, replicas: &[KnownReplica]) -> bool {
+    let has_lost =
+        |known: &KnownReplica| view.broker(known.broker).is_some_and(|at| Some(at.log.log_end()) < known.log_end);
     replicas.iter().any(has_lost)
 }
 
@@ -206,12 +210,12 @@ fn so_many_of(ids: &[BrokerId], needed: usize) -> Sentence {
     })
 }
 
-fn no_leader(world: &World) -> Sentence {
+fn no_leader(view: PartitionView<'_>) -> Sentence {
     let say = Sentence::new();
-    match last_fit(world) {
-        _ if world.brokers.is_empty() => say.say("Nothing has happened yet."),
+    match last_fit(view) {
+        _ if view.world.brokers.is_empty() => say.say("Nothing has happened yet."),
         Some(id) => {
-            let is_up = world.process(id.into()) == Process::Up;
+            let is_up = view.world.process(id.into()) == Process::Up;
             let until = say.say("There is no leader until ").span(broker(id));
             until.say(if is_up { " has finished starting." } else { " is back." })
         }
@@ -220,14 +224,15 @@ fn no_leader(world: &World) -> Sentence {
 }
 
 /// The one broker that the partition waits for, if nobody else may lead.
-fn last_fit(world: &World) -> Option<BrokerId> {
-    let image = &world.active_controller()?.image;
-    let partition = &image.partition;
+fn last_fit(view: PartitionView<'_>) -> Option<BrokerId> {
+    let controller = view.active_controller()?;
+    let partition = &controller.known.partition;
     let fit = if partition.isr.is_empty() { &partition.elr } else { &partition.isr };
     match fit.as_slice() {
         // Named or not, who is gone or begins anew does not lead yet.
-        [id] if !image.topic.unclean_elections => {
-            let is_there = world.brokers.get(id).is_some_and(|at| at.process == Process::Up && at.duties.caught_up);
+        [id] if !controller.known.topic.unclean_elections => {
+            let is_there =
+                view.world.brokers.get(id).is_some_and(|at| at.process == Process::Up && at.duties.caught_up);
             (partition.leader.is_none() || !is_there).then_some(*id)
         }
         _ => None,

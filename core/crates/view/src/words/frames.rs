@@ -12,29 +12,36 @@ use crate::frame::{
 };
 use crate::ids::{Endpoint, Offset, PartitionId};
 use crate::state::Place;
-use crate::world::{Consumer, Controller, Folded, LeaderKnown, Process, Producer, World};
+use crate::world::{
+    Consumer, Controller, Folded, PartitionView, Process, Producer, ProducerView, TopicSettings, World,
+};
 use std::fmt::Write;
 
 /// What a producer holds and waits for.
 #[must_use]
 pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
+    producer_lines_in(world.default_partition(), producer)
+}
+
+/// Like [`producer_lines`], for any partition.
+pub(crate) fn producer_lines_in(view: PartitionView<'_>, producer: &Producer) -> Vec<Sentence> {
     // The next record that it is given is a new program's.
     if producer.ended {
         return vec![Sentence::new().noun(Noun::Danger, "not running")];
     }
     let settings = producer.settings;
-    let mut lines: Vec<Sentence> = belief(world, &producer.leader).into_iter().collect();
-    let queues: Vec<_> = world.queues(producer.id).collect();
+    let mut lines: Vec<Sentence> = belief(view, producer.id.into()).into_iter().collect();
+    let partitions = || view.world.producer_views(producer.id);
     lines.push(Sentence::new().noun(Noun::Data, format!("{ACKS}{}", settings.acks)));
-    let numbered = super::transactions::producer_lines(producer);
+    let numbered = view.producer(producer.id).map(super::transactions::producer_lines).unwrap_or_default();
     // In scenes about replication, what each producer was told is the point.
-    let counts_replies = numbered.is_empty() && world.partitions().len() == 1 && world.brokers.len() > 1;
+    let counts_replies = numbered.is_empty() && view.world.partitions().len() == 1 && view.world.brokers.len() > 1;
     lines.extend(numbered);
-    let waiting: usize = queues.iter().flat_map(|queue| queue.asked.values()).map(|sent| sent.batch.names.len()).sum();
+    let waiting: usize = partitions().flat_map(ProducerView::in_flight).map(|(_, batch)| batch.names.len()).sum();
     if waiting > 0 {
         lines.push(Sentence::new().say(records(waiting)).say(" unacknowledged"));
     }
-    let again: usize = queues.iter().flat_map(|queue| &queue.again).map(|again| again.batch.names.len()).sum();
+    let again: usize = partitions().flat_map(ProducerView::retries).map(|batch| batch.names.len()).sum();
     if again > 0 {
         lines.push(Sentence::new().say("will resend ").say(records(again)));
     }
@@ -46,7 +53,7 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
         lines.push(Sentence::new().say("last error: ").noun(Noun::Danger, error.name()));
     }
     if counts_replies {
-        let told = world.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
+        let told = view.state.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
         let counts = [(told, ACKNOWLEDGED), (producer.given_up, FAILED)].into_iter().filter(|(count, _)| *count > 0);
         lines.extend(counts.map(|(count, what)| Sentence::new().say(format!("{count}{what}"))));
     }
@@ -54,8 +61,9 @@ pub fn producer_lines(world: &World, producer: &Producer) -> Vec<Sentence> {
 }
 
 /// Whom a client takes for the leader, where that is not so any more.
-fn belief(world: &World, known: &LeaderKnown) -> Option<Sentence> {
-    if world.partitions_of_users().len() > 1 {
+fn belief(view: PartitionView<'_>, client: Endpoint) -> Option<Sentence> {
+    let known = view.leader_known(client)?;
+    if view.world.partitions_of_users().len() > 1 {
         return None;
     }
     let say = Sentence::new();
@@ -65,13 +73,12 @@ fn belief(world: &World, known: &LeaderKnown) -> Option<Sentence> {
             None => say.say("checking who leads"),
         });
     };
-    let (current, _) = world.leader()?;
+    let (current, _) = view.leader()?;
     (leader != current.id).then(|| say.say("still thinks ").span(broker(leader)).say(" leads"))
 }
 
 /// What a controller is, by which settings it elects if it does, and how much metadata there is.
-#[must_use]
-pub fn controller_lines(controller: &Controller) -> Vec<Sentence> {
+pub(crate) fn controller_lines_in(controller: &Controller, topic: TopicSettings) -> Vec<Sentence> {
     let say = Sentence::new();
     let role = match controller.process {
         Process::Frozen => say.noun(Noun::Danger, "frozen"),
@@ -82,7 +89,7 @@ pub fn controller_lines(controller: &Controller) -> Vec<Sentence> {
     };
     let decides = controller.process == Process::Up && controller.is_active();
     let epoch = decides.then(|| Sentence::new().say(format!("{CONTROLLER_EPOCH}{}", controller.voter.epoch)));
-    let unclean = decides.then(|| match controller.image.topic.unclean_elections {
+    let unclean = decides.then(|| match topic.unclean_elections {
         true => Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on")),
         false => Sentence::new().say(format!("{UNCLEAN}off")),
     });
@@ -93,20 +100,25 @@ pub fn controller_lines(controller: &Controller) -> Vec<Sentence> {
 /// Where a consumer stands.
 #[must_use]
 pub fn consumer_lines(world: &World, consumer: &Consumer) -> Vec<Sentence> {
-    if let Some(lines) = member_lines(world, consumer) {
+    consumer_lines_in(world.default_partition(), consumer)
+}
+
+/// Like [`consumer_lines`], for any partition.
+pub(crate) fn consumer_lines_in(view: PartitionView<'_>, consumer: &Consumer) -> Vec<Sentence> {
+    if let Some(lines) = member_lines(view.world, consumer) {
         return lines;
     }
-    if world.partitions_of_users().len() > 1 {
-        return reader_of_partitions(world, consumer);
+    if view.world.partitions_of_users().len() > 1 {
+        return reader_of_partitions(view.world, consumer);
     }
-    let mut lines: Vec<Sentence> = belief(world, &consumer.leader).into_iter().collect();
+    let mut lines: Vec<Sentence> = belief(view, consumer.id.into()).into_iter().collect();
     lines.extend(consumer.settings.reads_committed.then(|| Sentence::new().say(READS_COMMITTED)));
     lines.extend(consumer.stopped.map(|_| Sentence::new().noun(Noun::Danger, "stopped: no offset to read from")));
-    lines.push(Sentence::new().say(POSITION).span(offset(consumer.position)));
-    lines.push(match world.committed(consumer.id) {
+    lines.extend(view.place(consumer.id).map(|place| Sentence::new().say(POSITION).span(offset(place.position))));
+    lines.push(match view.committed(consumer.id) {
         Some(offset) => Sentence::new().say(COMMITTED).noun(Noun::Data, offset.to_string()),
         // Beside transactions, it could be taken for theirs.
-        None if world.has_transactions() => Sentence::new().say(NO_OFFSET),
+        None if view.world.has_transactions() => Sentence::new().say(NO_OFFSET),
         None => Sentence::new().say(NO_COMMIT),
     });
     lines

@@ -33,10 +33,11 @@ fn shortcut(run: &Run, event: &Event) -> Sentence {
 pub fn lag_check(run: &Run, event: &Event) -> Option<Sentence> {
     let EventKind::DutiesPlanned { broker: id, next_isr_check, .. } = event.kind else { return None };
     let world = run.world_at(usize::try_from(event.id.0).ok()?);
-    let (leader, leading) = world.leading(id).filter(|(leader, _)| leader.duties.next_isr_check <= event.tick)?;
-    let partition = world.partition_at(leader, leading);
+    let (leader, leading) =
+        world.default_partition().leading(id).filter(|(leader, _)| leader.node.duties.next_isr_check <= event.tick)?;
+    let partition = world.default_partition().partition_at(leader, leading);
     let late_at = |ms: i64| {
-        let late = partition.late(ms + leader.clock_ahead_ms);
+        let late = partition.late(ms + leader.node.clock_ahead_ms);
         late.iter().filter(|follower| leading.isr.committed.contains(*follower)).collect::<Vec<_>>()
     };
     let kept = late_at(next_isr_check.0);

@@ -3,7 +3,7 @@
 use super::{Noun, Sentence, Span};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind};
-use crate::world::World;
+use crate::world::PartitionView;
 
 impl Sentence {
     /// Each broker in the colour of its role; who has none stays without.
@@ -20,8 +20,8 @@ impl Sentence {
 }
 
 /// As they are in a world: who leads, and all others.
-pub(super) fn roles_now(world: &World) -> impl Fn(BrokerId) -> Option<Noun> {
-    let leader = world.leader().map(|(leader, _)| leader.id);
+pub(super) fn roles_now(view: PartitionView<'_>) -> impl Fn(BrokerId) -> Option<Noun> {
+    let leader = view.leader().map(|(leader, _)| leader.id);
     move |id| Some(if leader == Some(id) { Noun::Leader } else { Noun::Follower })
 }
 

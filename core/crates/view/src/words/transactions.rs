@@ -7,8 +7,9 @@ use crate::frame::Term;
 use crate::ids::{MessageKind, ProducerIdAndEpoch, ProducerIndex};
 use crate::pipeline::Promise;
 use crate::rules::fences::Fences;
-use crate::state::{Body, CoordinatedTransaction, Producer, StoredBatch, Transacting};
+use crate::state::{Body, CoordinatedTransaction, StoredBatch, Transacting};
 use crate::transactions::{ProducerStep, TransactionError, TransactionRequest, TransactionState};
+use crate::world::ProducerView;
 
 pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
@@ -196,21 +197,22 @@ pub(super) const PRODUCER_ID: &str = "producer id ";
 pub(super) const PRODUCER_EPOCH: &str = "producer epoch ";
 
 /// What the box of a producer with an id says of it.
-pub(super) fn producer_lines(producer: &Producer) -> Vec<Sentence> {
-    let is = producer.sequences.producer;
+pub(super) fn producer_lines(producer: ProducerView<'_>) -> Vec<Sentence> {
+    let sequences = producer.sequences();
+    let is = sequences.producer;
     if is == ProducerIdAndEpoch::NONE {
         return Vec::new();
     }
     // A phone has room for one line, so the counter that matters to this producer comes first.
     let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
-    let lines = match producer.settings.transactional_id {
+    let lines = match producer.node.settings.transactional_id {
         Some(whose) => [format!("{epoch} for {whose}"), id],
-        None if producer.sequences.next > 0 => [format!("{id}, sequence {}", producer.sequences.next - 1), epoch],
+        None if sequences.next > 0 => [format!("{id}, sequence {}", sequences.next - 1), epoch],
         None => [id, epoch],
     };
     let counters = lines.map(|line| Sentence::new().say(line));
     let say = Sentence::new();
-    let state = producer.transacting.as_deref().and_then(|at| match at.step() {
+    let state = producer.node.transacting.as_deref().and_then(|at| match at.step() {
         ProducerStep::Uninitialized | ProducerStep::Initializing | ProducerStep::Ready => None,
         ProducerStep::InTransaction => Some(say.say("in a transaction")),
         ProducerStep::Committing => Some(say.say("committing")),

@@ -62,6 +62,7 @@ fn every_send_completes_once_and_returns_its_memory() {
 }
 
 #[test]
+#[cfg_attr(clippy, expect(deprecated, reason = "tests a released accessor"))]
 fn a_long_queue_can_be_read_in_full() {
     let run = play("cluster brokers=1\nproducer p1 batch.size=1000\ncrash 1\nsend p1 count=800 bytes=100");
     let queue = &run.end().producers[&ProducerIndex(1)].queue;

@@ -3,7 +3,7 @@
 use super::Knobs;
 use super::state::{Epoch, Record, State, index};
 use crate::ids::{BrokerId, LeaderEpoch, RecordId};
-use crate::world::{Broker, Process, Role, World};
+use crate::world::{BrokerView, Process, Role, World};
 
 /// Where a world is not what a state says, in the order in which it is looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,8 +41,8 @@ fn is_epoch(of_world: LeaderEpoch, epoch: Epoch) -> bool {
 }
 
 fn leadership_agrees(world: &World, state: &State) -> bool {
-    let Some(controller) = world.active_controller() else { return false };
-    let (partition, current) = (&controller.image.partition, state.current());
+    let Some(controller) = world.default_partition().active_controller() else { return false };
+    let (partition, current) = (&controller.known.partition, state.current());
     is_epoch(partition.leader_epoch, state.newest)
         && partition.leader == current.leader
         && partition.isr.iter().copied().eq(current.isr.iter())
@@ -53,7 +53,7 @@ fn leadership_agrees(world: &World, state: &State) -> bool {
 
 fn broker_differs(world: &World, knobs: &Knobs, state: &State, records: &[RecordId], id: BrokerId) -> Option<Differs> {
     let replica = state.replica(id);
-    let Some(broker) = world.brokers.get(&id) else { return Some(Differs::Process(id)) };
+    let Some(broker) = world.default_partition().broker(id) else { return Some(Differs::Process(id)) };
     let registered = world.active_controller().and_then(|controller| controller.image.brokers.get(&id));
     let role_agrees = match &broker.role {
         Role::Leader(leading) => state.leads(id) && replica.epoch.is_some_and(|epoch| is_epoch(leading.epoch, epoch)),
@@ -68,7 +68,7 @@ fn broker_differs(world: &World, knobs: &Knobs, state: &State, records: &[Record
     };
     let agree = [
         (registered.is_some_and(|known| known.fenced == replica.fenced), Differs::Fenced(id)),
-        ((broker.process == Process::Up) == replica.up, Differs::Process(id)),
+        ((broker.node.process == Process::Up) == replica.up, Differs::Process(id)),
         (log_agrees(broker, state, records), Differs::Log(id)),
         (broker.high_watermark.0 == i64::from(replica.mark), Differs::Mark(id)),
         (role_agrees, Differs::Role(id)),
@@ -77,7 +77,7 @@ fn broker_differs(world: &World, knobs: &Knobs, state: &State, records: &[Record
     of_all.or_else(|| leader_differs(world, broker, knobs, state))
 }
 
-fn log_agrees(broker: &Broker, state: &State, records: &[RecordId]) -> bool {
+fn log_agrees(broker: BrokerView<'_>, state: &State, records: &[RecordId]) -> bool {
     let replica = state.replica(broker.id);
     let named = |record: &Record| records.get(usize::from(*record)).copied();
     let stored = broker.log.batches().flat_map(|batch| batch.names.iter().copied());
@@ -86,11 +86,12 @@ fn log_agrees(broker: &Broker, state: &State, records: &[RecordId]) -> bool {
     stored.map(Some).eq(replica.records().iter().map(named)) && epochs_agree
 }
 
-fn leader_differs(world: &World, broker: &Broker, knobs: &Knobs, state: &State) -> Option<Differs> {
+fn leader_differs(world: &World, broker: BrokerView<'_>, knobs: &Knobs, state: &State) -> Option<Differs> {
     let Role::Leader(leading) = &broker.role else { return None };
     let replica = state.replica(broker.id);
     let in_flight = leading.isr.in_flight.unwrap_or_default();
-    let newest = world.active_controller().map(|controller| controller.image.partition.partition_epoch);
+    let newest =
+        world.default_partition().active_controller().map(|controller| controller.known.partition.partition_epoch);
     let is_up_to_date = Some(leading.partition_epoch) == newest;
     // What a leader asks for that is behind comes to nothing.
     let asks_agree = !replica.is_up_to_date || in_flight == replica.in_flight;
@@ -105,7 +106,7 @@ fn leader_differs(world: &World, broker: &Broker, knobs: &Knobs, state: &State) 
 }
 
 fn acknowledged_agree(world: &World, state: &State, records: &[RecordId]) -> bool {
-    (0..)
-        .zip(records)
-        .all(|(record, name)| world.ledger.acknowledged.contains_key(name) == state.is_acknowledged(record))
+    (0..).zip(records).all(|(record, name)| {
+        world.default_partition().state.ledger.acknowledged.contains_key(name) == state.is_acknowledged(record)
+    })
 }

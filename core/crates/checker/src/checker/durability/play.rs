@@ -197,7 +197,7 @@ impl<'a> Stage<'a> {
 
     /// A producer knows who leads when it is added: so it is added then, if it will be needed.
     fn add_producer(&mut self) -> Result<(), Stuck> {
-        let Some((leader, leading)) = self.world.leader() else { return Ok(()) };
+        let Some((leader, leading)) = self.world.default_partition().leader() else { return Ok(()) };
         let (leader, epoch) = (leader.id, u8::try_from(leading.epoch.0).unwrap_or_default());
         let is_needed = self.run[self.step..].iter().any(|(action, _)| *action == Action::Produce(leader));
         if !is_needed || self.producers.iter().any(|(id, of, _)| (*id, *of) == (leader, epoch)) {
@@ -281,7 +281,7 @@ impl<'a> Stage<'a> {
 
     /// Whether a follower's fetch waits at this leader.
     fn waits_at(&self, id: BrokerId, leader: BrokerId) -> bool {
-        let waiting = self.world.leading(leader).map(|(_, leading)| leading.waiting.as_slice());
+        let waiting = self.world.default_partition().leading(leader).map(|(_, leading)| leading.waiting.as_slice());
         waiting.is_some_and(|waiting| waiting.iter().any(|waiting| waiting.request.from == id.into()))
     }
 
@@ -312,8 +312,8 @@ impl<'a> Stage<'a> {
 
     /// Whoever was caught up a moment ago holds the mark back as if it were in sync: that moment is over.
     fn let_be_late(&mut self, leader: BrokerId, after: &State) -> Result<(), Stuck> {
-        let Some((broker, leading)) = self.world.leading(leader) else { return Ok(()) };
-        let partition = self.world.partition_at(broker, leading);
+        let Some((broker, leading)) = self.world.default_partition().leading(leader) else { return Ok(()) };
+        let partition = self.world.default_partition().partition_at(broker, leading);
         let now_ms = self.world.tick.0;
         let (late, leads) = (partition.late(now_ms), after.replica(leader));
         let in_sync = leads.isr.union(leads.in_flight);
@@ -357,7 +357,10 @@ impl<'a> Stage<'a> {
 
     /// Whether a follower waits for the answer to a fetch.
     fn is_asking(&self, id: BrokerId) -> bool {
-        self.world.following(id).is_some_and(|(_, following)| matches!(following.fetch, Asking::Asked(_)))
+        self.world
+            .default_partition()
+            .following(id)
+            .is_some_and(|(_, following)| matches!(following.fetch, Asking::Asked(_)))
     }
 
     /// A leader goes by what it knows of other brokers; where it knows all of the partition, it shall know that too.

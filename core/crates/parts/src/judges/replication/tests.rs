@@ -179,8 +179,8 @@ fn wrong_acknowledgements_fail() {
 fn truncating_to_the_high_watermark_loses_an_acknowledged_record() {
     let refutation = assert_refuted(Part::TruncateTo, start!("06", "high-watermark"), NO_LOSS);
     let (world, decision) = (refutation.run.end(), refutation.decision.unwrap());
-    let (leader, _) = world.leader().unwrap();
-    assert!(world.ledger.acknowledged.values().any(|offset| *offset >= leader.log.log_end()));
+    let (leader, _) = world.default_partition().leader().unwrap();
+    assert!(world.default_partition().state.ledger.acknowledged.values().any(|offset| *offset >= leader.log.log_end()));
     assert_eq!((decision.by, returned(&decision)), (leader.id.into(), Some(leader.log.log_end().0)));
 }
 

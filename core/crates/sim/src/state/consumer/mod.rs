@@ -23,7 +23,7 @@ pub struct Consumer {
     pub id: ConsumerIndex,
     pub settings: ConsumerSettings,
     /// A copy of its state in the shown partition, to which it dereferences.
-    #[cfg_attr(test, deprecated = "use `World::partition`")]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub place: Place,
     /// The table that its program builds. It is in memory, so a restart empties it.
     pub table: LiteMap<String, i64>,
@@ -87,7 +87,7 @@ impl Consumer {
         self.subscription.topic
     }
 
-    #[cfg_attr(test, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
+    #[cfg_attr(clippy, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     pub(crate) fn new(
         id: ConsumerIndex,
         settings: ConsumerSettings,

@@ -1,10 +1,9 @@
 //! All of a producer's incomplete batches, with their memory and sequence numbers (Kafka: `RecordAccumulator`,
 //! `BufferPool`, `TxnPartitionMap`).
 
-use super::batch::{DrainedBatch, ProducerBatch};
+use super::batch::{Again, DrainedBatch, ProducerBatch};
 use super::deque::BatchDeque;
 use super::in_flight::InFlightRequests;
-use super::queue::Again;
 use crate::bytes::sequence_after;
 use crate::command::ProducerSettings;
 use crate::ids::{BrokerId, Offset, PartitionId, ProducerIdAndEpoch, RecordId, Tick};

@@ -99,8 +99,19 @@ pub(crate) struct DrainedBatch {
     pub is_renumbered: bool,
 }
 
+/// A batch that will be retried.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Again {
+    pub batch: Arc<StoredBatch>,
+    /// Failed attempts so far.
+    pub attempts: u32,
+    pub not_before: Tick,
+    /// The leader epoch that the producer knew when it failed.
+    pub tried: LeaderEpoch,
+}
+
 /// A retry skips its backoff if the leader has changed (KIP-951).
-pub(super) fn retry_at(backoff_until: Tick, failed_in: LeaderEpoch, current: LeaderEpoch) -> Tick {
+pub(crate) fn retry_at(backoff_until: Tick, failed_in: LeaderEpoch, current: LeaderEpoch) -> Tick {
     if current > failed_in { Tick::ZERO } else { backoff_until }
 }
 

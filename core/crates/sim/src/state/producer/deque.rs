@@ -60,7 +60,7 @@ impl UnsentBatches {
     }
 
     /// Whether the oldest batch is ready, and why.
-    pub(super) fn readiness(&self, linger_ms: u32, now: Tick) -> Option<Ready> {
+    pub(crate) fn readiness(&self, linger_ms: u32, now: Tick) -> Option<Ready> {
         let first = self.first()?;
         let batch = OpenBatch {
             size_bytes: first.size_bytes,

@@ -5,18 +5,20 @@ mod application;
 mod batch;
 mod deque;
 mod in_flight;
-mod queue;
 
 pub(crate) use accumulator::RecordAccumulator;
 pub(crate) use application::Application;
 pub use application::{BlockedOn, BlockedSend, BlockingCall, Call, Destination, SendCall, Traffic};
-pub(crate) use batch::{DrainedBatch, max_batch_bytes};
-pub use queue::{Again, Queue, Sent, UnsentRecords};
+pub use batch::Again;
+pub(crate) use batch::{DrainedBatch, max_batch_bytes, retry_at};
+pub(crate) use deque::{BatchDeque, UnsentBatches};
 
+use super::compat::Queue;
 use super::message::ErrorCode;
 use super::transaction::Transacting;
+use crate::bytes::Record;
 use crate::command::ProducerSettings;
-use crate::ids::{ProducerIdAndEpoch, ProducerIndex, RecordId, TopicName};
+use crate::ids::{PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, TopicName};
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -27,7 +29,7 @@ pub struct Producer {
     pub settings: ProducerSettings,
     /// Calls of `send()` so far, across restarts.
     pub given: u32,
-    #[cfg_attr(test, deprecated = "use `accumulator`")]
+    #[cfg_attr(clippy, deprecated = "use `PartitionView::producer`")]
     pub queue: Queue,
     /// Where keyless records currently go, for each topic with several partitions.
     pub sticky: LiteMap<TopicName, Sticky>,
@@ -63,6 +65,17 @@ impl Producer {
     #[must_use]
     pub fn is_closed(&self) -> bool {
         self.application.close_called && self.ended
+    }
+
+    /// For each partition with incomplete batches: how many records they hold, and those records.
+    #[doc(hidden)]
+    pub fn buffered(&self) -> impl Iterator<Item = (PartitionId, usize, impl Iterator<Item = &Record>)> {
+        self.accumulator.deques().map(|(partition, deque)| {
+            let drained = || deque.drained().map(|drained| &drained.batch.batch.records);
+            let unsent = || deque.unsent.iter().map(|batch| &batch.records);
+            let count = drained().map(Vec::len).chain(unsent().map(|records| records.len())).sum();
+            (*partition, count, drained().flatten().chain(unsent().flatten().map(|(_, record)| record)))
+        })
     }
 
     /// Its steady traffic, even while that is paused.

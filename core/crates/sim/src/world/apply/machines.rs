@@ -289,7 +289,7 @@ impl Controller {
 }
 
 impl Broker {
-    #[cfg_attr(test, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
+    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     pub(super) fn new(id: BrokerId, rack: Option<Rack>, image: Image) -> Broker {
         Broker {
             id,

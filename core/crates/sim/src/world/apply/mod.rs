@@ -34,13 +34,13 @@ impl World {
     /// Changes the world as the event says. Replaying the events of a run in order gives the same worlds.
     pub fn apply_event(&mut self, event: &Event) {
         self.apply(event);
-        self.copy_shown();
+        self.refresh_copies();
     }
 
     /// Like [`World::apply_event`] for each event, but faster.
     pub(crate) fn apply_events<'a>(&mut self, events: impl IntoIterator<Item = &'a Arc<Event>>) {
         events.into_iter().for_each(|event| self.apply(event));
-        self.copy_shown();
+        self.refresh_copies();
     }
 
     pub(super) fn apply(&mut self, event: &Event) {

@@ -73,7 +73,7 @@ impl World {
         self.at_producer(id, |producer| change(Arc::make_mut(&mut producer.accumulator)));
     }
 
-    #[cfg_attr(test, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
+    #[cfg_attr(clippy, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     fn add_producer(&mut self, id: ProducerIndex, settings: ProducerSettings) {
         if settings.acks != Acks::All {
             self.give_up_premise(Premise::AcksAll);

@@ -185,6 +185,12 @@ impl World {
         soonest.next
     }
 
+    /// When the next thing will happen by itself, if the world is left alone.
+    #[must_use]
+    pub fn next_due_at(&self) -> Option<Tick> {
+        self.next_due(self.default_partition().id).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
+    }
+
     /// Messages, and the timers that don't belong to a partition.
     fn due_at_nodes(&self, soonest: &mut Soonest) {
         self.due_messages(soonest);

@@ -155,10 +155,9 @@ impl World {
         self.checked_partitions().flat_map(PartitionView::violations)
     }
 
-    /// Every partition, starting with the shown one.
-    #[cfg_attr(test, expect(deprecated, reason = "its violations are reported first"))]
+    /// Every partition, starting with the default one.
     fn checked_partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
-        let first = self.partition(self.shown());
+        let first = self.default_partition();
         std::iter::once(first).chain(first.others())
     }
 

@@ -46,12 +46,11 @@ pub(super) fn batches(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
             insertion_sort_by_key(&mut unsorted, |parcel| parcel.record);
             tray(frame, id, "given to send()".into(), unsorted, 3);
         }
-        let queues: Vec<_> = context.world.queues(id).collect();
-        let in_flight = || queues.iter().flat_map(|queue| queue.asked.values());
-        let unsent = || queues.iter().flat_map(|queue| queue.open_batches()).flatten();
-        if let Some(oldest) = unsent().map(|record| record.timestamp).min() {
+        let in_flight = || context.world.producer_views(id).flat_map(|producer| producer.in_flight());
+        let unsent = || context.world.producer_views(id).flat_map(|producer| producer.unsent());
+        if let Some(oldest_ms) = unsent().map(|(_, record)| record.timestamp_ms).min() {
             let linger_ms = i64::from(producer.settings.linger_ms);
-            let left_ms = (oldest.0 + linger_ms - context.world.tick.0).max(0);
+            let left_ms = (oldest_ms + linger_ms - context.world.tick.0).max(0);
             draw::gauge(frame, id, "batch waits for", duration(left_ms), (left_ms, linger_ms), Tone::Normal);
             if !context.asking {
                 let headline = format!("{} not sent yet", count(unsent().count(), "record"));
@@ -61,7 +60,7 @@ pub(super) fn batches(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
             let headline = format!("{} never sent", count(lost, "record"));
             announce(frame, id, headline, "the program ended first", Tone::Danger);
         } else if in_flight().next().is_some() {
-            let records = count(in_flight().map(|sent| sent.batch.names.len()).sum::<usize>(), "record");
+            let records = count(in_flight().map(|(_, batch)| batch.names.len()).sum::<usize>(), "record");
             draw::clear_notes(frame, id);
             draw::note(frame, id, format!("{records} in {}", count(in_flight().count(), "batch")), Tone::Accent);
         }
@@ -102,8 +101,8 @@ fn latest_records(context: &Context<'_>, id: ProducerIndex, partition: Partition
             _ => {}
         }
     }
-    let Some(queue) = context.world.partition(partition).queue(id) else { return held };
-    let open: Vec<_> = queue.open_batches().flatten().map(|record| Some(record.name)).collect();
+    let Some(producer) = context.world.partition(partition).producer(id) else { return held };
+    let open: Vec<_> = producer.unsent().map(|(record, _)| Some(*record)).collect();
     for parcel in held.iter_mut().filter(|parcel| parcel.state == ParcelState::Normal) {
         if !open.contains(&parcel.record) {
             (parcel.state, parcel.note) = (ParcelState::Waiting, "sent".into());

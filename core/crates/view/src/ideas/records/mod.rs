@@ -62,7 +62,7 @@ struct Log {
 /// Leaves out followers and internal topics.
 fn logs(context: &Context<'_>, frame: &Frame) -> Vec<Log> {
     let log = |tape: &Tape| {
-        let partition = if let TapeId::Partition(id) = tape.id { id } else { context.world.shown() };
+        let partition = if let TapeId::Partition(id) = tape.id { id } else { context.partition().id };
         let (leader, _) = context.world.leader_of(partition).filter(|_| !partition.topic.is_internal())?;
         let is_leaders = [TapeId::Partition(partition), TapeId::Broker(leader)].contains(&tape.id);
         is_leaders.then(|| Log { partition, leader, tape: tape.clone() })

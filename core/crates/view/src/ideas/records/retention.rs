@@ -32,7 +32,7 @@ pub(super) fn kept(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     for log in logs(context, frame) {
         let Some((_, replica)) = context.world.leader_of(log.partition) else { continue };
-        let Some(broker) = context.world.brokers.get(&log.leader) else { continue };
+        let Some(broker) = context.partition().broker(log.leader) else { continue };
         let (mut bases, mut last_deletion) = (Vec::new(), None);
         for (moment, event) in context.events().iter().enumerate() {
             if let EventKind::SegmentsDeleted { broker, files, why, .. } = &event.kind
@@ -52,12 +52,12 @@ pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) 
                 format!("{}{base}.log{state}", if end.0 - base.0 > 1 && index >= deleted { "file " } else { "" });
             draw::annotate(frame, &log.tape.id, Annotation::Region { offsets: base..end, label, tone });
         }
-        let settings = broker.image.log.filter(|settings| settings.cleanup.deletes() && settings.retention_ms >= 0);
+        let settings = broker.known.log.filter(|settings| settings.cleanup.deletes() && settings.retention_ms >= 0);
         let (Some(settings), ["age"]) = (settings, args) else { continue };
         let limit = duration(settings.retention_ms);
         let oldest = replica.log.segments.iter().next();
         if let Some((base, newest_ms)) = oldest.and_then(|file| Some((file.base, file.largest_timestamp_ms?))) {
-            let age_ms = context.world.tick.0 + broker.clock_ahead_ms - newest_ms;
+            let age_ms = context.world.tick.0 + broker.node.clock_ahead_ms - newest_ms;
             let tone = if age_ms > settings.retention_ms { Tone::Warning } else { Tone::Normal };
             let (label, text) = (format!("age of {base}.log:"), format!("{}, limit {limit}", duration(age_ms)));
             draw::gauge(frame, Host::Top, &label, text, (age_ms, settings.retention_ms), tone);

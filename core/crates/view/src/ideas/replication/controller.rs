@@ -122,12 +122,12 @@ fn brief_controllers(frame: &mut Frame) {
 
 /// The leader that took over during the step, and how long the partition went without one.
 pub(super) fn election(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let Some((leader, _)) = context.world.leader() else { return };
+    let Some((leader, _)) = context.partition().leader() else { return };
     let id = leader.id;
     let is_election = |event: &EventKind| matches!(event, EventKind::BecameLeader { broker, .. } if *broker == id);
     let Some((elected, _)) = recent(context).find(|(_, event)| is_election(event)) else { return };
     let start = context.run.world_at(context.step_start);
-    let Some(old) = start.leader().map(|(old, _)| old.id).filter(|old| *old != id) else { return };
+    let Some(old) = start.default_partition().leader().map(|(old, _)| old.id).filter(|old| *old != id) else { return };
     let cause = recent(context).filter(|(moment, _)| *moment < elected).find_map(|(moment, event)| match event {
         EventKind::Crashed { at, .. } if *at == old.into() => Some((moment, "crashed")),
         EventKind::StopAsked { broker } if *broker == old => Some((moment, "asked to stop")),
@@ -169,7 +169,7 @@ pub(super) fn quorum(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 /// The partition's two epochs, as the active controller has them.
 pub(super) fn partition_epochs(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     brief_controllers(frame);
-    let partition = context.world.active_controller().map(|controller| &controller.image.partition);
+    let partition = context.partition().active_controller().map(|controller| &controller.known.partition);
     draw::counter(frame, Host::Top, "leader epoch", partition.map(|state| state.leader_epoch), Tone::Accent);
     draw::counter(frame, Host::Top, "partition epoch", partition.map(|state| state.partition_epoch), Tone::Accent);
     draw::caption(frame, "The leader epoch counts elections. The partition epoch counts every change.");

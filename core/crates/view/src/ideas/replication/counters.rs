@@ -7,16 +7,16 @@ use crate::frame::picture::{Annotation, Parcel, Tone, Verdict};
 use crate::frame::{Frame, TapeId, Term};
 use crate::ids::{BrokerId, Offset, ProducerId, ProducerIdAndEpoch};
 use crate::words::{Noun, Sentence};
-use crate::world::{Body, ErrorCode, Replica, StoredBatch, World};
+use crate::world::{Body, ErrorCode, PartitionView, Replica, StoredBatch};
 
 /// The leaders' logs in the frame, without those of internal topics.
-pub(super) fn leader_logs<'a>(world: &'a World, frame: &Frame) -> Vec<(TapeId, BrokerId, &'a Replica)> {
+pub(super) fn leader_logs<'a>(view: PartitionView<'a>, frame: &Frame) -> Vec<(TapeId, BrokerId, &'a Replica)> {
     let logs = frame.tapes.iter().filter_map(|tape| {
         let (leader, replica) = match tape.id {
-            TapeId::Partition(id) if !id.topic.is_internal() => world.leader_of(id)?,
+            TapeId::Partition(id) if !id.topic.is_internal() => view.world.leader_of(id)?,
             // One of several partitions may be unfolded, and the frame doesn't say which.
-            TapeId::Broker(id) if world.partitions().len() == 1 => {
-                world.leader_of(world.shown()).filter(|(leader, _)| *leader == id)?
+            TapeId::Broker(id) if view.world.partitions().len() == 1 => {
+                view.world.leader_of(view.id).filter(|(leader, _)| *leader == id)?
             }
             _ => return None,
         };
@@ -36,8 +36,8 @@ pub(super) fn producer_counters(context: &Context<'_>, args: &[&str], frame: &mu
         }
         // Sequence numbers are per partition.
         let write = Write::latest(context, &|node| node == id.into());
-        let partition = write.as_ref().map_or(world.shown(), |write| write.partition);
-        let sequences = world.partition(partition).queue(id).map(|queue| queue.sequences);
+        let partition = write.as_ref().map_or(context.partition().id, |write| write.partition);
+        let sequences = world.partition(partition).producer(id).map(|producer| producer.sequences());
         let sequences = sequences.filter(|state| !producer.ended && state.producer != ProducerIdAndEpoch::NONE);
         let identity = sequences.as_ref().map(|state| state.producer);
         let is_replaced = identity.is_some_and(|own| {
@@ -62,7 +62,7 @@ pub(super) fn producer_counters(context: &Context<'_>, args: &[&str], frame: &mu
 
 /// The producer id and sequence number under each record. With `epoch`, the epoch under transactional ones instead.
 pub(super) fn stamps(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    for (log, _, replica) in leader_logs(context.world, frame) {
+    for (log, _, replica) in leader_logs(context.partition(), frame) {
         let batches = replica.log.batches().map(|stored| &stored.batch);
         for batch in batches.filter(|batch| batch.producer_id != ProducerId::NONE) {
             for record in &batch.records {
@@ -82,7 +82,7 @@ pub(super) fn stamps(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 
 /// The latest record that repeats an earlier key and value, and why the broker took it. Replaces other verdicts.
 pub(super) fn repeats(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for (log, leader, replica) in leader_logs(context.world, frame) {
+    for (log, leader, replica) in leader_logs(context.partition(), frame) {
         let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
         let stable = replica.log.batches().filter(|batch| batch.next_offset() <= replica.last_stable_offset());
         let mut records: Vec<(Offset, Parcel, &StoredBatch)> = Vec::new();

@@ -6,14 +6,14 @@ use crate::event::EventKind;
 use crate::frame::picture::{Annotation, Host, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, TapeId};
 use crate::ids::{BrokerId, Offset, RecordId};
-use crate::world::{Broker, World};
+use crate::world::{BrokerView, PartitionView};
 
 /// The four durability settings. The arguments (`acks`, `min`, `replicas`, `unclean`) are those to emphasise.
 pub(super) fn knobs(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let world = context.world;
-    let images = world.controllers.values().map(|controller| &controller.image);
-    let images = images.chain(world.brokers.values().map(|broker| &broker.image));
-    let Some(image) = images.max_by_key(|image| image.end) else { return };
+    let controllers = context.partition().controllers().map(|controller| (controller.image.end, controller.known));
+    let brokers = context.partition().brokers().map(|broker| (broker.node.image.end, broker.known));
+    let Some((_, known)) = controllers.chain(brokers).max_by_key(|(end, _)| *end) else { return };
     let mut acks: Vec<String> = Vec::new();
     for producer in world.producers.values().filter(|producer| draw::is_drawn(frame, producer.id)) {
         let setting = producer.settings.acks.to_string();
@@ -21,22 +21,22 @@ pub(super) fn knobs(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
             acks.push(setting);
         }
     }
-    let (replicas, in_sync) = (image.partition.replicas.len(), image.partition.isr.len());
+    let (replicas, in_sync) = (known.partition.replicas.len(), known.partition.isr.len());
     for (name, label, value) in [
         ("acks", "acks", acks.join("/")),
-        ("min", "min in sync", image.topic.min_in_sync.to_string()),
+        ("min", "min in sync", known.topic.min_in_sync.to_string()),
         ("replicas", "replicas", replicas.to_string()),
-        ("unclean", "unclean", if image.topic.unclean_elections { "on" } else { "off" }.to_owned()),
+        ("unclean", "unclean", if known.topic.unclean_elections { "on" } else { "off" }.to_owned()),
     ] {
         let tone = if args.contains(&name) { Tone::Accent } else { Tone::Quiet };
         draw::counter(frame, Host::Top, label, Some(value).filter(|value| !value.is_empty()), tone);
     }
-    draw::caption(frame, format!("Replicas in sync: {in_sync} of {replicas}. The minimum is {}.", image.min_in_sync()));
+    draw::caption(frame, format!("Replicas in sync: {in_sync} of {replicas}. The minimum is {}.", known.min_in_sync()));
 }
 
 /// Which records would survive a power cut.
 pub(super) fn disk(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    for broker in context.world.brokers.values().filter(|broker| is_selected(args, broker.id)) {
+    for broker in context.partition().brokers().filter(|broker| is_selected(args, broker.id)) {
         let (start, end) = (broker.log.log_start, broker.log.log_end());
         let durable = durable_end(context, broker).max(start).min(end);
         let regions = [(start..durable, "on disk", Tone::Good), (durable..end, "in memory", Tone::Warning)];
@@ -51,8 +51,8 @@ pub(super) fn disk(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 }
 
 /// Records are on disk if they were flushed, or have already survived a power cut.
-fn durable_end(context: &Context<'_>, broker: &Broker) -> Offset {
-    let events = context.events().iter().filter(|event| event.partition.is_none_or(|id| id == context.world.shown()));
+fn durable_end(context: &Context<'_>, broker: BrokerView<'_>) -> Offset {
+    let events = context.events().iter().filter(|event| event.partition.is_none_or(|id| id == context.partition().id));
     let survived = events.fold(Offset::ZERO, |end, event| match event.kind {
         EventKind::Crashed { at, log_end, lost_power: true } if at == broker.id.into() => log_end,
         EventKind::LogTruncated { broker: id, to, .. } if id == broker.id => end.min(to),
@@ -64,22 +64,24 @@ fn durable_end(context: &Context<'_>, broker: &Broker) -> Offset {
     survived.max(broker.disk.flushed)
 }
 
-fn holders(world: &World, record: RecordId) -> Vec<BrokerId> {
-    world.brokers.values().filter(|broker| holds(&broker.log, record)).map(|broker| broker.id).collect()
+fn holders(view: PartitionView<'_>, record: RecordId) -> Vec<BrokerId> {
+    view.brokers().filter(|broker| holds(&broker.log, record)).map(|broker| broker.id).collect()
 }
 
 /// An acknowledged record that the leader lacks, unless every copy was gone before the step. Replaces other verdicts.
 pub(super) fn loss(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let world = context.world;
-    let Some((leader, _)) = world.leader() else { return };
-    let ledger = &world.ledger;
+    let Some((leader, _)) = context.partition().leader() else { return };
+    let ledger = &context.partition().state.ledger;
     let is_missing = |id: &RecordId, offset: Offset| {
         let found = leader.log.batches_from(offset).next().and_then(|batch| batch.name_at(offset));
         let was_removed = ledger.cleaned.contains_key(id) || ledger.deleted.contains_key(id);
         offset >= leader.log.log_start && found != Some(*id) && !was_removed
     };
     let start = std::cell::LazyCell::new(|| context.run.world_at(context.step_start));
-    let is_news = |id: &RecordId| !start.ledger.acknowledged.contains_key(id) || !holders(&start, *id).is_empty();
+    let is_news = |id: &RecordId| {
+        !start.default_partition().state.ledger.acknowledged.contains_key(id)
+            || !holders(start.default_partition(), *id).is_empty()
+    };
     let lost = ledger.acknowledged.iter().find(|(id, offset)| is_missing(id, **offset) && is_news(id));
     let Some((id, offset)) = lost else { return };
     let record = context.events().iter().rev().find_map(|event| match &event.kind {
@@ -90,7 +92,7 @@ pub(super) fn loss(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     });
     let Some(record) = record else { return };
     ghost(frame, leader.id, *offset, record.clone());
-    let (headline, detail) = match holders(world, *id).as_slice() {
+    let (headline, detail) = match holders(context.partition(), *id).as_slice() {
         [] => ("acknowledged, then lost", "no broker has it any more".into()),
         others => ("the new leader lacks it", format!("acknowledged; only on {}", broker_list(others))),
     };

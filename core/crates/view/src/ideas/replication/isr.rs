@@ -6,7 +6,7 @@ use crate::frame::picture::{Tone, Verdict};
 use crate::frame::{Frame, TapeId, Term};
 use crate::ids::{BrokerId, Endpoint};
 use crate::words::{self, duration};
-use crate::world::{Body, Process, World};
+use crate::world::{Body, PartitionView, Process};
 
 /// More than a healthy follower waits between two fetches.
 const NOTICEABLE_LAG_MS: i64 = 1_000;
@@ -35,7 +35,7 @@ pub(super) fn last_fetch(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 /// The log end offsets that the leader takes the minimum of.
 pub(super) fn log_ends(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     frame.caption = words::caption(context.world);
-    let Some((leader, leading)) = context.world.leader() else { return };
+    let Some((leader, leading)) = context.partition().leader() else { return };
     let log_end = leader.log.log_end();
     draw::note(frame, leader.id, format!("log end {log_end}"), Tone::Normal);
     for (id, follower) in leading.followers.iter() {
@@ -51,7 +51,7 @@ pub(super) fn log_ends(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 
 /// What the leader's uncommitted records are waiting for, or else the latest jump of its high watermark.
 pub(super) fn uncommitted(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let Some((leader, leading)) = context.world.leader() else { return };
+    let Some((leader, leading)) = context.partition().leader() else { return };
     let (log, waiting) = (TapeId::Broker(leader.id), leader.high_watermark..leader.log.log_end());
     if waiting.is_empty() {
         let jump = recent(context).find_map(|(_, event)| match event {
@@ -71,8 +71,8 @@ pub(super) fn uncommitted(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
 
 /// The records that a follower has, but doesn't yet know to be committed.
 pub(super) fn late_watermark(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let Some((leader, _)) = context.world.leader() else { return };
-    for broker in context.world.brokers.values().filter(|broker| broker.process == Process::Up) {
+    let Some((leader, _)) = context.partition().leader() else { return };
+    for broker in context.partition().brokers().filter(|broker| broker.node.process == Process::Up) {
         let shared_end = broker.log.parts_at(&leader.log, broker.high_watermark).unwrap_or(broker.log.log_end());
         let unaware = broker.high_watermark..leader.high_watermark.min(shared_end);
         draw::span(frame, &TapeId::Broker(broker.id), unaware, "hasn't heard it's committed", Tone::Warning);
@@ -80,26 +80,26 @@ pub(super) fn late_watermark(context: &Context<'_>, _: &[&str], frame: &mut Fram
 }
 
 /// How long ago a follower was last caught up, by the leader's clock. `None` if it isn't behind.
-fn lag_ms(world: &World, id: BrokerId) -> Option<i64> {
-    let (leader, leading) = world.leader()?;
+fn lag_ms(view: PartitionView<'_>, id: BrokerId) -> Option<i64> {
+    let (leader, leading) = view.leader()?;
     let follower = leading.followers.get(&id).filter(|follower| follower.log_end != Some(leader.log.log_end()))?;
-    Some(world.tick.0 + leader.clock_ahead_ms - follower.caught_up_ms?)
+    Some(view.world.tick.0 + leader.node.clock_ahead_ms - follower.caught_up_ms?)
 }
 
 /// Each follower's lag against `replica.lag.time.max.ms`, and the leader's next check. A broker that isn't named
 /// only gets a timer once it is noticeably behind.
 pub(super) fn lag_timer(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let world = context.world;
-    let Some((leader, leading)) = world.leader() else { return };
+    let Some((leader, leading)) = context.partition().leader() else { return };
     let limit = i64::from(world.topic.lag_max_ms);
-    let next_check = (leader.duties.next_isr_check.0 - world.tick.0).max(0);
+    let next_check = (leader.node.duties.next_isr_check.0 - world.tick.0).max(0);
     let fill = (limit / 2 - next_check, limit / 2);
     if is_selected(args, leader.id) {
         draw::gauge(frame, leader.id, "ISR check in", duration(next_check), fill, Tone::Quiet);
     }
-    let is_shown = |id| is_selected(args, id) || lag_ms(world, id) > Some(NOTICEABLE_LAG_MS);
+    let is_shown = |id| is_selected(args, id) || lag_ms(context.partition(), id) > Some(NOTICEABLE_LAG_MS);
     for (id, follower) in leading.followers.iter().filter(|(id, _)| is_shown(**id)) {
-        let Some(lag) = lag_ms(world, *id) else {
+        let Some(lag) = lag_ms(context.partition(), *id) else {
             let label = if follower.log_end == Some(leader.log.log_end()) { "caught up" } else { "not caught up" };
             draw::gauge(frame, *id, label, String::new(), (0, limit), Tone::Quiet);
             continue;
@@ -111,18 +111,18 @@ pub(super) fn lag_timer(context: &Context<'_>, args: &[&str], frame: &mut Frame)
 
 /// The step's latest change to the ISR, with its reason.
 pub(super) fn isr_change(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let Some((leader, leading)) = context.world.leader() else { return };
+    let Some((leader, leading)) = context.partition().leader() else { return };
     let isr = leading.isr.committed;
     let change = recent(context).find_map(|(moment, event)| {
         let before = matches!(event, EventKind::IsrCommitted { .. }).then(|| context.run.world_at(moment))?;
-        let old = before.leading(leader.id)?.1.isr.committed;
+        let old = before.default_partition().leading(leader.id)?.1.isr.committed;
         let changed = old.minus(isr).union(isr.minus(old)).iter().find(|id| is_selected(args, *id))?;
         Some((changed, before))
     });
     let Some((id, before)) = change else { return };
     let registered = before.active_controller().and_then(|controller| controller.image.brokers.get(&id));
     let limit = i64::from(before.topic.lag_max_ms);
-    let reason = match lag_ms(&before, id) {
+    let reason = match lag_ms(before.default_partition(), id) {
         _ if isr.contains(id) => "it caught up".into(),
         _ if !context.terms.contains(Term::Controller) => String::new(),
         _ if registered.is_some_and(|broker| broker.fenced) => "the controller fenced it".into(),

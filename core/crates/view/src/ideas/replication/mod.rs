@@ -52,7 +52,7 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
 
 /// The step's events, newest first, each with the moment before it. Those about other partitions are left out.
 fn recent<'a>(context: &Context<'a>) -> impl Iterator<Item = (usize, &'a EventKind)> + use<'a> {
-    let shown = context.world.shown();
+    let shown = context.partition().id;
     let events = context.events().iter().enumerate().skip(context.step_start).rev();
     let events = events.filter(move |(_, event)| event.partition.is_none_or(|partition| partition == shown));
     events.map(|(moment, event)| (moment, &event.kind))

@@ -10,7 +10,7 @@ use crate::world::Body;
 
 /// A bracket from each transaction's first record to its marker. The arguments may limit this to some topics.
 pub(super) fn transactions(context: &Context<'_>, topics: &[&str], frame: &mut Frame) {
-    for (log, _, replica) in leader_logs(context.world, frame) {
+    for (log, _, replica) in leader_logs(context.partition(), frame) {
         if matches!(log, TapeId::Partition(id) if !topics.is_empty() && !topics.contains(&id.topic.as_str())) {
             continue;
         }
@@ -36,7 +36,7 @@ pub(super) fn transactions(context: &Context<'_>, topics: &[&str], frame: &mut F
 
 /// Each consumer's isolation level, and the transactional records that it has read.
 pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let Some((_, replica)) = context.world.leader_of(context.world.shown()) else { return };
+    let Some((_, replica)) = context.world.leader_of(context.partition().id) else { return };
     let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
     for consumer in context.world.consumers.values().filter(|consumer| is_selected(args, consumer.id)) {
         let mut read = Vec::new();
@@ -82,11 +82,11 @@ pub(super) fn pending_offset(context: &Context<'_>, args: &[&str], frame: &mut F
                 world.partitions().into_iter().filter(|partition| partition.topic == TopicName::OFFSETS);
             let logs = offsets_topic.filter_map(|partition| world.leader_of(partition));
             let mut entries = logs.filter_map(|(_, log)| log.producers.producers.get(&request.producer.id));
-            let (_, offset) = request.offsets.iter().find(|(partition, _)| *partition == world.shown())?;
+            let (_, offset) = request.offsets.iter().find(|(partition, _)| *partition == context.partition().id)?;
             entries.any(|entry| entry.txn_first_offset.is_some()).then_some(*offset)
         });
         draw::clear_notes(frame, id);
-        draw::counter(frame, id, "committed offset", world.committed(id), Tone::Good);
+        draw::counter(frame, id, "committed offset", context.partition().committed(id), Tone::Good);
         draw::counter(frame, id, "in transaction", pending, Tone::Warning);
     }
 }

@@ -7,7 +7,7 @@ use crate::frame::{CellState, Frame, TapeId};
 use crate::ids::{BrokerId, Endpoint, Offset};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::rules::truncation::TruncationPoint;
-use crate::world::{Body, Broker};
+use crate::world::{Body, BrokerView};
 
 /// Draws a record that a log has lost, in place of the frame's anonymous "lost" cell.
 pub(super) fn ghost(frame: &mut Frame, broker: BrokerId, at: Offset, record: Parcel) {
@@ -29,7 +29,7 @@ pub(super) fn ghost(frame: &mut Frame, broker: BrokerId, at: Offset, record: Par
 /// Each log's latest truncation or power cut in the step, with the records that it hasn't got back. With
 /// `headline`, each also gets a verdict.
 pub(super) fn cuts(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    for broker in context.world.brokers.values() {
+    for broker in context.partition().brokers() {
         let cut = recent(context).find_map(|(moment, event)| match *event {
             EventKind::LogTruncated { broker: id, from, to, point } if id == broker.id && to < from => {
                 let is_blind = matches!(point, TruncationPoint::HighWatermark(_));
@@ -42,12 +42,14 @@ pub(super) fn cuts(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
         });
         let Some((moment, at, label)) = cut else { continue };
         let before = context.run.world_at(moment);
-        let batches = before.brokers.get(&broker.id).into_iter().flat_map(|old| old.log.batches_from(at));
+        let batches =
+            before.default_partition().broker(broker.id).into_iter().flat_map(|old| old.replica.log.batches_from(at));
         let mut dropped: Vec<_> = batches.flat_map(|batch| parcels(batch)).collect();
         dropped.retain(|(_, parcel)| parcel.record.is_some_and(|id| !holds(&broker.log, id)));
         let Some((_, first)) = dropped.first() else { continue };
         if args.contains(&"headline") {
-            let was_acknowledged = first.record.is_some_and(|id| context.world.ledger.acknowledged.contains_key(&id));
+            let was_acknowledged =
+                first.record.is_some_and(|id| context.partition().state.ledger.acknowledged.contains_key(&id));
             let detail = if was_acknowledged { "although it was acknowledged" } else { "it was never acknowledged" };
             let headline = format!("broker {} drops {}", broker.id, draw::record_name(first));
             draw::verdict(frame, draw::headline(broker.id, headline, detail.into(), Tone::Danger));
@@ -61,9 +63,9 @@ pub(super) fn cuts(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 
 /// The first offset at which a replica and its leader have different records. With `rings`, there is no headline.
 pub(super) fn divergence(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let Some((leader, _)) = context.world.leader().filter(|_| !context.asking) else { return };
-    let diverges = |broker: &Broker| broker.log.parts_at(&leader.log, Offset::ZERO);
-    let diverged = context.world.brokers.values().find_map(|broker| Some((broker, diverges(broker)?)));
+    let Some((leader, _)) = context.partition().leader().filter(|_| !context.asking) else { return };
+    let diverges = |broker: BrokerView<'_>| broker.log.parts_at(&leader.log, Offset::ZERO);
+    let diverged = context.partition().brokers().find_map(|broker| Some((broker, diverges(broker)?)));
     let Some((replica, at)) = diverged else { return };
     let [ours, theirs] = [leader, replica].map(|broker| {
         let mut records = broker.log.batches_from(at).flat_map(|batch| parcels(batch));
@@ -79,9 +81,9 @@ pub(super) fn divergence(context: &Context<'_>, args: &[&str], frame: &mut Frame
 
 /// The leader epoch of each log's last record.
 pub(super) fn last_epochs(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let last = |broker: &Broker| broker.log.batches().last().map(|batch| batch.leader_epoch());
-    let leaders = context.world.leader().map(|(leader, _)| last(leader));
-    for broker in context.world.brokers.values() {
+    let last = |broker: BrokerView<'_>| broker.log.batches().last().map(|batch| batch.leader_epoch());
+    let leaders = context.partition().leader().map(|(leader, _)| last(leader));
+    for broker in context.partition().brokers() {
         let tone = if leaders.is_some_and(|epoch| epoch != last(broker)) { Tone::Danger } else { Tone::Accent };
         draw::counter(frame, broker.id, "last epoch", last(broker), tone);
     }
@@ -138,7 +140,7 @@ fn consequence(context: &Context<'_>, asker: Endpoint, frame: &mut Frame) {
         }
     }
     if let Some((id, moment)) = kept
-        && let Some(broker) = context.run.world_at(moment).brokers.get(&id)
+        && let Some(broker) = context.run.world_at(moment).default_partition().broker(id)
     {
         let cut = Annotation::Cut { at: broker.log.log_end(), label: "cuts nothing".into(), tone: Tone::Accent };
         draw::annotate(frame, &TapeId::Broker(id), cut);

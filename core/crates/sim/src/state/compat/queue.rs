@@ -1,14 +1,12 @@
-//! A read-only copy of a producer's batches for one partition. The engine doesn't use it.
+//! A read-only copy of a producer's batches for one partition.
 
-use super::Producer;
-use super::batch::{DrainedBatch, retry_at};
-use super::deque::UnsentBatches;
 use crate::bytes::Record;
 use crate::command::ProducerSettings;
-use crate::ids::{LeaderEpoch, MessageId, PartitionId, RecordId, Tick};
+use crate::ids::{MessageId, PartitionId, RecordId, Tick};
 use crate::rules::linger::Ready;
 use crate::rules::producer_sequences::Sequences;
-use crate::state::{LeaderKnown, PendingSend, StoredBatch};
+use crate::state::producer::{UnsentBatches, retry_at};
+use crate::state::{Again, DrainedBatch, LeaderKnown, PendingSend, Producer, StoredBatch};
 use litemap::LiteMap;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
@@ -39,29 +37,7 @@ pub struct Sent {
     pub attempts: u32,
 }
 
-/// A batch that will be retried.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Again {
-    pub batch: Arc<StoredBatch>,
-    /// Failed attempts so far.
-    pub attempts: u32,
-    pub not_before: Tick,
-    /// The leader epoch that the producer knew when it failed.
-    pub tried: LeaderEpoch,
-}
-
 impl Producer {
-    /// For each partition with incomplete batches: how many records they hold, and those records.
-    #[doc(hidden)]
-    pub fn buffered(&self) -> impl Iterator<Item = (PartitionId, usize, impl Iterator<Item = &Record>)> {
-        self.accumulator.deques().map(|(partition, deque)| {
-            let drained = || deque.drained().map(|drained| &drained.batch.batch.records);
-            let unsent = || deque.unsent.iter().map(|batch| &batch.records);
-            let count = drained().map(Vec::len).chain(unsent().map(|records| records.len())).sum();
-            (*partition, count, drained().flatten().chain(unsent().flatten().map(|(_, record)| record)))
-        })
-    }
-
     pub(crate) fn copy_queue(&self, partition: PartitionId, leader: LeaderKnown) -> Queue {
         let mut queue = Queue::new(self.settings, leader);
         queue.sequences = self.accumulator.sequences(partition);

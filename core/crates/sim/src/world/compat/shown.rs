@@ -1,32 +1,27 @@
 //! The accessors that name no partition, such as `broker.log`, `world.ledger` and `world.leader()`.
-//!
-//! They read the *shown* partition. Those that are fields hold a copy, which is refreshed whenever the engine returns
-//! to its caller, so inside the engine they are stale. To keep the engine off them, this crate's test build deprecates
-//! them, which `world` denies, and leaves out the `Deref` implementations.
+//! They read the *shown* partition.
 
-#![cfg_attr(test, expect(deprecated, reason = "this module implements them"))]
-
-use super::{BrokerView, PartitionView, World};
 use crate::event::Subject;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, EventId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId, Tick,
+    BrokerId, ConsumerIndex, Endpoint, EventId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId,
 };
 use crate::rules::high_watermark::Advance;
 use crate::rules::in_flight::Room;
 use crate::rules::partition::Partition;
 use crate::state::{Asking, Broker, Consumer, Following, Known, LeaderKnown, Leading};
+use crate::world::{BrokerView, PartitionView, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Shown {
+pub(in crate::world) struct Shown {
     id: PartitionId,
     /// The partition has changed since it was copied. Never true outside the engine.
     is_stale: bool,
 }
 
 impl Shown {
-    pub(super) const FIRST: Shown = Shown { id: PartitionId::FIRST, is_stale: false };
+    pub(in crate::world) const FIRST: Shown = Shown { id: PartitionId::FIRST, is_stale: false };
 
-    pub(super) fn invalidate(&mut self, changed: PartitionId) {
+    pub(in crate::world) fn invalidate(&mut self, changed: PartitionId) {
         self.is_stale |= changed == self.id;
     }
 }
@@ -34,6 +29,7 @@ impl Shown {
 impl World {
     /// A copy of the world that shows another partition. [`World::partition`] reads one without copying.
     #[must_use]
+    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
     pub fn showing(&self, partition: PartitionId) -> World {
         let mut world = self.clone();
         if partition != world.shown.id {
@@ -42,7 +38,7 @@ impl World {
         if !world.partitions.contains_key(&partition) {
             world.partition_mut(partition);
         }
-        world.copy_shown();
+        world.resume_copies();
         world
     }
 
@@ -83,12 +79,16 @@ impl World {
         }
     }
 
-    fn shown_view(&self) -> PartitionView<'_> {
+    /// The partition that is meant where a command, a goal or a function's signature names none. It is the first,
+    /// unless a program has chosen another with [`World::showing`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn default_partition(&self) -> PartitionView<'_> {
         self.partition(self.shown.id)
     }
 }
 
-#[cfg_attr(test, deprecated = "use `World::partition`")]
+#[cfg_attr(clippy, deprecated = "use `World::partition`")]
 impl World {
     /// The partition that brokers, clients and images show: the first, unless this came from [`World::showing`].
     #[must_use]
@@ -99,66 +99,66 @@ impl World {
     /// [`PartitionView::leader`] of the shown partition.
     #[must_use]
     pub fn leader(&self) -> Option<(&Broker, &Leading)> {
-        self.shown_view().leader().map(|(broker, role)| (broker.node, role))
+        self.default_partition().leader().map(|(broker, role)| (broker.node, role))
     }
 
     /// [`PartitionView::settled_leader`] of the shown partition.
     #[must_use]
     pub fn settled_leader(&self) -> Option<(&Broker, &Leading)> {
-        self.shown_view().settled_leader().map(|(broker, role)| (broker.node, role))
+        self.default_partition().settled_leader().map(|(broker, role)| (broker.node, role))
     }
 
     /// [`PartitionView::leading`] of the shown partition.
     #[must_use]
     pub fn leading(&self, id: BrokerId) -> Option<(&Broker, &Leading)> {
-        self.shown_view().leading(id).map(|(broker, role)| (broker.node, role))
+        self.default_partition().leading(id).map(|(broker, role)| (broker.node, role))
     }
 
     /// [`PartitionView::following`] of the shown partition.
     #[must_use]
     pub fn following(&self, id: BrokerId) -> Option<(&Broker, &Following)> {
-        self.shown_view().following(id).map(|(broker, role)| (broker.node, role))
+        self.default_partition().following(id).map(|(broker, role)| (broker.node, role))
     }
 
     /// [`PartitionView::last_touch`] of the shown partition.
     #[must_use]
     pub fn last_touch(&self, subject: Subject) -> Option<EventId> {
-        self.shown_view().last_touch(subject)
+        self.default_partition().last_touch(subject)
     }
 
     /// [`PartitionView::committed`] of the shown partition.
     #[must_use]
     pub fn committed(&self, id: ConsumerIndex) -> Option<Offset> {
-        self.shown_view().committed(id)
+        self.default_partition().committed(id)
     }
 
     /// [`PartitionView::lost_records`] of the shown partition.
     #[must_use]
     pub fn lost_records(&self) -> Option<usize> {
-        self.shown_view().lost_records()
+        self.default_partition().lost_records()
     }
 
     /// [`PartitionView::lost_under_all`] of the shown partition.
     #[must_use]
     pub fn lost_under_all(&self) -> Option<usize> {
-        self.shown_view().lost_under_all()
+        self.default_partition().lost_under_all()
     }
 
     #[doc(hidden)]
     pub fn room_in_flight(&self, id: ProducerIndex, to: BrokerId) -> Room {
-        self.shown_view().room_in_flight(id, to)
+        self.default_partition().room_in_flight(id, to)
     }
 
     /// [`PartitionView::partition_at`] of the shown partition.
     #[must_use]
     pub fn partition_at(&self, leader: &Broker, leading: &Leading) -> Partition {
-        self.shown_view().partition_at(leader.view(&leader.image.known()), leading)
+        self.default_partition().partition_at(leader.view(&leader.image.known()), leading)
     }
 
     /// [`PartitionView::decide_high_watermark`] of the shown partition.
     #[must_use]
     pub fn decide_high_watermark(&self, leader: &Broker, leading: &Leading) -> Advance {
-        self.shown_view().decide_high_watermark(leader.view(&leader.image.known()), leading)
+        self.default_partition().decide_high_watermark(leader.view(&leader.image.known()), leading)
     }
 
     /// What a client knows of the shown partition's leader.
@@ -170,15 +170,9 @@ impl World {
             Endpoint::Broker(_) | Endpoint::Controller(_) => None,
         }
     }
-
-    /// When the next thing will happen by itself, if the world is left alone.
-    #[must_use]
-    pub fn next_due_at(&self) -> Option<Tick> {
-        self.next_due(self.shown.id).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
-    }
 }
 
-#[cfg_attr(test, deprecated = "use `World::partition`")]
+#[cfg_attr(clippy, deprecated = "use `World::partition`")]
 impl Broker {
     #[doc(hidden)]
     pub fn asking(&self, kind: MessageKind) -> Option<&Asking> {
@@ -190,41 +184,11 @@ impl Broker {
     }
 }
 
-#[cfg_attr(test, deprecated = "use `World::partition`")]
+#[cfg_attr(clippy, deprecated = "use `World::partition`")]
 impl Consumer {
     /// What a poll would return now from the shown partition.
     #[must_use]
     pub fn next_records(&self) -> Vec<(Offset, RecordId)> {
         self.place.buffered_records(self.settings.max_poll_records)
-    }
-}
-
-#[cfg(not(test))]
-mod deref {
-    use crate::state::{Broker, Consumer, Place, Producer, Queue, Replica};
-    use std::ops::Deref;
-
-    impl Deref for Broker {
-        type Target = Replica;
-
-        fn deref(&self) -> &Replica {
-            &self.replica
-        }
-    }
-
-    impl Deref for Producer {
-        type Target = Queue;
-
-        fn deref(&self) -> &Queue {
-            &self.queue
-        }
-    }
-
-    impl Deref for Consumer {
-        type Target = Place;
-
-        fn deref(&self) -> &Place {
-            &self.place
-        }
     }
 }
