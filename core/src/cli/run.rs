@@ -3,16 +3,17 @@
 mod refusals;
 
 use super::{Exit, Streams};
-use crate::command::{Parsed, Script};
 use crate::event::Event;
 use crate::frame::{Window, of_world};
-use crate::link::{self, Shared};
+use crate::link;
 use crate::parts::{Code, LINK_PARAMETER, code_in_script};
 use crate::summary::Summary;
 use crate::text;
 use crate::timeline::{Moment, Run};
 use crate::words::{Passage, describe, describe_limit, describe_summary, folded_story, story, with_partitions};
 use clap::Args;
+use kafka_lab_sim::scenario::{ParsedScenario, Scenario};
+use kafka_lab_view::shared_run::{self, Decoded, SharedRun};
 use refusals::Refusals;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -52,7 +53,7 @@ pub struct RunArgs {
 
 /// What is to be played.
 struct Given {
-    script: Script,
+    scenario: Scenario,
     /// What is wrong with it.
     problems: Vec<String>,
     /// Whether any problem is more than a warning.
@@ -60,7 +61,7 @@ struct Given {
     /// The lines that couldn't be parsed.
     unparsed: Vec<String>,
     /// The link that it came in.
-    shared: Option<Shared>,
+    shared: Option<SharedRun>,
 }
 
 pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
@@ -72,9 +73,9 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
             return Ok(Exit::Usage);
         }
     };
-    let link = link::live::read(&text).or_else(|| link::find(&text).map(link::read));
+    let link = shared_run::read_live(&text).or_else(|| link::find(&text).map(shared_run::read));
     let is_link = link.is_some();
-    let Given { script, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
+    let Given { scenario, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
     let name = if is_link { "link".into() } else { args.script.to_string_lossy() };
     for problem in &problems {
         writeln!(streams.err, "{name}: {problem}")?;
@@ -87,8 +88,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         return Ok(Exit::Usage);
     }
     let run = match carried_code(&text, is_link) {
-        Ok(Some(code)) => Run::play_with(&script, code.rules()),
-        Ok(None) => Run::play(&script),
+        Ok(code) => scenario.play_with(code.map(|code| code.rules())),
         Err(error) => {
             writeln!(streams.err, "{name}: its code can't be run: {error}")?;
             return Ok(Exit::Usage);
@@ -108,7 +108,9 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
     let refusals = Refusals::of(&run, &unparsed);
     print(args, &run, moment, &refusals, streams.out)?;
     streams.out.flush()?;
-    let refused = refusals.messages(&run);
+    // A link records what happened, and a fork keeps later lines that may no longer apply. So its refusals are part of
+    // the story, not mistakes to fix.
+    let refused = if is_link { Vec::new() } else { refusals.messages(&run) };
     for message in &refused {
         writeln!(streams.err, "{name}: {message}")?;
     }
@@ -133,12 +135,12 @@ fn carried_code(text: &str, is_link: bool) -> Result<Option<Code>, String> {
 }
 
 fn of_script(text: &str) -> Given {
-    let Parsed { script, problems } = Script::parse(text);
+    let ParsedScenario { scenario, problems } = Scenario::parse(text);
     let lines: Vec<_> = text.lines().collect();
     let errors = || problems.iter().filter(|problem| !problem.is_warning());
     let unparsed = errors().filter_map(|error| lines.get(usize::try_from(error.line).ok()?.checked_sub(1)?));
     Given {
-        script,
+        scenario,
         problems: problems.iter().map(ToString::to_string).collect(),
         has_errors: errors().next().is_some(),
         unparsed: unparsed.map(ToString::to_string).collect(),
@@ -146,15 +148,15 @@ fn of_script(text: &str) -> Given {
     }
 }
 
-fn of_link(read: link::Read) -> Given {
+fn of_link(read: Decoded) -> Given {
     let problems = read.problems.iter().map(ToString::to_string).collect();
-    let script = read.shared.as_ref().map_or_else(|| Script::of(0, Vec::new()), |shared| shared.script.clone());
-    Given { script, problems, has_errors: !read.problems.is_empty(), unparsed: Vec::new(), shared: read.shared }
+    let scenario = read.shared.as_ref().map(|shared| shared.scenario.clone()).unwrap_or_default();
+    Given { scenario, problems, has_errors: !read.problems.is_empty(), unparsed: Vec::new(), shared: read.shared }
 }
 
 /// The text behind an argument: what a file or standard input holds, or the argument, if it is a link.
 fn read(given: &Path) -> io::Result<String> {
-    let is_link = |text: &str| link::find(text).is_some() || link::live::read(text).is_some();
+    let is_link = |text: &str| link::find(text).is_some() || shared_run::read_live(text).is_some();
     if let Some(link) = given.to_str().filter(|text| is_link(text) && !given.exists()) {
         return Ok(link.to_owned());
     }

@@ -263,7 +263,7 @@ fn problems_name_their_place() {
             line 4, column 9: found `fetch.2.4`; expected a message, such as fetch.2-1.4
             line 5, column 10: found `now`; expected the end of the line
             line 6, column 6: found `c1`; expected a producer, such as p1 or a name from an earlier line
-            line 7, column 9: found `9`; expected 1, 2 or 3
+            line 7, column 9: found `9`; expected 1, 2, 3 or 4
             line 8, column 10: found `latency.ms=x`; expected a time from 0 to 10m (units: ms, s, m, h, d)
             line 9, column 10: found `later`; expected auto or hand
             line 10, column 17: found `\q`; expected one of \" \\ \n \t \r \u{…}"#]],

@@ -5,7 +5,8 @@ use kafka_lab::cli::{Exit, run};
 use kafka_lab::command::Script;
 use kafka_lab::link;
 use kafka_lab::parts::{Code, script_with_code};
-use kafka_lab::timeline::Run;
+use kafka_lab::timeline::{Run, Timeline};
+use kafka_lab_sim::scenario::Scenario;
 use std::ffi::OsString;
 
 fn check(arguments: &[&str], exit: Exit, out: &Expect, err: &Expect) {
@@ -225,6 +226,38 @@ fn a_link_to_a_running_cluster_plays_until_its_time() {
     assert_eq!(exit, Exit::Fine);
     assert!(out.contains("3 records sent, 3 acknowledged") && out.contains("#3") && !out.contains("crash"), "{out}");
     assert_eq!(play("2.0.zAAAA").0, Exit::Usage);
+}
+
+#[test]
+fn a_refused_line_fails_a_script_but_not_a_link() {
+    let mut timeline = Timeline::new(&Script::parse("cluster brokers=2\nmark here\nwait 10\ncrash 2").script);
+    let here = timeline.run(Timeline::TRUNK).moment_of_mark("here").unwrap();
+    let (fork, _) = timeline.fork(Timeline::TRUNK, here, &[Script::parse("crash 2").script.lines.remove(0).command]);
+    let (fork, file) = (timeline.run(fork), concat!(env!("CARGO_TARGET_TMPDIR"), "/refused.lab"));
+    std::fs::write(file, fork.script().to_string()).unwrap();
+    let live = format!("?live={}&ms=20", link::write_document(&fork.script().to_string()));
+    for (argument, exit) in [(file, Exit::Problems), (&link::write(fork, fork.len()), Exit::Fine), (&live, Exit::Fine)]
+    {
+        let (mut out, mut err) = (Vec::new(), Vec::new());
+        assert_eq!(run(["kafka-lab", "run", argument].map(Into::into), &mut out, &mut err), exit);
+        assert!(String::from_utf8_lossy(&out).contains("That can't be done"));
+        assert_eq!(err.is_empty(), exit == Exit::Fine);
+    }
+}
+
+#[test]
+fn version_4_plays_from_a_file_and_from_both_kinds_of_link() {
+    let text = "version 4\ncluster brokers=1\ntopic orders partitions=3\nproducer shop\nsend shop partition=2\nwait 1s";
+    let (played, file) = (Scenario::parse(text).scenario.play(), concat!(env!("CARGO_TARGET_TMPDIR"), "/four.lab"));
+    std::fs::write(file, text).unwrap();
+    let (shared, live) = (link::write(&played, played.len()), format!("?live={}&ms=1000", link::write_document(text)));
+    for argument in [file, &shared, &live] {
+        let (mut out, mut err) = (Vec::new(), Vec::new());
+        assert_eq!(run(["kafka-lab", "run", argument].map(Into::into), &mut out, &mut err), Exit::Fine);
+        let out = String::from_utf8_lossy(&out);
+        assert!(out.contains("orders-2: Producer shop learns") && !out.contains("t1") && err.is_empty(), "{out}");
+    }
+    assert_eq!(link::read(&shared).problems.len(), 1, "a `Script` can't hold the `send`");
 }
 
 #[test]

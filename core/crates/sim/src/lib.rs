@@ -9,6 +9,7 @@ pub mod fingerprint;
 pub mod groups;
 pub mod pipeline;
 pub mod sample;
+pub mod scenario;
 pub mod soak;
 pub mod state;
 pub mod timeline;

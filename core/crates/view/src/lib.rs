@@ -15,8 +15,10 @@ pub mod link;
 #[cfg(test)]
 mod manual;
 pub mod metrics;
+#[cfg(feature = "link")]
+pub mod shared_run;
 pub mod summary;
 pub mod words;
 
 use kafka_lab_model::{bytes, format, ids, pairs, records, rules, seam};
-use kafka_lab_sim::{command, event, groups, pipeline, state, timeline, transactions, world};
+use kafka_lab_sim::{command, event, groups, pipeline, scenario, state, timeline, transactions, world};

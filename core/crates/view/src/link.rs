@@ -19,15 +19,16 @@
 //! picture, where the two parted, how many lines its script has, and the script. Most of their lines are the same, so
 //! the link grows by little.
 
-mod idle;
+mod compat;
+pub(crate) mod idle;
 #[doc(hidden)]
 pub mod live;
 mod picture;
 mod place;
 
+pub use compat::{Read, Shared, SharedBeside, read};
 pub use place::Place;
 
-use crate::command::Script;
 use crate::timeline::{Moment, Run};
 use base64::Engine;
 use base64::alphabet::URL_SAFE;
@@ -46,33 +47,10 @@ pub const DIFFERS: &str = "This link was made with a different version of the la
 const TEXT_BYTES_MOST: usize = 1 << 20;
 /// Commands between two checksums in the text.
 const CHECK_EVERY: usize = 8;
-/// Lines of a script before its first command: the version and the seed.
-const HEAD_LINES: usize = 2;
 /// Texts shorter than this are not deflated.
 const DEFLATE_FROM_BYTES: usize = 160;
 /// So many events before and after a link's place the same picture is looked for.
 const SEARCHED: usize = 100;
-
-/// What a link says.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shared {
-    pub script: Script,
-    /// The moment that the link was made at.
-    pub place: Place,
-    /// What was seen there. Links of format 1 do not say.
-    pub picture: Option<u32>,
-    /// The run that it is compared with.
-    pub beside: Option<Box<SharedBeside>>,
-}
-
-/// The run that a link's run is compared with.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SharedBeside {
-    /// It has none beside itself.
-    pub shared: Shared,
-    /// Where the link's run was forked from it; none if it came from elsewhere.
-    pub parted: Option<Place>,
-}
 
 /// A run and the moment that it stands at.
 #[derive(Clone, Copy, Debug)]
@@ -89,26 +67,16 @@ pub struct Opened {
     pub differs: bool,
 }
 
-impl Shared {
-    /// Where the link opens in this engine's run of its script.
-    #[must_use]
-    pub fn open(&self, run: &Run) -> Opened {
-        let named = self.place.moment(run);
-        let Some(seen) = self.picture else { return Opened { moment: named, differs: false } };
+impl Place {
+    /// The moment nearest to this place that shows the picture that was `seen`.
+    pub(crate) fn open(self, seen: Option<u32>, run: &Run) -> Opened {
+        let named = self.moment(run);
+        let Some(seen) = seen else { return Opened { moment: named, differs: false } };
         let around = (1..=SEARCHED).flat_map(|away| [named.checked_sub(away), Some(named + away)]);
         let mut near = std::iter::once(named).chain(around.flatten()).filter(|moment| *moment <= run.len());
         let same = near.find(|moment| picture(&run.world_at(*moment)) == seen);
         Opened { moment: same.unwrap_or(named), differs: same.is_none() }
     }
-}
-
-/// What could be read of a link.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Read {
-    /// The part that is surely right; nothing, if not even the beginning is.
-    pub shared: Option<Shared>,
-    /// What is wrong, with its place.
-    pub problems: Vec<LinkProblem>,
 }
 
 /// Something wrong with a link. Places count characters of the link, 0 for the first.
@@ -150,22 +118,22 @@ pub fn write_beside(here: At<'_>, beside: At<'_>, parted: Option<Moment>) -> Str
     let mut text = String::new();
     write_run("at", here, "", &mut text);
     let parted = parted.map_or_else(|| NOT_PARTED.to_owned(), |parted| Place::of(beside.run, parted).to_string());
-    let lines = beside.run.script().to_string().lines().count();
+    let lines = beside.run.scenario().to_string().lines().count();
     write_run(BESIDE, beside, &format!(" {parted} {lines}"), &mut text);
     pack(text)
 }
 
 /// The word that the second run of a link begins with.
-const BESIDE: &str = "beside";
+pub(crate) const BESIDE: &str = "beside";
 /// Stands for the moment of a fork, where there was none.
-const NOT_PARTED: &str = "-";
+pub(crate) const NOT_PARTED: &str = "-";
 
 /// A line with the moment and its picture, then the script, with checksums on the way.
 fn write_run(word: &str, at: At<'_>, more: &str, text: &mut String) {
     let At { run, moment } = at;
-    let marker = if idle::may_skip(&run.script()) { idle::MARKER } else { "" };
+    let marker = if idle::may_skip(&run.scenario()) { idle::MARKER } else { "" };
     text.push_str(&format!("{word} {} {:08x}{more}{marker}\n", Place::of(run, moment), picture(&run.world_at(moment))));
-    let script = run.script().to_string();
+    let script = run.scenario().to_string();
     let lines = script.lines().count();
     for (index, line) in script.lines().enumerate() {
         text.push_str(line);
@@ -198,14 +166,6 @@ pub fn find(text: &str) -> Option<&str> {
     named.find(|(name, _)| *name == RUN).map(|(_, link)| link).or_else(|| is_alone().then_some(text))
 }
 
-/// Reads a link's text. Total: whatever stands there, the part that is surely right comes back.
-#[must_use]
-pub fn read(link: &str) -> Read {
-    let mut problems = Vec::new();
-    let shared = read_parts(link, &mut problems);
-    Read { shared, problems }
-}
-
 /// Any other text for a link, such as a design, packed as a run is.
 #[must_use]
 pub fn write_document(text: &str) -> String {
@@ -224,19 +184,8 @@ pub fn read_document(link: &str) -> Result<String, LinkProblem> {
     }
 }
 
-fn read_parts(link: &str, problems: &mut Vec<LinkProblem>) -> Option<Shared> {
-    let (text, is_whole) = checked_text(link, problems)?;
-    if is_whole {
-        return read_text(&text, problems);
-    }
-    let (good, line) = longest_good(&text);
-    let left_out = text.get(good.len()..).map_or(0, |rest| rest.lines().count());
-    problems.push(LinkProblem::KeptUntil { line, left_out });
-    read_text(good, problems)
-}
-
 /// The text in a link, and whether its checksum is right.
-fn checked_text(link: &str, problems: &mut Vec<LinkProblem>) -> Option<(String, bool)> {
+pub(crate) fn checked_text(link: &str, problems: &mut Vec<LinkProblem>) -> Option<(String, bool)> {
     let mut parts = link.splitn(3, '.');
     let (version, checksum, packed) = (parts.next()?.parse::<u32>(), parts.next(), parts.next());
     let (Ok(version @ 1..), Some(checksum), Some(packed)) = (version, checksum, packed) else {
@@ -300,7 +249,7 @@ fn check_of(text_so_far: &str) -> String {
 }
 
 /// The text up to the last checksum that is right, and its number of lines.
-fn longest_good(text: &str) -> (&str, usize) {
+pub(crate) fn longest_good(text: &str) -> (&str, usize) {
     let (mut good, mut lines_good) = (0, 0);
     let mut at = 0;
     for (index, line) in text.split_inclusive('\n').enumerate() {
@@ -311,66 +260,6 @@ fn longest_good(text: &str) -> (&str, usize) {
         at += line.len();
     }
     (text.get(..good).unwrap_or_default(), lines_good)
-}
-
-fn read_text(text: &str, problems: &mut Vec<LinkProblem>) -> Option<Shared> {
-    let begins = text.find(&format!("\n{BESIDE} ")).map(|end| end + 1);
-    let (here, beside) = begins.map_or((text, None), |begins| (&text[..begins], Some(&text[begins..])));
-    let mut shared = read_run("at", here, LinkProblem::Line, problems)?;
-    if let Some(beside) = beside {
-        shared.beside = read_beside(beside, problems);
-        if shared.beside.is_none() {
-            problems.push(LinkProblem::BesideLeftOut);
-        }
-    }
-    Some(shared)
-}
-
-/// The second run, if all of its lines are there.
-fn read_beside(text: &str, problems: &mut Vec<LinkProblem>) -> Option<Box<SharedBeside>> {
-    let (first, script) = text.split_once('\n')?;
-    let mut words = first.split(' ').skip(3);
-    let (parted, lines) = (words.next()?, words.next()?.parse::<usize>().ok()?);
-    if script.lines().filter(|line| !line.starts_with('#')).count() != lines {
-        return None;
-    }
-    let parted = if parted == NOT_PARTED { None } else { Some(parted.parse().ok()?) };
-    let shared = read_run(BESIDE, text, LinkProblem::LineBeside, problems)?;
-    Some(Box::new(SharedBeside { shared, parted }))
-}
-
-fn read_run(
-    word: &str,
-    text: &str,
-    of_line: fn(crate::command::Problem) -> LinkProblem,
-    problems: &mut Vec<LinkProblem>,
-) -> Option<Shared> {
-    let (first, rest) = text.split_once('\n')?;
-    let mut words = first.split(' ');
-    let place = (words.next() == Some(word)).then(|| words.next()?.parse::<Place>().ok()).flatten();
-    let seen = words.next().and_then(|word| u64::from_str_radix(word, 16).ok());
-    let (Some(place), Some(seen)) = (place, seen) else {
-        problems.push(LinkProblem::NoMoment { found: first.chars().take(40).collect() });
-        return None;
-    };
-    let parsed = Script::parse_saved(rest);
-    problems.extend(parsed.problems.into_iter().map(of_line));
-    let (place, picture) = match place {
-        Place::Events(_) => (after_command(rest, seen).unwrap_or(place), None),
-        Place::Command { .. } => (place, u32::try_from(seen).ok()),
-    };
-    let mut script = parsed.script;
-    let is_older = idle::may_skip(&script) && !first.ends_with(idle::MARKER);
-    let place = if is_older { idle::pin(&mut script, place) } else { place };
-    Some(Shared { script, place, picture, beside: None })
-}
-
-/// Of a run in format 1, the last command after which the world had this hash, if its comments tell.
-fn after_command(script: &str, hash: u64) -> Option<Place> {
-    let hash = format!(" {:04x}", hash & 0xffff);
-    let checked = script.lines().enumerate().filter(|(_, line)| line.starts_with('#'));
-    let (comments, (line, _)) = checked.enumerate().filter(|(_, (_, line))| line.ends_with(&hash)).last()?;
-    line.checked_sub(comments + HEAD_LINES).map(Place::after)
 }
 
 impl fmt::Display for LinkProblem {

@@ -22,7 +22,7 @@ impl Refusals {
         let mut failed: BTreeSet<String> = unparsed.iter().map(|line| subject(line)).collect();
         for (index, event) in run.events().iter().enumerate() {
             let EventKind::Refused(refusal) = event.kind else { continue };
-            let Some(performed) = run.performed_at(index + 1) else { continue };
+            let Some(executed) = run.executed_at(index + 1) else { continue };
             if missing(refusal).is_some_and(|missing| failed.contains(&names.resolve(missing))) {
                 refusals.consequences.insert(event.id);
             } else if let Some((.., repeats)) =
@@ -30,9 +30,9 @@ impl Refusals {
             {
                 *repeats += 1;
             } else {
-                refusals.distinct.push((refusal, performed.line.number, 0));
+                refusals.distinct.push((refusal, executed.line.number, 0));
             }
-            failed.insert(subject(&names.resolve(&performed.line.command)));
+            failed.insert(subject(&names.resolve(&executed.line.statement)));
         }
         refusals
     }

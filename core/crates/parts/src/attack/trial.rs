@@ -41,7 +41,7 @@ impl Trial {
 
     /// Plays a slice, or returns the finished run. It never does both, so judging gets a slice of its own.
     pub(super) fn step(&mut self) -> Option<&Run> {
-        let remaining = &self.lines[self.run.performed().len()..];
+        let remaining = &self.lines[self.run.executed().len()..];
         if remaining.is_empty() || self.run.is_cut() {
             return Some(&self.run);
         }

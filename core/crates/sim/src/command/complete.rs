@@ -2,7 +2,7 @@
 
 use super::Expected;
 use super::reference::{aliases, option_names, parameters};
-use super::words::COMMANDS;
+use super::words::HELP;
 use crate::ids::Names;
 
 /// What is there to be named.
@@ -36,9 +36,9 @@ pub fn complete_with_names(line: &str, known: &Known, names: &Names) -> Vec<Stri
 fn candidates(before: &str, prefix: &str, known: &Known, names: &Names) -> Vec<String> {
     let words: Vec<&str> = before.split_whitespace().collect();
     let Some((&verb, given)) = words.split_first() else {
-        return COMMANDS.iter().map(|help| help.word.to_owned()).collect();
+        return HELP.iter().map(|help| help.word.to_owned()).collect();
     };
-    let Some(help) = COMMANDS.iter().find(|help| help.word == verb) else { return Vec::new() };
+    let Some(help) = HELP.iter().find(|help| help.word == verb) else { return Vec::new() };
     let parameters = parameters(&format!("{} {}", help.usage, if verb == "consumer" { "group=g1" } else { "" }));
     if let Some((name, _)) = prefix.split_once('=') {
         let option = aliases(verb).find(|(alias, _)| *alias == name).map_or(name, |(_, option)| option);

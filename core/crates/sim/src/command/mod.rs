@@ -5,14 +5,14 @@
 mod cluster;
 mod complete;
 mod consumer;
-mod parse;
+pub(crate) mod parse;
 mod print;
 mod producer;
 #[doc(hidden)]
 pub mod reference;
 mod topic;
-mod version;
-mod words;
+pub(crate) mod version;
+pub(crate) mod words;
 
 pub use crate::rules::acknowledge::Acks;
 pub use crate::rules::unasked_election::ElectionType;
@@ -29,8 +29,7 @@ pub use words::{COMMANDS, CommandHelp};
 
 use crate::ids::Rack;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Names, Offset, PartitionId, ProducerIndex,
-    TopicName,
+    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Offset, PartitionId, ProducerIndex, TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -70,18 +69,6 @@ impl Script {
             (Some(Command::Step { count }), Command::Step { count: more }) => *count += more,
             (_, command) => self.lines.push(ScriptLine { number: 0, command }),
         }
-    }
-
-    /// Reads a text. Total: what was understood, and a list of problems with their places.
-    #[must_use]
-    pub fn parse(text: &str) -> Parsed {
-        parse::Parser::new(VERSION).parse(text)
-    }
-
-    /// Reads lines that will be inserted into this script, in its version. `declared` are the names at that point.
-    #[must_use]
-    pub fn parse_insertion(&self, declared: &Names, text: &str) -> Parsed {
-        parse::Parser::within(self, declared).parse(text)
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &Command> {

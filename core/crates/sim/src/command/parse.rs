@@ -14,13 +14,14 @@ use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::truncation_rule::TruncationRule;
+use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 pub use aliases::aliases;
 pub use duration::format_ms;
 pub(super) use line::{Arguments, Read};
 pub(super) use names::{consumer, group, name_option, named_consumer, producer, transactional_id};
-use names::{link, machine, message, process};
+use names::{link, machine, message, oldest_message, process};
 pub use problem::{Expected, Problem};
-pub(super) use script::Parser;
+pub(crate) use script::Parser;
 pub use script::{LINES_MAX, parameters};
 
 /// What a text said, and what of it could not be understood.
@@ -34,19 +35,39 @@ pub struct Parsed {
 
 pub(super) const DEFAULT_LATENCY_MS: u32 = 10;
 
-/// A command, with the topic or partition that it is about.
-fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
-    let topic = if HAVE_TOPIC.contains(&word) { topic_of(rest)? } else { None };
-    let partition = if HAVE_PARTITION.contains(&word) { partition(rest, topic)? } else { None };
-    let command = command(word, rest, version)?;
-    Ok(match (partition, topic) {
-        (Some(partition), _) => Command::On { partition, command: Box::new(command) },
-        (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) },
-        (None, None) => command,
+/// New syntax gets an arm here.
+fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
+    Ok(match word {
+        "deliver" if let Some((kind, link)) = oldest_message(rest) => Statement::DeliverOldest { kind, link },
+        "drop" if let Some((kind, link)) = oldest_message(rest) => Statement::DropOldest { kind, link },
+        _ => scoped_command(word, rest, version)?,
     })
 }
 
-/// The commands that can be about a partition; without one, they are about t1-0.
+const NEEDS_VERSION_4: Expected = Expected::Rule("`version 4` at the top of the script, which this line needs");
+
+/// A command, with the topic or partition that it is about.
+fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
+    let infers_topics = version >= VERSION_WITHOUT_DEFAULT_TOPIC;
+    let is_new = HAVE_TOPIC_FROM_VERSION_4.contains(&word);
+    if is_new && !infers_topics && rest.has("topic") {
+        rest.take("topic", Expected::Rule("a partition, as in `partition=orders-0`, or `version 4`"), |_| None::<()>)?;
+    }
+    let topic = if is_new || HAVE_TOPIC.contains(&word) { topic_of(rest)? } else { None };
+    let is_bare = rest.tokens.iter().any(|token| token.is_option("partition") && !token.text.contains('-'));
+    let partition = if HAVE_PARTITION.contains(&word) { partition(rest, topic)? } else { None };
+    let command = command(word, rest, version)?;
+    Ok(match (partition, topic) {
+        (Some(PartitionId { index, .. }), None) if is_bare && infers_topics => {
+            Statement::InPartition { index, command }
+        }
+        (Some(partition), _) => Command::On { partition, command: Box::new(command) }.into(),
+        (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) }.into(),
+        (None, None) => command.into(),
+    })
+}
+
+/// The commands that can be about a partition.
 const HAVE_PARTITION: [&str; 16] = [
     "traffic",
     "send",
@@ -66,8 +87,10 @@ const HAVE_PARTITION: [&str; 16] = [
     "sync",
 ];
 
-/// The commands that can be about a topic as a whole; without one, they are about t1.
+/// The commands that can be about a topic as a whole.
 const HAVE_TOPIC: [&str; 4] = ["traffic", "send", "consumer", "config"];
+const HAVE_TOPIC_FROM_VERSION_4: [&str; 8] =
+    ["elect", "reassign", "crash", "fetch", "check-isr", "checkpoint", "check-retention", "delete-records"];
 
 fn topic_of(rest: &mut Arguments) -> Read<Option<TopicName>> {
     rest.take("topic", Expected::TopicName, TopicName::read)

@@ -1,13 +1,14 @@
 //! Commands as text: the mirror of `parse.rs`, in the same order.
 
 use super::parse::Parser;
-use super::{Command, ElectionType, Link, Schedule, Script, version};
+use super::{Command, ElectionType, Link, Schedule, version};
 use crate::ids::BrokerId;
 use crate::ids::names::{MARKER, NAMED};
 use crate::rules::fences::Fences;
+use crate::scenario::{Scenario, Statement};
 use std::fmt;
 
-impl fmt::Display for Script {
+impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "version {}", self.version())?;
         writeln!(f, "seed {}", self.seed)?;
@@ -15,23 +16,37 @@ impl fmt::Display for Script {
     }
 }
 
-impl Script {
+impl Scenario {
     /// The text of each line, with names. It is `None` for a [`Command::Name`] that the next command implies.
     #[must_use]
     pub fn printed_lines(&self) -> Vec<Option<String>> {
         let version = self.version();
         let (mut parser, mut printed) = (Parser::new(version), Vec::new());
-        for chunk in self.lines.split_inclusive(|line| !matches!(line.command, Command::Name { .. })) {
-            let commands = || chunk.iter().map(|line| &line.command);
+        for chunk in
+            self.lines.split_inclusive(|line| !matches!(line.statement, Statement::Command(Command::Name { .. })))
+        {
+            let statements = || chunk.iter().map(|line| &line.statement);
             let Some((last, declarations)) = chunk.split_last() else { continue };
             let before = (!declarations.is_empty()).then(|| parser.clone());
-            commands().for_each(|command| parser.observe(command));
-            let text = parser.names().resolve(version::print(version, &last.command));
-            let is_implied = before.is_some_and(|parser| parser.parse(&text).script.commands().eq(commands()));
-            printed.extend(declarations.iter().map(|line| (!is_implied).then(|| line.command.to_string())));
+            statements().for_each(|statement| parser.observe(statement));
+            let text = parser.names().resolve(version::print(version, &last.statement));
+            let is_implied = before.is_some_and(|parser| parser.parse(&text).scenario.statements().eq(statements()));
+            printed.extend(declarations.iter().map(|line| (!is_implied).then(|| line.statement.to_string())));
             printed.push(Some(text));
         }
         printed
+    }
+}
+
+impl fmt::Display for Statement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Statement::Command(command) => command.fmt(f),
+            Statement::InPartition { index, command } => write!(f, "{command} partition={index}"),
+            Statement::DeliverOldest { kind, link } | Statement::DropOldest { kind, link } => {
+                write!(f, "{} {}.{link}", self.word(), kind.word())
+            }
+        }
     }
 }
 

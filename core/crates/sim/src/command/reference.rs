@@ -112,7 +112,8 @@ pub struct Parameter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::{Command, Script};
+    use crate::command::Command;
+    use crate::scenario::{Scenario, Statement};
     use std::collections::BTreeSet;
 
     #[test]
@@ -128,9 +129,11 @@ mod tests {
     }
 
     /// Parses a line, and fills in the settings that the simulation would otherwise fill in later.
-    fn parse_with_defaults(line: &str) -> Option<Command> {
-        let mut command = Script::parse(line).script.lines.pop()?.command;
-        match &mut command {
+    fn parse_with_defaults(line: &str) -> Option<Statement> {
+        let parse = |version| Scenario::parse(&format!("version {version}\n{line}")).scenario.lines.pop();
+        let mut statement = parse(1).or_else(|| parse(4))?.statement;
+        let Statement::Command(command) = &mut statement else { return Some(statement) };
+        match command {
             Command::Cluster(cluster) => cluster.log = Some(cluster.log.unwrap_or_default()),
             Command::Topic { settings, .. } => {
                 let log = settings.log.of(None).unwrap_or_default();
@@ -139,7 +142,7 @@ mod tests {
             }
             _ => {}
         }
-        Some(command)
+        Some(statement)
     }
 
     #[test]

@@ -1,7 +1,8 @@
-//! Script versions. They only differ in their defaults, so the engine doesn't know about them.
+//! Script versions. The parser turns their differences into settings, so the engine doesn't know about them.
 
-use super::parse::{Arguments, Parser};
-use super::{Command, Script};
+use super::parse::{Arguments, Parser, Read};
+use super::{Command, Expected};
+use crate::scenario::{Scenario, Statement};
 
 /// The version of a script that names none. A single command is printed in this version.
 pub const VERSION: u32 = 1;
@@ -11,6 +12,9 @@ pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
 
 /// Kafka's defaults throughout, and a controller.
 pub const VERSION_WITH_KAFKA_DEFAULTS: u32 = 3;
+
+/// No topic `t1`, and statements that aren't commands.
+pub const VERSION_WITHOUT_DEFAULT_TOPIC: u32 = 4;
 
 /// The options of `cluster` whose defaults change in version 3.
 pub const CLUSTER_DEFAULTS: [(&str, &str); 7] = [
@@ -23,12 +27,12 @@ pub const CLUSTER_DEFAULTS: [(&str, &str); 7] = [
     ("transaction.state.log.replication.factor", "3"),
 ];
 
-impl Script {
-    /// The version that the script is printed in, and that added lines are read in: 3 if its cluster was declared in
-    /// version 3, and otherwise 1.
+impl Scenario {
+    /// The version that the script is printed in, and that added lines are read in: the one that its cluster was
+    /// declared in if that is 3 or later, and otherwise 1.
     #[must_use]
     pub fn version(&self) -> u32 {
-        let version = self.commands().find_map(|command| match command {
+        let version = self.statements().find_map(|statement| match statement.as_command()? {
             Command::Cluster(settings) => Some(settings.script_version),
             _ => None,
         });
@@ -47,13 +51,31 @@ pub(super) fn add_defaults(version: u32, verb: &str, rest: &mut Arguments) {
     }
 }
 
-/// Prints a command so that it means the same in this version.
-pub(super) fn print(version: u32, command: &Command) -> String {
-    let line = command.to_string();
-    match command.unscoped() {
+/// Rejects the options of `cluster` that describe `t1`, if there is no such topic.
+pub(super) fn reject_removed_options(version: u32, verb: &str, rest: &mut Arguments) -> Read<()> {
+    const REMOVED: [(&str, &str); 2] = [
+        ("partitions", "`num.partitions` or a `topic` line, because version 4 starts without a topic"),
+        (
+            "replication.factor",
+            "`default.replication.factor` or a `topic` line, because version 4 starts without a topic",
+        ),
+    ];
+    if version >= VERSION_WITHOUT_DEFAULT_TOPIC && verb == "cluster" {
+        for (name, instead) in REMOVED {
+            rest.take(name, Expected::Rule(instead), |_| None::<()>)?;
+        }
+    }
+    Ok(())
+}
+
+/// Prints a statement so that it means the same in this version.
+pub(super) fn print(version: u32, statement: &Statement) -> String {
+    let line = statement.to_string();
+    let Some(command) = statement.unscoped() else { return line };
+    match command {
         _ if version < VERSION_WITH_KAFKA_DEFAULTS => line,
         Command::Cluster(_) => {
-            without_defaults(&spell_out(line, &[("controllers", "0"), ("topic.defaults", "false")]), command)
+            without_defaults(version, &spell_out(line, &[("controllers", "0"), ("topic.defaults", "false")]), statement)
         }
         Command::Producer { settings, .. } if !settings.idempotence => {
             spell_out(line, &[("enable.idempotence", "false"), ("retries", "0")])
@@ -75,12 +97,12 @@ fn spell_out(mut line: String, defaults: &[(&str, &str)]) -> String {
     line
 }
 
-/// Drops every option that makes no difference in version 3.
-fn without_defaults(line: &str, command: &Command) -> String {
+/// Drops every option that makes no difference in this version.
+fn without_defaults(version: u32, line: &str, statement: &Statement) -> String {
     let mut words: Vec<&str> = line.split(' ').collect();
     for at in (1..words.len()).rev() {
         let word = words.remove(at);
-        if Parser::new(VERSION_WITH_KAFKA_DEFAULTS).parse(&words.join(" ")).script.commands().ne([command]) {
+        if Parser::new(version).parse(&words.join(" ")).scenario.statements().ne([statement]) {
             words.insert(at, word);
         }
     }

@@ -1,10 +1,10 @@
 //! The table of commands, shared by the parser, the terminal's completion and the manual.
 //!
-//! To add a command, give it an entry here, its options in its subject's `options.rs`, and an arm in `parse.rs` and
-//! `print.rs`. Then regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
+//! `docs/contributing.md` says how to add one.
 
 use super::Command;
 use super::reference::{CommandDoc, Section, options};
+use crate::scenario::Statement;
 
 /// One command, for people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,10 +15,14 @@ pub struct CommandHelp {
 }
 
 /// Expands to separate items, so that a program only links the text that it uses.
+///
+/// An entry starts with its variant of [`Command`], its `[Statement]` pattern, or both. `session` replaces the
+/// example in a running cluster of version 4, where `p1`, `c1` and `t1` stand for names that exist.
 macro_rules! commands {
     ($(
-        $variant:ident => $word:literal in $section:ident $(with $($set:ident),+)? {
+        $($variant:ident)? $([$statement:pat])? => $word:literal in $section:ident $(with $($set:ident),+)? {
             example: $usage:literal,
+            $(session: $session:literal,)?
             summary: $says:literal,
             $(details: $details:literal,)?
         }
@@ -26,7 +30,13 @@ macro_rules! commands {
         pub(super) const WORDS: &[&str] = &[$($word),+];
 
         /// Every command, in the order in which a script meets them.
-        pub const COMMANDS: [CommandHelp; WORDS.len()] = [$(CommandHelp { word: $word, usage: $usage, says: $says }),+];
+        pub const HELP: &[CommandHelp] = &[$(CommandHelp { word: $word, usage: $usage, says: $says }),+];
+
+        /// Every [`Command`], in the order in which a script meets them.
+        pub const COMMANDS: [CommandHelp; RELEASED] = *HELP.first_chunk().expect("new entries come last");
+        const RELEASED: usize = [$($(stringify!($variant),)?)+].len();
+
+        pub(crate) const SESSIONS: &[(&str, &str)] = &[$($(($word, $session),)?)+];
 
         /// Every command with its details and options.
         pub const REFERENCE: &[CommandDoc] = &[$(CommandDoc {
@@ -45,7 +55,18 @@ macro_rules! commands {
                     Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
                     Command::CommitOffset { .. } => "commit",
                     Command::SendMany { .. } => "send",
-                    $(Command::$variant { .. } => $word,)+
+                    $($(Command::$variant { .. } => $word,)?)+
+                }
+            }
+        }
+
+        impl Statement {
+            /// The first word of its line in a script.
+            #[must_use]
+            pub fn word(&self) -> &'static str {
+                match self {
+                    Statement::Command(command) | Statement::InPartition { command, .. } => command.word(),
+                    $($($statement => $word,)?)+
                 }
             }
         }
@@ -55,8 +76,8 @@ macro_rules! commands {
 commands! {
     Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS {
         example: "cluster brokers=3 controllers=1",
-        summary: "starts brokers 1 to n; broker 1 leads",
-        details: "Creates the topic `t1`. Must come first, and only once.",
+        summary: "starts brokers 1 to n",
+        details: "Must come first, and only once. Before version 4, it also creates the topic `t1`.",
     }
     Network => "network" in Network with NETWORK {
         example: "network latency.ms=10 jitter.ms=0",
@@ -69,11 +90,13 @@ commands! {
     }
     Producer => "producer" in Producers with CLIENT, PRODUCER {
         example: "producer p1 acks=all linger.ms=5 batch.size=16384",
+        session: "producer web acks=all linger.ms=5",
         summary: "adds a producer",
         details: "Can also replace one that has crashed.",
     }
     Consumer => "consumer" in Consumers with CLIENT, CONSUMER, MEMBER, TOPIC {
         example: "consumer c1 poll=loop auto.offset.reset=latest",
+        session: "consumer indexer group.id=search auto.offset.reset=earliest topic=t1",
         summary: "adds a consumer",
         details: "Without `group=`, it reads on its own and has its own committed offsets.",
     }
@@ -83,6 +106,7 @@ commands! {
     }
     Send => "send" in Producers with SEND, RECORDS, TOPIC {
         example: "send p1 key=ada value=+50 partition=0 topic=t1",
+        session: "send p1 key=order-42 value=hello",
         summary: "gives a producer one record, or many",
         details: "Blocks for up to `max.block.ms` if the topic isn't in the producer's metadata or its buffer is full. \
                   The script carries on, but that producer's later calls wait their turn.",
@@ -95,12 +119,15 @@ commands! {
     }
     Transaction => "transaction" in Producers {
         example: "transaction p1 begin",
+        session: "producer bank transactional.id=bank\nwait 1s\ntransaction bank begin",
         summary: "begins, commits or aborts a producer's transaction",
         details: "`commit` flushes unsent records and `abort` discards them. Wait for either to finish before the \
                   next `begin`.",
     }
     SendOffsets => "add-offsets" in Producers with ADD_OFFSETS {
         example: "add-offsets p1 consumer=c1",
+        session: "producer relay transactional.id=relay\nwait 1s\ntransaction relay begin\n\
+                  add-offsets relay consumer=c1",
         summary: "commits a consumer's position in a producer's transaction",
         details: "This is `sendOffsetsToTransaction()`.",
     }
@@ -114,13 +141,15 @@ commands! {
         summary: "closes a producer once its records have been delivered or have failed",
         details: "This is `close()`. Refused during a transaction. `producer` or `send` brings it back.",
     }
-    Fetch => "fetch" in Manual with PARTITION {
+    Fetch => "fetch" in Manual with TOPIC_OF_PARTITION, PARTITION {
         example: "fetch 2",
+        session: "schedule hand\ndisconnect 2-1\nfetch 2\nschedule auto",
         summary: "makes a follower fetch now",
         details: "Refused while its last fetch is unanswered.",
     }
     Poll => "poll" in Consumers with PARTITION {
         example: "poll c1",
+        session: "consumer reader poll=hand topic=t1\npoll reader",
         summary: "makes a consumer poll once",
         details: "Returns records that it has already fetched, or sends a fetch.",
     }
@@ -159,6 +188,7 @@ commands! {
     }
     Topic => "topic" in Cluster with NEW_TOPIC, TOPIC_SETTINGS {
         example: "topic orders partitions=6",
+        session: "topic clicks partitions=6",
         summary: "creates a topic, or adds partitions to it, through the controller",
         details: "Options other than `partitions` only apply to a new topic.",
     }
@@ -177,7 +207,7 @@ commands! {
         summary: "sets where a new follower truncates its log",
         details: "Kafka's rule is `kip-320`; the others are its predecessors.",
     }
-    Crash => "crash" in Faults with CRASH, PARTITION {
+    Crash => "crash" in Faults with CRASH, TOPIC_OF_PARTITION, PARTITION {
         example: "crash 2",
         summary: "kills any process, even a producer; keep=8 cuts the power with only the records before offset 8 \
                   flushed",
@@ -190,6 +220,7 @@ commands! {
     }
     Start => "start" in Faults {
         example: "start 2",
+        session: "stop 2\nwait 5s\nstart 2",
         summary: "starts a process that is down",
     }
     Freeze => "freeze" in Faults {
@@ -199,10 +230,12 @@ commands! {
     }
     Thaw => "thaw" in Faults {
         example: "thaw 2",
+        session: "freeze 2\nthaw 2",
         summary: "resumes a frozen process",
     }
     Wipe => "wipe" in Faults {
         example: "wipe 2",
+        session: "crash 2\nwipe 2",
         summary: "empties the disk of a broker that is down",
     }
     Sync => "sync" in Faults with PARTITION {
@@ -220,6 +253,7 @@ commands! {
     }
     FreeDisk => "free-disk" in Faults {
         example: "free-disk 2",
+        session: "fill-disk 2\nfree-disk 2",
         summary: "makes room on a full disk",
         details: "A broker that has halted still needs `start`.",
     }
@@ -249,17 +283,19 @@ commands! {
         example: "drop-next fetch 2-1",
         summary: "drops the next message of this kind on a link",
     }
-    Elect => "elect" in Cluster with PARTITION {
+    Elect => "elect" in Cluster with TOPIC_OF_PARTITION, PARTITION {
         example: "elect preferred",
         summary: "triggers a preferred or unclean leader election",
-        details: "Refused if it would change nothing.",
+        details: "For a single partition, it is refused if it would change nothing.",
     }
-    Reassign => "reassign" in Cluster with PARTITION {
+    Reassign => "reassign" in Cluster with TOPIC_OF_PARTITION, PARTITION {
         example: "reassign 2,3,1",
+        session: "reassign 3,2,1 partition=t1-0",
         summary: "moves the partition to these brokers; the first is preferred",
     }
     SpreadReplicas => "spread-replicas" in Cluster with SPREAD_REPLICAS {
         example: "spread-replicas brokers=1,2,3",
+        session: "add-broker rack=a\nwait 5s\nspread-replicas",
         summary: "reassigns all partitions evenly to these brokers",
         details: "Use it to fill a new broker or drain an old one, as with `kafka-reassign-partitions --generate`. \
                   A leader that remains a replica keeps leading until the next preferred election.",
@@ -285,30 +321,34 @@ commands! {
     }
     Learn => "learn" in Manual {
         example: "learn 2",
+        session: "schedule hand\ndisconnect 2-k1\nlearn 2\nschedule auto",
         summary: "makes a broker fetch the metadata now",
     }
     Heartbeat => "heartbeat" in Manual {
         example: "heartbeat 2",
+        session: "schedule hand\ndisconnect 2-k1\nheartbeat 2\nschedule auto",
         summary: "makes a broker send its heartbeat now",
     }
     Register => "register" in Manual {
         example: "register 2",
+        session: "schedule hand\ncrash 2\nstart 2\nregister 2\nschedule auto",
         summary: "makes a newly started broker register now",
     }
-    CheckIsr => "check-isr" in Manual with PARTITION {
+    CheckIsr => "check-isr" in Manual with TOPIC_OF_PARTITION, PARTITION {
         example: "check-isr 1",
         summary: "makes a leader check for lagging replicas now",
     }
-    Checkpoint => "checkpoint" in Manual with PARTITION {
+    Checkpoint => "checkpoint" in Manual with TOPIC_OF_PARTITION, PARTITION {
         example: "checkpoint 2",
         summary: "makes a broker save its high watermark to disk now",
     }
-    CheckRetention => "check-retention" in Manual with PARTITION {
+    CheckRetention => "check-retention" in Manual with TOPIC_OF_PARTITION, PARTITION {
         example: "check-retention 1",
         summary: "makes a broker look for old segments to delete now",
     }
-    DeleteRecords => "delete-records" in Cluster with DELETE_RECORDS, PARTITION {
+    DeleteRecords => "delete-records" in Cluster with DELETE_RECORDS, TOPIC_OF_PARTITION, PARTITION {
         example: "delete-records before=5",
+        session: "delete-records before=2 partition=t1-0",
         summary: "deletes records before this offset (default: high watermark)",
         details: "Refused under `cleanup.policy=compact`.",
     }
@@ -320,12 +360,14 @@ commands! {
         example: "release 2-1",
         summary: "releases held messages",
     }
-    Deliver => "deliver" in Network {
+    Deliver [Statement::DeliverOldest { .. }] => "deliver" in Network {
         example: "deliver fetch.2-1.4",
+        session: "hold 2-1\nwait 1s\ndeliver fetch.2-1\nrelease 2-1",
         summary: "delivers one message now",
     }
-    Drop => "drop" in Network {
+    Drop [Statement::DropOldest { .. }] => "drop" in Network {
         example: "drop fetch.2-1.4",
+        session: "hold 2-1\nwait 1s\ndrop fetch.2-1\nrelease 2-1",
         summary: "drops one message",
     }
     Wait => "wait" in Time with WAIT {
@@ -339,6 +381,7 @@ commands! {
     }
     Name => "name" in Time with NAME {
         example: "name producer checkout order=1",
+        session: "name producer spare order=99",
         summary: "declares a name before its first use",
         details: "You never need to write this. A printed script has it where a fork introduced names out of order.",
     }

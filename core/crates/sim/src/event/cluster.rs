@@ -1,7 +1,8 @@
 //! Events and refusals of cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
 use super::{EventKind, Refusal, Subject};
-use crate::ids::{BrokerId, ControllerId, Endpoint, Rack, TopicName, TransactionalId};
+use crate::command::{ElectionType, Link};
+use crate::ids::{BrokerId, ControllerId, Endpoint, MessageKind, Rack, TopicName, TransactionalId};
 use crate::state::TopicId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +69,17 @@ pub enum ClusterEvent {
         id: TransactionalId,
         expiration_ms: u32,
     },
+    /// Takes the place of [`EventKind::Commanded`] for a line that isn't a command. `word` is its first word.
+    #[doc(hidden)]
+    StatementStarted {
+        word: &'static str,
+    },
+    /// Every partition of the topic already has the leader that this election is for.
+    #[doc(hidden)]
+    ElectionNotNeeded {
+        topic: TopicName,
+        kind: ElectionType,
+    },
 }
 
 impl ClusterEvent {
@@ -85,6 +97,7 @@ impl ClusterEvent {
             Self::InternalTopicMissing { .. } => vec![Subject::Cluster],
             Self::CoordinatorBelowMinIsr { broker, .. } => vec![Subject::Waiting(broker)],
             Self::TransactionalIdExpired { id, .. } => vec![Subject::Transaction(id)],
+            Self::StatementStarted { .. } | Self::ElectionNotNeeded { .. } => Vec::new(),
         }
     }
 
@@ -122,6 +135,28 @@ pub enum ClusterRefusal {
     InternalTopic(TopicName),
     DiskAlreadyFull(BrokerId),
     DiskNotFull(BrokerId),
+    /// The command needs a topic, and there is none.
+    #[doc(hidden)]
+    NoTopics,
+    /// The command could mean `count` topics. A refusal is `Copy`, so it only has the first few.
+    #[doc(hidden)]
+    AmbiguousTopic {
+        topics: [Option<TopicName>; 3],
+        count: usize,
+        partition: Option<u16>,
+    },
+    /// The command is for one partition, and the topic has `count`.
+    #[doc(hidden)]
+    AmbiguousPartition {
+        topic: TopicName,
+        count: usize,
+    },
+    /// The link has no message of this kind.
+    #[doc(hidden)]
+    NothingInFlight {
+        kind: MessageKind,
+        link: Link,
+    },
 }
 
 impl From<ClusterRefusal> for Refusal {

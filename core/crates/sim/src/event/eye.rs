@@ -32,6 +32,7 @@ impl EventKind {
     pub fn is_bookkeeping(&self) -> bool {
         match self {
             EventKind::Commanded(_)
+            | EventKind::Cluster(super::ClusterEvent::StatementStarted { .. })
             | EventKind::NetworkSet { .. }
             | EventKind::LinkSet { .. }
             | EventKind::ScheduleSet(_)

@@ -69,6 +69,10 @@ impl ClientMetadata {
         self.used_topics.contains_key(&topic)
     }
 
+    pub(crate) fn used_topics(&self) -> impl Iterator<Item = TopicName> {
+        self.used_topics.keys().copied()
+    }
+
     pub(crate) fn mark_used(&mut self, topic: TopicName) {
         self.used_topics.insert(topic, ());
     }

@@ -198,9 +198,11 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
     records.extend(ids().map(registers));
     let unfenced = |broker| MetadataRecord::BrokerRegistrationChange { broker, fenced: false, shutting_down: false };
     records.extend(ids().map(unfenced));
-    records.push(MetadataRecord::Config(settings.topic));
-    records.extend(settings.log.map(MetadataRecord::LogConfig));
-    records.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
+    if settings.partitions > 0 {
+        records.push(MetadataRecord::Config(settings.topic));
+        records.extend(settings.log.map(MetadataRecord::LogConfig));
+        records.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
+    }
     let written = |partition, record| Written { epoch: 1, partition, record: Arc::new(record) };
     let config = ClusterConfig::new(settings);
     let of_internal = config

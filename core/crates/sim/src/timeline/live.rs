@@ -1,21 +1,21 @@
-//! Plays a script by the clock, without keeping its events. A clone is a cheap checkpoint.
+//! Plays a scenario by the clock, without keeping its events. A clone is a cheap checkpoint.
 
-use super::run::own;
-use super::{Performed, Run};
-use crate::command::{Command, Script};
+use super::Run;
+use crate::command::Command;
 use crate::event::Event;
 use crate::ids::Tick;
+use crate::scenario::{Executed, Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::world::{OpenWait, World};
 
-/// A position in a script. The caller owns the script, and may change whatever comes after that position.
+/// A position in a scenario. The caller owns the scenario, and may change whatever comes after that position.
 ///
-/// Invariant: it emits the same events as [`Run::play`] of the script, apart from their causes.
+/// Invariant: it emits the same events as [`Scenario::play`], apart from their causes.
 #[derive(Clone, Debug)]
 pub struct LiveRun {
     /// Has no events unless it is recording.
     run: Run,
-    /// The index of the script line in progress.
+    /// The index of the scenario line in progress.
     line: usize,
     wait: Option<OpenWait>,
     now: Tick,
@@ -50,12 +50,6 @@ impl LiveRun {
         LiveRun { run, line: 0, wait: None, now: Tick::ZERO, mode: Mode::Discarding, is_cut: false }
     }
 
-    /// Commands that count steps have no known duration, so they can't be placed on the clock.
-    #[must_use]
-    pub fn accepts(command: &Command) -> bool {
-        !matches!(command.unscoped(), Command::Step { .. } | Command::WaitSteps { .. })
-    }
-
     #[must_use]
     pub fn now(&self) -> Tick {
         self.now
@@ -73,14 +67,14 @@ impl LiveRun {
         self.is_cut
     }
 
-    /// Plays up to and including `to`, appending waits to a script that ends earlier.
-    pub fn advance(&mut self, script: &mut Script, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
+    /// Plays up to and including `to`, appending waits to a scenario that ends earlier.
+    pub fn play_to(&mut self, scenario: &mut Scenario, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
         let mut has_arrived = false;
         while !has_arrived && !self.is_cut {
             match self.wait {
-                None => self.begin_line(script),
+                None => self.begin_line(scenario),
                 Some(wait) => {
-                    let ends = wait.started.plus_ms(self.wait_ms(script).into());
+                    let ends = wait.started.plus_ms(self.wait_ms(scenario).into());
                     OpenWait::advance(&mut self.run.end, &mut self.run.recording, to.min(ends));
                     self.now = self.now.max(if self.run.is_cut() { self.run.end.tick } else { to.min(ends) });
                     has_arrived = self.now < ends;
@@ -93,70 +87,70 @@ impl LiveRun {
             if !matches!(self.mode, Mode::Recording { .. }) {
                 self.run.recording.events.iter().for_each(|event| on_discard(event));
                 self.run.recording.forget();
-                self.run.performed.clear();
+                self.run.executed.clear();
             }
         }
     }
 
-    /// Inserts commands into the script at `now`. Later commands keep their times.
-    pub fn insert_into(&self, script: &mut Script, commands: &[Command]) {
+    /// Inserts statements into the scenario at `now`. Later statements keep their times.
+    pub fn insert(&self, scenario: &mut Scenario, statements: &[Statement]) {
         let Some(wait) = self.wait else { return };
-        self.split_wait(script, u32::try_from(self.now.0 - wait.started.0).unwrap_or(0));
-        for command in commands.iter().rev().filter(|command| Self::accepts(command)) {
-            script.lines.insert(self.line + 1, own(command.clone()));
+        self.split_wait(scenario, u32::try_from(self.now.0 - wait.started.0).unwrap_or(0));
+        for statement in statements.iter().rev().filter(|statement| !statement.counts_steps()) {
+            scenario.lines.insert(self.line + 1, Line::unnumbered(statement.clone()));
         }
     }
 
     /// Keeps events and their causes, starting with the wait that contains `from`. That wait must not have begun.
-    pub fn record_from(&mut self, script: &Script, from: Tick) {
+    pub fn arm_recording(&mut self, scenario: &Scenario, from: Tick) {
         self.mode = Mode::Armed(from);
         if self.world().event_count() == 0 && from.0 < Self::WAIT_MS_MAX.into() {
-            self.start_recording(script);
+            self.start_recording(scenario);
         }
     }
 
     /// The recording, and the number of events before it. Its own events are numbered from 0.
     #[must_use]
-    pub fn into_recording(mut self, script: &Script) -> (Run, usize) {
+    pub fn finish_recording(mut self, scenario: &Scenario) -> (Run, usize) {
         self.end_wait();
         let discarded = match self.mode {
             Mode::Recording { discarded } => discarded,
-            _ => self.start_recording(script),
+            _ => self.start_recording(scenario),
         };
         (self.run, discarded)
     }
 
-    fn start_recording(&mut self, script: &Script) -> usize {
+    fn start_recording(&mut self, scenario: &Scenario) -> usize {
         let discarded = self.world().event_count();
-        self.run = Run::starting_at(self.world().with_new_history(), &script.lines[..self.line]);
+        self.run = Run::starting_at(self.world().with_new_history(), &scenario.lines[..self.line]);
         self.mode = Mode::Recording { discarded };
         discarded
     }
 
-    fn wait_ms(&self, script: &Script) -> u32 {
-        if let Command::Wait { ms } = script.lines[self.line].command { ms } else { 0 }
+    fn wait_ms(&self, scenario: &Scenario) -> u32 {
+        scenario.lines[self.line].statement.wait_ms().unwrap_or(0)
     }
 
-    fn split_wait(&self, script: &mut Script, after_ms: u32) {
-        let rest = Command::Wait { ms: self.wait_ms(script) - after_ms };
-        script.lines[self.line] = own(Command::Wait { ms: after_ms });
-        script.lines.insert(self.line + 1, own(rest));
+    fn split_wait(&self, scenario: &mut Scenario, after_ms: u32) {
+        let rest = Command::Wait { ms: self.wait_ms(scenario) - after_ms };
+        scenario.lines[self.line] = Line::unnumbered(Command::Wait { ms: after_ms });
+        scenario.lines.insert(self.line + 1, Line::unnumbered(rest));
     }
 
-    fn begin_line(&mut self, script: &mut Script) {
-        if self.line == script.lines.len() {
-            script.lines.push(own(Command::Wait { ms: Self::WAIT_MS_MAX }));
+    fn begin_line(&mut self, scenario: &mut Scenario) {
+        if self.line == scenario.lines.len() {
+            scenario.lines.push(Line::unnumbered(Command::Wait { ms: Self::WAIT_MS_MAX }));
         }
-        let Command::Wait { ms } = script.lines[self.line].command else {
-            self.run.perform(script.lines[self.line].clone());
+        let Some(ms) = scenario.lines[self.line].statement.wait_ms() else {
+            self.run.execute(scenario.lines[self.line].clone());
             self.line += 1;
             return;
         };
         if ms > Self::WAIT_MS_MAX {
-            self.split_wait(script, Self::WAIT_MS_MAX);
+            self.split_wait(scenario, Self::WAIT_MS_MAX);
         }
-        if matches!(self.mode, Mode::Armed(from) if from < self.now.plus_ms(self.wait_ms(script).into())) {
-            self.start_recording(script);
+        if matches!(self.mode, Mode::Armed(from) if from < self.now.plus_ms(self.wait_ms(scenario).into())) {
+            self.start_recording(scenario);
         }
         self.wait = Some(OpenWait::begin(&mut self.run.end, &mut self.run.recording));
     }
@@ -164,7 +158,7 @@ impl LiveRun {
     fn end_wait(&mut self) {
         let Some(wait) = self.wait.take() else { return };
         let command = wait.end(&mut self.run.end, &mut self.run.recording, self.now);
-        self.run.performed.push(Performed { line: own(command), from: wait.from, to: self.run.len() });
+        self.run.executed.push(Executed { line: Line::unnumbered(command), from: wait.from, to: self.run.len() });
         self.line += 1;
     }
 }

@@ -11,7 +11,7 @@ pub use live::LiveRun;
 pub use pair::{Pair, Side, Sides, Step};
 pub use run::{EVENTS_MOST, Limit, Moment, Performed, Run, Walk};
 
-use crate::command::{Command, Script};
+use crate::scenario::{Scenario, Statement};
 use crate::world::World;
 use std::sync::Arc;
 
@@ -35,11 +35,6 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    #[must_use]
-    pub fn new(script: &Script) -> Self {
-        Timeline { branches: vec![Branch { run: Arc::new(Run::play(script)), parent: None }] }
-    }
-
     /// A timeline of runs that were already played: the trunk, and optionally branch 1 with its fork point.
     #[doc(hidden)]
     #[must_use]
@@ -68,25 +63,15 @@ impl Timeline {
         &self.branches
     }
 
-    /// A new branch: as `from` up to `moment` (or to the end of the handler that it lies in), then these commands,
-    /// then what was still to come in `from`. Says the branch and the moment at which the commands begin.
-    pub fn fork(&mut self, from: BranchId, moment: Moment, commands: &[Command]) -> (BranchId, Moment) {
+    /// [`Timeline::fork`] for any statements.
+    #[doc(hidden)]
+    pub fn fork_with(&mut self, from: BranchId, moment: Moment, statements: &[Statement]) -> (BranchId, Moment) {
         let parent = Arc::clone(self.run(from));
-        let (script, parted) = parent.forked_script(moment, commands);
-        let run = Arc::new(parent.play_fork(&script));
+        let (scenario, parted) = parent.forked_scenario(moment, statements);
+        let run = Arc::new(parent.play_fork(&scenario));
         let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(Branch { run, parent: Some((from, parted)) });
         (id, parted)
-    }
-
-    /// A branch that comes from no other: a script of the learner's own.
-    pub fn add(&mut self, script: &Script) -> BranchId {
-        self.add_with_rules_of(Timeline::TRUNK, script)
-    }
-
-    fn add_with_rules_of(&mut self, branch: BranchId, script: &Script) -> BranchId {
-        let world = World::new(script.seed).with_rules_of(self.run(branch).end());
-        self.add_run(Arc::new(Run::play_in(world, script, EVENTS_MOST)))
     }
 
     /// Like [`Timeline::add`], for a run that was already played.
@@ -97,12 +82,15 @@ impl Timeline {
         id
     }
 
-    /// A branch that was forked elsewhere: `script` parted from `from` at this moment, or where the shorter run ends.
-    pub fn add_fork(&mut self, from: BranchId, moment: Moment, script: &Script) -> BranchId {
-        let id = self.add_with_rules_of(from, script);
-        let longest = self.run(from).len().min(self.run(id).len());
+    /// Plays a scenario as a new branch. It parted from its `parent` at that moment, or where the shorter run ends.
+    #[doc(hidden)]
+    pub fn add_scenario(&mut self, scenario: &Scenario, parent: Option<(BranchId, Moment)>) -> BranchId {
+        let origin = self.run(parent.map_or(Timeline::TRUNK, |(from, _)| from));
+        let run = scenario.play_in(World::new(scenario.seed).with_rules_of(origin.end()), EVENTS_MOST);
+        let parent = parent.map(|(from, moment)| (from, moment.min(origin.len()).min(run.len())));
+        let id = self.add_run(Arc::new(run));
         if let Some(branch) = self.branches.last_mut() {
-            branch.parent = Some((from, moment.min(longest)));
+            branch.parent = parent;
         }
         id
     }

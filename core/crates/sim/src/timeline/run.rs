@@ -1,10 +1,11 @@
 //! One run: its events, and every world on the way.
 
-use crate::command::{Command, Script, ScriptLine};
+use crate::command::{Command, ScriptLine};
 use crate::event::{Event, EventKind, RoutineEvent};
+use crate::scenario::{Executed, Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::world::{HISTORY_MIB_MAX, Recording, World};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// A place in a run: how many events have happened. 0 is before the first.
 pub type Moment = usize;
@@ -40,82 +41,77 @@ pub struct Performed {
 pub struct Run {
     seed: u64,
     pub(super) recording: Recording,
-    pub(super) performed: Vec<Performed>,
+    pub(super) executed: Vec<Executed>,
+    /// The cache of [`Run::performed`].
+    pub(crate) performed: OnceLock<Vec<Performed>>,
     pub(super) end: World,
 }
 
-impl Run {
-    /// Plays a script from nothing. The same script gives the same run, everywhere.
+impl Scenario {
+    /// The same scenario gives the same run, everywhere.
     #[must_use]
-    pub fn play(script: &Script) -> Self {
-        Run::play_at_most(script, EVENTS_MOST)
+    pub fn play(&self) -> Run {
+        self.play_with(None)
     }
 
-    /// As [`Run::play`], with another bound on the number of events.
+    /// Plays with another limit on the number of events.
     #[must_use]
-    pub fn play_at_most(script: &Script, events_most: usize) -> Self {
-        Run::play_in(World::new(script.seed), script, events_most)
+    pub fn play_at_most(&self, events_max: usize) -> Run {
+        self.play_in(World::new(self.seed), events_max)
     }
 
-    /// Like [`Run::play_at_most`], but plays every heartbeat of a quiet cluster.
-    #[doc(hidden)]
+    /// Plays with custom rules if there are any. The run's forks use them too.
     #[must_use]
-    pub fn play_without_skipping(script: &Script, events_most: usize) -> Self {
-        Run::play_in(World::new(script.seed).without_skipping(), script, events_most)
+    pub fn play_with(&self, rules: Option<SharedRules>) -> Run {
+        self.play_in(rules.into_iter().fold(World::new(self.seed), World::with_rules), EVENTS_MOST)
     }
 
-    /// Like [`Run::play`], with custom rules. Its forks use them too.
-    #[doc(hidden)]
+    /// Plays in a world in which nothing has happened yet.
     #[must_use]
-    pub fn play_with(script: &Script, rules: SharedRules) -> Self {
-        Run::play_in(World::new(script.seed).with_rules(rules), script, EVENTS_MOST)
-    }
-
-    /// Plays a script in a world in which nothing has happened yet.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn play_in(world: World, script: &Script, events_most: usize) -> Self {
+    pub fn play_in(&self, world: World, events_max: usize) -> Run {
         let mut run = Run::starting_at(world, &[]);
-        run.recording.events_most = events_most;
-        run.play_rest(script)
+        run.recording.events_most = events_max;
+        run.play_rest(self)
     }
+}
 
+impl Run {
     /// A run without events. The lines that led to `world` stay in its script.
-    pub(super) fn starting_at(world: World, earlier: &[ScriptLine]) -> Self {
+    pub(super) fn starting_at(world: World, earlier: &[Line]) -> Self {
         let recording = Recording { snapshots: vec![world.clone()], ..Recording::at_most(EVENTS_MOST) };
-        let performed = earlier.iter().map(|line| Performed { line: line.clone(), from: 0, to: 0 }).collect();
-        Run { seed: world.seed, recording, performed, end: world }
+        let executed = earlier.iter().map(|line| Executed { line: line.clone(), from: 0, to: 0 }).collect();
+        Run { seed: world.seed, recording, executed, performed: OnceLock::new(), end: world }
     }
 
-    fn play_rest(mut self, script: &Script) -> Self {
-        for line in &script.lines[self.performed.len()..] {
+    fn play_rest(mut self, scenario: &Scenario) -> Self {
+        for line in &scenario.lines[self.executed.len()..] {
             if self.is_cut() {
                 break;
             }
-            self.perform(line.clone());
+            self.execute(line.clone());
         }
         self
     }
 
-    /// Plays a [`Run::forked_script`] from where this run starts.
-    pub(super) fn play_fork(&self, script: &Script) -> Self {
-        let earlier = self.performed.partition_point(|performed| performed.to == 0);
-        Run::starting_at(self.world_at(0), &script.lines[..earlier]).play_rest(script)
+    /// Plays a [`Run::forked_scenario`] from where this run starts.
+    pub(super) fn play_fork(&self, scenario: &Scenario) -> Self {
+        let earlier = self.executed.partition_point(|executed| executed.to == 0);
+        Run::starting_at(self.world_at(0), &scenario.lines[..earlier]).play_rest(scenario)
     }
 
     /// Whether its events only start partway through its script.
     #[doc(hidden)]
     #[must_use]
     pub fn is_excerpt(&self) -> bool {
-        self.performed.first().is_some_and(|performed| performed.to == 0)
+        self.executed.first().is_some_and(|executed| executed.to == 0)
     }
 
     /// Extends the run by one line.
-    #[doc(hidden)]
-    pub fn perform(&mut self, line: ScriptLine) {
+    pub(crate) fn execute(&mut self, line: Line) {
+        self.performed.take();
         let from = self.len();
-        self.end.perform(&line.command, &mut self.recording);
-        self.performed.push(Performed { line, from, to: self.len() });
+        self.end.execute(&line.statement, &mut self.recording);
+        self.executed.push(Executed { line, from, to: self.len() });
     }
 
     /// The number of events.
@@ -161,9 +157,10 @@ impl Run {
         self.recording.events.get(index)
     }
 
+    #[doc(hidden)]
     #[must_use]
-    pub fn performed(&self) -> &[Performed] {
-        &self.performed
+    pub fn executed(&self) -> &[Executed] {
+        &self.executed
     }
 
     /// The world at the end.
@@ -185,21 +182,23 @@ impl Run {
     /// The moment that a `mark` names.
     #[must_use]
     pub fn moment_of_mark(&self, name: &str) -> Option<Moment> {
-        let is_it = |performed: &&Performed| matches!(&performed.line.command, Command::Mark { name: n } if n == name);
-        self.performed.iter().find(is_it).map(|performed| performed.to)
+        let is_it = |executed: &&Executed| matches!(executed.line.statement.as_command(), Some(Command::Mark { name: n }) if n == name);
+        self.executed.iter().find(is_it).map(|executed| executed.to)
     }
 
-    /// The command that was at work just before this moment.
+    /// The line that was at work just before this moment.
+    #[doc(hidden)]
     #[must_use]
-    pub fn performed_at(&self, moment: Moment) -> Option<&Performed> {
-        let after = self.performed.partition_point(|performed| performed.from < moment);
-        after.checked_sub(1).and_then(|index| self.performed.get(index))
+    pub fn executed_at(&self, moment: Moment) -> Option<&Executed> {
+        let after = self.executed.partition_point(|executed| executed.from < moment);
+        after.checked_sub(1).and_then(|index| self.executed.get(index))
     }
 
     /// The script that this run was played from.
+    #[doc(hidden)]
     #[must_use]
-    pub fn script(&self) -> Script {
-        Script { seed: self.seed, lines: self.performed.iter().map(|performed| performed.line.clone()).collect() }
+    pub fn scenario(&self) -> Scenario {
+        Scenario { seed: self.seed, lines: self.executed.iter().map(|executed| executed.line.clone()).collect() }
     }
 
     /// The first moment at or after `moment` that lies between two handlers.
@@ -213,47 +212,50 @@ impl Run {
         steps.get(at).and_then(|step| usize::try_from(*step).ok()).unwrap_or(self.len())
     }
 
-    /// The script of a run that is as this one up to `moment`, then does `commands`, then what this one still did;
+    /// The script of a run that is as this one up to `moment`, then does `statements`, then what this one still did;
     /// and the moment where the two part. A wait that is under way is split in two.
+    #[doc(hidden)]
     #[must_use]
-    pub fn forked_script(&self, moment: Moment, commands: &[Command]) -> (Script, Moment) {
+    pub fn forked_scenario(&self, moment: Moment, statements: &[Statement]) -> (Scenario, Moment) {
         let (mut lines, rest, parted) = self.cut(moment);
-        lines.extend(commands.iter().cloned().map(own));
+        lines.extend(statements.iter().cloned().map(Line::unnumbered));
         lines.extend(rest);
-        (Script { seed: self.seed, lines }, parted)
+        (Scenario { seed: self.seed, lines }, parted)
     }
 
     /// The script of what had been done at `moment`, or at the end of the handler that it lies in; and that moment.
+    #[doc(hidden)]
     #[must_use]
-    pub fn script_to(&self, moment: Moment) -> (Script, Moment) {
+    pub fn scenario_to(&self, moment: Moment) -> (Scenario, Moment) {
         let (lines, _, parted) = self.cut(moment);
-        (Script { seed: self.seed, lines }, parted)
+        (Scenario { seed: self.seed, lines }, parted)
     }
 
     /// What had been done at the end of the handler that `moment` lies in, and what was still to come.
-    fn cut(&self, moment: Moment) -> (Vec<ScriptLine>, Vec<ScriptLine>, Moment) {
+    fn cut(&self, moment: Moment) -> (Vec<Line>, Vec<Line>, Moment) {
         let parted = self.next_boundary(moment.min(self.len()));
-        let done = self.performed.iter().take_while(|performed| performed.to <= parted);
-        let mut before: Vec<ScriptLine> = done.map(|performed| performed.line.clone()).collect();
-        let mut rest = self.performed.iter().skip(before.len());
+        let done = self.executed.iter().take_while(|executed| executed.to <= parted);
+        let mut before: Vec<Line> = done.map(|executed| executed.line.clone()).collect();
+        let mut rest = self.executed.iter().skip(before.len());
         let mut after = Vec::new();
-        if let Some(performed) = rest.clone().next().filter(|performed| performed.from < parted) {
+        if let Some(executed) = rest.clone().next().filter(|executed| executed.from < parted) {
             rest.next();
-            let (done, to_come) = self.split(performed, parted);
-            before.push(own(done));
-            after.extend(to_come.map(own));
+            let (done, to_come) = self.split(executed, parted);
+            before.push(Line::unnumbered(done));
+            after.extend(to_come.map(Line::unnumbered));
         }
-        after.extend(rest.map(|performed| performed.line.clone()));
+        after.extend(rest.map(|executed| executed.line.clone()));
         (before, after, parted)
     }
 
     /// A command that takes time, as what had been done of it at `moment` and what had not.
-    fn split(&self, performed: &Performed, moment: Moment) -> (Command, Option<Command>) {
-        let inside = |step: &&u32| usize::try_from(**step).is_ok_and(|step| step > performed.from && step <= moment);
+    fn split(&self, executed: &Executed, moment: Moment) -> (Command, Option<Command>) {
+        let inside = |step: &&u32| usize::try_from(**step).is_ok_and(|step| step > executed.from && step <= moment);
         let steps = u32::try_from(self.recording.steps.iter().filter(inside).count()).unwrap_or(u32::MAX);
-        let after = match performed.line.command {
+        let Some(command) = executed.line.statement.as_command() else { return (Command::Step { count: steps }, None) };
+        let after = match *command {
             Command::Wait { ms } => {
-                let elapsed = self.world_at(moment).tick.0 - self.world_at(performed.from).tick.0;
+                let elapsed = self.world_at(moment).tick.0 - self.world_at(executed.from).tick.0;
                 let left = i64::from(ms) - elapsed;
                 // Even nothing is waited for: what is due at this very tick has not happened yet.
                 Some(Command::Wait { ms: u32::try_from(left).unwrap_or(0) })
@@ -262,15 +264,15 @@ impl Run {
                 Some(count.saturating_sub(steps)).filter(|count| *count > 0).map(|count| Command::Step { count })
             }
             Command::WaitSteps { .. } => {
-                let left = self.world_at(performed.to).tick.0 - self.world_at(moment).tick.0;
+                let left = self.world_at(executed.to).tick.0 - self.world_at(moment).tick.0;
                 Some(Command::Wait { ms: u32::try_from(left).unwrap_or(0) })
             }
             _ => None,
         };
         let skips = |event: &Arc<Event>| matches!(event.kind, EventKind::Routine(RoutineEvent::Postponed(_)));
-        match performed.line.command {
+        match *command {
             Command::Wait { ms } | Command::WaitSteps { ms, .. }
-                if self.events()[performed.from..moment].iter().any(skips) =>
+                if self.events()[executed.from..moment].iter().any(skips) =>
             {
                 (Command::WaitSteps { ms, steps }, after)
             }
@@ -307,9 +309,4 @@ impl Walk {
         self.at = moment;
         &self.world
     }
-}
-
-/// A command that no text gave.
-pub(super) fn own(command: Command) -> ScriptLine {
-    ScriptLine { number: 0, command }
 }

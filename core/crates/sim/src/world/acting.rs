@@ -10,16 +10,7 @@ use std::sync::Arc;
 impl World {
     /// Carries out a command. What happens is added to the recording and has changed the world.
     pub fn perform(&mut self, command: &Command, recording: &mut Recording) {
-        self.act(self.default_partition().id, recording, |acting| {
-            acting.emit_then(EventKind::Commanded(command.clone()));
-            let asked = acting.trigger;
-            if let Err(refusal) = acting.carry_out(command) {
-                acting.trigger = asked;
-                acting.emit(EventKind::Refused(refusal));
-            }
-            acting.report_missing_topics(command);
-            acting.end_step();
-        });
+        self.act(self.entry_partition(), recording, |acting| acting.perform(command));
     }
 
     /// The way into the engine: runs a handler, then brings what is derived from the partitions up to date.
@@ -50,9 +41,30 @@ impl World {
 }
 
 impl Acting<'_> {
+    pub(super) fn perform(&mut self, command: &Command) {
+        let inferred = self.world.with_inferred_topic(command);
+        let command = if let Ok(Some(scoped)) = &inferred { scoped } else { command };
+        self.attempt(EventKind::Commanded(command.clone()), |acting| match &inferred {
+            Ok(_) => acting.carry_out(command),
+            Err(refusal) => Err(*refusal),
+        });
+        self.report_missing_topics(command);
+        self.end_step();
+    }
+
+    /// Emits the event that opens a statement, then runs its handler and reports a refusal.
+    pub(super) fn attempt(&mut self, opening: EventKind, handler: impl FnOnce(&mut Self) -> Result<(), Refusal>) {
+        self.emit_then(opening);
+        let asked = self.trigger;
+        if let Err(refusal) = handler(self) {
+            self.trigger = asked;
+            self.emit(EventKind::Refused(refusal));
+        }
+    }
+
     /// Every command has its line here, so that none is asked for in vain.
     #[expect(clippy::too_many_lines, reason = "a list: every command stands in it once")]
-    fn carry_out(&mut self, command: &Command) -> Result<(), Refusal> {
+    pub(super) fn carry_out(&mut self, command: &Command) -> Result<(), Refusal> {
         let sets_up = matches!(command, Command::Cluster(_) | Command::Mark { .. } | Command::Name { .. });
         if self.world.brokers.is_empty() && !sets_up {
             return Err(Refusal::NoCluster);
@@ -110,6 +122,7 @@ impl Acting<'_> {
                 self.send_command(command, Destination { topic: *topic, partition: None })?
             }
             Command::On { partition, command } => self.carry_out_on(*partition, command)?,
+            Command::OnTopic { topic, command } if self.world.infers_topics => self.carry_out_in(*topic, command)?,
             Command::OnTopic { topic, command } => {
                 let first = PartitionId { topic: *topic, index: 0 };
                 if !self.world.partitions.contains_key(&first) {
@@ -239,7 +252,7 @@ impl Acting<'_> {
             return self
                 .send_command(command, Destination { topic: partition.topic, partition: Some(partition.index) });
         }
-        if !exists {
+        if !exists || self.world.infers_topics && self.world.partition(partition).is_deleted() {
             return Err(Refusal::NoSuchPartition(partition));
         }
         self.on(partition, |acting| match command {

@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::fingerprint::{Fingerprint, Fingerprinted};
-use std::hash::Hash;
+use std::hash::{Hash, Hasher};
 
 impl World {
     /// Whether the two clusters are in the same state. Unlike `==`, this ignores their histories: the number of events,
@@ -35,6 +35,7 @@ impl World {
             ledger,
             next_producer_id,
             names,
+            infers_topics,
             shown,
             partitions,
             client_metadata,
@@ -43,7 +44,20 @@ impl World {
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers, names);
+        let schedule = (schedule, HashedIfSet(*infers_topics));
         (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
+    }
+}
+
+/// A flag that leaves the hashes of runs that don't use it unchanged.
+#[derive(PartialEq, Eq)]
+struct HashedIfSet(bool);
+
+impl Hash for HashedIfSet {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if self.0 {
+            state.write_u8(1);
+        }
     }
 }
 

@@ -162,6 +162,9 @@ impl Acting<'_> {
     pub(super) fn sync(&mut self, id: BrokerId) -> Result<(), Refusal> {
         self.world.running(Endpoint::Broker(id))?;
         self.on_each(|acting| {
+            if acting.world.infers_topics && acting.view().is_deleted() {
+                return;
+            }
             let to = acting.view().broker(id).map_or(Offset::ZERO, |broker| broker.log.log_end());
             acting.emit(EventKind::Flushed { broker: id, to });
         });

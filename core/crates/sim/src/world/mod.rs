@@ -30,7 +30,9 @@ mod producer;
 mod producer_view;
 mod recording;
 mod seam;
+mod statements;
 mod topic_ids;
+mod topic_inference;
 
 pub use crate::command::TopicSettings;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};
@@ -105,6 +107,8 @@ pub struct World {
     names: Names,
     shown: compat::Shown,
     copies: compat::Copies,
+    /// See [`World::infers_topics`].
+    infers_topics: bool,
     due_queue: due::QueueCache,
     history: History,
 }
@@ -167,6 +171,7 @@ impl World {
             names: Names::default(),
             shown: compat::Shown::FIRST,
             copies: compat::Copies::default(),
+            infers_topics: false,
             due_queue: due::QueueCache::default(),
             history: History::default(),
         }
@@ -237,9 +242,10 @@ impl<'a> Acting<'a> {
                 }
             }
         }
-        // Events name no partition while there is only one.
-        let partition =
-            (self.world.partitions.size() > 1 || self.partition != PartitionId::FIRST).then_some(self.partition);
+        // Events name no partition while there is only one, and don't claim to be about a `t1` that isn't there.
+        let is_unnamed = self.partition == PartitionId::FIRST
+            && (self.world.partitions.size() == 1 || self.world.infers_topics && self.view().is_deleted());
+        let partition = (!is_unnamed).then_some(self.partition);
         let event = Event {
             id,
             tick: self.world.tick,

@@ -3,22 +3,27 @@
 //! It keeps checkpoints instead of events, densely near its clock and sparsely elsewhere. Any other time is reached by
 //! simulating again from the checkpoint before it.
 
+mod compat;
+
 use super::{Activity, ClusterFrame, TREND_INTERVAL_MS};
-use crate::command::{Command, Script};
+use crate::command::Script;
 use crate::ids::Tick;
+use crate::scenario::{Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::summary::Summarizer;
 use crate::timeline::{LiveRun, Run};
 use crate::world::World;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// A multiple of [`TREND_INTERVAL_MS`].
 const CHECKPOINT_MS: i64 = 1_000;
 
-/// A script and a clock. The clock can run past the end of the script, which then grows.
+/// A scenario and a clock. The clock can run past the end of the scenario, which then grows.
 #[derive(Clone, Debug)]
 pub struct LiveCluster {
-    script: Script,
+    scenario: Scenario,
+    /// The cache of [`LiveCluster::script`]. Whatever may change `scenario` clears it.
+    script: OnceLock<Script>,
     state: State,
     /// Oldest first.
     checkpoints: Vec<Arc<State>>,
@@ -32,15 +37,15 @@ struct State {
 }
 
 impl State {
-    fn new(script: &mut Script, rules: Option<SharedRules>) -> Self {
+    fn new(scenario: &mut Scenario, rules: Option<SharedRules>) -> Self {
         let (activity, summarizer) = Default::default();
-        let mut state = State { run: LiveRun::with_rules(script.seed, rules), activity, summarizer };
-        state.advance(script, Tick::ZERO);
+        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), activity, summarizer };
+        state.advance(scenario, Tick::ZERO);
         state
     }
 
-    fn advance(&mut self, script: &mut Script, to: Tick) {
-        self.run.advance(script, to, &mut |event| {
+    fn advance(&mut self, scenario: &mut Scenario, to: Tick) {
+        self.run.play_to(scenario, to, &mut |event| {
             self.activity.push(event);
             self.summarizer.push(event);
         });
@@ -48,22 +53,16 @@ impl State {
 }
 
 impl LiveCluster {
-    /// Starts at time 0. Commands that a [`LiveRun`] doesn't accept are left out.
+    /// Starts at time 0, with custom rules if there are any. Statements that count steps are left out.
     #[must_use]
-    pub fn new(script: &Script) -> Self {
-        LiveCluster::start(script, None)
-    }
-
-    /// Like [`LiveCluster::new`], with custom rules.
-    #[must_use]
-    pub fn with_rules(script: &Script, rules: SharedRules) -> Self {
-        LiveCluster::start(script, Some(rules))
-    }
-
-    fn start(script: &Script, rules: Option<SharedRules>) -> Self {
-        let commands = script.commands().filter(|command| LiveRun::accepts(command));
-        let mut script = Script::of(script.seed, commands.cloned().collect());
-        LiveCluster { state: State::new(&mut script, rules), script, checkpoints: Vec::new() }
+    pub fn start(scenario: &Scenario, rules: Option<SharedRules>) -> Self {
+        let mut scenario = Scenario::of(scenario.seed, scenario.statements().filter(|it| !it.counts_steps()).cloned());
+        LiveCluster {
+            state: State::new(&mut scenario, rules),
+            scenario,
+            script: OnceLock::new(),
+            checkpoints: Vec::new(),
+        }
     }
 
     #[must_use]
@@ -78,8 +77,8 @@ impl LiveCluster {
 
     /// Includes what is still to come.
     #[must_use]
-    pub fn script(&self) -> &Script {
-        &self.script
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
     #[must_use]
@@ -107,6 +106,7 @@ impl LiveCluster {
 
     /// Moves the clock in either direction.
     pub fn seek(&mut self, to: Tick) {
+        self.script.take();
         self.jump_towards(to);
         while self.now() < to && !self.is_at_limit() {
             let now = self.now();
@@ -117,21 +117,22 @@ impl LiveCluster {
             if now.0 % TREND_INTERVAL_MS == 0 {
                 self.state.activity.sample_backlogs(self.state.run.world(), &self.state.summarizer, now);
             }
-            self.state.advance(&mut self.script, to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS)));
+            self.state.advance(&mut self.scenario, to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS)));
         }
     }
 
-    /// Carries out commands now. Later commands stay in the script, and keep their times.
-    pub fn insert(&mut self, commands: &[Command]) {
+    /// Executes statements now. Later ones stay in the scenario, and keep their times.
+    pub fn execute(&mut self, statements: &[Statement]) {
+        self.script.take();
         let now = self.now();
         self.checkpoints.retain(|state| state.run.now() < now);
-        self.state.run.insert_into(&mut self.script, commands);
-        self.state.advance(&mut self.script, now);
+        self.state.run.insert(&mut self.scenario, statements);
+        self.state.advance(&mut self.scenario, now);
     }
 
-    /// Goes back to the script that it had before an insertion. The clock ends up at or before that insertion.
-    pub fn revert(&mut self, script: Script, inserted_at: Tick) {
-        self.script = script;
+    /// Goes back to the scenario that it had before an insertion. The clock ends up at or before that insertion.
+    pub fn revert_to(&mut self, scenario: Scenario, inserted_at: Tick) {
+        self.scenario = scenario;
         self.checkpoints.retain(|state| state.run.now() < inserted_at);
         self.restore(inserted_at);
     }
@@ -140,10 +141,10 @@ impl LiveCluster {
     #[must_use]
     pub fn recorder(&self, from: Tick) -> Recorder {
         let checkpoint = self.checkpoint_before(from.plus_ms(-i64::from(LiveRun::WAIT_MS_MAX)));
-        let from_start = || LiveRun::with_rules(self.script.seed, self.world().rules().cloned());
+        let from_start = || LiveRun::with_rules(self.scenario.seed, self.world().rules().cloned());
         let mut run = checkpoint.map_or_else(from_start, |state| state.run.clone());
-        run.record_from(&self.script, from);
-        Recorder { run, script: self.script.clone() }
+        run.arm_recording(&self.scenario, from);
+        Recorder { run, scenario: self.scenario.clone() }
     }
 
     fn checkpoint_before(&self, at: Tick) -> Option<&State> {
@@ -151,8 +152,9 @@ impl LiveCluster {
     }
 
     fn restore(&mut self, at: Tick) {
+        self.script.take();
         let rules = self.world().rules().cloned();
-        self.state = self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.script, rules));
+        self.state = self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.scenario, rules));
     }
 
     fn save_checkpoint(&mut self) {
@@ -178,7 +180,7 @@ fn is_kept(checkpoint: u64, current: u64, last: u64, sparseness: u64) -> bool {
 #[derive(Debug)]
 pub struct Recorder {
     run: LiveRun,
-    script: Script,
+    scenario: Scenario,
 }
 
 impl Recorder {
@@ -188,13 +190,13 @@ impl Recorder {
     }
 
     pub fn advance(&mut self, to: Tick) {
-        self.run.advance(&mut self.script, to, &mut |_| ());
+        self.run.play_to(&mut self.scenario, to, &mut |_| ());
     }
 
     /// The excerpt, and the number of events before it.
     #[must_use]
     pub fn finish(self) -> (Run, usize) {
-        self.run.into_recording(&self.script)
+        self.run.finish_recording(&self.scenario)
     }
 }
 

@@ -60,6 +60,7 @@ pub fn of_world(world: &World, window: Window) -> Frame {
         topic: None,
         messages,
         caption: match world.partitions_of_users().len() {
+            0 if world.infers_topics() => words::caption(world),
             1 => words::caption(world),
             _ => words::caption_of_partitions(world),
         },

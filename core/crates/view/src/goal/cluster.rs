@@ -129,15 +129,25 @@ pub(super) fn takes_writes(partition: PartitionView<'_>) -> bool {
 /// The settings of the topic that are not as the cluster was started with, the number of its replicas among them. None
 /// without a controller: then nobody can change them.
 pub(super) fn knobs_turned(sight: &Sight) -> Option<usize> {
-    let started = sight.happened().iter().find_map(|event| match &event.kind {
-        EventKind::ClusterStarted(settings) => Some(*settings),
-        _ => None,
-    })?;
+    let partition = sight.partition().id;
+    let (started, replication_factor) =
+        sight.happened().iter().zip(1..).find_map(|(event, moment)| match &event.kind {
+            EventKind::ClusterStarted(settings) if settings.partitions > 0 => {
+                Some((settings.topic, settings.replication_factor.into()))
+            }
+            // In version 4, the first record about a partition is part of its creation.
+            EventKind::MetadataAppended { .. } if sight.world.infers_topics() && event.partition == Some(partition) => {
+                let world = sight.run.world_at(sight.run.next_boundary(moment));
+                let known = world.partition(partition).active_controller()?.known;
+                Some((known.topic, known.partition.replicas.len()))
+            }
+            _ => None,
+        })?;
     let now = sight.partition().active_controller()?.known;
     let turned = [
-        now.topic.min_in_sync != started.topic.min_in_sync,
-        now.topic.unclean_elections != started.topic.unclean_elections,
-        now.partition.replicas.len() != usize::from(started.replication_factor),
+        now.topic.min_in_sync != started.min_in_sync,
+        now.topic.unclean_elections != started.unclean_elections,
+        now.partition.replicas.len() != replication_factor,
     ];
     Some(turned.into_iter().filter(|turned| *turned).count())
 }

@@ -57,6 +57,7 @@ impl OfGroup {
         };
         match self {
             OfGroup::Reader(partition) => {
+                let partition = sight.resolve(partition)?;
                 let of = |group: &GroupIndex| world.lane(*group, partition).readers().next_back();
                 Some(groups.iter().find_map(of).map_or(0, |member| i64::from(member.0)))
             }

@@ -21,7 +21,7 @@ pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
 
 use crate::event::Event;
-use crate::ids::PartitionId;
+use crate::ids::{PartitionId, TopicName};
 use crate::summary::Summarizer;
 use crate::timeline::{Moment, Run};
 use crate::world::{PartitionView, World};
@@ -48,7 +48,25 @@ impl Sight {
 
     /// The partition that quantities are read from.
     fn partition(&self) -> PartitionView<'_> {
-        self.scope.map_or_else(|| self.world.default_partition(), |id| self.world.partition(id))
+        match self.scope {
+            Some(id) => self.world.partition(id),
+            // No topic has this partition, so whatever is read from it is undefined.
+            None if self.world.infers_topics() && self.world.user_topics().len() != 1 => {
+                self.world.partition(PartitionId { index: u16::MAX, ..PartitionId::FIRST })
+            }
+            None => self.world.default_partition(),
+        }
+    }
+
+    /// A bare number is parsed as a partition of `t1`. In version 4 it is one of the only topic, if there is one.
+    fn resolve(&self, id: PartitionId) -> Option<PartitionId> {
+        if id.topic != TopicName::FIRST || !self.world.infers_topics() {
+            return Some(id);
+        }
+        match self.world.user_topics()[..] {
+            [topic] => Some(PartitionId { topic, ..id }),
+            ref topics => topics.contains(&id.topic).then_some(id),
+        }
     }
 
     /// The events that have happened.

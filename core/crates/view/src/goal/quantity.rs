@@ -211,7 +211,7 @@ impl Quantity {
             Quantity::Down => Some(counted(cluster::down(world))),
             Quantity::TakesWrites => Some(i64::from(partitions::all(world).all(cluster::takes_writes))),
             Quantity::KnobsTurned => cluster::knobs_turned(sight).map(counted),
-            Quantity::WrongRules => Some(counted(cluster::wrong_rules(view))),
+            Quantity::WrongRules => Some(counted(cluster::wrong_rules(world.default_partition()))),
             Quantity::EpochEnd(id, epoch) => cluster::epoch_end(view, *id, *epoch).map(offset),
             Quantity::LastEpoch(id) => broker(id)?.epochs.entries().last().map(|entry| i64::from(entry.epoch.0)),
             Quantity::AgreeTo(left, right) => Some(offset(cluster::agree_to(broker(left)?, broker(right)?))),
@@ -223,19 +223,21 @@ impl Quantity {
             Quantity::Requests(id) => Some(counted(cluster::requests(sight, *id))),
             Quantity::Senders => Some(counted(cluster::senders(world))),
             Quantity::Vanished => Some(counted(cluster::vanished(sight))),
-            Quantity::End(id) => partitions::end(world, *id).map(offset),
-            Quantity::Newest(id) => partitions::newest(world, *id).map(offset),
+            Quantity::End(id) => partitions::end(world, sight.resolve(*id)?).map(offset),
+            Quantity::Newest(id) => partitions::newest(world, sight.resolve(*id)?).map(offset),
             Quantity::Lag(id) => reader(id).map(|_| partitions::lag(world, *id)),
             Quantity::Homes(key) => Some(counted(partitions::homes(world, key))),
             Quantity::Partitions => Some(counted(world.partitions_of_users().len())),
             Quantity::Directed => Some(counted(partitions::directed(sight))),
-            Quantity::Visible(id) => Some(counted(transactions::how_many_visible(world, *id))),
-            Quantity::VisibleOf(id, key) => Some(counted(transactions::how_many_visible_of(world, *id, key))),
+            Quantity::Visible(id) => Some(counted(transactions::how_many_visible(world, sight.resolve(*id)?))),
+            Quantity::VisibleOf(id, key) => {
+                Some(counted(transactions::how_many_visible_of(world, sight.resolve(*id)?, key)))
+            }
             Quantity::ReadAborted(id) => Some(counted(transactions::read_aborted(sight, *id))),
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
-            Quantity::In(partition, quantity) => quantity.read_in(*partition, sight),
+            Quantity::In(partition, quantity) => quantity.read_in(sight.resolve(*partition)?, sight),
         }
     }
 

@@ -19,9 +19,9 @@ impl Place {
     #[must_use]
     pub fn of(run: &Run, moment: Moment) -> Self {
         let moment = moment.min(run.len());
-        let number = run.performed().partition_point(|performed| performed.from < moment);
-        let begun = number.checked_sub(1).and_then(|last| run.performed().get(last));
-        let happened = begun.and_then(|performed| run.events().get(performed.from..moment)).unwrap_or_default();
+        let number = run.executed().partition_point(|executed| executed.from < moment);
+        let begun = number.checked_sub(1).and_then(|last| run.executed().get(last));
+        let happened = begun.and_then(|executed| run.events().get(executed.from..moment)).unwrap_or_default();
         let (Some(first), Some(last)) = (happened.first(), happened.last()) else {
             return Place::Command { number: 0, ms: 0, events: 0 };
         };
@@ -31,7 +31,7 @@ impl Place {
     }
 
     /// Right after so many commands.
-    pub(super) fn after(commands: usize) -> Self {
+    pub(crate) fn after(commands: usize) -> Self {
         Place::Command { number: commands, ms: i64::MAX, events: usize::MAX }
     }
 
@@ -43,13 +43,13 @@ impl Place {
             Place::Command { number, ms, events } => (number, ms, events),
         };
         let Some(last) = number.checked_sub(1) else { return 0 };
-        let Some(performed) = run.performed().get(last) else { return run.len() };
-        let its_own = run.events().get(performed.from..performed.to).unwrap_or_default();
-        let Some(first) = its_own.first() else { return performed.to };
+        let Some(executed) = run.executed().get(last) else { return run.len() };
+        let its_own = run.events().get(executed.from..executed.to).unwrap_or_default();
+        let Some(first) = its_own.first() else { return executed.to };
         let now = first.tick.plus_ms(ms);
         let earlier = its_own.partition_point(|event| event.over_at() < now);
         let until_now = its_own.partition_point(|event| event.over_at() <= now);
-        performed.from + earlier.saturating_add(events).min(until_now)
+        executed.from + earlier.saturating_add(events).min(until_now)
     }
 }
 

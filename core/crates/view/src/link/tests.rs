@@ -1,7 +1,7 @@
 //! Links: whole, cut, damaged, of another engine, and with a second run.
 
 use super::*;
-use crate::command::Command;
+use crate::command::{Command, Script};
 use crate::timeline::Timeline;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::sample;

@@ -2,9 +2,10 @@
 
 mod render;
 
-use crate::command::{COMMANDS, Script};
+use crate::command::COMMANDS;
 use crate::event::EventKind;
 use crate::goal::{Goal, Sight};
+use crate::scenario::Scenario;
 use crate::timeline::Run;
 use crate::words::story;
 use expect_test::{ExpectFile, expect_file};
@@ -18,14 +19,14 @@ fn page() -> ExpectFile {
 
 /// Plays a script that must parse, run to its end and have no command refused.
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Script::parse(script);
+    let parsed = Scenario::parse(script);
     assert_eq!(parsed.problems, [], "{script}");
-    let run = Run::play(&parsed.script);
+    let run = parsed.scenario.play();
     assert!(!run.is_cut(), "{script}");
-    for performed in run.performed() {
-        for event in &run.events()[performed.from..performed.to] {
+    for executed in run.executed() {
+        for event in &run.events()[executed.from..executed.to] {
             let refused = matches!(event.kind, EventKind::Refused(_));
-            assert!(!refused, "{script}\nline {}: {}", performed.line.number, story(event));
+            assert!(!refused, "{script}\nline {}: {}", executed.line.number, story(event));
         }
     }
     Arc::new(run)
@@ -37,7 +38,7 @@ fn check_goals(script: &str, run: &Arc<Run>) {
         let Some((_, conditions)) = line.split_once("# goal: ") else { continue };
         let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
         let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
-        let last = run.performed().iter().rfind(|performed| performed.line.number <= number).expect(line);
+        let last = run.executed().iter().rfind(|executed| executed.line.number <= number).expect(line);
         let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
         assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));
     }

@@ -22,6 +22,9 @@ pub fn caption(world: &World) -> Sentence {
 
 /// Like [`caption`], for any partition.
 pub(crate) fn caption_in(view: PartitionView<'_>) -> Sentence {
+    if view.is_deleted() && view.world.infers_topics() && view.world.user_topics().is_empty() {
+        return Sentence::new().say("The cluster has no topics.");
+    }
     if view.is_deleted() {
         return Sentence::new().say(format!("Topic {} was deleted.", view.id.topic));
     }

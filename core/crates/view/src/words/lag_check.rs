@@ -18,8 +18,8 @@ pub fn story_in(run: &Run, event: &Event) -> Sentence {
 /// The `fence` command skips the session timeout, which no real controller does.
 fn shortcut(run: &Run, event: &Event) -> Sentence {
     let EventKind::MetadataAppended { record, .. } = &event.kind else { return Sentence::new() };
-    let performed = usize::try_from(event.id.0).ok().and_then(|moment| run.performed_at(moment));
-    match (&**record, performed.map(|performed| &performed.line.command)) {
+    let executed = usize::try_from(event.id.0).ok().and_then(|moment| run.executed_at(moment));
+    match (&**record, executed.and_then(|executed| executed.line.statement.as_command())) {
         (MetadataRecord::BrokerRegistrationChange { fenced: true, .. }, Some(Command::Fence { .. })) => {
             let wait = duration(SESSION_TIMEOUT_MS);
             Sentence::new().say(format!(" This is a shortcut. A real controller first waits {wait} for a heartbeat."))

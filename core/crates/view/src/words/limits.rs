@@ -20,7 +20,7 @@ pub fn describe_limit(run: &Run) -> Option<String> {
         Limit::HistoryMib(mib) => format!("{} MiB of history, after {}", counted(mib), count(run.len(), "event")),
         _ => count(run.len(), "event"),
     };
-    let line = run.performed().last().map(|performed| performed.line.number).filter(|number| *number > 0);
+    let line = run.executed().last().map(|executed| executed.line.number).filter(|number| *number > 0);
     let line = line.map(|number| format!(", in line {number}")).unwrap_or_default();
     let time = duration(run.end().tick.0);
     Some(format!(

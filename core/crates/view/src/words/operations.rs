@@ -3,7 +3,7 @@
 use super::names::{broker, endpoint};
 use super::time::duration;
 use super::{Noun, Sentence};
-use crate::command::MAX_BROKERS;
+use crate::command::{ElectionType, MAX_BROKERS};
 use crate::event::{ClusterEvent, ClusterRefusal};
 use crate::ids::{BrokerId, TopicName};
 
@@ -15,6 +15,11 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
             .say(", with an empty disk. Kafka doesn't reassign partitions to it by itself."),
         ClusterEvent::BrokerRemoved { broker, replicas, offline } => {
             about(broker).say(removed(broker, replicas, offline))
+        }
+        ClusterEvent::StatementStarted { word } => Sentence::new().say("command: ").noun(Noun::Data, word).say("."),
+        ClusterEvent::ElectionNotNeeded { topic, kind } => {
+            let leader = if kind == ElectionType::Preferred { "its preferred" } else { "a" };
+            Sentence::new().say(format!("every partition of {topic} already has {leader} leader."))
         }
         ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
         ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
@@ -97,6 +102,23 @@ pub(super) fn refused(refusal: ClusterRefusal) -> String {
             format!("broker {id}'s disk is already full; `free-disk {id}` makes room")
         }
         ClusterRefusal::DiskNotFull(id) => format!("broker {id}'s disk isn't full; `fill-disk {id}` fills it"),
+        ClusterRefusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
+        ClusterRefusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),
+        ClusterRefusal::AmbiguousPartition { topic, count } => {
+            format!("which partition? {topic} has {count}; add one of `partition=0` to `partition={}`", count - 1)
+        }
+        ClusterRefusal::NothingInFlight { kind, link } => {
+            format!("no {} is in flight on {link}; `hold {link}` and `wait` to catch one", kind.word())
+        }
         _ => String::from("the cluster refuses it"),
     }
+}
+
+fn which_topic(topics: &[Option<TopicName>], count: usize, partition: Option<u16>) -> String {
+    let option =
+        |topic| partition.map_or_else(|| format!("`topic={topic}`"), |index| format!("`partition={topic}-{index}`"));
+    let mut options: Vec<_> = topics.iter().flatten().map(option).collect();
+    let last =
+        if count > options.len() { format!("another of the {count}") } else { options.pop().unwrap_or_default() };
+    format!("which topic? Use {} or {last}", options.join(", "))
 }

@@ -60,6 +60,9 @@ fn commanded(command: &Command) -> Sentence {
 fn set_up(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
+        EventKind::ClusterStarted(ClusterSettings { brokers, partitions: 0, .. }) => {
+            say.noun(Noun::Data, brokers).say(if *brokers == 1 { " broker starts." } else { " brokers start." })
+        }
         EventKind::ClusterStarted(ClusterSettings { brokers: 1, .. }) => {
             say.span(broker(BrokerId(1))).say(" starts. It is the only broker, so it is the leader.")
         }

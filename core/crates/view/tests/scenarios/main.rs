@@ -13,10 +13,11 @@ mod cluster;
 mod idle;
 mod language;
 mod producer;
+mod statements;
 mod summary;
 
-use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_view::frame::{Window, of_world};
 use kafka_lab_view::goal::{Goal, Sight};
@@ -27,9 +28,9 @@ use std::sync::Arc;
 
 /// Plays a script that must parse and run to its end.
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Script::parse(script);
+    let parsed = Scenario::parse(script);
     assert_eq!(parsed.problems, [], "{script}");
-    let run = Run::play(&parsed.script);
+    let run = parsed.scenario.play();
     assert!(!run.is_cut(), "{script}");
     Arc::new(run)
 }
@@ -43,7 +44,7 @@ fn story_until(run: &Run, moment: Moment) -> String {
 fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
     let mut failures = Vec::new();
     for (number, line) in (1..).zip(script.lines()) {
-        let Some(last) = run.performed().iter().rfind(|performed| performed.line.number <= number) else { continue };
+        let Some(last) = run.executed().iter().rfind(|executed| executed.line.number <= number) else { continue };
         let after = |marker| line.split_once(marker).map(|(_, text)| text);
         let failure = if let Some(text) = after("# story: ") {
             (!story_until(run, last.to).contains(text)).then(|| "not in the story".to_owned())

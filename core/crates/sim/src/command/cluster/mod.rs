@@ -23,7 +23,7 @@ pub struct ClusterSettings {
     pub controllers: u8,
     /// How many of the brokers have a replica of each partition: of the first, the first ones.
     pub replication_factor: u8,
-    /// Of topic t1.
+    /// Of topic t1. With 0 there is no such topic, and commands infer theirs, as in version 4.
     pub partitions: u16,
     pub storage: StorageRule,
     pub topic: TopicSettings,

@@ -15,10 +15,10 @@ impl fmt::Display for ClusterSettings {
         if controllers != default.controllers {
             write!(f, " controllers={controllers}")?;
         }
-        if replication_factor != self.broker.default_replication_factor.unwrap_or(brokers) {
+        if partitions > 0 && replication_factor != self.broker.default_replication_factor.unwrap_or(brokers) {
             write!(f, " replication.factor={replication_factor}")?;
         }
-        if partitions != self.broker.num_partitions {
+        if partitions > 0 && partitions != self.broker.num_partitions {
             write!(f, " partitions={partitions}")?;
         }
         write!(f, " storage={storage}")?;

@@ -4,7 +4,7 @@ use super::{Arguments, Expected, Read, read_broker, read_kind};
 use crate::command::{Command, Link};
 use crate::ids::names::NAMED;
 use crate::ids::{
-    ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, NameId, NameKind, Names, ProducerIndex,
+    ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, NameId, NameKind, Names, ProducerIndex,
     TransactionalId,
 };
 
@@ -168,4 +168,12 @@ pub(super) fn link(rest: &mut Arguments) -> Read<Link> {
 
 pub(super) fn message(rest: &mut Arguments) -> Read<MessageId> {
     positional(rest, Expected::MessageName, NameScope::message)
+}
+
+/// Takes a message without its count, as in `fetch.2-1`, if that is the next argument.
+pub(super) fn oldest_message(rest: &mut Arguments) -> Option<(MessageKind, Link)> {
+    let (kind, link) = rest.tokens.first().filter(|token| token.name.is_none())?.text.split_once('.')?;
+    let found = (read_kind(kind)?, rest.names.link(link)?);
+    rest.tokens.remove(0);
+    Some(found)
 }

@@ -7,6 +7,7 @@ use super::unknown::{commands_with, nearest};
 use crate::command::words::WORDS;
 use crate::command::{MAX_BROKERS, VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
 use crate::ids::{MessageKind, NameId, NameKind};
+use crate::scenario::VERSION_WITHOUT_DEFAULT_TOPIC as LATEST;
 use std::fmt;
 
 /// A place in a script that could not be understood.
@@ -158,7 +159,7 @@ impl fmt::Display for Expected {
         match self {
             Expected::CommandWord => write!(f, "a command: {}", WORDS.join(", ")),
             Expected::KnownVersion => {
-                write!(f, "{VERSION}, {VERSION_WITH_IDEMPOTENCE} or {VERSION_WITH_KAFKA_DEFAULTS}")
+                write!(f, "{VERSION}, {VERSION_WITH_IDEMPOTENCE}, {VERSION_WITH_KAFKA_DEFAULTS} or {LATEST}")
             }
             Expected::Number { least, most: i64::MAX } => write!(f, "a whole number, {least} or more"),
             Expected::Number { least, most } => write!(f, "a whole number from {least} to {most}"),

@@ -2,11 +2,12 @@
 
 use super::group_options::GroupOptions;
 use super::names::NameScope;
-use super::{Arguments, Expected, Parsed, Problem, Read, aliases, scoped_command, unknown};
+use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, statement, unknown};
 use crate::command::reference::Parameter;
 use crate::command::words::WORDS;
-use crate::command::{Command, Script, ScriptLine, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
+use crate::command::{Command, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
 use crate::ids::{ConsumerIndex, NameKind, Names};
+use crate::scenario::{Line, ParsedScenario, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 use crate::text::{lines, without_mark};
 
 /// A script with more lines of commands than this is rejected as a whole.
@@ -27,13 +28,13 @@ pub(crate) struct Parser {
     warned: Vec<String>,
     /// The script was saved by a version that accepted group settings which Kafka rejects.
     is_saved: bool,
+    has_statements: bool,
 }
 
-impl Script {
-    /// Like [`Script::parse`], but also accepts the group settings that Kafka rejects, which a saved link may have.
-    #[doc(hidden)]
+impl Scenario {
+    /// Like [`Scenario::parse`], but also accepts the group settings that Kafka rejects, which a saved link may have.
     #[must_use]
-    pub fn parse_saved(text: &str) -> Parsed {
+    pub fn parse_saved(text: &str) -> ParsedScenario {
         Parser { is_saved: true, ..Parser::new(VERSION) }.parse(text)
     }
 }
@@ -47,13 +48,14 @@ impl Parser {
             standalone: Vec::new(),
             warned: Vec::new(),
             is_saved: false,
+            has_statements: false,
         }
     }
 
-    /// For lines that are inserted into `script` at a point where these names are `declared`.
-    pub(crate) fn within(script: &Script, declared: &Names) -> Self {
-        let mut parser = Parser::new(script.version());
-        script.commands().for_each(|command| parser.observe(command));
+    /// For lines that are inserted into `scenario` at a point where these names are `declared`.
+    pub(crate) fn within(scenario: &Scenario, declared: &Names) -> Self {
+        let mut parser = Parser::new(scenario.version());
+        scenario.statements().for_each(|statement| parser.observe(statement));
         parser.names.reserved = std::mem::replace(&mut parser.names.declared, declared.clone());
         parser
     }
@@ -62,9 +64,11 @@ impl Parser {
         &self.names.declared
     }
 
-    /// Takes note of a command that is now part of the script.
-    pub(crate) fn observe(&mut self, command: &Command) {
-        match command.unscoped() {
+    /// Takes note of a statement that is now part of the script.
+    pub(crate) fn observe(&mut self, statement: &Statement) {
+        self.has_statements = true;
+        let Some(command) = statement.unscoped() else { return };
+        match command {
             Command::Name { id, name } => self.names.declared.insert(*id, name),
             Command::Consumer { id, settings } if settings.member.is_none() && !self.standalone.contains(id) => {
                 self.standalone.push(*id);
@@ -73,9 +77,9 @@ impl Parser {
         }
     }
 
-    pub(crate) fn parse(mut self, text: &str) -> Parsed {
+    pub(crate) fn parse(mut self, text: &str) -> ParsedScenario {
         let numbered = || (1..=u32::MAX).zip(lines(without_mark(text)));
-        let mut parsed = Parsed { script: Script::of(0, Vec::new()), problems: Vec::new() };
+        let mut parsed = ParsedScenario::default();
         if let Some((line, _)) = numbered().filter(|(_, line)| is_command(line)).nth(LINES_MAX) {
             parsed.problems.push(Problem { line, column: 1, found: String::new(), expected: Expected::FewerLines });
             return parsed;
@@ -83,20 +87,20 @@ impl Parser {
         for (number, line) in numbered() {
             match Arguments::new(line, number) {
                 Ok(mut rest) => {
-                    for command in self.line(&mut rest, &mut parsed.problems) {
-                        self.observe(&command);
-                        parsed.script.lines.push(ScriptLine { number, command });
+                    for statement in self.line(&mut rest, &mut parsed.problems) {
+                        self.observe(&statement);
+                        parsed.scenario.lines.push(Line { number, statement });
                     }
                 }
                 Err(problem) => parsed.problems.push(*problem),
             }
         }
-        parsed.script.seed = self.seed;
+        parsed.scenario.seed = self.seed;
         parsed
     }
 
-    /// The names that a line introduces, followed by its command if it has a valid one.
-    fn line(&mut self, rest: &mut Arguments, problems: &mut Vec<Problem>) -> Vec<Command> {
+    /// The names that a line introduces, followed by its statement if it has a valid one.
+    fn line(&mut self, rest: &mut Arguments, problems: &mut Vec<Problem>) -> Vec<Statement> {
         let Some(verb) = rest.verb() else { return Vec::new() };
         if !WORDS.contains(&verb.as_str()) {
             problems.extend(self.directive(&verb, rest).err().map(|problem| *problem));
@@ -107,17 +111,17 @@ impl Parser {
         let mut found = unknown::remove(&verb, rest);
         let has_error = found.iter().any(|problem| !problem.is_warning());
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
-        let result = self.command(&verb, rest);
+        let result = self.statement(&verb, rest);
         // A broken line still introduces its names, or every later use of them would be an error too.
-        let mut commands = std::mem::take(&mut rest.names.introduced);
+        let mut statements: Vec<_> = rest.names.introduced.drain(..).map(Statement::from).collect();
         match result {
-            Ok(command) if !has_error || SET_UP.contains(&verb.as_str()) => commands.push(command),
+            Ok(statement) if !has_error || SET_UP.contains(&verb.as_str()) => statements.push(statement),
             Ok(_) => {}
             Err(problem) if explains_missing_option && matches!(problem.expected, Expected::Option(_)) => {}
             Err(problem) => found.insert(found.partition_point(|other| other.column < problem.column), *problem),
         }
         problems.extend(found.into_iter().filter(|problem| !problem.is_warning() || self.warn_once(&problem.found)));
-        commands
+        statements
     }
 
     fn warn_once(&mut self, setting: &str) -> bool {
@@ -129,8 +133,16 @@ impl Parser {
     fn directive(&mut self, verb: &str, rest: &mut Arguments) -> Read<()> {
         match verb {
             "version" => {
-                let is_known = |version: &u32| (VERSION..=VERSION_WITH_KAFKA_DEFAULTS).contains(version);
-                self.version = rest.fits(Expected::KnownVersion, |text| text.parse().ok().filter(is_known))?;
+                let is_known = |version: &u32| (VERSION..=VERSION_WITHOUT_DEFAULT_TOPIC).contains(version);
+                let version = rest.fits(Expected::KnownVersion, |text| text.parse().ok().filter(is_known))?;
+                // A script is printed in one version, and the earlier ones can't express what version 4 can.
+                if self.has_statements
+                    && version != self.version
+                    && version.max(self.version) >= VERSION_WITHOUT_DEFAULT_TOPIC
+                {
+                    return Err(rest.problem_at_verb(Expected::Rule("it at the top of the script")));
+                }
+                self.version = version;
             }
             "seed" => self.seed = rest.fits(Expected::Number { least: 0, most: i64::MAX }, |text| text.parse().ok())?,
             _ => return Err(rest.problem_at_verb(Expected::CommandWord)),
@@ -138,19 +150,28 @@ impl Parser {
         rest.finish()
     }
 
-    fn command(&self, verb: &str, rest: &mut Arguments) -> Read<Command> {
+    fn statement(&self, verb: &str, rest: &mut Arguments) -> Read<Statement> {
+        version::reject_removed_options(self.version, verb, rest)?;
         version::add_defaults(self.version, verb, rest);
         let group_options = GroupOptions::of(rest);
-        let mut command = scoped_command(verb, rest, self.version)?;
+        let mut statement = statement(verb, rest, self.version)?;
+        if statement.as_command().is_none() && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
+            return Err(rest.problem_at_verb(NEEDS_VERSION_4));
+        }
         if matches!(verb, "producer" | "consumer") {
             // Only a group member's `client.id` affects a run, and that one has been read by now.
             rest.text("client.id")?;
         }
         rest.finish()?;
-        if let (Command::Cluster(settings), VERSION_WITH_KAFKA_DEFAULTS) = (&mut command, self.version) {
+        if let (Statement::Command(Command::Cluster(settings)), VERSION_WITH_KAFKA_DEFAULTS..) =
+            (&mut statement, self.version)
+        {
             settings.script_version = self.version;
+            if self.version >= VERSION_WITHOUT_DEFAULT_TOPIC {
+                settings.partitions = 0;
+            }
         }
-        if let Command::Consumer { id, settings } = command.unscoped() {
+        if let Some(Command::Consumer { id, settings }) = statement.unscoped() {
             if let Some(member) = settings.member.filter(|_| !self.is_saved) {
                 group_options.check(&member)?;
             }
@@ -161,7 +182,7 @@ impl Parser {
                 return Err(rest.problem_at_verb(Expected::DistinctGroupName));
             }
         }
-        Ok(command)
+        Ok(statement)
     }
 }
 

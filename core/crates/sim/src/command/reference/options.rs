@@ -23,13 +23,16 @@ pub(crate) const fn untitled(options: &'static [OptionDoc]) -> OptionSet {
     OptionSet { title: None, note: "", requires: "", options }
 }
 
-pub(crate) const TOPIC: OptionSet = untitled(&[option("topic", Described("`t1`"), "The topic to use.")]);
+pub(crate) const TOPIC: OptionSet = untitled(&[option("topic", Described("[inferred](#topics)"), "The topic to use.")]);
+
+pub(crate) const TOPIC_OF_PARTITION: OptionSet =
+    OptionSet { title: Some("Choosing a topic"), note: "Needs version 4.", ..TOPIC };
 
 pub(crate) const PARTITION: OptionSet = OptionSet {
     title: Some("Choosing a partition"),
     note: "Even with it, `config` changes the whole topic, and `poll` and `sync` cover all partitions.",
     requires: "",
-    options: &[option("partition", Described("`t1-0`"), "The partition that the command acts on.")],
+    options: &[option("partition", Described("[inferred](#topics)"), "The partition that the command acts on.")],
 };
 
 pub(crate) const CRASH: OptionSet = untitled(&[option(

@@ -35,6 +35,7 @@ impl World {
                     cached.stale = needs_refresh;
                 });
             }
+            ClusterEvent::StatementStarted { .. } | ClusterEvent::ElectionNotNeeded { .. } => {}
             ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {

@@ -49,6 +49,9 @@ impl World {
             log.iter().partition(|written| matches!(*written.record, MetadataRecord::Partition(_)));
         // The first partition exists even if its replicas couldn't be placed.
         self.begin_partition(partition, &Known::of(configs.iter().copied(), partition));
+        // Without `t1`, it only holds what belongs to the whole cluster, such as disk speeds and premises.
+        self.infers_topics = settings.partitions == 0;
+        self.partition_mut(partition).is_deleted = self.infers_topics;
         for written in created {
             self.begin_partition(
                 written.partition,

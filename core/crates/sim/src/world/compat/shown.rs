@@ -84,7 +84,17 @@ impl World {
     #[doc(hidden)]
     #[must_use]
     pub fn default_partition(&self) -> PartitionView<'_> {
-        self.partition(self.shown.id)
+        let shown = self.partition(self.shown.id);
+        if !(self.infers_topics && shown.id == PartitionId::FIRST && shown.is_deleted()) {
+            return shown;
+        }
+        // There is no `t1`, so the first topic takes its place.
+        self.partition_views().find(|view| !view.id.topic.is_internal() && !view.is_deleted()).unwrap_or(shown)
+    }
+
+    /// The partition that the engine starts a command in. It doesn't change as topics come and go.
+    pub(in crate::world) fn entry_partition(&self) -> PartitionId {
+        self.shown.id
     }
 }
 

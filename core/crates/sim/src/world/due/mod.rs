@@ -188,7 +188,7 @@ impl World {
     /// When the next thing will happen by itself, if the world is left alone.
     #[must_use]
     pub fn next_due_at(&self) -> Option<Tick> {
-        self.next_due(self.default_partition().id).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
+        self.next_due(self.entry_partition()).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
     }
 
     /// Messages, and the timers that don't belong to a partition.

@@ -30,7 +30,9 @@ enum Attempt {
 
 impl World {
     /// A world that plays every heartbeat.
-    pub(crate) fn without_skipping(mut self) -> Self {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_skipping(mut self) -> Self {
         self.history.plays_idle_time = true;
         self
     }

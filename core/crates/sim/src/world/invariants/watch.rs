@@ -63,8 +63,9 @@ impl Watch {
         }
         let mut meant: Vec<&Event> = Vec::with_capacity(events.len());
         for partition in world.partition_views() {
-            let is_meant =
-                |event: &&Event| event.partition.is_none_or(|of| of == partition.id) || is_of_all(&event.kind);
+            let is_meant = |event: &&Event| {
+                event.partition.unwrap_or(PartitionId::FIRST) == partition.id || is_of_all(&event.kind)
+            };
             meant.clear();
             meant.extend(events.iter().map(Arc::as_ref).filter(is_meant));
             if partition.id == PartitionId::FIRST || !meant.is_empty() {

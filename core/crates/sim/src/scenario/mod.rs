@@ -1,0 +1,137 @@
+//! A parsed script, in types that can grow.
+//!
+//! [`Command`] and [`Script`](crate::command::Script) are released and exhaustive, so new syntax is a [`Statement`].
+//! `kafka-lab` doesn't re-export this module. The released entry points are adapters in `compat.rs`.
+
+mod compat;
+mod examples;
+
+pub use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
+pub use crate::command::words::HELP;
+pub use examples::example;
+
+use crate::command::parse::Parser;
+use crate::command::{Command, Link, Problem, VERSION};
+use crate::ids::{MessageKind, Names};
+use crate::timeline::Moment;
+
+/// What one line of a script says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Statement {
+    Command(Command),
+    /// A command with `partition=2`, whose topic is inferred when it runs.
+    InPartition {
+        index: u16,
+        command: Command,
+    },
+    /// `deliver fetch.2-1`: delivers the oldest such message in flight.
+    DeliverOldest {
+        kind: MessageKind,
+        link: Link,
+    },
+    /// `drop fetch.2-1`.
+    DropOldest {
+        kind: MessageKind,
+        link: Link,
+    },
+}
+
+impl Statement {
+    /// The command that this is, if a [`Command`] can express all of it.
+    #[must_use]
+    pub fn as_command(&self) -> Option<&Command> {
+        if let Statement::Command(command) = self { Some(command) } else { None }
+    }
+
+    /// Its command, without any `topic=` or `partition=`.
+    #[must_use]
+    pub fn unscoped(&self) -> Option<&Command> {
+        match self {
+            Statement::Command(command) | Statement::InPartition { command, .. } => Some(command.unscoped()),
+            Statement::DeliverOldest { .. } | Statement::DropOldest { .. } => None,
+        }
+    }
+
+    /// The length of a `wait`.
+    #[must_use]
+    pub fn wait_ms(&self) -> Option<u32> {
+        if let Statement::Command(Command::Wait { ms }) = self { Some(*ms) } else { None }
+    }
+
+    /// Such a statement has no known duration, so a live run can't place it on its clock.
+    #[must_use]
+    pub fn counts_steps(&self) -> bool {
+        matches!(self.unscoped(), Some(Command::Step { .. } | Command::WaitSteps { .. }))
+    }
+}
+
+impl From<Command> for Statement {
+    fn from(command: Command) -> Self {
+        Statement::Command(command)
+    }
+}
+
+/// A seed and statements: all that a run depends on. `Display` prints it as [`Scenario::parse`] reads it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Scenario {
+    pub seed: u64,
+    pub lines: Vec<Line>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// 1 for the first line of the text; 0 if it came from no text.
+    pub number: u32,
+    pub statement: Statement,
+}
+
+impl Line {
+    #[must_use]
+    pub fn unnumbered(statement: impl Into<Statement>) -> Self {
+        Line { number: 0, statement: statement.into() }
+    }
+}
+
+/// The lines that were understood, and the problems in the order of the text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ParsedScenario {
+    pub scenario: Scenario,
+    pub problems: Vec<Problem>,
+}
+
+/// A line of a run, with the moments just before and after it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Executed {
+    pub line: Line,
+    pub from: Moment,
+    pub to: Moment,
+}
+
+impl Scenario {
+    #[must_use]
+    pub fn of(seed: u64, statements: impl IntoIterator<Item = Statement>) -> Self {
+        Scenario { seed, lines: statements.into_iter().map(Line::unnumbered).collect() }
+    }
+
+    #[must_use]
+    pub fn parse(text: &str) -> ParsedScenario {
+        Parser::new(VERSION).parse(text)
+    }
+
+    /// Parses lines that will be inserted into this scenario, in its version. `declared` are the names at that point.
+    #[must_use]
+    pub fn parse_insertion(&self, declared: &Names, text: &str) -> ParsedScenario {
+        Parser::within(self, declared).parse(text)
+    }
+
+    pub fn statements(&self) -> impl Iterator<Item = &Statement> {
+        self.lines.iter().map(|line| &line.statement)
+    }
+
+    /// The sum of its waits.
+    #[must_use]
+    pub fn duration_ms(&self) -> i64 {
+        self.statements().filter_map(Statement::wait_ms).map(i64::from).sum()
+    }
+}

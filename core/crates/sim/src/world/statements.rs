@@ -1,0 +1,49 @@
+//! Executes statements. Those that are commands continue in `acting.rs`.
+
+use super::{Acting, Recording, World};
+use crate::command::{Command, Link};
+use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::ids::{MessageId, MessageKind, PartitionId};
+use crate::scenario::Statement;
+
+impl World {
+    /// [`World::perform`] for any statement. It emits at least one event, which is how links find its moments.
+    #[doc(hidden)]
+    pub fn execute(&mut self, statement: &Statement, recording: &mut Recording) {
+        let resolved = match *statement {
+            Statement::Command(ref command) => return self.perform(command, recording),
+            Statement::InPartition { index, ref command } => self.infer_topic(command, Some(index)).map(|topic| {
+                Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) }
+            }),
+            Statement::DeliverOldest { kind, link } => {
+                self.oldest(kind, link).map(|message| Command::Deliver { message })
+            }
+            Statement::DropOldest { kind, link } => self.oldest(kind, link).map(|message| Command::Drop { message }),
+        };
+        match resolved {
+            Ok(command) => self.perform(&command, recording),
+            Err(refusal) => self.handle(statement, recording, |_| Err(refusal)),
+        }
+    }
+
+    /// Runs the handler of a statement that doesn't resolve to a command.
+    fn handle(
+        &mut self,
+        statement: &Statement,
+        recording: &mut Recording,
+        handler: impl FnOnce(&mut Acting<'_>) -> Result<(), Refusal>,
+    ) {
+        self.act(PartitionId::FIRST, recording, |acting| {
+            acting.attempt(ClusterEvent::StatementStarted { word: statement.word() }.into(), |acting| {
+                if acting.world.brokers.is_empty() { Err(Refusal::NoCluster) } else { handler(acting) }
+            });
+            acting.end_step();
+        });
+    }
+
+    fn oldest(&self, kind: MessageKind, link: Link) -> Result<MessageId, Refusal> {
+        let matching =
+            self.network.on_the_way.keys().filter(|id| (id.kind, id.from, id.to) == (kind, link.from, link.to));
+        matching.min_by_key(|id| id.count).copied().ok_or(ClusterRefusal::NothingInFlight { kind, link }.into())
+    }
+}

@@ -1,0 +1,147 @@
+//! What a command means if it names no topic or partition, in a cluster that started without `t1`.
+
+use super::{Acting, World};
+use crate::command::{Command, ElectionType};
+use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::ids::{PartitionId, TopicName};
+
+/// How much of a topic a command acts on, unless it names a partition.
+#[derive(Clone, Copy)]
+enum Scope {
+    Topic,
+    EachPartition,
+    /// Its offsets or replicas only make sense for one.
+    OnePartition,
+}
+
+/// `None` for a command that needs no topic.
+fn scope(command: &Command) -> Option<Scope> {
+    Some(match command {
+        Command::Traffic { rate, .. } if rate.thousandths == 0 => return None,
+        Command::Send { .. }
+        | Command::SendMany { .. }
+        | Command::Traffic { .. }
+        | Command::Consumer { .. }
+        | Command::Config(_) => Scope::Topic,
+        Command::Elect(_)
+        | Command::Fetch { .. }
+        | Command::CheckIsr { .. }
+        | Command::Checkpoint { .. }
+        | Command::CheckRetention { .. } => Scope::EachPartition,
+        Command::Reassign { .. } | Command::DeleteRecords { .. } | Command::Crash { keep: Some(_), .. } => {
+            Scope::OnePartition
+        }
+        _ => return None,
+    })
+}
+
+impl World {
+    /// Whether the cluster started without a topic, as in script version 4.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn infers_topics(&self) -> bool {
+        self.infers_topics
+    }
+
+    /// The topics that exist, without the internal ones, in ascending order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn user_topics(&self) -> Vec<TopicName> {
+        self.partitions_of_users().into_iter().filter(|id| id.index == 0).map(|id| id.topic).collect()
+    }
+
+    /// The command with its `topic=` filled in, or `None` if it is complete.
+    pub(super) fn with_inferred_topic(&self, command: &Command) -> Result<Option<Command>, Refusal> {
+        if !self.infers_topics || scope(command).is_none() {
+            return Ok(None);
+        }
+        Ok(Some(Command::OnTopic { topic: self.infer_topic(command, None)?, command: Box::new(command.clone()) }))
+    }
+
+    /// The client's own topic, or else the only one. `partition` is the number that the line has, if any.
+    pub(super) fn infer_topic(&self, command: &Command, partition: Option<u16>) -> Result<TopicName, Refusal> {
+        let (own, mut candidates) = (self.own_topics(command)?, self.user_topics());
+        candidates.retain(|topic| own.is_empty() || own.contains(topic));
+        let reads_all =
+            matches!(command, Command::Consumer { settings, .. } if settings.member.is_some_and(|it| it.every_topic));
+        match candidates[..] {
+            // A client whose topic was deleted isn't redirected to another.
+            [] => Err(own.first().map_or(ClusterRefusal::NoTopics.into(), |topic| Refusal::NoSuchTopic(*topic))),
+            [only] => Ok(only),
+            [any, ..] if reads_all && partition.is_none() => Ok(any),
+            [first, second, ..] => {
+                let topics = [Some(first), Some(second), candidates.get(2).copied()];
+                Err(ClusterRefusal::AmbiguousTopic { topics, count: candidates.len(), partition }.into())
+            }
+        }
+    }
+
+    fn own_topics(&self, command: &Command) -> Result<Vec<TopicName>, Refusal> {
+        Ok(match *command {
+            Command::Send { producer, .. } | Command::SendMany { producer, .. } | Command::Traffic { producer, .. } => {
+                match self.producer(producer)?.traffic() {
+                    Some(traffic) => vec![traffic.to.topic],
+                    None => {
+                        self.client_metadata.get(&producer.into()).into_iter().flat_map(|it| it.used_topics()).collect()
+                    }
+                }
+            }
+            Command::Consumer { settings, .. } if let Some(new) = settings.member.filter(|it| !it.every_topic) => {
+                let peers = self.consumers.values().filter(|consumer| {
+                    consumer.settings.member.is_some_and(|it| it.group == new.group && !it.every_topic)
+                });
+                peers.map(|consumer| consumer.topic()).collect()
+            }
+            Command::Poll { consumer }
+            | Command::Seek { consumer, .. }
+            | Command::Commit { consumer }
+            | Command::CommitOffset { consumer, .. } => {
+                let consumer = self.consumer(consumer)?;
+                if consumer.settings.member.is_some_and(|it| it.every_topic) {
+                    Vec::new()
+                } else {
+                    vec![consumer.topic()]
+                }
+            }
+            _ => Vec::new(),
+        })
+    }
+
+    fn needs_election(&self, partition: PartitionId, kind: ElectionType) -> bool {
+        self.partition(partition).active_controller().is_none_or(|controller| {
+            let known = &controller.known.partition;
+            known.leader.is_none() || kind == ElectionType::Preferred && known.leader != known.replicas.first().copied()
+        })
+    }
+}
+
+impl Acting<'_> {
+    /// Carries out a command that names a topic but no partition.
+    pub(super) fn carry_out_in(&mut self, topic: TopicName, command: &Command) -> Result<(), Refusal> {
+        let mut partitions: Vec<_> =
+            self.world.partitions_of(topic).filter(|id| !self.world.partition(*id).is_deleted()).collect();
+        match (scope(command), partitions.len()) {
+            (_, 0) => return Err(Refusal::NoSuchTopic(topic)),
+            (Some(Scope::OnePartition), count @ 2..) => {
+                return Err(ClusterRefusal::AmbiguousPartition { topic, count }.into());
+            }
+            (Some(Scope::EachPartition), _) => {}
+            _ => partitions.truncate(1),
+        }
+        // `kafka-leader-election` counts ELECTION_NOT_NEEDED as success.
+        if let Command::Elect(kind) = *command {
+            partitions.retain(|partition| self.world.needs_election(*partition, kind));
+            if partitions.is_empty() {
+                self.emit(ClusterEvent::ElectionNotNeeded { topic, kind }.into());
+            }
+        }
+        let trigger = self.trigger;
+        let results = partitions.into_iter().map(|partition| {
+            self.trigger = trigger;
+            self.on(partition, |acting| acting.carry_out(command))
+        });
+        // It is only refused if it applies nowhere. That a broker leads some partitions isn't why it can't fetch.
+        let rank = |result: &Result<(), Refusal>| result.err().map(|it| !matches!(it, Refusal::AlreadyAsked(_)));
+        results.min_by_key(rank).unwrap_or(Ok(()))
+    }
+}

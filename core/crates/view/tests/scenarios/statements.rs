@@ -1,0 +1,97 @@
+//! Statements, and script version 4.
+
+use crate::play;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::sample;
+use kafka_lab_sim::scenario::{Line, Scenario};
+use kafka_lab_sim::timeline::Timeline;
+use kafka_lab_view::goal::{Quantity, Sight};
+use kafka_lab_view::words::{story, with_partitions};
+
+const SHOP: &str = "version 4
+    cluster brokers=3 default.replication.factor=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1
+    topic orders partitions=3
+    wait 200
+";
+
+/// A random script's commands, with bare partition numbers in place of `t1`'s.
+fn random(seed: u64) -> Scenario {
+    let lines = sample::script(seed, 60).to_string().replace("partition=t1-", "partition=").replace("t1", "payments");
+    Scenario::parse(&format!("{SHOP}{}", lines.lines().skip(3).collect::<Vec<_>>().join("\n"))).scenario
+}
+
+#[test]
+fn random_scripts_print_as_they_parse_and_never_mention_t1() {
+    for seed in 0..30 {
+        let scenario = random(seed);
+        let printed = Scenario::parse(&scenario.to_string());
+        assert!(printed.problems.is_empty() && printed.scenario.statements().eq(scenario.statements()), "{scenario}");
+        for event in scenario.play().events() {
+            let text = with_partitions(event, story(event)).to_string();
+            assert!(!text.contains("t1") && !text.starts_with("Partition "), "{text}\n{event:?}");
+        }
+    }
+}
+
+#[test]
+fn every_command_that_needs_a_topic_asks_for_one() {
+    let lines = "send p1;send p1 count=2;traffic p1 rate=1;consumer c1;config retention.ms=1d;elect unclean;\
+                 reassign 1;crash 1 keep=0;fetch 1;check-isr 1;checkpoint 1;check-retention 1;delete-records";
+    for line in lines.split(';') {
+        let asks = |option: &str| {
+            let run = play(&format!("{SHOP}topic payments\nproducer p1\n{line} {option}"));
+            run.events().iter().any(|event| story(event).to_string().contains("done: which "))
+        };
+        assert_eq!(
+            ["", "partition=0", "topic=payments", "partition=orders-1"].map(asks),
+            [true, true, false, false],
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn a_fork_keeps_statements_before_in_and_after_it() {
+    let trunk = play(&format!("{SHOP}producer p1\nsend p1 partition=0\nmark here\nwait 1s\nsend p1 partition=2"));
+    let Line { statement, .. } =
+        trunk.scenario().parse_insertion(trunk.end().names(), "send p1 partition=1").scenario.lines.remove(0);
+    let inside_the_wait = trunk.moment_of_mark("here").unwrap() + 20;
+    let mut timeline = Timeline::of_runs(trunk, None);
+    let (fork, _) = timeline.fork_with(Timeline::TRUNK, inside_the_wait, &[statement]);
+    let fork = timeline.run(fork);
+    let sent = fork.events().iter().filter(|event| matches!(event.kind, EventKind::RecordAccumulated { .. }));
+    assert_eq!(sent.map(|event| event.partition.unwrap().index).collect::<Vec<_>>(), [0, 1, 2]);
+    assert!(play(&fork.scenario().to_string()).events() == fork.events());
+}
+
+#[test]
+fn syntax_of_another_version_is_an_error() {
+    for (text, message) in [
+        ("version 3\nelect preferred topic=orders", "partition=orders-0"),
+        ("version 3\ndrop fetch.2-1", "`version 4` at the top"),
+        ("version 4\ncluster brokers=3 partitions=2", "`num.partitions`"),
+        ("version 4\ncluster brokers=3 replication.factor=2", "`default.replication.factor`"),
+        ("cluster brokers=3\nversion 4", "at the top"),
+        ("version 4\ncluster brokers=3\nversion 3", "at the top"),
+    ] {
+        let problems = Scenario::parse(text).problems;
+        assert!(problems.len() == 1 && problems[0].to_string().contains(message), "{text}: {problems:?}");
+    }
+}
+
+#[test]
+fn the_released_parser_reports_what_it_cannot_hold() {
+    let parsed = Script::parse("version 4\nsend p1 partition=1\nnonsense\nsend p1 partition=orders-1");
+    assert_eq!(parsed.problems.iter().map(|problem| problem.line).collect::<Vec<_>>(), [2, 3]);
+    assert_eq!(parsed.script.lines.len(), 1);
+}
+
+#[test]
+fn a_quantity_that_could_mean_several_topics_is_undefined() {
+    let run = play(&format!("{SHOP}mark one\ntopic payments\nwait 200"));
+    for text in ["leader", "isr", "log-end 1", "isr@0", "end 0", "visible 0", "knobs-turned"] {
+        let has_value = |moment| Quantity::parse(text).unwrap().read(&Sight::new(&run, moment)).is_some();
+        assert_eq!([run.moment_of_mark("one").unwrap(), run.len()].map(has_value), [true, false], "{text}");
+    }
+}
