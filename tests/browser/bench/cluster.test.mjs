@@ -1,4 +1,5 @@
 // The sandbox with six brokers, 24 partitions, two groups and 20 records a second.
+// Alone, against a hosted build: LAB_SITE=dist node --test --test-reporter=spec tests/browser/bench/cluster.test.mjs
 // LAB_BENCH_MINUTE_MS shortens a simulated minute, to try this script out.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";

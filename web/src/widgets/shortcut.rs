@@ -1,6 +1,8 @@
 //! A step's goals and controls don't always fit in the window. A strip along the window's lower edge then leads to
 //! whichever is out of view, in one tap.
 
+use std::sync::atomic::{AtomicI32, Ordering};
+
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -20,6 +22,10 @@ const GAP_PX: f64 = 4.0;
 /// A button for each of the parts that is out of view.
 #[component]
 pub(crate) fn Shortcuts(to: &'static [Part]) -> impl IntoView {
+    Effect::new(|_| {
+        count_strips(1);
+        on_cleanup(|| count_strips(-1));
+    });
     let arrows = RwSignal::new(Vec::new());
     on_layout(move || {
         let now = arrows_to(to);
@@ -44,6 +50,13 @@ pub(crate) fn Shortcuts(to: &'static [Part]) -> impl IntoView {
     });
     // The Tab key and screen readers go straight to the parts.
     view! { <div class="shortcuts" aria-hidden="true">{buttons.collect_view()}</div> }
+}
+
+/// Marks the root while there is a strip. `html:has()` would restyle it whenever a picture gains or loses a record.
+fn count_strips(change: i32) {
+    static STRIPS: AtomicI32 = AtomicI32::new(0);
+    let strips = STRIPS.fetch_add(change, Ordering::Relaxed) + change;
+    _ = document().document_element().map(|root| root.class_list().toggle_with_force("has-shortcuts", strips > 0));
 }
 
 /// Scrolls down to a part that is below the window or behind the strip.

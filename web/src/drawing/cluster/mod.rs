@@ -9,9 +9,11 @@ mod layout;
 mod surface;
 #[cfg(test)]
 mod tests;
+mod turns;
 mod view;
 
 pub use kafka_lab::cluster::Entity;
+pub(crate) use turns::{Turn, Turns};
 pub use view::{ClusterView, Selection};
 
 use kafka_lab::cluster::ClusterFrame;

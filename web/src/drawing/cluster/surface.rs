@@ -12,23 +12,25 @@ use web_sys::HtmlElement;
 use super::buttons::{Button, buttons};
 use super::layers;
 use super::layout::Layout;
+use super::turns::{Turn, Turns};
 use crate::drawing::stage::element::number;
 use crate::drawing::stage::painter::Painter;
-use crate::drawing::stage::shape::Bounds;
+use crate::drawing::stage::shape::{Bounds, Plane, Shape};
 use crate::platform::animation::wants_motion;
-
-/// During playback, only moving records are redrawn more often than this, in simulated time.
-const STILL_INTERVAL_MS: i64 = 60;
 
 pub(super) struct Surface {
     painter: Painter,
     overlay: HtmlElement,
     has_buttons: bool,
     buttons: Vec<ButtonElement>,
-    drawn: Option<Drawn>,
+    has_motion: bool,
+    /// Waits for its turn to be painted.
+    next: Option<(Still, Vec<Shape>, Vec<Button>)>,
+    drawn: Option<Still>,
 }
 
-struct Drawn {
+/// The part of the picture that doesn't move.
+struct Still {
     frame: Arc<ClusterFrame>,
     size: (f64, f64),
     layout: Layout,
@@ -46,39 +48,40 @@ impl Surface {
         static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX);
         let painter = Painter::new(canvas, NEXT_ID.fetch_sub(1, Ordering::Relaxed))?;
         let overlay: HtmlElement = document().create_element("div")?.unchecked_into();
+        overlay.set_class_name("cluster-buttons");
         canvas.append_child(&overlay)?;
-        Ok(Surface { painter, overlay, has_buttons, buttons: Vec::new(), drawn: None })
+        Ok(Surface { painter, overlay, has_buttons, buttons: Vec::new(), has_motion: true, next: None, drawn: None })
     }
 
-    pub(super) fn draw(&mut self, frame: Arc<ClusterFrame>, size: (f64, f64), is_playing: bool) -> Result<(), JsValue> {
-        let is_current = |drawn: &ClusterFrame| {
-            is_playing && (1..STILL_INTERVAL_MS).contains(&(frame.now.0 - drawn.now.0)) || drawn.state == frame.state
-        };
-        if let Some(drawn) = self.drawn.as_ref().filter(|drawn| drawn.size == size && is_current(&drawn.frame)) {
-            return self.painter.renew_fixed(&layers::moving(&frame, &drawn.layout, wants_motion()));
+    pub(super) fn draw(&mut self, frame: &Arc<ClusterFrame>, size: (f64, f64), turns: Turns) -> Result<(), JsValue> {
+        let is_resized = self.drawn.as_ref().is_none_or(|drawn| drawn.size != size);
+        if turns.is_due(Turn::BuildShapes) || is_resized {
+            self.has_motion = wants_motion();
+            let has_changed = is_resized || self.drawn.as_ref().is_some_and(|drawn| drawn.frame.state != frame.state);
+            self.next = has_changed.then(|| {
+                let layout = Layout::new(&frame.state, size.0, size.1);
+                let shapes = layers::still(&frame.state, &layout);
+                let buttons = if self.has_buttons { buttons(&frame.state, &layout) } else { Vec::new() };
+                (Still { frame: Arc::clone(frame), size, layout }, shapes, buttons)
+            });
         }
-        let layout = Layout::new(&frame.state, size.0, size.1);
-        if self.drawn.as_ref().is_none_or(|drawn| drawn.layout.bounds != layout.bounds) {
-            self.painter.set_size(size.0, size.0, layout.bounds.height)?;
+        if let Some((still, shapes, buttons)) = self.next.take_if(|_| turns.is_due(Turn::Paint) || is_resized) {
+            if self.drawn.as_ref().is_none_or(|drawn| drawn.layout.bounds != still.layout.bounds) {
+                self.painter.set_size(size.0, still.layout.bounds.height)?;
+            }
+            self.painter.show(Plane::Scrolled, &shapes)?;
+            self.update_buttons(buttons)?;
+            self.follow_subject(&still.frame, &still.layout, size);
+            self.drawn = Some(still);
         }
-        let mut shapes = layers::still(&frame.state, &layout);
-        shapes.extend(layers::moving(&frame, &layout, wants_motion()));
-        self.painter.forget_others(&shapes);
-        self.painter.add(&shapes)?;
-        self.painter.form(&shapes)?;
-        shapes.iter().try_for_each(|shape| self.painter.place(&shape.key, shape.at))?;
-        if self.has_buttons {
-            self.update_buttons(buttons(&frame.state, &layout))?;
-        }
-        self.follow_subject(&frame, &layout, size);
-        self.drawn = Some(Drawn { frame, size, layout });
-        Ok(())
+        let Some(drawn) = &self.drawn else { return Ok(()) };
+        self.painter.show(Plane::Fixed, &layers::moving(frame, &drawn.layout, self.has_motion))
     }
 
     /// Scrolls a lesson's subject into the middle, whenever it has moved.
     fn follow_subject(&self, frame: &ClusterFrame, layout: &Layout, size: (f64, f64)) {
         let boxes = layers::subject_bounds(&frame.state, layout);
-        let is_same = |old: &Drawn| old.size == size && layers::subject_bounds(&old.frame.state, &old.layout) == boxes;
+        let is_same = |old: &Still| old.size == size && layers::subject_bounds(&old.frame.state, &old.layout) == boxes;
         if let (Some(first), Some(last), Some(canvas)) = (boxes.first(), boxes.last(), self.overlay.parent_element())
             && !self.drawn.as_ref().is_some_and(is_same)
         {

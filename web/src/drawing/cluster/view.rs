@@ -10,6 +10,7 @@ use web_sys::{HtmlElement, MouseEvent, ResizeObserver};
 
 use super::layout::rect;
 use super::surface::Surface;
+use super::turns::{Turn, Turns};
 use crate::drawing::stage::shape::Bounds;
 
 const WIDTH_PX_MIN: f64 = 300.0;
@@ -32,7 +33,7 @@ pub fn ClusterView(
     #[prop(optional, into)]
     on_select: Option<Callback<Selection>>,
     #[prop(into)] playing: Signal<bool>,
-    /// The run follows the wall clock, so a state that lasts only a frame or two may be skipped.
+    /// The run follows the wall clock, so all but the moving records may wait for their [`Turn`].
     #[prop(optional)]
     is_live: bool,
     /// A prerendered page gets a still picture in each of these sizes, narrowest first.
@@ -41,6 +42,7 @@ pub fn ClusterView(
 ) -> impl IntoView {
     let stills =
         if cfg!(feature = "ssr") { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
+    let turns = if is_live { Turns::from_context() } else { Turns::default() };
     let canvas: NodeRef<Div> = NodeRef::new();
     let size = RwSignal::new(None::<(f64, f64)>);
     let mounted = StoredValue::new_local(None::<(Surface, SizeObserver)>);
@@ -53,9 +55,7 @@ pub fn ClusterView(
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
         mounted.update_value(|mounted| {
             let Some((surface, _)) = mounted else { return };
-            if let Err(error) =
-                surface.draw(frame, size, is_live && playing.get()).and_then(|()| surface.select(selected))
-            {
+            if let Err(error) = surface.draw(&frame, size, turns).and_then(|()| surface.select(selected)) {
                 web_sys::console::error_1(&error);
             }
         });
@@ -75,7 +75,7 @@ pub fn ClusterView(
         let (frame, playing) = (frame.get(), playing.get());
         let now = if cfg!(feature = "csr") { js_sys::Date::now() } else { 0.0 };
         let is_fresh = playing && (now - described_at.get_value()).abs() < DESCRIPTION_INTERVAL_MS;
-        last.filter(|_| is_fresh).cloned().unwrap_or_else(|| {
+        last.filter(|_| is_fresh || !turns.is_due(Turn::BuildShapes)).cloned().unwrap_or_else(|| {
             described_at.set_value(now);
             frame.describe()
         })

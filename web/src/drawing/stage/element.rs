@@ -32,7 +32,7 @@ pub fn spoken(shape: &Shape, label: &str) -> String {
     if written.is_empty() { label.to_owned() } else { format!("{written}: {label}") }
 }
 
-fn of_ink(ink: &Ink, hatch_id: &str) -> Element {
+pub(super) fn of_ink(ink: &Ink, hatch_id: &str) -> Element {
     match ink {
         Ink::Rect { bounds, radius, class } => rect(*bounds, *radius, class),
         Ink::Hatch { bounds, radius } => {

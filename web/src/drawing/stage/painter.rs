@@ -7,7 +7,7 @@ use std::mem;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, SvgElement, SvgGraphicsElement, SvgTransform, SvgsvgElement};
 
-use super::by_key::index;
+use super::by_key::{Index, index};
 use super::element;
 use super::layers::answer;
 use super::layout::Layout;
@@ -98,11 +98,10 @@ impl Painter {
         }
     }
 
-    pub(crate) fn set_size(&self, scrolled_width_px: f64, fixed_width_px: f64, height_px: f64) -> Written {
-        let height = element::number(height_px);
-        for (plane, width) in [(&self.scrolled, scrolled_width_px), (&self.fixed, fixed_width_px)] {
-            plane.set_attribute("width", &element::number(width))?;
-            plane.set_attribute("height", &height)?;
+    pub(crate) fn set_size(&self, width_px: f64, height_px: f64) -> Written {
+        for plane in [&self.scrolled, &self.fixed] {
+            plane.set_attribute("width", &element::number(width_px))?;
+            plane.set_attribute("height", &element::number(height_px))?;
         }
         Ok(())
     }
@@ -161,9 +160,13 @@ impl Painter {
     }
 
     /// Gives every shape its form and what is said of it; places are written by [`Painter::place`].
-    pub(crate) fn form(&mut self, shapes: &[Shape]) -> Written {
+    pub(crate) fn form<'a>(&mut self, shapes: impl IntoIterator<Item = &'a Shape>) -> Written {
         for shape in shapes {
-            let Some(node) = self.nodes.get_mut(&shape.key).filter(|node| node.shape != *shape) else { continue };
+            let Some(node) = self.nodes.get_mut(&shape.key) else { continue };
+            node.shape.at = shape.at;
+            if node.shape == *shape {
+                continue;
+            }
             if node.shape.class != shape.class
                 || node.shape.target != shape.target
                 || shape.target.is_some() && node.shape.inks != shape.inks
@@ -211,33 +214,32 @@ impl Painter {
     /// Takes away what is not among these shapes.
     pub(crate) fn forget_others(&mut self, shapes: &[Shape]) {
         let wanted = index(shapes.iter().map(|shape| &shape.key));
-        self.keep(|key, _| wanted.contains_key(key));
+        for plane in [Plane::Back, Plane::Scrolled, Plane::Fixed] {
+            self.keep(plane, &wanted);
+        }
     }
 
     /// Brings the fixed planes up to date, and leaves the scrolled one as it is.
     pub(crate) fn renew_fixed(&mut self, shapes: &[Shape]) -> Written {
-        let fixed: Vec<Shape> = shapes.iter().filter(|shape| shape.plane != Plane::Scrolled).cloned().collect();
-        self.add(&fixed)?;
-        let wanted = index(fixed.iter().map(|shape| &shape.key));
-        self.keep(|key, plane| plane == Plane::Scrolled || wanted.contains_key(key));
-        self.form(&fixed)?;
-        fixed.iter().try_for_each(|shape| self.place(&shape.key, shape.at))
+        self.show(Plane::Back, shapes)?;
+        self.show(Plane::Fixed, shapes)
     }
 
-    /// Takes away what does not stay.
-    fn keep(&mut self, stays: impl Fn(&str, Plane) -> bool) {
-        let count = self.nodes.len();
-        self.nodes.retain(|key, node| {
-            let stays = stays(key, node.shape.plane);
-            if !stays {
-                node.group.remove();
-            }
-            stays
-        });
-        if self.nodes.len() < count {
-            let Painter { order, nodes, .. } = self;
-            order.iter_mut().for_each(|order| order.retain(|key| nodes.contains_key(key)));
+    /// Brings one plane up to date at once, and leaves the others as they are.
+    pub(crate) fn show(&mut self, plane: Plane, shapes: &[Shape]) -> Written {
+        let on_plane = || shapes.iter().filter(|shape| shape.plane == plane);
+        if on_plane().map(|shape| &shape.key).ne(&self.order[plane as usize]) {
+            self.add_to(plane, shapes)?;
+            self.keep(plane, &index(on_plane().map(|shape| &shape.key)));
         }
+        self.form(on_plane())?;
+        on_plane().try_for_each(|shape| self.place(&shape.key, shape.at))
+    }
+
+    /// Removes a plane's other shapes.
+    fn keep(&mut self, plane: Plane, wanted: &Index<'_>) {
+        let unwanted = self.order[plane as usize].extract_if(.., |key| !wanted.contains_key(key.as_str()));
+        unwanted.filter_map(|key| self.nodes.remove(&key)).for_each(|node| node.group.remove());
     }
 
     /// The shape of a key, as it was last given its form.
@@ -350,16 +352,11 @@ fn fill(document: &Document, group: &SvgElement, shape: &Shape, hatch_id: &str) 
 
 /// Reuses a shape's elements up to the first one of another kind. New text is especially costly to lay out.
 fn patch(document: &Document, node: &Node, shape: &Shape, hatch_id: &str) -> Written {
-    let (old, new) = (element::inside(&node.shape, hatch_id), element::inside(shape, hatch_id));
     let (mut next, mut reused) = (node.group.first_element_child(), 0);
-    for (old, new) in old.iter().zip(&new) {
-        let same_names = old.attributes.iter().map(|(name, _)| name).eq(new.attributes.iter().map(|(name, _)| name));
-        let Some(child) = next.take_if(|_| old.tag == new.tag && same_names) else { break };
-        for ((name, value), _) in new.attributes.iter().zip(&old.attributes).filter(|(new, old)| new != old) {
-            child.set_attribute(name, value)?;
-        }
-        if old.text != new.text {
-            child.set_text_content(new.text.as_deref());
+    for (old, new) in node.shape.inks.iter().zip(&shape.inks) {
+        let Some(child) = &next else { break };
+        if old != new && !rewrite(child, &element::of_ink(old, hatch_id), &element::of_ink(new, hatch_id))? {
+            break;
         }
         (next, reused) = (child.next_element_sibling(), reused + 1);
     }
@@ -368,7 +365,26 @@ fn patch(document: &Document, node: &Node, shape: &Shape, hatch_id: &str) -> Wri
         unused = child.next_sibling();
         node.group.remove_child(&child)?;
     }
-    append(document, &node.group, &new[reused..])
+    let added: Vec<_> = shape.inks[reused..].iter().map(|ink| element::of_ink(ink, hatch_id)).collect();
+    append(document, &node.group, &added)
+}
+
+/// Writes the differences, or returns false if `new` needs another kind of element.
+fn rewrite(child: &Element, old: &element::Element, new: &element::Element) -> Result<bool, JsValue> {
+    let same_names = old.attributes.iter().map(|(name, _)| name).eq(new.attributes.iter().map(|(name, _)| name));
+    if old.tag != new.tag || !same_names {
+        return Ok(false);
+    }
+    for ((name, value), _) in new.attributes.iter().zip(&old.attributes).filter(|(new, old)| new != old) {
+        child.set_attribute(name, value)?;
+    }
+    if old.text != new.text {
+        match child.first_child() {
+            Some(text) => text.set_node_value(new.text.as_deref()),
+            None => child.set_text_content(new.text.as_deref()),
+        }
+    }
+    Ok(true)
 }
 
 fn append(document: &Document, group: &SvgElement, parts: &[element::Element]) -> Written {

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 
 use super::replay::{Replay, SLICE_MS};
 use super::state::Sandbox;
+use crate::drawing::cluster::Turns;
 use crate::platform::animation::{use_animation_frames, wall_ms};
 
 /// How long one frame may spend simulating. A machine that can't keep up gets a slower clock.
@@ -16,7 +17,9 @@ const FAST_FORWARD_BUDGET_MS: f64 = 40.0;
 pub(super) fn use_clock(sandbox: Sandbox) {
     // The fraction of a simulated millisecond that the previous frame left over.
     let carry_ms = Cell::new(0.0);
+    let turns = Turns::provide(Signal::derive(move || sandbox.playing.get() && sandbox.seeking.get().is_none()));
     use_animation_frames(Signal::derive(move || sandbox.is_running()), move |elapsed_ms| {
+        turns.advance(elapsed_ms);
         let started_ms = wall_ms();
         let due_ms: f64 = carry_ms.get() + elapsed_ms * sandbox.speed.get_untracked();
         carry_ms.set(due_ms.fract());

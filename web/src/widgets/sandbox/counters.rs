@@ -8,6 +8,7 @@ use super::popup::{Anchor, Popup};
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::words::counters as words;
+use crate::drawing::cluster::{Turn, Turns};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Counter {
@@ -49,7 +50,7 @@ impl Counter {
 
 #[component]
 pub(super) fn Counters(sandbox: Sandbox) -> impl IntoView {
-    let counts = Memo::new(move |_| sandbox.session.read().live().summarizer().counts());
+    let counts = Turns::from_context().memo(Turn::Text, move || sandbox.session.read().live().summarizer().counts());
     let buttons = [Counter::Acknowledged, Counter::Read, Counter::Lost, Counter::Duplicated].map(|counter| {
         let value = move || counter.value(counts.get());
         let is_harm = matches!(counter, Counter::Lost | Counter::Duplicated);
