@@ -192,7 +192,8 @@ impl Desk {
         let answer = match step.take("require_stable") && world.is_unstable(CONSUMER, PartitionId::FIRST) {
             true => json!({ "error": "UNSTABLE_OFFSET_COMMIT", "offset": -1 }),
             false => {
-                json!({ "error": "NONE", "offset": world.default_partition().committed(CONSUMER).map_or(-1, |offset| offset.0) })
+                let committed = world.partition(PartitionId::FIRST).committed(CONSUMER);
+                json!({ "error": "NONE", "offset": committed.map_or(-1, |offset| offset.0) })
             }
         };
         step.compare("answer", answer);

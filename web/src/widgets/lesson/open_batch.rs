@@ -13,7 +13,8 @@ chunk! { panels:
 pub(crate) fn open_batch(lab: Lab) -> AnyView {
     // The first one of the first partition: what is written there stays.
     let world = untrack(|| lab.world());
-    let batch = world.default_partition().leader().and_then(|(leader, _)| leader.log.batches().next().map(|stored| stored.batch.clone()));
+    let leader = world.default_partition().leader();
+    let batch = leader.and_then(|(leader, _)| leader.log.batches().next().map(|stored| stored.batch.clone()));
     batch.map(|batch| view! { <OpenBatch batch/> }).into_any()
 }
 }

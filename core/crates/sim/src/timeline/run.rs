@@ -84,12 +84,14 @@ impl Run {
     }
 
     fn play_rest(mut self, scenario: &Scenario) -> Self {
+        self.end.pause_copies();
         for line in &scenario.lines[self.executed.len()..] {
             if self.is_cut() {
                 break;
             }
             self.execute(line.clone());
         }
+        self.end.resume_copies();
         self
     }
 
