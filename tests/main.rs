@@ -3,3 +3,4 @@
 mod conformance;
 mod corpus;
 mod hygiene;
+mod released;

@@ -11,7 +11,7 @@ mod layers;
 mod portable_hash;
 mod tests;
 mod text;
-mod tree;
+pub(crate) mod tree;
 
 use std::path::Path;
 

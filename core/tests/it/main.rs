@@ -25,7 +25,6 @@ mod properties;
 mod quorum;
 mod replication;
 mod run_command;
-mod saved_links;
 mod sessions;
 mod soak;
 mod transactions;

@@ -97,22 +97,6 @@ fn of_a_damaged_link_to_a_fork_the_run_beside_it_comes_whole_or_not_at_all() {
     assert!(beside.shared.script.commands().cloned().eq(of(&trunk)) && !problems.is_empty());
 }
 
-/// The links of a file, each with the words before it.
-fn kept(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
-    file.lines().filter(|line| !line.starts_with('#')).map(|line| line.rsplit_once('\t').expect("words, then a link"))
-}
-
-#[test]
-fn only_where_another_picture_is_seen_a_link_says_so() {
-    for (expected, link) in kept(include_str!("../../../../tests/links/another-engine.txt")) {
-        let shared = read(link).shared.expect("whole");
-        let run = Run::play(&shared.script);
-        let Opened { moment, differs } = shared.open(&run);
-        assert_eq!(differs, expected == "another", "{link}");
-        assert_eq!(Some(picture(&run.world_at(moment))) == shared.picture, !differs, "{link}");
-    }
-}
-
 #[test]
 fn another_engine_opens_at_the_nearest_moment_that_shows_the_same() {
     for seed in 0..30 {
@@ -165,26 +149,6 @@ fn ten_thousand_damaged_links_never_play_what_was_not_sent() {
         assert!(own.starts_with(&commands), "trial {trial}: {text}");
         assert!(!problems.is_empty() || commands == own, "trial {trial}: {text}");
         assert!(problems.iter().all(|problem| !problem.to_string().is_empty()));
-    }
-}
-
-#[test]
-fn links_of_format_1_open_at_the_picture_that_they_were_made_of() {
-    for (of, link) in kept(include_str!("../../../../tests/links/format-1.txt")) {
-        let (of, seen) = of.rsplit_once('\t').expect("a picture");
-        let Read { shared, problems } = read(link);
-        assert_eq!(problems, [], "{of}");
-        let shared = shared.expect("whole");
-        let run = Run::play(&shared.script);
-        let opened = shared.open(&run);
-        assert_eq!(format!("{:08x}", picture(&run.world_at(opened.moment))), seen, "{of}");
-        assert!(!opened.differs, "{of}");
-        if let Some(beside) = shared.beside {
-            let trunk = Run::play(&beside.shared.script);
-            let parted = beside.parted.expect("a fork").moment(&trunk);
-            assert!((1..trunk.len()).contains(&parted), "{of}");
-            assert!((1..trunk.len()).contains(&beside.shared.open(&trunk).moment), "{of}");
-        }
     }
 }
 
