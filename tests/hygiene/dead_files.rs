@@ -69,12 +69,12 @@ fn reach(files: &Files, path: String, folder: &str, alive: &mut BTreeSet<String>
     }
 }
 
-fn folder_of(path: &str) -> &str {
+pub(super) fn folder_of(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
 /// The path of `rest` in `folder`; each `../` in front leaves a folder.
-fn join(folder: &str, rest: &str) -> String {
+pub(super) fn join(folder: &str, rest: &str) -> String {
     if let Some(above) = rest.strip_prefix("../") {
         return join(folder_of(folder), above);
     }

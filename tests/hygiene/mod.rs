@@ -8,6 +8,7 @@ mod dead_files;
 mod docs;
 mod floors;
 mod layers;
+mod packages;
 mod portable_hash;
 mod tests;
 mod text;
@@ -61,6 +62,12 @@ fn nothing_names_a_place_on_somebody_s_machine() {
 #[test]
 fn the_core_knows_no_browser_no_clock_no_thread_and_no_file() {
     expect_clean("what the core must not know", core_is_pure::check);
+}
+
+#[test]
+fn the_core_builds_from_its_packages_and_never_reads_the_app() {
+    let files = Tree::of_this_repository().texts;
+    expect_none("paths that leave a package", packages::check(&files));
 }
 
 #[test]

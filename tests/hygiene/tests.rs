@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{core_is_pure, dead_files, floors, portable_hash, text};
+use super::{core_is_pure, dead_files, floors, packages, portable_hash, text};
 
 /// Joined here, so that no rule complains about this file.
 fn spelt(halves: &[&str]) -> String {
@@ -21,6 +21,20 @@ fn a_snapshot_may_be_wider_but_not_the_code_after_it() {
     let wide = "x".repeat(121);
     let code = format!("expect![[r#\"\n{wide}\n\"#]]\n{wide}\n");
     assert_eq!(text::wide_lines("a.rs", &code), ["a.rs:4: 121 columns"]);
+}
+
+#[test]
+fn a_package_includes_only_its_own_files() {
+    let complaints = |path, text| {
+        let files = [("core/Cargo.toml", r#"exclude = ["/tests"]"#), ("core/crates/a/Cargo.toml", ""), (path, text)];
+        packages::check(&files.map(|(path, text)| (path.to_owned(), text.to_owned())).into()).len()
+    };
+    assert_eq!(complaints("core/crates/a/src/a.rs", r#"include_str!("../data/a")"#), 0);
+    assert_eq!(complaints("core/crates/a/src/a.rs", "include_bytes!(\n concat!(\"../../b/\", $id))"), 1);
+    assert_eq!(complaints("core/src/a.rs", r#"include_str!("../crates/a/a")"#), 1);
+    assert_eq!(complaints("core/src/a.rs", r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/a"))"#), 1);
+    assert_eq!(complaints("core/tests/a.rs", r#"include_str!("../../docs/a")"#), 0);
+    assert_eq!(complaints("core/tests/a.rs", r#"root.join("../web/content")"#), 1);
 }
 
 #[test]

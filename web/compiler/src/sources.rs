@@ -11,6 +11,11 @@ use serde::de::DeserializeOwned;
 pub struct Sources(BTreeMap<String, Vec<u8>>);
 
 impl Sources {
+    /// Adds other files as a subfolder.
+    pub fn mount(&mut self, folder: &str, files: Sources) {
+        self.0.extend(files.0.into_iter().map(|(path, bytes)| (format!("{folder}/{path}"), bytes)));
+    }
+
     /// Every path, in ascending order.
     pub(crate) fn paths(&self) -> impl Iterator<Item = &str> {
         self.0.keys().map(String::as_str)

@@ -31,7 +31,7 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 /// The first mistake in the content, with the file that it is in.
 pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
     let content = root.join("web/content");
-    let mut scenes = scenes::read(&content, cache)?;
+    let mut scenes = scenes::read(&content, &root.join("core/crates/parts/starts"), cache)?;
     let path = content.join("glossary.toml");
     let glossary: Glossary = disk::read_toml(&path)?;
     let definitions = glossary.compile(&scenes).map_err(|error| format!("{}: {error}", path.display()))?;

@@ -8,7 +8,7 @@ use kafka_lab_content::{Scene, compile};
 use crate::{Cache, canvas, disk, incidents};
 
 /// A scene of the course builds on the terms of those before it. Any other scene, such as the tracer, starts with none.
-pub(crate) fn read(content: &Path, cache: &Cache) -> Result<Vec<Scene>, String> {
+pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<Scene>, String> {
     let mut course_terms = Terms::NONE;
     let mut scenes = Vec::new();
     let is_scene = |path: &Path| path.is_dir() && !path.ends_with(canvas::FOLDER) && !path.ends_with(incidents::FOLDER);
@@ -16,7 +16,11 @@ pub(crate) fn read(content: &Path, cache: &Cache) -> Result<Vec<Scene>, String> 
         let slug = folder.file_name().unwrap_or_default().to_string_lossy();
         let is_in_course = slug.starts_with(|first: char| first.is_ascii_digit());
         let terms = if is_in_course { course_terms } else { Terms::NONE };
-        let sources = disk::read_folder(folder)?;
+        let mut sources = disk::read_folder(folder)?;
+        let starts = starts.join(&*slug);
+        if starts.is_dir() {
+            sources.mount("starts", disk::read_folder(&starts)?);
+        }
         let scene = cache
             .get_or_compute(&format!("scene-{slug}"), &(&sources, terms), || compile(&slug, &sources, terms))
             .map_err(|error| format!("{}: {error}", folder.display()))?;

@@ -1,7 +1,7 @@
 //! The file that a teacher hands out for a part.
 
 use crate::parts::attack::promises;
-use crate::parts::{Part, describe};
+use crate::parts::{Part, describe, naive_version};
 
 const COMMENT_COLUMNS: usize = 80;
 
@@ -25,20 +25,4 @@ fn comment(paragraph: &str) -> String {
         text.extend([" ", word]);
     }
     text + "\n"
-}
-
-/// The version that the part's scene opens with.
-fn naive_version(part: Part) -> &'static str {
-    match part {
-        Part::ApplyRecord => include_str!("../../../../web/content/02/build-last.rhai"),
-        Part::SegmentsToDelete => include_str!("../../../../web/content/02a/build-first.rhai"),
-        Part::PartitionForKey => include_str!("../../../../web/content/03/build-remainder.rhai"),
-        Part::HighWatermark => include_str!("../../../../web/content/04/build-leader.rhai"),
-        Part::ChooseLeader => include_str!("../../../../web/content/04a/build-live.rhai"),
-        Part::HandleWrite => include_str!("../../../../web/content/05/build-at-once.rhai"),
-        Part::KeepRecord => include_str!("../../../../web/content/05a/build-values.rhai"),
-        Part::TruncateTo => include_str!("../../../../web/content/06/build-high-watermark.rhai"),
-        Part::AssignPartitions => include_str!("../../../../web/content/07/build-range.rhai"),
-        Part::CheckBatch => include_str!("../../../../web/content/08/build-append.rhai"),
-    }
 }

@@ -1,7 +1,6 @@
-//! The design canvas: its briefs, its numbers against formulas and runs, its attacks, and its texts.
+//! The design canvas: its numbers against formulas and runs, its attacks, and its texts.
 
 mod attacks;
-mod briefs;
 mod configuration;
 mod sizing;
 mod text;

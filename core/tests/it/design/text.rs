@@ -3,22 +3,7 @@
 use expect_test::expect;
 use kafka_lab::design::{Brief, DecisionRecord, Design, Knob, Part, Sizing};
 
-use super::briefs::briefs;
 use super::sized;
-
-#[test]
-fn whatever_is_turned_can_be_printed_and_read_again() {
-    for brief in briefs() {
-        let (workload, mut design) = (brief.workload(true), brief.start());
-        for (part, knob) in design.parts().flat_map(|part| part.knobs().iter().map(move |knob| (part, *knob))) {
-            for value in knob.choices(&workload).iter().rev() {
-                design.turn(part, knob, value, &workload).unwrap();
-                assert_eq!(design.get(part, knob), *value);
-                assert_eq!(Design::parse(&design.to_string(), &workload).as_ref(), Ok(&design));
-            }
-        }
-    }
-}
 
 #[test]
 fn a_knob_that_is_in_the_way_gives_way_and_says_so() {
@@ -81,4 +66,22 @@ fn a_lead_starts_no_list_and_uses_only_portable_escapes() {
     let lead = "1. R&D pays $5.50 | ~6\n22) a=b\n===\n- c-d";
     let record = DecisionRecord { title: "T", lead, sizing: &sized("", ""), verdicts: &[], answers: &[], link: "" };
     assert!(record.markdown().contains("\n1\\. R&amp;D pays &#36;5.50 &#124; &#126;6\n22\\) a=b\n&#61;==\n\\- c-d\n"));
+}
+
+#[test]
+fn what_is_wrong_with_a_brief_is_named_with_its_place() {
+    let said = |from: &str, to: &str| Brief::parse(&Brief::OWN.replacen(from, to, 1)).unwrap_err().to_string();
+    assert!(said("peak =", "peek =").starts_with("line 16: unknown field `peek`"));
+    assert_eq!(said("rate = 1_000", "rate = 0"), "workload: rate must be from 1 to 100000000, not 0");
+    assert_eq!(
+        said("by = \"entity\"", "by = \"x\""),
+        "promise `ordered`: found `x`; expected one of the workload's keys"
+    );
+    assert_eq!(
+        said("partitions=6", "partitions=0"),
+        "`start`, line 4: found `0`; expected a whole number from 1 to 5000"
+    );
+    let linked = format!("{}[surprise]\ntitle = 'T'\nsays = 'S'\nsource = 'javascript:1'", Brief::OWN);
+    assert!(Brief::parse(&linked).unwrap_err().says.contains("begins with https://"));
+    assert_eq!(Brief::parse(&format!("\u{feff}{}", Brief::OWN.replace('\n', "\r\n"))), Brief::parse(Brief::OWN));
 }

@@ -45,7 +45,7 @@ struct BuildSettings {
     start: Vec<StartSettings>,
 }
 
-/// The code is `build-<id>.rhai`.
+/// The code is `starts/<id>.rhai`, which `web/pack` reads from `core/crates/parts/starts/<scene>/`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StartSettings {
@@ -196,7 +196,7 @@ fn build_text(sources: &Sources, section: Section) -> Result<BuildText, String> 
         return Err("build.toml: the first start must fail, and another must pass".to_owned());
     }
     let start = |StartSettings { id, name, why, .. }| {
-        Ok(StartText { name, code: sources.text(&format!("build-{id}.rhai"))?, why: prose::line(&why)? })
+        Ok(StartText { name, code: sources.text(&format!("starts/{id}.rhai"))?, why: prose::line(&why)? })
     };
     Ok(BuildText {
         text: still(section.text)?,

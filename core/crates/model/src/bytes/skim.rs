@@ -152,9 +152,7 @@ mod tests {
     /// Each batch of a real log, and each of them with one byte changed.
     #[test]
     fn it_sees_what_the_reader_reads_or_nothing() {
-        let log = include_bytes!(
-            "../../../../../tests/fixtures/kafka-4.3.1/01-plain/create-time/plain-0/00000000000000000000.log"
-        );
+        let log = include_bytes!("../../testdata/plain.log");
         let mut at = 0;
         let (mut skimmed, mut refused) = (0, 0);
         while let Ok(header) = BatchHeader::decode(&log[at..]) {

@@ -10,7 +10,7 @@ use kafka_lab_sim::timeline::Run;
 /// One of a scene's starting versions.
 macro_rules! start {
     ($scene:literal, $id:literal) => {
-        include_str!(concat!("../../../../../web/content/", $scene, "/build-", $id, ".rhai"))
+        include_str!(concat!("../../starts/", $scene, "/", $id, ".rhai"))
     };
 }
 

@@ -400,7 +400,7 @@ mod tests {
     /// KIP-101's loss: broker 3 gets another leader, and is told nothing about its last epoch.
     #[test]
     fn a_log_is_cut_by_the_rule_of_truncation() {
-        let script = include_str!("../../../../tests/schedules/truncation-high-watermark.lab");
+        let script = include_str!("../../testdata/truncation-high-watermark.lab");
         let cuts = |script: &str| -> Vec<String> {
             let run = Run::play(&Script::parse(script).script);
             let of_epochs = run.events().iter().filter_map(|event| decided(&run, event.id)).filter(|decided| {

@@ -14,7 +14,7 @@ const PARTS: [Part; 4] = [Part::HighWatermark, Part::ChooseLeader, Part::HandleW
 
 macro_rules! start {
     ($scene:literal, $id:literal) => {
-        include_str!(concat!("../../../../../../web/content/", $scene, "/build-", $id, ".rhai"))
+        include_str!(concat!("../../../starts/", $scene, "/", $id, ".rhai"))
     };
 }
 

@@ -3,13 +3,18 @@
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
+use std::sync::{LazyLock, Mutex};
 
 use expect_test::expect_file;
-use kafka_lab::design::{Brief, Design, Outcome, Promise, Sizing, Verdict, trade_offs};
+use kafka_lab::design::{Attack, Brief, Check, Design, Outcome, Promise, SearchCache, Sizing, Verdict, trade_offs};
 
-use super::attack;
+fn attack(sizing: &Sizing, check: &Check) -> Verdict {
+    static SEARCHED: LazyLock<Mutex<SearchCache>> = LazyLock::new(Mutex::default);
+    let (mut attack, mut searched) = (Attack::new(sizing, check), SEARCHED.lock().expect("no search panics"));
+    std::iter::repeat_with(|| searched.work(&mut attack)).flatten().next().expect("a verdict")
+}
 
-pub(crate) fn briefs() -> Vec<Brief> {
+fn briefs() -> Vec<Brief> {
     let folder = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content/briefs")).expect("a folder");
     let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
     files.sort();
@@ -21,7 +26,7 @@ fn attacked(sizing: &Sizing, promises: impl IntoIterator<Item = Promise>) -> Vec
     promises.into_iter().map(|promise| (promise.clone(), attack(sizing, &promise.check))).collect()
 }
 
-/// `briefs.txt` is for proof-reading: it has what a learner is told about each design. It judges nothing.
+/// `verdicts.txt` is for proof-reading: it has what a learner is told about each design. It judges nothing.
 #[test]
 fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglect() {
     let (mut told, mut wrong) = (String::new(), Vec::new());
@@ -52,7 +57,7 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
             judge(&tempting.name, brief.design_of(tempting), Some(neglected), true, false);
         }
     }
-    expect_file!["../../design/briefs.txt"].assert_eq(&told);
+    expect_file!["verdicts.txt"].assert_eq(&told);
     assert!(briefs.len() >= 10 && wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -73,19 +78,15 @@ fn each_surprise_breaks_a_design_that_had_succeeded() {
 }
 
 #[test]
-fn what_is_wrong_with_a_brief_is_named_with_its_place() {
-    let said = |from: &str, to: &str| Brief::parse(&Brief::OWN.replacen(from, to, 1)).unwrap_err().to_string();
-    assert!(said("peak =", "peek =").starts_with("line 16: unknown field `peek`"));
-    assert_eq!(said("rate = 1_000", "rate = 0"), "workload: rate must be from 1 to 100000000, not 0");
-    assert_eq!(
-        said("by = \"entity\"", "by = \"x\""),
-        "promise `ordered`: found `x`; expected one of the workload's keys"
-    );
-    assert_eq!(
-        said("partitions=6", "partitions=0"),
-        "`start`, line 4: found `0`; expected a whole number from 1 to 5000"
-    );
-    let linked = format!("{}[surprise]\ntitle = 'T'\nsays = 'S'\nsource = 'javascript:1'", Brief::OWN);
-    assert!(Brief::parse(&linked).unwrap_err().says.contains("begins with https://"));
-    assert_eq!(Brief::parse(&format!("\u{feff}{}", Brief::OWN.replace('\n', "\r\n"))), Brief::parse(Brief::OWN));
+fn whatever_is_turned_can_be_printed_and_read_again() {
+    for brief in briefs() {
+        let (workload, mut design) = (brief.workload(true), brief.start());
+        for (part, knob) in design.parts().flat_map(|part| part.knobs().iter().map(move |knob| (part, *knob))) {
+            for value in knob.choices(&workload).iter().rev() {
+                design.turn(part, knob, value, &workload).unwrap();
+                assert_eq!(design.get(part, knob), *value);
+                assert_eq!(Design::parse(&design.to_string(), &workload).as_ref(), Ok(&design));
+            }
+        }
+    }
 }
