@@ -92,6 +92,7 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   await proceed(frame);
   await menu(frame, "What to change").selectOption({ index: 1 });
   await press(frame, "Start again");
+  await Promise.all([host.waitForEvent("framenavigated"), host.frames()[1].evaluate(() => location.reload())]);
   await press(frame, "Wait 10 s");
   assert.equal((await heard("challenge")).solved, true);
   assert.equal((await heard("challenge")).par, null);

@@ -207,14 +207,15 @@ test("a paste survives navigation without being stored, and Back closes its repl
   await closeClean(page);
 });
 
-test("however the sandbox's Compare is closed, it leaves no history entry to step through", async () => {
+test("however the sandbox's replay is closed, it leaves no history entry to step through", async () => {
   const page = await open("#/contents");
   await page.goto(`${lab.address}#/sandbox`);
   const mine = await crash(page, 1);
   const back = page.locator(".live-back");
-  for (const close of [() => page.goBack(), () => back.click(), () => page.reload(), () => glossaryAndBack(page)]) {
+  const closers = [() => page.goBack(), () => back.click(), () => page.reload(), () => glossaryAndBack(page)];
+  for (const close of closers) {
     await cluster(page);
-    await press(page, "Compare");
+    await press(page, close === closers[0] ? "Compare" : "Look inside");
     await back.waitFor();
     await close();
     await viewIsLeft(page);

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
 use super::events::use_window_event;
+use super::worker::part;
 
 const VIEW: u8 = 1;
 /// Another page was opened from this view.
@@ -57,7 +58,13 @@ pub(crate) fn use_history() {
     }
     let address = || window().location().hash().unwrap_or_default();
     let previous = RefCell::new(address());
-    arrive(false);
+    // Unless this is a reload, the reader may have come back from another site.
+    if ["performance", "navigation", "type"].into_iter().fold(JsValue::from(window()), |it, name| part(&it, name)) == 1
+    {
+        reconcile();
+    } else {
+        arrive(false);
+    }
     use_window_event(leptos::ev::Custom::<web_sys::Event>::new("popstate"), move |_| {
         if !IS_TRAVERSING.take() {
             VIEWS.take().into_iter().for_each(|(_, close)| close());

@@ -346,9 +346,10 @@ impl Lab {
         self.timeline.read_value().branch(branch).parent
     }
 
-    /// The moment that is shown or, until the stage has settled, the end of the run.
+    /// The moment that is shown or, until the stage has settled, the end of the last act or of the run.
     pub(crate) fn resting_moment(self) -> Moment {
-        if self.is_settled() { self.playback.moment().get() } else { Moment(self.run().len()) }
+        let end = || self.act_ends.get_value().unwrap_or(Moment(self.run().len()));
+        if self.is_settled() { self.playback.moment().get() } else { end() }
     }
 
     /// Shows a saved fork of the run on the stage, unless its script can't be read.
