@@ -34,9 +34,11 @@ extern "C" {
     fn set_scroll_restoration(this: &History, mode: &str);
 }
 
+type Close = Box<dyn FnOnce()>;
+
 thread_local! {
     /// What closes each open view. Views inside each other share one entry.
-    static VIEWS: RefCell<Vec<(u32, Box<dyn FnOnce()>)>> = RefCell::default();
+    static VIEWS: RefCell<Vec<(u32, Close)>> = RefCell::default();
     static NEXT_ID: Cell<u32> = const { Cell::new(0) };
     /// Whether the next `popstate` is our own doing.
     static IS_TRAVERSING: Cell<bool> = const { Cell::new(false) };
