@@ -19,7 +19,6 @@ pub(super) fn use_clock(sandbox: Sandbox) {
     let carry_ms = Cell::new(0.0);
     let turns = Turns::provide(Signal::derive(move || sandbox.playing.get() && sandbox.seeking.get().is_none()));
     use_animation_frames(Signal::derive(move || sandbox.is_running()), move |elapsed_ms| {
-        turns.advance(elapsed_ms);
         let started_ms = wall_ms();
         let due_ms: f64 = carry_ms.get() + elapsed_ms * sandbox.speed.get_untracked();
         carry_ms.set(due_ms.fract());
@@ -33,6 +32,7 @@ pub(super) fn use_clock(sandbox: Sandbox) {
         } else {
             advance(sandbox, sandbox.now().plus_ms(due_ms as i64), started_ms + BUDGET_MS);
         }
+        turns.advance(elapsed_ms, wall_ms() - started_ms);
     });
 }
 

@@ -91,6 +91,13 @@ impl LiveCluster {
         ClusterFrame::new(self.world(), &self.state.activity, self.summarizer(), self.now())
     }
 
+    /// An `earlier` frame with only its time and moving records updated, which is much cheaper than a new frame.
+    #[must_use]
+    pub fn frame_from(&self, earlier: &ClusterFrame) -> ClusterFrame {
+        let (now, state, caption) = (self.now(), earlier.state.clone(), earlier.caption.clone());
+        ClusterFrame { now, state, transfers: self.state.activity.transfers.unfinished(now), caption }
+    }
+
     /// Whether the clock can't advance, for lack of memory or because a custom rule failed.
     #[must_use]
     pub fn is_at_limit(&self) -> bool {
