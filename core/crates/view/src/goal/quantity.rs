@@ -230,9 +230,7 @@ impl Quantity {
             Quantity::Partitions => Some(counted(world.partitions_of_users().len())),
             Quantity::Directed => Some(counted(partitions::directed(sight))),
             Quantity::Visible(id) => Some(counted(transactions::how_many_visible(world, sight.resolve(*id)?))),
-            Quantity::VisibleOf(id, key) => {
-                Some(counted(transactions::how_many_visible_of(world, sight.resolve(*id)?, key)))
-            }
+            Quantity::VisibleOf(id, key) => Some(counted(transactions::count_of_key(world, sight.resolve(*id)?, key))),
             Quantity::ReadAborted(id) => Some(counted(transactions::read_aborted(sight, *id))),
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => partitions::sum(world, transactions::undecided),

@@ -15,7 +15,7 @@ pub(super) fn how_many_visible(world: &World, partition: PartitionId) -> usize {
     visible(world, partition).count()
 }
 
-pub(super) fn how_many_visible_of(world: &World, partition: PartitionId, key: &str) -> usize {
+pub(super) fn count_of_key(world: &World, partition: PartitionId, key: &str) -> usize {
     visible(world, partition).filter(|record| record.key.as_deref() == Some(key.as_bytes())).count()
 }
 
