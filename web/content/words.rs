@@ -213,6 +213,8 @@ pub(crate) mod terminal {
         "Type help for a list of commands. Tab completes a command, and the up arrow recalls earlier ones.";
     /// Where there is no keyboard.
     pub(crate) const EXAMPLE: &str = "For example: ";
+    pub(crate) const EXAMPLE_LINES: &str = "For example, one line at a time:\n";
+    pub(crate) const HAS_CLUSTER: &str = "It only begins a script. To grow this cluster, use add-broker.";
     pub(crate) const WAIT: &str = "wait 1000";
     pub(crate) const DONE: &str = "done";
     pub(crate) const COLUMN: &str = "column";

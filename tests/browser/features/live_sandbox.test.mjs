@@ -219,3 +219,48 @@ test("a damaged link says so, and the terminal helps, completes and runs command
   assert.match(await entity(page, "broker 2").getAttribute("aria-label"), /crashed/);
   await closeClean(page);
 });
+
+test("commands find their topic, and stay in the run through a rewind, Compare, a fork and both links", async () => {
+  const page = await openPaused();
+  const { skip } = controls(page, click);
+  const answer = async (command) => {
+    await runCommand(page, command);
+    return page.locator(".terminal-answer").last().textContent();
+  };
+  await button(page, "Terminal").click();
+  assert.match(await answer("elect preferred"), /orders already has its preferred leader/);
+  for (const command of ["send checkout key=order-42 value=hello", "config min.insync.replicas=2", "topic payments"]) {
+    assert.equal(await answer(command), "done");
+  }
+  assert.match(await answer("elect preferred"), /which topic\? Use `topic=orders` or `topic=payments`/);
+  await skip(10);
+  const acknowledged = await count(page, "acknowledged");
+  await skip(-10);
+  assert.equal(await answer("send checkout count=7 partition=2"), "done");
+  await skip(10);
+  assert.equal(await count(page, "acknowledged"), acknowledged + 7);
+
+  await button(page, "Compare").click();
+  await page.locator(".compare-both").waitFor();
+  const outcomes = await page.locator(".live-outcomes").textContent();
+  assert.match(outcomes, new RegExp(`${acknowledged} acknowledged.*${acknowledged + 7} acknowledged`));
+  await button(page, "Back to the cluster").click();
+  await settled(page);
+  await button(page, "Share").click();
+  const live = await openPaused(await page.locator(".share-address").inputValue());
+  await closeClean(page);
+  assert.equal(await count(live, "acknowledged"), acknowledged + 7);
+
+  await button(live, "Look inside").click();
+  await live.locator(".acts summary").click();
+  await runCommand(live, "send checkout key=forked partition=3");
+  await live.locator(".forked").waitFor();
+  await button(live, "Share this moment").click();
+  const fork = await lab.open(await live.locator(".share-address").inputValue(), { reducedMotion: true });
+  await closeClean(live);
+  await fork.getByRole("tab", { name: "Script" }).click();
+  const script = await fork.locator(".script-lines").textContent();
+  assert.match(script, /count=7 partition=2.*key=forked value=null partition=3/);
+  assert.doesNotMatch(script, /t1/);
+  await closeClean(fork);
+});

@@ -165,12 +165,12 @@ impl Pacing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab::command::Script;
+    use kafka_lab_sim::scenario::Scenario;
 
     #[test]
     fn a_followed_metadata_record_is_seen_leaving_for_and_reaching_each_broker() {
         let script = "cluster brokers=3 controllers=1\nwait 100\nconfig min.insync.replicas=2\nwait 3000\n";
-        let run = Run::play(&Script::parse(script).script);
+        let run = Scenario::parse(script).scenario.play();
         let shown = |range| {
             let pacing = Pacing { followed: vec![(range, Traffic::Metadata)], ..Pacing::default() };
             pacing.apply(&Beat::all(&run), &run).iter().filter(|beat| !beat.routine).count()

@@ -269,7 +269,7 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
             for wrong in &challenge.wrong {
                 assert!(!goal.is_reached(&start, &end_of(&after(wrong))), "{what}: {wrong}");
             }
-            let moves = crate::playback::run::moves::moves(&Script::parse(&challenge.solution).script);
+            let moves = crate::playback::run::moves::moves(&(&Script::parse(&challenge.solution).script).into());
             assert_eq!(u32::try_from(moves).ok(), challenge.par, "{what}: the solution sets the par");
         }
     }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::command::Script;
 use kafka_lab::frame::{Frame, Terms};
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
 
 use crate::drawing::stage::layout::tests::seen_texts;
 use crate::drawing::stage::layout::{Answer, Layout, View};
@@ -28,7 +28,7 @@ type Problems = BTreeMap<String, String>;
 
 #[test]
 fn no_label_overlaps_another_or_is_clipped() {
-    let play = |script: &str| Arc::new(Run::play(&Script::parse(script).script));
+    let play = |script: &str| Arc::new(Scenario::parse(script).scenario.play());
     let mut problems = Problems::new();
     for scene in SceneId::lessons() {
         let name = format!("{scene}.bin");
@@ -69,7 +69,7 @@ fn no_label_overlaps_another_or_is_clipped() {
 
 #[test]
 fn a_hidden_broker_still_counts_as_in_sync() {
-    let run = Arc::new(Run::play(&Script::parse("cluster brokers=3").script));
+    let run = Arc::new(Scenario::parse("cluster brokers=3").scenario.play());
     let picture = &content::PictureText { ideas: vec!["hide 2".into()], ..Default::default() };
     let direction = Direction {
         picture,

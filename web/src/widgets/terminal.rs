@@ -1,8 +1,11 @@
 //! The command language by hand: a line, what came of it, and how it may go on.
 
-use kafka_lab::command::{COMMANDS, Command, Expected, Known, Problem, Script, complete_with_names};
+use kafka_lab::command::{Command, Expected, Known, Problem, complete_with_names};
+use kafka_lab::event::{ClusterEvent, EventKind};
 use kafka_lab::timeline::{BranchId, Run};
-use kafka_lab::world::World;
+use kafka_lab::words::story;
+use kafka_lab::world::{Recording, World};
+use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
@@ -25,10 +28,12 @@ struct Said {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TerminalHost {
     /// The script, and the world that the next command would apply to.
-    pub context: Callback<(), (Script, World)>,
+    pub context: Callback<(), (Scenario, World)>,
     /// Carries out commands, or says why not.
-    pub perform: Callback<Vec<Command>, Result<(), String>>,
+    pub perform: Callback<Vec<Statement>, Result<(), String>>,
     pub example: Signal<String>,
+    /// Why `step` isn't available, if it isn't.
+    pub no_steps: Option<&'static str>,
     /// Empties the terminal's history.
     pub clear: Trigger,
 }
@@ -56,12 +61,15 @@ pub(crate) fn TerminalView(lab: Lab) -> impl IntoView {
     });
     let context = Callback::new(move |()| {
         lab.finish_act();
-        untrack(|| (lab.run().script(), lab.world()))
+        untrack(|| (lab.run().scenario(), lab.world()))
     });
-    let perform = Callback::new(move |mut commands: Vec<Command>| {
+    let perform = Callback::new(move |mut commands: Vec<Statement>| {
         lab.can_all(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
-        if !commands.iter().any(|command| matches!(command, Command::Wait { .. } | Command::Step { .. })) {
-            commands.extend(what_comes(lab));
+        if !commands
+            .iter()
+            .any(|command| matches!(command.as_command(), Some(Command::Wait { .. } | Command::Step { .. })))
+        {
+            commands.extend(what_comes(lab).into_iter().map(Statement::from));
         }
         lab.act(&commands);
         Ok(())
@@ -69,7 +77,7 @@ pub(crate) fn TerminalView(lab: Lab) -> impl IntoView {
     let example = Signal::derive(move || {
         example(&lab.run()).or_else(|| example(&lab.lesson())).unwrap_or_else(|| words::WAIT.to_owned())
     });
-    let host = TerminalHost { context, perform, example, clear };
+    let host = TerminalHost { context, perform, example, no_steps: None, clear };
     view! { <TerminalPanel host/> }
 }
 
@@ -120,8 +128,8 @@ pub(crate) fn TerminalPanel(host: TerminalHost) -> impl IntoView {
 
 /// A command that fits the run: the last record that was sent in it.
 fn example(run: &Run) -> Option<String> {
-    let script = run.script();
-    let sent = script.commands().filter(|command| matches!(command, Command::Send { .. })).last();
+    let script = run.scenario();
+    let sent = script.statements().filter(|command| matches!(command.as_command(), Some(Command::Send { .. }))).last();
     sent.map(|command| run.end().names().resolve(command))
 }
 
@@ -200,20 +208,21 @@ impl Terminal {
 
     /// Returns the answer, and the column of the error if there is one.
     fn execute(self, line: &str) -> (String, Option<usize>) {
+        let (script, world) = self.host.context.run(());
         let mut typed = line.split_whitespace();
         if typed.next() == Some("help") {
-            return (help(typed.next()), None);
+            return (help(typed.next(), &world, self.host.no_steps), None);
         }
-        let (script, world) = self.host.context.run(());
         let parsed = script.parse_insertion(world.names(), line);
         if let Some(problem) = parsed.problems.iter().find(|problem| !problem.is_warning()) {
             return (said_of(problem), Some(usize::try_from(problem.column).unwrap_or(1).max(1) - 1));
         }
-        if let Err(reason) = self.host.perform.run(parsed.script.commands().cloned().collect()) {
+        if let Err(reason) = self.host.perform.run(parsed.scenario.statements().cloned().collect()) {
             return (reason, Some(0));
         }
+        let done = needless_election(world, &parsed.scenario).unwrap_or_else(|| words::DONE.to_owned());
         let warnings = parsed.problems.iter().filter_map(Problem::advice);
-        (warnings.fold(words::DONE.to_owned(), |answer, warning| format!("{answer}; {warning}")), None)
+        (warnings.fold(done, |answer, warning| format!("{answer}; {warning}")), None)
     }
 
     /// Further back in what was typed, or on again.
@@ -235,15 +244,29 @@ fn known(world: &World) -> Known {
     }
 }
 
-/// Describes one command, or lists them all.
-fn help(command: Option<&str>) -> String {
+/// An election that isn't needed succeeds, but "done" would suggest that leaders moved.
+fn needless_election(mut world: World, typed: &Scenario) -> Option<String> {
+    let mut recording = Recording::at_most(usize::MAX);
+    world.execute(typed.statements().find(|it| matches!(it.unscoped(), Some(Command::Elect(_))))?, &mut recording);
+    let last = recording.events.last()?;
+    matches!(last.kind, EventKind::Cluster(ClusterEvent::ElectionNotNeeded { .. })).then(|| story(last).to_string())
+}
+
+/// Describes one command with an example for this world, or lists them all.
+pub(crate) fn help(command: Option<&str>, world: &World, no_steps: Option<&str>) -> String {
     let Some(word) = command else {
-        return format!("{}\n{}", COMMANDS.map(|help| help.word).join(" "), words::MORE_HELP);
+        return format!("{}\n{}", HELP.iter().map(|help| help.word).collect::<Vec<_>>().join(" "), words::MORE_HELP);
     };
-    match COMMANDS.iter().find(|help| help.word == word) {
-        Some(help) => format!("{}\n{}{}", help.says, words::EXAMPLE, help.usage),
-        None => words::NO_COMMAND.to_owned(),
-    }
+    let Some(help) = HELP.iter().find(|help| help.word == word) else { return words::NO_COMMAND.to_owned() };
+    let usage = match (word, no_steps) {
+        ("cluster", _) if !world.brokers.is_empty() => words::HAS_CLUSTER.to_owned(),
+        ("step", Some(reason)) => reason.to_owned(),
+        _ => match kafka_lab_sim::scenario::example(help, world) {
+            lines if lines.contains('\n') => [words::EXAMPLE_LINES, &lines].concat(),
+            line => [words::EXAMPLE, &line].concat(),
+        },
+    };
+    format!("{}\n{usage}", help.says)
 }
 
 fn said_of(problem: &Problem) -> String {

@@ -70,7 +70,20 @@ fn check_answer(beat: &BeatText, run: &Arc<Run>) -> Result<(), String> {
     let Some((ask, picture)) = beat.ask.as_ref().zip(beat.pictures.get(beat.text.len())) else { return Ok(()) };
     let answer = Quantity::parse(&ask.subject).and_then(|it| it.read(&Sight::new(run, picture.moments.end)));
     let subject = run.end().names().resolve(&ask.subject);
-    answer.map(drop).ok_or_else(|| format!("scene.toml, [ask.{}]: `{subject}` has no value after this step", beat.id))
+    let hint = topic_hint(run);
+    answer
+        .map(drop)
+        .ok_or_else(|| format!("scene.toml, [ask.{}]: `{subject}` has no value after this step{hint}", beat.id))
+}
+
+/// In version 4, a quantity has no value if it could mean several topics.
+fn topic_hint(run: &Run) -> String {
+    match run.end().user_topics()[..] {
+        [first, _, ..] if run.end().infers_topics() => {
+            format!(". With several topics, name one, as in `isr@{first}-0`")
+        }
+        _ => String::new(),
+    }
 }
 
 /// Plays the challenge with its solution.
@@ -102,7 +115,8 @@ fn check_goals(challenge: &mut ChallengeText, solved: &Arc<Run>) -> Result<(), S
     for ((condition, outcome), text) in goal.0.iter().zip(goal.outcomes(&start, &end)).zip(&mut challenge.goal) {
         if !outcome.holds {
             let found = words::condition(condition, outcome);
-            return Err(names.resolve(format!("the solution doesn't reach the goal `{condition}` ({found})")));
+            let hint = if outcome.left.is_none() { topic_hint(solved) } else { String::new() };
+            return Err(names.resolve(format!("the solution doesn't reach the goal `{condition}` ({found}){hint}")));
         }
         if text.says.is_empty() && text.missed.is_empty() {
             text.says = vec![Inline::Text(words::sentence_case(names.resolve(describe(condition))))];

@@ -1,8 +1,8 @@
 //! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, and 10 seconds
 //! for each question and each thing to try. What goes deeper is not counted, and neither is the practice.
 
-use kafka_lab::command::Script;
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
 
 use crate::model::{Block, Inline, LanguageText, PieceText, SceneText};
 use crate::pacing::beat::{Beat, Moment};
@@ -35,7 +35,7 @@ pub(crate) fn counted(scene: &SceneText, run: &Run) -> u32 {
     let watched_ms = plays_ms(run, None, deeper, &Pacing::of(beats))
         + hook.as_ref().map_or(0.0, |hook| {
             // Its worlds play at once.
-            let runs = hook.worlds.iter().map(|world| Run::play(&Script::parse(&world.script).script));
+            let runs = hook.worlds.iter().map(|world| Scenario::parse(&world.script).scenario.play());
             let worlds = runs.map(|run| plays_ms(&run, Some(&hook.press), None, &Pacing::default()));
             worlds.fold(0.0, f64::max) / HOOK_SPEED
         });

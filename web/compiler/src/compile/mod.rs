@@ -12,11 +12,12 @@ pub(crate) mod prose;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::frame::{Term, Terms};
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
 use kafka_lab::words;
+use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use crate::Sources;
@@ -97,7 +98,7 @@ pub struct Scene {
 pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, String> {
     let mut settings: Settings = sources.toml("scene.toml")?;
     let script = script_of(sources, "script.lab")?;
-    let run = Arc::new(Run::play(&Script::parse(&script).script));
+    let run = Arc::new(Scenario::parse(&script).scenario.play());
     let mut beats = beats(sources, &run, &mut settings.ask)?;
     beats.iter().try_for_each(check_editorial_rules)?;
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
@@ -265,7 +266,11 @@ fn deciding(run: &Run, said: &str, asked: usize, answered: usize) -> Result<usiz
 fn check_marks(beats: &[BeatText], run: &Run) -> Result<(), String> {
     let position = |mark: &str, earliest: usize| {
         let is_it = |command: &Command| matches!(command, Command::Mark { name } if name == mark);
-        let mut found = run.performed().iter().enumerate().filter(|(_, performed)| is_it(&performed.line.command));
+        let mut found = run
+            .executed()
+            .iter()
+            .enumerate()
+            .filter(|(_, executed)| executed.line.statement.as_command().is_some_and(is_it));
         match (found.next(), found.next()) {
             (None, _) => Err(format!("there is no mark `{mark}`; add the line `mark {mark}` to script.lab")),
             (_, Some(_)) => Err(format!("script.lab has the mark `{mark}` twice")),
@@ -337,7 +342,7 @@ fn hook_text(sources: &Sources, settings: HookSettings, terms: Terms) -> Result<
     }
     let world = |world: WorldSettings| {
         let script = varied(&script, &world.command).map_err(|problem| format!("hook.lab: {problem}"))?;
-        let run = Arc::new(Run::play(&Script::parse(&script).script));
+        let run = Arc::new(Scenario::parse(&script).scenario.play());
         let mut told = prose::line(&world.told)?;
         prose::tell(&mut told, &Sight::new(&run, run.len()))?;
         Ok(WorldText { name: world.name, script, told })
@@ -361,7 +366,7 @@ fn script_of(sources: &Sources, name: &str) -> Result<String, String> {
 
 /// The text, if every line of it is understood.
 fn understood(text: String) -> Result<String, String> {
-    match Script::parse(&text).problems.first() {
+    match Scenario::parse(&text).problems.first() {
         Some(problem) => Err(problem.to_string()),
         None => Ok(text),
     }

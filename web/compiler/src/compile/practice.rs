@@ -3,10 +3,11 @@
 //! `practice.md` has a section for each of `build`, `challenge-<id>`, `search`, `production`, `myth-<id>`. What stands
 //! behind the rule (`---`) of a challenge is the list of its hints.
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::goal::Goal;
 use kafka_lab::ids::Names;
 use kafka_lab::worst_case::{Asked, Knob};
+use kafka_lab_sim::scenario::Scenario;
 use serde::Deserialize;
 
 use super::prose::{self, Section, still};
@@ -249,7 +250,7 @@ fn challenge_text(script: String, settings: ChallengeSettings, section: Section)
     });
     let first = ways.first().map(|way| way.solution.clone());
     let solution = solution.or(first).ok_or("a challenge needs a `solution`")?;
-    let (parsed, names) = (Script::parse(&script).script, names_in(&script));
+    let (parsed, names) = (Scenario::parse(&script).scenario, names_in(&script));
     for try_ in wrong.iter().chain([&solution]).chain(ways.iter().map(|way| &way.solution)) {
         if let Some(problem) = parsed.parse_insertion(&names, try_).problems.first() {
             return Err(format!("in a solution, {problem}"));
@@ -310,8 +311,8 @@ fn goal(lines: Vec<String>, names: &Names) -> Result<Vec<String>, String> {
 
 fn names_in(script: &str) -> Names {
     let mut names = Names::default();
-    for command in Script::parse(script).script.commands() {
-        if let Command::Name { id, name } = command {
+    for statement in Scenario::parse(script).scenario.statements() {
+        if let Some(Command::Name { id, name }) = statement.as_command() {
             names.insert(*id, name);
         }
     }

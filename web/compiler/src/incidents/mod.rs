@@ -4,7 +4,7 @@ mod search;
 
 pub use search::search;
 
-use kafka_lab::command::Script;
+use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use crate::Scene;
@@ -110,7 +110,7 @@ fn variant(diff: &str, sign: &str) -> Result<String, String> {
         _ => line.to_owned(),
     });
     let script = lines.collect::<Vec<_>>().join("\n");
-    Script::parse(&script).problems.first().map_or(Ok(script), |problem| Err(format!("script: {problem}")))
+    Scenario::parse(&script).problems.first().map_or(Ok(script), |problem| Err(format!("script: {problem}")))
 }
 
 #[cfg(test)]

@@ -4,11 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kafka_lab::command::{Command, Script, Values};
+use kafka_lab::command::{Command, Values};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::Endpoint;
 use kafka_lab::timeline::Run;
 use kafka_lab::words;
+use kafka_lab_sim::scenario::Scenario;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use super::{Document, Problem, toml_text};
@@ -80,7 +81,7 @@ impl Runs {
         let text = text.trim_end();
         let run = match self.cache.iter().position(|(script, _)| script == text) {
             Some(index) => self.cache.remove(index).1,
-            None => Arc::new(Run::play_at_most(&parse(text)?, self.events_max)),
+            None => Arc::new(parse(text)?.play_at_most(self.events_max)),
         };
         self.cache.push((text.to_owned(), Arc::clone(&run)));
         while self.cache.len() > CACHED_RUNS_MAX
@@ -104,23 +105,29 @@ impl Runs {
     }
 }
 
-fn parse(text: &str) -> Result<Script, String> {
-    let parsed = Script::parse(text);
+fn parse(text: &str) -> Result<Scenario, String> {
+    let parsed = Scenario::parse(text);
     if let Some(problem) = parsed.problems.first() {
         return Err(problem.to_string());
     }
-    if let Some(line) = parsed.script.lines.get(COMMANDS_MAX) {
+    if let Some(line) = parsed.scenario.lines.get(COMMANDS_MAX) {
         return Err(format!("line {}: a lesson's script can have at most {COMMANDS_MAX} commands", line.number));
     }
-    if let Some(line) = parsed.script.lines.iter().find(|line| has_large_values(&line.command)) {
+    if let Some(line) =
+        parsed.scenario.lines.iter().find(|line| line.statement.unscoped().is_some_and(has_large_values))
+    {
         return Err(format!("line {}: a lesson's records can have at most {VALUE_BYTES_MAX} bytes", line.number));
     }
     // Events cost more in a large cluster, so its size is checked before anything is played.
     let (mut topics, mut default) = (BTreeMap::new(), 1);
-    for line in &parsed.script.lines {
-        let (topic, partitions) = match &line.command {
+    for line in &parsed.scenario.lines {
+        let Some(command) = line.statement.as_command() else { continue };
+        let (topic, partitions) = match command {
             Command::Cluster(cluster) => {
                 default = cluster.broker.num_partitions;
+                if cluster.partitions == 0 {
+                    check_partitions(default.into(), line.number)?;
+                }
                 (None, cluster.partitions)
             }
             Command::Topic { topic, partitions: count @ 1.., .. } => (Some(topic), *count),
@@ -131,15 +138,16 @@ fn parse(text: &str) -> Result<Script, String> {
         *count = usize::from(partitions).max(*count);
         check_partitions(topics.values().sum(), line.number)?;
     }
-    check_traffic(&parsed.script)?;
-    Ok(parsed.script)
+    check_traffic(&parsed.scenario)?;
+    Ok(parsed.scenario)
 }
 
 /// Reaching the limit on events takes seconds, so its usual cause is refused before anything is played.
-fn check_traffic(script: &Script) -> Result<(), String> {
+fn check_traffic(script: &Scenario) -> Result<(), String> {
     let (mut senders, mut traffic_ms) = (BTreeSet::new(), 0);
     for line in &script.lines {
-        match unscoped(&line.command) {
+        let Some(command) = line.statement.unscoped() else { continue };
+        match command {
             Command::Traffic { producer, rate, .. } if rate.thousandths > 0 => _ = senders.insert(producer),
             Command::Traffic { producer, .. } | Command::Crash { at: Endpoint::Producer(producer), .. } => {
                 senders.remove(producer);
@@ -155,15 +163,8 @@ fn check_traffic(script: &Script) -> Result<(), String> {
     Ok(())
 }
 
-fn unscoped(command: &Command) -> &Command {
-    match command {
-        Command::On { command, .. } | Command::OnTopic { command, .. } => unscoped(command),
-        _ => command,
-    }
-}
-
 fn has_large_values(command: &Command) -> bool {
-    match unscoped(command) {
+    match command {
         Command::SendMany { records, .. } | Command::Traffic { records, .. } => {
             matches!(records.values, Values::Numbered { size_bytes: Some(bytes) } if bytes > VALUE_BYTES_MAX)
         }
@@ -179,7 +180,7 @@ fn check_partitions(count: usize, line: u32) -> Result<(), String> {
 }
 
 fn check_run(run: &Run) -> Result<(), String> {
-    let line = |moment| run.performed_at(moment).map_or(1, |performed| performed.line.number);
+    let line = |moment| run.executed_at(moment).map_or(1, |executed| executed.line.number);
     if run.is_cut() {
         let (line, seconds) = (line(run.len()), run.end().tick.0 / 1_000);
         return Err(format!(

@@ -292,13 +292,13 @@ fn message(kind: &EventKind) -> Option<MessageId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab::command::Script;
+    use kafka_lab_sim::scenario::Scenario;
 
     #[test]
     fn a_repeated_fetch_is_followed_if_it_finds_records() {
         let script = "cluster brokers=1\nproducer p1 linger.ms=0\nconsumer c1 poll=hand auto.offset.reset=earliest\n\
             send p1 key=ada value=+50\nwait 60\npoll c1\nwait 60\nseek c1 offset=0\npoll c1\nwait 60\n";
-        let run = Run::play(&Script::parse(script).script);
+        let run = Scenario::parse(script).scenario.play();
         let is_fetch =
             |beat: &Beat| beat.kind == BeatKind::Sent && beat.message.is_some_and(|id| id.kind == MessageKind::Fetch);
         let routine: Vec<bool> = Beat::all(&run).into_iter().filter(is_fetch).map(|beat| beat.routine).collect();

@@ -1,6 +1,6 @@
 //! What a frame shows.
 
-use kafka_lab::link::Shared;
+use kafka_lab_view::shared_run::SharedRun;
 use leptos::html::Main;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -41,7 +41,7 @@ enum View {
         controls: bool,
         single: Option<String>,
     },
-    Scenario(Box<Shared>),
+    Scenario(Box<SharedRun>),
     Canvas,
     Sandbox,
     /// The sandbox, opened from another page.

@@ -1,8 +1,9 @@
 //! A teacher's own run, shown by itself with its marks as steps.
 
 use kafka_lab::command::Command;
-use kafka_lab::link::{self, Shared};
+use kafka_lab::link;
 use kafka_lab::timeline::Run;
+use kafka_lab_view::shared_run::{self, SharedRun};
 use leptos::prelude::*;
 
 use super::follow::{report_progress, use_seen};
@@ -17,23 +18,23 @@ use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
 
 /// The run in a link, unless the link is damaged or compares a fork with its original.
-pub(super) fn standalone_run(link: &str) -> Option<Shared> {
-    let read = link::read(link);
-    let is_fork = |shared: &Shared| shared.beside.as_ref().is_some_and(|beside| beside.parted.is_some());
+pub(super) fn standalone_run(link: &str) -> Option<SharedRun> {
+    let read = shared_run::read(link);
+    let is_fork = |shared: &SharedRun| shared.beside.as_ref().is_some_and(|beside| beside.parted.is_some());
     read.shared.filter(|shared| read.problems.is_empty() && !is_fork(shared))
 }
 
 fn marks(run: &Run) -> Vec<(String, usize)> {
-    let marks = run.performed().iter().filter_map(|performed| match &performed.line.command {
-        Command::Mark { name } => Some((name.clone(), performed.to)),
+    let marks = run.executed().iter().filter_map(|executed| match executed.line.statement.as_command()? {
+        Command::Mark { name } => Some((name.clone(), executed.to)),
         _ => None,
     });
     marks.collect()
 }
 
 #[component]
-pub(super) fn Scenario(session: Session, shared: Shared) -> impl IntoView {
-    let script = shared.script.to_string();
+pub(super) fn Scenario(session: Session, shared: SharedRun) -> impl IntoView {
+    let script = shared.scenario.to_string();
     let lab = Lab::new(&script);
     let run = lab.lesson();
     let name = format!("scenario-{}", link::write_document(&script).split('.').nth(1).unwrap_or_default());

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use kafka_lab::cluster::{ClusterFrame, Entity, HOP_MS, LiveCluster, RECORDS_MAX};
-use kafka_lab::command::{Command, Script};
 use kafka_lab::ids::{Endpoint, Tick};
+use kafka_lab_sim::scenario::Scenario;
 
 use super::buttons::buttons;
 use super::layout::{Layout, grow};
@@ -26,11 +26,10 @@ const TRAFFIC: &str = "traffic checkout topic=orders rate=5 keys=20\nwait 2s";
 const LOSS: &str = "cut 1-2 both=true\ncut 1-3 both=true\nwait 3s\ncrash 1\nwait 11s";
 
 fn play(parts: &[&str]) -> ClusterFrame {
-    let parsed = Script::parse(&parts.join("\n"));
+    let parsed = Scenario::parse(&parts.join("\n"));
     assert_eq!(parsed.problems, []);
-    let wait_ms = |command: &Command| if let Command::Wait { ms } = command { i64::from(*ms) } else { 0 };
-    let mut live = LiveCluster::new(&parsed.script);
-    live.seek(Tick(parsed.script.commands().map(wait_ms).sum()));
+    let mut live = LiveCluster::start(&parsed.scenario, None);
+    live.seek(Tick(parsed.scenario.duration_ms()));
     live.frame()
 }
 

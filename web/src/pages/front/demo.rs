@@ -3,10 +3,11 @@
 use kafka_lab::cluster::{
     BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, LiveCluster, Note, ReplicaRole,
 };
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::frame::Terms;
 use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab::world::Role;
+use kafka_lab_sim::scenario::Scenario;
 
 use super::words;
 
@@ -22,11 +23,9 @@ pub(super) struct Demo {
 
 impl Demo {
     pub(super) fn new() -> Self {
-        let script = Script::parse(SCRIPT).script;
-        let waits =
-            script.commands().map(|command| if let Command::Wait { ms } = command { i64::from(*ms) } else { 0 });
-        let mut cluster = LiveCluster::new(&script);
-        cluster.seek(Tick(waits.sum()));
+        let script = Scenario::parse(SCRIPT).scenario;
+        let mut cluster = LiveCluster::start(&script, None);
+        cluster.seek(Tick(script.duration_ms()));
         Demo { cluster, victim: None, is_down: false }
     }
 

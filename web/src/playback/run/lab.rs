@@ -5,7 +5,7 @@ mod recorded;
 
 use std::sync::Arc;
 
-use kafka_lab::command::{Command, Problem, Script};
+use kafka_lab::command::Problem;
 use kafka_lab::event::{Event, Refusal};
 use kafka_lab::frame::{Term, Terms, term_of_event};
 use kafka_lab::goal::Sight;
@@ -14,10 +14,11 @@ use kafka_lab::link::LinkProblem;
 use kafka_lab::timeline::{BranchId, Run, Timeline};
 use kafka_lab::words::{self, Noun, Sentence};
 use kafka_lab::world::World;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 
 use super::moves::moves;
 use super::reel::{reel_of, reel_of_group};
-use super::refusal::try_commands;
+use super::refusal::try_statements;
 use crate::platform::content::{ChallengeText, PracticeText};
 use crate::playback::player::{Moment, Playback};
 use kafka_lab_content::picture::Pacing;
@@ -77,11 +78,15 @@ pub struct Lab {
 
 type Outcome = Callback<(), Option<AnyView>>;
 
+fn statements(commands: &[impl Clone + Into<Statement>]) -> Vec<Statement> {
+    commands.iter().cloned().map(Into::into).collect()
+}
+
 impl Lab {
     /// Plays a script, and stands at its start.
     #[must_use]
     pub fn new(script: &str) -> Self {
-        let timeline = Timeline::new(&Script::parse(script).script);
+        let timeline = Timeline::of_runs(Arc::new(Scenario::parse(script).scenario.play()), None);
         let playback = Playback::new(reel_of(timeline.run(Timeline::TRUNK)));
         let lab = Lab {
             playback,
@@ -213,7 +218,7 @@ impl Lab {
     /// How many moves were made in the run since it was opened.
     #[must_use]
     pub fn acts_done(self) -> usize {
-        let acts = |run: &Run| moves(&run.script());
+        let acts = |run: &Run| moves(&run.scenario());
         let root = self.root();
         let begun = self.timeline.with_value(|timeline| acts(timeline.run(root)));
         acts(&self.run()).saturating_sub(begun)
@@ -262,7 +267,7 @@ impl Lab {
     ///
     /// # Errors
     /// The first refusal.
-    pub fn can_all(self, commands: &[Command]) -> Result<(), Refusal> {
+    pub fn can_all(self, commands: &[impl Clone + Into<Statement>]) -> Result<(), Refusal> {
         untrack(|| self.can(commands))
     }
 
@@ -270,8 +275,8 @@ impl Lab {
     ///
     /// # Errors
     /// The first refusal.
-    pub fn can(self, commands: &[Command]) -> Result<(), Refusal> {
-        try_commands(self.world(), commands)
+    pub fn can(self, commands: &[impl Clone + Into<Statement>]) -> Result<(), Refusal> {
+        try_statements(self.world(), &statements(commands))
     }
 
     /// Whether what somebody did is still being shown.
@@ -304,18 +309,18 @@ impl Lab {
     }
 
     /// Forks the run at the moment that is shown, does this there, and plays it. No command: a fork like the lesson.
-    pub fn act(self, commands: &[Command]) {
+    pub fn act(self, commands: &[impl Clone + Into<Statement>]) {
         let from = self.branch.get_untracked();
         self.finish_act();
         let moment = self.playback.moment().get_untracked();
         self.leave_lesson();
         let forked = self.timeline.try_update_value(|timeline| {
-            let (branch, parted) = timeline.fork(from, moment.0, commands);
+            let (branch, parted) = timeline.fork_with(from, moment.0, &statements(commands));
             (branch, parted, Arc::clone(timeline.run(branch)))
         });
         let Some((branch, parted, run)) = forked else { return };
         self.show(branch, &run, Moment(parted));
-        let begun = run.performed().iter().filter(|performed| performed.from >= parted);
+        let begun = run.executed().iter().filter(|executed| executed.from >= parted);
         let Some(last) = begun.take(commands.len()).last() else { return };
         self.playback.play_until(Moment(last.to));
         self.act_ends.set_value(Some(Moment(last.to)));
@@ -354,8 +359,11 @@ impl Lab {
 
     /// Shows a saved fork of the run on the stage, unless its script can't be read.
     pub(crate) fn restore_fork(self, forked_at: Moment, script: &str, moment: Moment) -> Option<BranchId> {
-        let parsed = Some(Script::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
-        let branch = self.timeline.write_value().add_fork(self.branch.get_untracked(), forked_at.0, &parsed.script);
+        let parsed = Some(Scenario::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
+        let branch = self
+            .timeline
+            .write_value()
+            .add_scenario(&parsed.scenario, Some((self.branch.get_untracked(), forked_at.0)));
         self.show(branch, &self.run_of(branch), moment);
         Some(branch)
     }
@@ -373,8 +381,8 @@ impl Lab {
     }
 
     /// Another script takes the lesson's place, and is shown at its end; what was forked from the lesson is gone.
-    pub fn begin_anew(self, script: &Script) {
-        let timeline = Timeline::new(script);
+    pub fn begin_anew(self, script: &Scenario) {
+        let timeline = Timeline::of_runs(Arc::new(script.play()), None);
         let run = Arc::clone(timeline.run(Timeline::TRUNK));
         self.timeline.set_value(timeline);
         self.show(Timeline::TRUNK, &run, Moment(usize::MAX));
@@ -382,8 +390,8 @@ impl Lab {
 
     /// Plays another script beside the lesson; says what of it was not understood, and plays the rest.
     pub fn play_text(self, text: &str) -> Vec<Problem> {
-        let parsed = Script::parse(text);
-        self.play_script(&parsed.script, self.playback.moment().get_untracked());
+        let parsed = Scenario::parse(text);
+        self.play_script(&parsed.scenario, self.playback.moment().get_untracked());
         parsed.problems
     }
 
@@ -391,7 +399,7 @@ impl Lab {
     /// there is; or plays to its end from `mark show` or `mark here` on.
     pub fn open(self, script: &str, plays: bool) -> BranchId {
         let end = Moment(usize::MAX);
-        let script = Script::parse(script).script;
+        let script = Scenario::parse(script).scenario;
         let run = self.play_script(&script, end);
         let branch = self.branch.get_untracked();
         self.beside.set(branch);
@@ -406,13 +414,13 @@ impl Lab {
         branch
     }
 
-    fn play_script(self, script: &Script, moment: Moment) -> Option<Arc<Run>> {
+    fn play_script(self, script: &Scenario, moment: Moment) -> Option<Arc<Run>> {
         self.leave_lesson();
         self.outcome.set(None);
         self.playback.selected.set(None);
         self.beside.set(Timeline::TRUNK);
         let (branch, run) = self.timeline.try_update_value(|timeline| {
-            let branch = timeline.add(script);
+            let branch = timeline.add_scenario(script, None);
             (branch, Arc::clone(timeline.run(branch)))
         })?;
         self.show(branch, &run, moment);

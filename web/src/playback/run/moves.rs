@@ -1,14 +1,16 @@
 //! What counts as a move of the reader's.
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::ids::Endpoint;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 
 /// How many moves a script has. To let time pass is none, nor is to end the batch of what was sent. A program that ends
 /// and starts again at once is restarted, in one move.
-pub(crate) fn moves(script: &Script) -> usize {
+pub(crate) fn moves(script: &Scenario) -> usize {
     let mut ended = None;
-    let mut is_move = |command: &Command| {
+    let mut is_move = |statement: &Statement| {
         let before = ended.take();
+        let Some(command) = statement.as_command() else { return true };
         match command {
             Command::Wait { .. }
             | Command::WaitSteps { .. }
@@ -24,5 +26,5 @@ pub(crate) fn moves(script: &Script) -> usize {
             _ => true,
         }
     };
-    script.commands().filter(|command| is_move(command)).count()
+    script.statements().filter(|statement| is_move(statement)).count()
 }

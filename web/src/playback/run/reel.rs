@@ -34,12 +34,12 @@ mod tests {
     use super::*;
     use crate::playback::player::clock::Schedule;
     use crate::playback::player::track::{TickStyle, Track};
-    use kafka_lab::command::Script;
+    use kafka_lab_sim::scenario::Scenario;
 
     fn schedule(script: &str) -> Schedule {
-        let parsed = Script::parse(script);
+        let parsed = Scenario::parse(script);
         assert_eq!(parsed.problems, []);
-        Schedule::of(reel_of(&Arc::new(Run::play(&parsed.script))).beats, false)
+        Schedule::of(reel_of(&Arc::new(parsed.scenario.play())).beats, false)
     }
 
     #[test]

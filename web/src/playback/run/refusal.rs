@@ -1,25 +1,26 @@
-//! Whether the engine would refuse commands, and why.
+//! Whether the engine would refuse statements, and why.
 
 use kafka_lab::command::Command;
 use kafka_lab::event::{EventKind, Refusal};
 use kafka_lab::words::refused;
 use kafka_lab::world::{Recording, World};
+use kafka_lab_sim::scenario::Statement;
 
-/// Plays commands on a throwaway world, and returns the first refusal.
-pub(crate) fn try_commands(mut world: World, commands: &[Command]) -> Result<(), Refusal> {
+/// Plays statements on a throwaway world, and returns the first refusal.
+pub(crate) fn try_statements(mut world: World, statements: &[Statement]) -> Result<(), Refusal> {
     let mut recording = Recording::at_most(usize::MAX);
-    commands.iter().for_each(|command| world.perform(command, &mut recording));
+    statements.iter().for_each(|statement| world.execute(statement, &mut recording));
     recording.events.iter().try_for_each(|event| match event.kind {
         EventKind::Refused(refusal) => Err(refusal),
         _ => Ok(()),
     })
 }
 
-/// The refusal in words, including any names that the commands would have introduced.
-pub(crate) fn describe_refusal(world: &World, commands: &[Command], refusal: Refusal) -> String {
+/// The refusal in words, including any names that the statements would have introduced.
+pub(crate) fn describe_refusal(world: &World, statements: &[Statement], refusal: Refusal) -> String {
     let mut names = world.names().clone();
-    for command in commands {
-        if let Command::Name { id, name } = command {
+    for statement in statements {
+        if let Some(Command::Name { id, name }) = statement.as_command() {
             names.insert(*id, name);
         }
     }

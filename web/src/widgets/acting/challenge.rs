@@ -43,7 +43,7 @@ fn Controls(lab: Lab) -> impl IntoView {
         target.set(targets.get_untracked().into_iter().find(|(_, other)| *other == title).map(|(target, _)| target));
     };
     let rows = move || {
-        let rows = possible_menu(&untrack(|| lab.run()).script(), &world(), target.get()?).rows;
+        let rows = possible_menu(&untrack(|| lab.run()).scenario(), &world(), target.get()?).rows;
         let row = |Row { label, items, .. }| {
             let buttons = items.into_iter().map(|item| button(lab, item)).collect_view();
             view! { <fieldset>{(!label.is_empty()).then(|| view! { <legend>{label}</legend> })} {buttons}</fieldset> }
@@ -70,7 +70,7 @@ fn button(lab: Lab, Item { label, script, is_current }: Item) -> AnyView {
     let (title, pressed) = (script.clone(), is_current.map(|is_current| is_current.to_string()));
     let act = move |_| {
         lab.finish_act();
-        let commands = untrack(|| parse_lines(&lab.run().script(), &lab.world(), &script));
+        let commands = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script));
         if let Some(commands) = commands.filter(|commands| is_current != Some(true) && lab.can_all(commands).is_ok()) {
             lab.act(&commands);
             lab.finish_act();

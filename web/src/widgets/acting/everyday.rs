@@ -202,8 +202,10 @@ fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 
 /// Where there are several partitions, there may be another.
 fn one_more_partition(world: &World) -> Option<Act> {
-    let partitions = u16::try_from(world.partitions_of_users().len()).ok().filter(|partitions| *partitions > 1)?;
     let topic = world.default_partition().id.topic;
+    let partitions = u16::try_from(world.partitions_of_users().iter().filter(|id| id.topic == topic).count())
+        .ok()
+        .filter(|partitions| *partitions > 1)?;
     let settings = TopicChange::default();
     let add = Command::Topic { topic, partitions: partitions + 1, replication_factor: None, settings };
     Some(Act::new(words::TOPIC, words::ONE_MORE, format!("{}: {}", words::TOPIC, words::ONE_MORE), vec![add]))

@@ -89,7 +89,15 @@ fn elections() -> [(&'static str, Command); 2] {
 fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
     let mut acts = at_machine(id.into());
     let disk = world.default_partition().broker(id).map(|broker| (broker.disk, broker.log.log_end()));
-    acts.extend(disk.map(|(disk, _)| (words::LOSE_POWER, Command::Crash { at: id.into(), keep: Some(disk.flushed) })));
+    acts.extend(disk.map(|(disk, _)| {
+        let (partition, crash) =
+            (world.default_partition().id, Command::Crash { at: id.into(), keep: Some(disk.flushed) });
+        // Version 4 has to be told which partition the offset is in.
+        (
+            words::LOSE_POWER,
+            if world.infers_topics() { Command::On { partition, command: Box::new(crash) } } else { crash },
+        )
+    }));
     let is_slow = disk.is_some_and(|(disk, _)| disk.slow_ms > 0);
     let (does, ms) = if is_slow { (words::FAST_DISK, 0) } else { (words::SLOW_DISK, SLOW_DISK_MS) };
     acts.extend([

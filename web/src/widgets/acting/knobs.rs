@@ -63,13 +63,12 @@ pub(super) fn batches(of: ProducerIndex, world: &World) -> Vec<(String, Vec<Comm
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab::command::Script;
-    use kafka_lab::timeline::Run;
+    use kafka_lab_sim::scenario::Scenario;
 
     fn world(text: &str) -> World {
-        let parsed = Script::parse(text);
+        let parsed = Scenario::parse(text);
         assert_eq!(parsed.problems, []);
-        Run::play(&parsed.script).end().clone()
+        parsed.scenario.play().end().clone()
     }
 
     fn said(acts: impl IntoIterator<Item = (String, Command)>) -> Vec<String> {

@@ -1,10 +1,9 @@
 //! A run, step by step, with what can be done with it.
 
-use kafka_lab::command::Script;
 use kafka_lab::link;
-use kafka_lab::timeline::Run;
 use kafka_lab::words::sentence_case;
 use kafka_lab::worst_case::{RunTold, StepTold};
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use super::words;
@@ -67,7 +66,7 @@ pub(super) fn Actions(lab: Lab, script: Option<String>, play: &'static str) -> i
 
 /// Leaves for the sandbox with the run, at its end. The browser's way back leads here again.
 fn to_sandbox(script: &str) {
-    let run = Run::play(&Script::parse(script).script);
+    let run = Scenario::parse(script).scenario.play();
     let query = Query(vec![("run".to_owned(), link::write(&run, run.len()))]);
     crate::platform::links::navigate(&Route::Sandbox { query });
 }

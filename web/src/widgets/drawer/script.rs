@@ -1,6 +1,6 @@
 //! The script of the run: the line at work marked; its text can be changed and played.
 
-use kafka_lab::command::Script;
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use crate::platform::words::drawer as say;
@@ -28,13 +28,13 @@ fn Lines(lab: Lab) -> impl IntoView {
     // How many commands have been begun: the last of them is at work.
     let at_work = Memo::new(move |_| {
         let moment = lab.playback.moment().get().0;
-        lab.run().performed().iter().take_while(|performed| performed.from < moment).count()
+        lab.run().executed().iter().take_while(|executed| executed.from < moment).count()
     });
     let lines = move || {
         let run = lab.run();
-        let printed = run.performed().iter().zip(run.script().printed_lines()).enumerate();
-        let lines = printed.filter_map(|(place, (performed, text))| {
-            let (to, command) = (Moment(performed.to), text?);
+        let printed = run.executed().iter().zip(run.scenario().printed_lines()).enumerate();
+        let lines = printed.filter_map(|(place, (executed, text))| {
+            let (to, command) = (Moment(executed.to), text?);
             Some(view! {
                 <li>
                     <button class="script-line" type="button" on:click=move |_| lab.playback.seek(to)
@@ -52,9 +52,9 @@ fn Lines(lab: Lab) -> impl IntoView {
 /// The text, what of it is not understood, and the button that plays the rest.
 #[component]
 fn Editor(lab: Lab) -> impl IntoView {
-    let written = RwSignal::new(untrack(move || lab.run().script().to_string()));
+    let written = RwSignal::new(untrack(move || lab.run().scenario().to_string()));
     let problems = move || {
-        let problems = Script::parse(&written.get()).problems;
+        let problems = Scenario::parse(&written.get()).problems;
         if problems.is_empty() {
             return view! { <p class="note">{say::SCRIPT_GOOD}</p> }.into_any();
         }

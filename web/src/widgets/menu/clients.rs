@@ -5,7 +5,6 @@ use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicNam
 use kafka_lab::world::{Consumer, Process, Producer, World};
 
 use super::servers::{network, process, restore};
-use super::topics::topics;
 use super::{Row, action, choice, duration, lines, row, words};
 
 const KEY_COUNT: u32 = 20;
@@ -17,7 +16,7 @@ pub(super) fn new_producer(world: &World) -> Vec<Row> {
         return Vec::new();
     };
     let add = |topic| action(topic, format!("producer {name}\ntraffic {name} rate=5 keys={KEY_COUNT} topic={topic}"));
-    vec![row(words::WRITES_TO, topics(world).into_iter().map(add))]
+    vec![row(words::WRITES_TO, world.user_topics().into_iter().map(add))]
 }
 
 pub(super) fn new_group(world: &World) -> Vec<Row> {
@@ -31,7 +30,7 @@ pub(super) fn new_group(world: &World) -> Vec<Row> {
     let unused = words::GROUP_NAMES.into_iter().filter(|name| !has_members(name));
     let Some(name) = unused.min_by_key(|name| !is_free(world, name)) else { return Vec::new() };
     let add = |topic| action(topic, format!("consumer {} group.id={name} topic={topic}", member_name(world, name)));
-    vec![row(words::READS, topics(world).into_iter().map(add))]
+    vec![row(words::READS, world.user_topics().into_iter().map(add))]
 }
 
 pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
@@ -65,7 +64,7 @@ pub(super) fn start_producer(id: ProducerIndex, settings: ProducerSettings) -> S
 }
 
 fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
-    let (topics, keys) = (topics(world), |hot_percent| Keys::Random { count: KEY_COUNT, hot_percent });
+    let (topics, keys) = (world.user_topics(), |hot_percent| Keys::Random { count: KEY_COUNT, hot_percent });
     let line = |rate: Rate, records: &RecordTemplate, topic: TopicName| {
         format!("traffic {} rate={rate}{records} topic={topic}", producer.id)
     };

@@ -8,11 +8,11 @@ pub(crate) mod words;
 
 use std::fmt::Display;
 
-use kafka_lab::command::{Command, Script};
 use kafka_lab::world::World;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 
 use crate::drawing::cluster::Entity;
-use crate::playback::run::refusal::try_commands;
+use crate::playback::run::refusal::try_statements;
 
 /// What a menu belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,10 +100,10 @@ fn duration(ms: u32) -> String {
 }
 
 /// A target's menu, without the items that the engine would refuse now.
-pub(crate) fn possible_menu(script: &Script, world: &World, target: Target) -> Menu {
+pub(crate) fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
     let mut menu = menu(world, target);
     let is_possible = |lines: &str| {
-        parse_lines(script, world, lines).is_some_and(|commands| try_commands(world.clone(), &commands).is_ok())
+        parse_lines(script, world, lines).is_some_and(|statements| try_statements(world.clone(), &statements).is_ok())
     };
     for row in &mut menu.rows {
         row.items.retain(|item| item.is_current == Some(true) || is_possible(&item.script));
@@ -112,8 +112,8 @@ pub(crate) fn possible_menu(script: &Script, world: &World, target: Target) -> M
     menu
 }
 
-/// The commands of these lines, if all of them are valid.
-pub(crate) fn parse_lines(script: &Script, world: &World, lines: &str) -> Option<Vec<Command>> {
+/// The statements of these lines, if all of them are valid.
+pub(crate) fn parse_lines(script: &Scenario, world: &World, lines: &str) -> Option<Vec<Statement>> {
     let parsed = script.parse_insertion(world.names(), lines);
-    parsed.problems.is_empty().then(|| parsed.script.commands().cloned().collect())
+    parsed.problems.is_empty().then(|| parsed.scenario.statements().cloned().collect())
 }

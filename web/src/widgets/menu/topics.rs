@@ -1,16 +1,12 @@
 //! Menus for topics and their partitions.
 
-use kafka_lab::ids::{Endpoint, PartitionId, TopicName};
+use kafka_lab::ids::{Endpoint, PartitionId};
 use kafka_lab::world::World;
 
 use super::{Row, action, choice, row, words};
 
-pub(super) fn topics(world: &World) -> Vec<TopicName> {
-    world.partitions_of_users().into_iter().filter(|id| id.index == 0).map(|id| id.topic).collect()
-}
-
 pub(super) fn new_topic(world: &World) -> Vec<Row> {
-    let taken = topics(world);
+    let taken = world.user_topics();
     let name = words::TOPIC_NAMES.into_iter().find(|name| taken.iter().all(|topic| topic.as_str() != *name));
     let Some(name) = name else { return Vec::new() };
     let replicas = world.brokers.len().min(3);

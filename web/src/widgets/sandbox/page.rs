@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab::cluster::ClusterFrame;
-use kafka_lab::command::Command;
 use kafka_lab::seam::SharedRules;
 use kafka_lab::world::World;
+use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
 use super::clock::use_clock;
@@ -171,11 +171,12 @@ fn make_lesson(sandbox: Sandbox) {
 
 fn terminal_host(sandbox: Sandbox) -> TerminalHost {
     let context =
-        move |()| sandbox.session.with_untracked(|it| (it.live().script().clone(), it.live().world().clone()));
+        move |()| sandbox.session.with_untracked(|it| (it.live().scenario().clone(), it.live().world().clone()));
     TerminalHost {
         context: Callback::new(context),
-        perform: Callback::new(move |commands: Vec<Command>| sandbox.act(&commands)),
+        perform: Callback::new(move |statements: Vec<Statement>| sandbox.act(&statements)),
         example: Signal::stored(words::EXAMPLE.to_owned()),
+        no_steps: Some(words::NO_STEPS),
         clear: Trigger::new(),
     }
 }

@@ -1,12 +1,12 @@
 //! A live cluster with its undo history. Nothing here depends on the browser.
 
 use kafka_lab::cluster::LiveCluster;
-use kafka_lab::command::{Command, Script};
 use kafka_lab::event::Refusal;
 use kafka_lab::ids::Tick;
 use kafka_lab::seam::SharedRules;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 
-use crate::playback::run::refusal::try_commands;
+use crate::playback::run::refusal::try_statements;
 use crate::widgets::menu::{Menu, Target, parse_lines, possible_menu};
 
 pub(super) struct Session {
@@ -24,12 +24,12 @@ struct Change {
 
 impl Session {
     /// Starts a script at time 0.
-    pub(super) fn new(script: &Script) -> Self {
+    pub(super) fn new(script: &Scenario) -> Self {
         Session::with_rules(script, None)
     }
 
-    pub(super) fn with_rules(script: &Script, rules: Option<SharedRules>) -> Self {
-        let live = rules.map_or_else(|| LiveCluster::new(script), |rules| LiveCluster::with_rules(script, rules));
+    pub(super) fn with_rules(script: &Scenario, rules: Option<SharedRules>) -> Self {
+        let live = LiveCluster::start(script, rules);
         Session { live, horizon: Tick::ZERO, changes: Vec::new() }
     }
 
@@ -39,9 +39,9 @@ impl Session {
     }
 
     pub(super) fn start_with_rules(text: &str, rules: Option<SharedRules>) -> Self {
-        let script = Script::parse(text).script;
+        let script = Scenario::parse(text).scenario;
         let mut session = Session::with_rules(&script, rules);
-        session.seek(Tick(script.commands().map(duration_ms).sum()));
+        session.seek(Tick(script.duration_ms()));
         session
     }
 
@@ -52,7 +52,7 @@ impl Session {
     /// The script before each change with that change's time, and then the current script with the horizon.
     pub(super) fn versions(&self) -> Vec<(usize, String)> {
         let earlier = self.changes.iter().map(|change| (change.at.0 as usize, change.script_before.clone()));
-        earlier.chain([(self.horizon.0 as usize, self.live.script().to_string())]).collect()
+        earlier.chain([(self.horizon.0 as usize, self.live.scenario().to_string())]).collect()
     }
 
     /// The inverse of [`Session::versions`], at time 0.
@@ -83,11 +83,11 @@ impl Session {
     }
 
     pub(super) fn menu(&self, target: Target) -> Menu {
-        possible_menu(self.live.script(), self.live.world(), target)
+        possible_menu(self.live.scenario(), self.live.world(), target)
     }
 
-    pub(super) fn parse(&self, lines: &str) -> Option<Vec<Command>> {
-        parse_lines(self.live.script(), self.live.world(), lines)
+    pub(super) fn parse(&self, lines: &str) -> Option<Vec<Statement>> {
+        parse_lines(self.live.scenario(), self.live.world(), lines)
     }
 
     /// Keeps the changes so far from being undone.
@@ -95,38 +95,34 @@ impl Session {
         self.changes.clear();
     }
 
-    fn check(&self, commands: &[Command]) -> Result<(), Refusal> {
-        try_commands(self.live.world().clone(), commands)
+    fn check(&self, statements: &[Statement]) -> Result<(), Refusal> {
+        try_statements(self.live.world().clone(), statements)
     }
 
-    /// Applies all of the commands as one change, or none of them.
-    pub(super) fn act(&mut self, commands: &[Command]) -> Result<(), Refusal> {
-        self.check(commands)?;
-        self.changes.push(Change { at: self.live.now(), script_before: self.live.script().to_string() });
-        self.live.insert(commands);
+    /// Applies all of the statements as one change, or none of them.
+    pub(super) fn act(&mut self, statements: &[Statement]) -> Result<(), Refusal> {
+        self.check(statements)?;
+        self.changes.push(Change { at: self.live.now(), script_before: self.live.scenario().to_string() });
+        self.live.execute(statements);
         Ok(())
     }
 
     /// Removes the last change, and returns when it was made. The clock ends up at or before that time.
     pub(super) fn undo(&mut self) -> Option<Tick> {
         let change = self.changes.pop()?;
-        self.live.revert(parse_saved(&change.script_before)?, change.at);
+        self.live.revert_to(parse_saved(&change.script_before)?, change.at);
         Some(change.at)
     }
 
     /// The cluster as it would be without the last change, and the time of that change.
     pub(super) fn without_last_change(&self) -> Option<(LiveCluster, Tick)> {
         let (change, mut other) = (self.changes.last()?, self.live.clone());
-        other.revert(parse_saved(&change.script_before)?, change.at);
+        other.revert_to(parse_saved(&change.script_before)?, change.at);
         Some((other, change.at))
     }
 }
 
-pub(super) fn duration_ms(command: &Command) -> i64 {
-    if let Command::Wait { ms } = command { i64::from(*ms) } else { 0 }
-}
-
-fn parse_saved(text: &str) -> Option<Script> {
-    let parsed = Script::parse_saved(text);
-    parsed.problems.is_empty().then_some(parsed.script)
+fn parse_saved(text: &str) -> Option<Scenario> {
+    let parsed = Scenario::parse_saved(text);
+    parsed.problems.is_empty().then_some(parsed.scenario)
 }

@@ -1,10 +1,11 @@
 //! The signals that the sandbox's components share, and the actions that change them.
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::ids::Tick;
 use kafka_lab::link::{self, live};
 use kafka_lab::seam::SharedRules;
-use kafka_lab::timeline::LiveRun;
+use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::popup::{Anchor, Popup};
@@ -50,7 +51,7 @@ pub(super) struct Sandbox {
 impl Sandbox {
     pub(super) fn new() -> Self {
         Sandbox {
-            session: RwSignal::new(Session::new(&Script::of(0, Vec::new()))),
+            session: RwSignal::new(Session::new(&Scenario::default())),
             playing: RwSignal::new(false),
             speed: RwSignal::new(1.0),
             seeking: RwSignal::new(None),
@@ -93,7 +94,7 @@ impl Sandbox {
     }
 
     fn open_script(self, query: &Query) {
-        match query.get(live::SCRIPT).map(|script| live::unpack(script, query.get(live::TIME))) {
+        match query.get(live::SCRIPT).map(|script| shared_run::unpack_live(script, query.get(live::TIME))) {
             Some(Ok((script, time))) => {
                 self.load(Session::with_rules(&script, self.rules.get_untracked()));
                 self.seek(time);
@@ -117,7 +118,7 @@ impl Sandbox {
 
     /// The address of what is shown now.
     pub(super) fn route(self) -> Route {
-        let script = link::write_document(&self.session.read_untracked().live().script().to_string());
+        let script = link::write_document(&self.session.read_untracked().live().scenario().to_string());
         let parameters = vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.now().0.to_string())];
         Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
     }
@@ -174,21 +175,21 @@ impl Sandbox {
         seek.or_else(|| self.replay.read().as_ref().map(Replay::percent))
     }
 
-    /// Carries out commands now, or says why not. A `wait` only moves the clock.
-    pub(super) fn act(self, commands: &[Command]) -> Result<(), String> {
-        match commands {
+    /// Carries out statements now, or says why not. A `wait` only moves the clock.
+    pub(super) fn act(self, statements: &[Statement]) -> Result<(), String> {
+        match statements {
             [] => {}
             _ if let Some(limit) = untrack(|| self.limit()) => return Err(limit),
-            [Command::Wait { ms }] => self.skip(i64::from(*ms)),
+            [Statement::Command(Command::Wait { ms })] => self.skip(i64::from(*ms)),
             _ if untrack(|| self.returning_to()).is_some() || self.now() < self.earliest() => {
                 return Err(words::STILL_SEEKING.to_owned());
             }
-            _ if !commands.iter().all(LiveRun::accepts) => return Err(words::NO_STEPS.to_owned()),
+            _ if statements.iter().any(Statement::counts_steps) => return Err(words::NO_STEPS.to_owned()),
             _ => {
                 self.replay.set(None);
-                let result = self.session.write().act(commands);
+                let result = self.session.write().act(statements);
                 let session = self.session.read_untracked();
-                result.map_err(|refusal| describe_refusal(session.live().world(), commands, refusal))?;
+                result.map_err(|refusal| describe_refusal(session.live().world(), statements, refusal))?;
                 self.record_change();
             }
         }
@@ -198,8 +199,9 @@ impl Sandbox {
     /// Carries out a menu item. The cluster may have changed since its menu opened.
     pub(super) fn choose(self, lines: &str) {
         self.popup.set(None);
-        let commands = self.session.read_untracked().parse(lines);
-        let result = commands.ok_or_else(|| menu_words::NOTHING.to_owned()).and_then(|commands| self.act(&commands));
+        let statements = self.session.read_untracked().parse(lines);
+        let result =
+            statements.ok_or_else(|| menu_words::NOTHING.to_owned()).and_then(|statements| self.act(&statements));
         self.status.set(result.err().unwrap_or_else(|| words::echo(lines)));
     }
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::Tick;
 use kafka_lab::link;
@@ -10,12 +9,16 @@ use kafka_lab::random::{Purpose, draw};
 use kafka_lab::summary::Summary;
 use kafka_lab::timeline::{Run, Timeline};
 use kafka_lab::world::{Watch, World};
+use kafka_lab_sim::scenario::{HELP, Scenario};
+use kafka_lab_view::shared_run;
 
 use super::replay::{Excerpt, Inspection, Replay};
 use super::session::Session;
-use super::words::{STARTS, Start};
+use super::words::{NO_STEPS, STARTS, Start};
 use crate::drawing::cluster::Entity;
-use crate::widgets::menu::{Target, menu};
+use crate::playback::run::refusal::try_statements;
+use crate::widgets::menu::{Target, menu, parse_lines};
+use crate::widgets::terminal::help;
 
 fn act(session: &mut Session, lines: &str) {
     session.act(&session.parse(lines).unwrap()).unwrap();
@@ -48,9 +51,9 @@ fn inspect(session: &Session, inspection: Inspection) -> Excerpt {
 
 /// Plays the session's link as the command-line program does.
 fn assert_equals_its_link(session: &Session) -> Run {
-    let (live, text) = (session.live(), session.live().script().to_string());
+    let (live, text) = (session.live(), session.live().scenario().to_string());
     let address = format!("?live={}&ms={}", link::write_document(&text), live.now().0);
-    let run = Run::play(&link::live::read(&address).unwrap().shared.unwrap().script);
+    let run = shared_run::read_live(&address).unwrap().shared.unwrap().scenario.play();
     let mut world = live.world().clone();
     world.tick = live.now();
     assert!(world.has_same_state(run.end()), "{text}");
@@ -70,7 +73,7 @@ fn assert_invariants(run: &Run) {
         let step = &run.events()[from..run.next_boundary(from + 1)];
         step.iter().for_each(|event| world.apply_event(event));
         for (violation, given_up) in watch.judge_step(&mut world, step) {
-            assert!(!violation.because(given_up).is_empty(), "{violation:?} at {}\n{}", world.tick, run.script());
+            assert!(!violation.because(given_up).is_empty(), "{violation:?} at {}\n{}", world.tick, run.scenario());
         }
         from += step.len();
     }
@@ -79,7 +82,7 @@ fn assert_invariants(run: &Run) {
 #[test]
 fn every_starting_point_has_records_flowing() {
     for Start { name, script, .. } in STARTS {
-        assert_eq!(Script::parse(script).problems, [], "{name}");
+        assert_eq!(Scenario::parse(script).problems, [], "{name}");
         let run = record(&Session::start(script));
         assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{name}");
         let summary = Summary::of(&run, run.len());
@@ -133,7 +136,7 @@ fn a_change_in_the_past_keeps_later_actions_and_can_be_compared_and_undone() {
     let original = session.live().clone();
 
     session.seek(Tick(23_345));
-    act(&mut session, "traffic checkout rate=10 topic=orders");
+    act(&mut session, "traffic checkout rate=10 partition=1");
     session.seek(end);
     let run = assert_equals_its_link(&session);
     assert!(record(&session).events() == run.events());
@@ -160,14 +163,14 @@ fn an_old_loss_is_explained_by_an_excerpt_that_can_be_forked() {
     let loss = session.live().summarizer().summary(session.live().world()).findings.remove(0);
     let Excerpt { inspection, run, .. } = inspect(&session, Inspection::Event(loss.event, loss.tick, None));
     let Inspection::Event(id, ..) = inspection else { unreachable!() };
-    let (whole, event) = (Run::play(&run.script()), &run.events()[id.0 as usize]);
+    let (whole, event) = (run.scenario().play(), &run.events()[id.0 as usize]);
     assert!(run.is_excerpt() && run.end().has_same_state(whole.end()));
     assert!(event.kind == whole.events()[loss.event.0 as usize].kind && event.trigger.is_some());
 
     let mut timeline = Timeline::of_runs(run, None);
-    let (fork, _) = timeline.fork(Timeline::TRUNK, 500, &session.parse("crash 2").unwrap());
+    let (fork, _) = timeline.fork_with(Timeline::TRUNK, 500, &session.parse("send checkout partition=2").unwrap());
     let fork = timeline.run(fork);
-    assert!(fork.is_excerpt() && fork.end().has_same_state(Run::play(&fork.script()).end()));
+    assert!(fork.is_excerpt() && fork.end().has_same_state(fork.scenario().play().end()));
 }
 
 #[test]
@@ -195,4 +198,57 @@ fn everything_that_a_menu_adds_can_be_removed_even_after_a_crash() {
         }
         assert!(!choose(Ok(name), removal).contains(name), "{name}");
     }
+}
+
+#[test]
+fn every_example_in_help_works_in_the_default_sandbox() {
+    let (mut shop, mut failures) = (Session::start(STARTS[0].script), Vec::new());
+    // With the clock paused, and with the clock running while each line is typed.
+    for typing_ms in [0, 730] {
+        let mut without_example = Vec::new();
+        shop.seek(shop.live().now().plus_ms(typing_ms));
+        for word in HELP.iter().map(|it| it.word) {
+            let mut live = shop.live().clone();
+            let text = help(Some(word), live.world(), Some(NO_STEPS));
+            let Some((_, lines)) = text.split_once("For example").and_then(|(_, rest)| rest.split_once(':')) else {
+                without_example.push(word);
+                continue;
+            };
+            assert!(lines.lines().any(|line| line.split_whitespace().next() == Some(word)), "{text}");
+            for (index, line) in lines.trim().lines().enumerate() {
+                live.seek(live.now().plus_ms(if index > 0 { typing_ms } else { 0 }));
+                let statements = parse_lines(live.scenario(), live.world(), line).expect(line);
+                if let Some(ms) = statements[0].wait_ms() {
+                    live.seek(live.now().plus_ms(ms.into()));
+                } else {
+                    failures.extend(
+                        try_statements(live.world().clone(), &statements).err().map(|it| (line.to_owned(), it)),
+                    );
+                    live.execute(&statements);
+                }
+            }
+            assert!(!live.frame().describe().contains("blocked"), "{text}");
+        }
+        assert_eq!(without_example, ["cluster", "step"]);
+    }
+    assert_eq!(failures, []);
+}
+
+#[test]
+fn commands_without_a_topic_act_on_the_shops_orders() {
+    let mut session = small_start(0);
+    let mut run = |lines: &str, ms| {
+        act(&mut session, lines);
+        session.seek(session.live().now().plus_ms(ms));
+        let world = session.live().world();
+        let leaders = world.partitions_of_users().into_iter().map(|id| world.partition(id).leader().unwrap().0);
+        let leaders: Vec<_> = leaders.map(|leader| (leader.id, leader.known.topic.min_in_sync)).collect();
+        (session.live().summarizer().counts().acknowledged, leaders)
+    };
+    let (acknowledged, leaders) = run("traffic checkout rate=0\nconfig min.insync.replicas=2", 1_000);
+    assert!(leaders.iter().all(|(_, min_in_sync)| *min_in_sync == 2));
+    assert_eq!(run("send checkout key=order-42 value=hello", 200).0, acknowledged + 1);
+    run(&format!("stop {}", leaders[0].0), 5_000);
+    assert_ne!(run(&format!("start {}", leaders[0].0), 15_000).1, leaders);
+    assert_eq!(run("elect preferred", 500).1, leaders);
 }

@@ -3,6 +3,7 @@
 pub(crate) mod sharing;
 pub(crate) mod unfolding;
 
+use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
 use crate::platform::late::{Late, chunk};
@@ -36,7 +37,7 @@ pub(crate) fn forking(lab: Lab, is_sandbox: bool) -> Forking {
     Forking {
         forked_at: Signal::derive(move || lab.left_lesson_at()),
         fork: Callback::new(move |()| {
-            lab.act(&[]);
+            lab.act(&[] as &[Statement]);
             request_animation_frame(look_at_acts);
         }),
         back: Callback::new(move |()| back_to_lesson(lab)),

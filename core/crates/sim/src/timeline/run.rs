@@ -184,8 +184,8 @@ impl Run {
     /// The moment that a `mark` names.
     #[must_use]
     pub fn moment_of_mark(&self, name: &str) -> Option<Moment> {
-        let is_it = |executed: &&Executed| matches!(executed.line.statement.as_command(), Some(Command::Mark { name: n }) if n == name);
-        self.executed.iter().find(is_it).map(|executed| executed.to)
+        let mark = Statement::from(Command::Mark { name: name.to_owned() });
+        self.executed.iter().find(|executed| executed.line.statement == mark).map(|executed| executed.to)
     }
 
     /// The line that was at work just before this moment.

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use kafka_lab::command::Script;
-use kafka_lab::link::{self, At, Shared, SharedBeside};
+use kafka_lab::link::{self, At};
 use kafka_lab::seam::SharedRules;
 use kafka_lab::timeline::{Run, Timeline};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::shared_run::{self, Baseline, SharedRun};
 use leptos::prelude::*;
 
 use super::{Lab, LinkNote};
@@ -17,7 +18,7 @@ impl Lab {
     #[must_use]
     pub fn link_to_here(self) -> String {
         let run = untrack(|| self.run());
-        let (script, moment) = run.script_to(self.playback.moment().get_untracked().0);
+        let (script, moment) = run.scenario_to(self.playback.moment().get_untracked().0);
         link::write(&play(&script, run.end().rules()), moment)
     }
 
@@ -28,7 +29,7 @@ impl Lab {
 
     /// Like [`Lab::play_link`], for a link that may come with custom rules.
     pub(crate) fn play_link_with(self, text: &str, rules: Option<&SharedRules>) -> Vec<LinkNote> {
-        let read = link::read(text);
+        let read = shared_run::read(text);
         let mut notes: Vec<LinkNote> = read.problems.into_iter().map(LinkNote::Problem).collect();
         let Some(shared) = read.shared else { return notes };
         let differs = match &shared.beside {
@@ -43,8 +44,8 @@ impl Lab {
     }
 
     /// Says whether something else is seen than when the link was made.
-    fn play_alone(self, shared: &Shared, rules: Option<&SharedRules>) -> bool {
-        let run = play(&shared.script, rules);
+    fn play_alone(self, shared: &SharedRun, rules: Option<&SharedRules>) -> bool {
+        let run = play(&shared.scenario, rules);
         self.outcome.set(None);
         self.open_run(Arc::clone(&run));
         if rules.is_none() {
@@ -57,17 +58,17 @@ impl Lab {
 
     /// Plays a run and the one that it is compared with, and shows both; the lesson itself, if that is the one. Says
     /// whether something else is seen than when the link was made.
-    fn play_beside(self, shared: &Shared, beside: &SharedBeside, rules: Option<&SharedRules>) -> bool {
+    fn play_beside(self, shared: &SharedRun, beside: &Baseline, rules: Option<&SharedRules>) -> bool {
         self.leave_lesson();
         let played = self.timeline.try_update_value(|timeline| {
-            let lesson = timeline.run(Timeline::TRUNK).script();
-            let other = &beside.shared.script;
-            let is_lesson = other.seed == lesson.seed && other.commands().eq(lesson.commands());
+            let lesson = timeline.run(Timeline::TRUNK).scenario();
+            let other = &beside.shared.scenario;
+            let is_lesson = other.seed == lesson.seed && other.statements().eq(lesson.statements());
             let from = if is_lesson { Timeline::TRUNK } else { timeline.add_run(play(other, rules)) };
             let other = Arc::clone(timeline.run(from));
             let branch = match beside.parted {
-                Some(parted) => timeline.add_fork(from, parted.moment(&other), &shared.script),
-                None => timeline.add_run(play(&shared.script, rules)),
+                Some(parted) => timeline.add_scenario(&shared.scenario, Some((from, parted.moment(&other)))),
+                None => timeline.add_run(play(&shared.scenario, rules)),
             };
             (from, other, branch, Arc::clone(timeline.run(branch)))
         });
@@ -93,6 +94,6 @@ impl Lab {
     }
 }
 
-fn play(script: &Script, rules: Option<&SharedRules>) -> Arc<Run> {
-    Arc::new(rules.map_or_else(|| Run::play(script), |rules| Run::play_with(script, Arc::clone(rules))))
+fn play(script: &Scenario, rules: Option<&SharedRules>) -> Arc<Run> {
+    Arc::new(script.play_with(rules.cloned()))
 }

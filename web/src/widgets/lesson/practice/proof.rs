@@ -65,7 +65,7 @@ impl Stage {
         let goal = goal.clone();
         let acts = Memo::new(move |_| {
             let (begun, now) = (self.begun()?, self.lab.playback.moment().get().0);
-            let done = self.lab.run().performed().iter().map(|performed| performed.to).collect::<Vec<_>>();
+            let done = self.lab.run().executed().iter().map(|executed| executed.to).collect::<Vec<_>>();
             Some([begun].into_iter().chain(done.into_iter().filter(|to| (begun..now).contains(to))).collect())
         });
         Memo::new(move |_| {

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::command::Script;
 use kafka_lab::parts::Code;
 use kafka_lab::parts::attack::{Attack, Progress as AttackProgress, Refutation, Verdict};
 use kafka_lab::seam::{CodeError, Part};
 use kafka_lab::timeline::{BranchId, Run};
 use kafka_lab::world::{Decision, World};
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use crate::platform::animation::wants_motion;
@@ -126,8 +126,8 @@ impl Workshop {
     /// Plays the scene's calm script on the code, or shows how it ends.
     pub(super) fn show_demo(self, plays: bool) {
         let Ok(code) = self.code.get_untracked() else { return };
-        let script = Script::parse(&self.text.read_value().script).script;
-        let run = Run::play_in(World::new(script.seed).with_rules(code.rules()), &script, DEMO_EVENTS_MAX);
+        let script = Scenario::parse(&self.text.read_value().script).scenario;
+        let run = script.play_in(World::new(script.seed).with_rules(code.rules()), DEMO_EVENTS_MAX);
         let end = run.end().failed_decision().map_or(run.len(), |call| call.moment);
         let start = run.moment_of_mark(PracticeText::SHOW).filter(|_| plays).unwrap_or(end);
         self.show(Arc::new(run));
