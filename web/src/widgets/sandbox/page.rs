@@ -18,7 +18,7 @@ use super::saving::{RestoreButton, use_saving};
 use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
-use crate::drawing::cluster::{ClusterView, Selection};
+use crate::drawing::cluster::{ClusterView, Selection, Turn, Turns};
 use crate::platform::focus::focus;
 use crate::platform::route::{Query, Route};
 use crate::widgets::menu::{Target, words as menu_words};
@@ -104,8 +104,10 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
 
 #[component]
 fn Picture(sandbox: Sandbox) -> impl IntoView {
+    let turns = Turns::from_context();
     let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
         (Some(shown), Some(_)) => Arc::clone(shown),
+        (Some(shown), _) if !turns.is_due(Turn::ReadState) => Arc::new(sandbox.session.read().live().frame_from(shown)),
         _ => Arc::new(sandbox.session.read().live().frame()),
     });
     let selected = Signal::derive(move || match sandbox.popup.get() {
