@@ -48,6 +48,6 @@ export function writePage(root, site) {
   writeFileSync(join(site, "index.html"), page);
   writeFileSync(join(site, "boot.js"), boot);
   // The app starts the worker by the name that Trunk gives this file.
-  const workerLoader = 'import init from "./kafka_lab_worker.js";\nawait init();\n';
-  writeFileSync(join(site, "kafka-lab-worker_loader.js"), workerLoader);
+  const workerLoader = 'import init from "./dev-worker.js";\nawait init();\n';
+  writeFileSync(join(site, "dev-worker_loader.js"), workerLoader);
 }

@@ -1,5 +1,5 @@
 // The steps of the development build, and the sources that each depends on.
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 
 import { run } from "./command.mjs";
@@ -10,6 +10,7 @@ import { writePage } from "./page.mjs";
  * @property {string} root The repository.
  * @property {string} target Cargo's target folder.
  * @property {string} site The output folder.
+ * @property {string} [prebuiltPacker] A content compiler to use instead of building one.
  *
  * @typedef {object} Step
  * @property {string} name
@@ -35,41 +36,37 @@ const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs 
  * @param {Paths} paths
  * @returns {Step[]}
  */
-export function createSteps({ root, target, site }) {
+export function createSteps({ root, target, site, prebuiltPacker }) {
   /** @param {string} args */
   const cargoBuild = (args) => run(root, ["cargo", "build", ...args.split(" ")], (text) => process.stderr.write(text));
 
-  /**
-   * Generates a wasm's JavaScript bindings if they are out of date, and says whether they were.
-   * @param {string} name
-   */
-  async function bind(name) {
-    const wasm = join(target, `wasm32-unknown-unknown/debug/${name}.wasm`);
-    if (modifiedAt(wasm) < modifiedAt(join(site, `${name}_bg.wasm`))) return false;
-    await run(root, [join(target, "tool/kafka-lab-bindgen"), wasm, site]);
-    return true;
+  const packer = () => prebuiltPacker ?? join(target, "tool/kafka-lab-pack");
+
+  /** The first build compiles these beside the app, whose largest crates keep only one core busy. */
+  async function buildTools() {
+    await cargoBuild("--quiet --profile tool -p kafka-lab-bindgen");
+    if (!existsSync(packer())) await buildPacker();
   }
 
-  /** @type {Step["run"]} */
-  async function buildApp() {
-    await Promise.all([
-      // One call, so that the app and the worker share one copy of the core.
-      cargoBuild("--target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-worker --features kafka-lab-web/csr"),
-      cargoBuild("--quiet --profile tool -p kafka-lab-bindgen"),
-    ]);
-    const bound = await Promise.all(["kafka-lab-web", "kafka_lab_worker"].map(bind));
-    return bound.includes(true) ? "page" : undefined;
-  }
+  /** @type {(name: string) => Step["run"]} */
+  const buildWasm = (name) => async () => {
+    const compiled = cargoBuild(`--target wasm32-unknown-unknown -p kafka-lab-web --features dev --bin ${name}`);
+    await Promise.all([compiled, buildTools()]);
+    const wasm = join(target, `wasm32-unknown-unknown/debug/${name}.wasm`);
+    if (modifiedAt(wasm) < modifiedAt(join(site, `${name}_bg.wasm`))) return undefined;
+    await run(root, [join(target, "tool/kafka-lab-bindgen"), "--no-demangle", `--out-dir=${site}`, wasm]);
+    return "page";
+  };
 
   /** @type {Step["run"]} */
   async function buildPacker() {
-    await cargoBuild("-p kafka-lab-pack");
+    if (!prebuiltPacker) await cargoBuild("--profile tool -p kafka-lab-pack");
     return undefined;
   }
 
   /** @type {Step["run"]} */
   async function packContent() {
-    const changed = await run(root, [join(target, "debug/kafka-lab-pack"), join(site, "content"), `${site}-cache`]);
+    const changed = await run(root, [packer(), join(site, "content"), `${site}-cache`]);
     return changed ? "page" : undefined;
   }
 
@@ -82,7 +79,8 @@ export function createSteps({ root, target, site }) {
   return [
     { name: "styles", inputs: [/^web\/style\//], run: copyAssets("style") },
     { name: "page", inputs: [/^index\.html$|^web\/(assets\/|embed\/|site\/boot\.js$)/], run: copyAssets("page") },
-    { name: "app", inputs: [SHARED_CRATES, APP], run: buildApp },
+    { name: "app", inputs: [SHARED_CRATES, APP], run: buildWasm("kafka-lab-web") },
+    { name: "worker", inputs: [SHARED_CRATES, /^web\/worker\//], run: buildWasm("dev-worker") },
     { name: "content compiler", inputs: [SHARED_CRATES, PACKER], run: buildPacker },
     { name: "content", inputs: [SHARED_CRATES, PACKER, CONTENT], run: packContent },
   ];

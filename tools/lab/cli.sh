@@ -6,8 +6,8 @@ source tools/lib/common.sh
 source tools/lib/tools.sh
 
 need_rust
-program=$target/native/kafka-lab
+program=$target/cli/kafka-lab
 if [[ ! -x $program ]]; then say "compiling the command-line program (a few minutes, once)" >&2; fi
-cargo build --quiet --locked --profile native --package kafka-lab --features cli --bin kafka-lab
+cargo build --quiet --locked --profile cli --package kafka-lab --features cli --bin kafka-lab
 cd "$came_from"
 exec "$program" "$@"

@@ -1,7 +1,7 @@
 # builds the lab with a stock Trunk, as `trunk build` does it, and uses what it made in Chromium
 # usage: ./lab trunk [--release]
 #
-# Installs Trunk and wasm-bindgen's program in the cache folder if they are not on PATH (10 minutes on two cores, once).
+# Installs Trunk in the cache folder if it isn't on PATH.
 # To work with Trunk, install it (cargo install trunk) and run: trunk serve
 source tools/lib/common.sh
 source tools/lib/tools.sh
@@ -19,5 +19,5 @@ need_wasm_opt
 need_browser_packages
 need_chromium
 # Trunk takes colours from an environment variable that others set to a number.
-step "trunk build ${release[*]} (6 minutes the first time)" env -u NO_COLOR trunk build --offline "${release[@]}"
+step "trunk build ${release[*]}" env -u NO_COLOR trunk build --offline "${release[@]}"
 exec env LAB_TRUNK="$PWD/target/trunk" node --test --test-reporter=spec tests/browser/trunk.check.mjs

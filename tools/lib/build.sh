@@ -9,7 +9,7 @@ build_dev_site() {
   if [[ -n ${as_tested:-} ]]; then
     # The content compiler only has to be linked, because the Rust tests have compiled its crates.
     cargo_native kafka-lab-pack --bin kafka-lab-pack
-    build+=("content compiler")
+    build+=("$target/debug/kafka-lab-pack")
   fi
   "${build[@]}"
 }
@@ -46,7 +46,7 @@ build_site() {
   need_esbuild
   step "compiling what makes the site of it, beside it" compile_site_program
   step "compiling the worker, too" cargo_wasm worker --package kafka-lab-worker
-  step "optimising the worker" gather_late
+  step "bundling the worker" gather_late
   trap - EXIT
   if ! wait $compiling; then
     cat "$log" >&2
@@ -81,7 +81,7 @@ compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web -
 # What is loaded late besides the app's own files: the worker that reads log files and searches.
 gather_late() {
   rm -rf "$target/lab-late"
-  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka_lab_worker worker)" "$target/lab-late"
+  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker worker)" "$target/lab-late"
 }
 
 # Natively: it renders the pages with the app's own views.
@@ -114,7 +114,8 @@ wasm_of() { printf '%s' "$target/wasm32-unknown-unknown/${2:-release}/$1.wasm"; 
 # The flags as cargo's config reads them. Of two folders that a path is in, rustc takes the one named last.
 release_flags() {
   local home=${CARGO_HOME:-$HOME/.cargo} flags="" folder pair pairs
-  pairs=("$PWD=lab" "$target=target" "$home=cargo")
+  # Cargo names our own sources by relative paths. With the clone's path here, no two clones could share a build.
+  pairs=("$target=target" "$home=cargo")
   # One for each registry that crates came from, which may be a mirror.
   for folder in "$home"/registry/src/*/; do pairs+=("${folder%/}=crates"); done
   # Where the standard library's source is installed too, rustc names it there, else like this.
@@ -132,8 +133,8 @@ release_flags() {
 build_test_measures() {
   cargo_native kafka-lab-measures --bin sample-hashes
   compile_site_program
-  cargo build --quiet --locked --target wasm32-unknown-unknown --features kafka-lab-web/csr \
-    -p kafka-lab-web -p kafka-lab-worker -p kafka-lab-measures --lib
+  cargo build --quiet --locked --target wasm32-unknown-unknown --features kafka-lab-web/dev \
+    -p kafka-lab-web -p kafka-lab-measures --lib
   "$target/debug/kafka-lab-site" bind "$(wasm_of kafka_lab_measures debug)" "$target/lab-measures"
 }
 

@@ -95,6 +95,18 @@ need_npm_tool() {
   export PATH="$home/node_modules/.bin:$PATH"
 }
 
+# want_prebuilt PROGRAM VERSION — if micromamba is installed, puts conda-forge's build at the head of PATH.
+want_prebuilt() {
+  local home=$cache/conda-$1-$2
+  if [[ " $("$1" --version 2>/dev/null | head -1) " == *" $2 "* ]]; then return; fi
+  if [[ ! -x $home/bin/$1 ]]; then
+    command -v micromamba >/dev/null || return 0
+    say "looking for a prebuilt $1 $2 (half a minute)"
+    micromamba create --yes --prefix "$home" --override-channels -c conda-forge "$1=$2" >/dev/null 2>&1 || return 0
+  fi
+  export PATH="$home/bin:$PATH"
+}
+
 need_wasm_opt() {
   need_npm_tool wasm-opt "$binaryen_version" "binaryen@$binaryen_version.0.0" \
     "makes the wasm small (half a minute, once)"
@@ -145,17 +157,18 @@ want_webkit() {
     say "the tests in WebKit are skipped"
 }
 
-# The version that Trunk.toml names, and the program that it calls, which must have the version of the crate.
+# The version that Trunk.toml names. It calls wasm-bindgen, for which the development build's own program stands in.
 need_trunk() {
-  need_cargo_tool wasm-bindgen "$(locked_version wasm-bindgen)" "wasm-bindgen (4 minutes on two cores, once)" \
-    wasm-bindgen-cli
-  need_cargo_tool trunk "$(sed -n 's/^trunk-version = "=\(.*\)"/\1/p' Trunk.toml)" \
-    "Trunk (5 minutes on two cores, once)" --no-default-features --features rustls trunk
+  local version
+  version=$(sed -n 's/^trunk-version = "=\(.*\)"/\1/p' Trunk.toml)
+  want_prebuilt trunk "$version"
+  need_cargo_tool trunk "$version" "Trunk (5 minutes on two cores, once)" --no-default-features --features rustls trunk
   rm -rf "$cache/building"
+  step "compiling wasm-bindgen" cargo build --locked --profile tool --package kafka-lab-bindgen
+  mkdir -p "$target/lab-bin"
+  ln -sf ../tool/kafka-lab-bindgen "$target/lab-bin/wasm-bindgen"
+  export PATH="$target/lab-bin:$PATH"
 }
-
-# locked_version CRATE — as Cargo.lock has it.
-locked_version() { grep -A1 "^name = \"$1\"$" Cargo.lock | sed -n 's/^version = "\(.*\)"/\1/p'; }
 
 # Everything that the development build needs.
 need_dev_tools() {

@@ -19,7 +19,7 @@ for (const [path, expected] of [
   ["web/style/late/drawer.css", ["styles"]],
   ["web/embed/embed.js", ["page"]],
   ["web/src/app/mod.rs", ["app"]],
-  ["core/crates/model/src/rules/mod.rs", ["app", "content compiler", "content"]],
+  ["core/crates/model/src/rules/mod.rs", ["app", "worker", "content compiler", "content"]],
   ["core/tests/it/main.rs", []],
 ]) {
   test(`${path} rebuilds: ${expected.join(", ") || "nothing"}`, async () => {

@@ -1,25 +1,29 @@
-//! `kafka-lab-bindgen WASM OUT` does what `wasm-bindgen --target web` does.
+//! The part of the `wasm-bindgen` program that the development build and Trunk use, with the same flags.
 //!
 //! The official program comes with a test runner and an HTTP server, which take minutes to compile. This one doesn't
 //! depend on the core either, so an edit never rebuilds it.
 
-use std::process::ExitCode;
+use std::error::Error;
 
 use wasm_bindgen_cli_support::Bindgen;
 
-fn main() -> ExitCode {
-    let arguments: Vec<_> = std::env::args_os().skip(1).collect();
-    let [wasm, out] = arguments.as_slice() else {
-        eprintln!("usage: kafka-lab-bindgen WASM OUT");
-        return ExitCode::from(2);
-    };
+fn main() -> Result<(), Box<dyn Error>> {
     let mut bindgen = Bindgen::new();
-    bindgen.input_path(wasm).typescript(false).omit_default_module_path(false);
-    match bindgen.web(true).and_then(|bindgen| bindgen.generate(out)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("kafka-lab-bindgen: {}: {error:#}", wasm.display());
-            ExitCode::FAILURE
+    bindgen.typescript(false).omit_default_module_path(false).web(true)?;
+    let mut out_dir = None;
+    for argument in std::env::args().skip(1) {
+        match argument.split_once('=').unwrap_or((&argument, "")) {
+            ("--version", _) => {
+                println!("wasm-bindgen {}", wasm_bindgen_shared::version());
+                return Ok(());
+            }
+            ("--target", "web") | ("--no-typescript", _) => {}
+            ("--no-demangle", _) => _ = bindgen.demangle(false),
+            ("--out-dir", folder) => out_dir = Some(folder.to_owned()),
+            ("--out-name", name) => _ = bindgen.out_name(name),
+            _ if argument.starts_with('-') => return Err(format!("{argument} isn't supported").into()),
+            _ => _ = bindgen.input_path(&argument),
         }
     }
+    Ok(bindgen.generate(out_dir.ok_or("usage: kafka-lab-bindgen --out-dir=FOLDER WASM")?)?)
 }

@@ -97,7 +97,7 @@ fn address() -> Result<String, String> {
 /// As Trunk names it.
 #[cfg(not(feature = "split"))]
 fn address() -> Result<String, String> {
-    Ok("./kafka-lab-worker_loader.js".to_owned())
+    Ok("./dev-worker_loader.js".to_owned())
 }
 
 impl Drop for Client {

@@ -14,8 +14,7 @@ use serde::Serialize;
 use wasm_bindgen::prelude::*;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-/// Called by the glue once the wasm is there.
-#[wasm_bindgen(start)]
+/// Starts to answer the page's requests.
 pub fn start() {
     console_error_panic_hook::set_once();
     let (files, checker) = (files::Bench::new(), checker::Bench::new());
