@@ -1,10 +1,11 @@
-# measures: decoding, encoding, seeking, natively and in the browser
+# runs the benchmarks, natively and in the browser
 # usage: ./lab bench [NAME [FILTER]]
 #
-#   NAME     one file of core/benches or tests/benches; or 'browser': loading, seeks, frames, searches in Chromium.
-#            Without it, all of those. 'loop' times ./lab serve in a fresh clone, and edits from saving to seeing
-#   FILTER   only benchmarks whose name has this in it
-# Two noisy runs can't be compared; figures of one run can. What stands beside each other is measured side by side.
+#   NAME     a file in core/benches, or 'browser' for loading, seeks, frames and searches (default: all of those).
+#            'loop' times ./lab serve in a fresh clone, and how long edits take to appear
+#   FILTER   runs only the benchmarks whose names contain this
+#
+# Timings vary between runs, so compare figures from the same run.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

@@ -1,4 +1,4 @@
-# makes the static site in dist/ and prints the sizes of its parts
+# builds the static site in dist/ and prints its sizes
 # usage: ./lab build
 #
 # dist/ runs under any path of any static host. Next to each file are its .br and .gz copies, for hosts that can

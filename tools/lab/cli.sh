@@ -1,4 +1,4 @@
-# runs the command-line program: dump, verify, run and what its own help lists
+# runs the kafka-lab command-line program
 # usage: ./lab cli ARGUMENT…
 #
 # File names are relative to your current folder. './lab cli help' prints the program's own help.

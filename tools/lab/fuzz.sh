@@ -1,11 +1,11 @@
-# feeds random bytes to everything that reads foreign bytes
+# fuzzes every parser of external input
 # usage: ./lab fuzz [--seconds N | --runs N] [TARGET…]
 #
-#   --seconds N   so long over all targets together (60 without either)
-#   --runs N      so many inputs for each target
-#   TARGET        only these; without one, all. './lab fuzz --list' names them
+#   --seconds N   the total time for all targets (default: 60)
+#   --runs N      the number of inputs for each target
+#   TARGET        a target to run (default: all); './lab fuzz --list' lists them
 #
-# It starts from the kept corpus in fuzz/corpus/TARGET. An input that fails is kept in fuzz/artifacts/TARGET.
+# Each target starts from fuzz/corpus/TARGET. Failing inputs are saved in fuzz/artifacts/TARGET.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 

@@ -1,11 +1,11 @@
-# lists the verbs
+# lists the commands
 # usage: ./lab help
 source tools/lib/common.sh
 
 cat <<'TEXT'
 Build Kafka: the visual lab
 
-usage: ./lab VERB …        ./lab VERB --help says more
+usage: ./lab COMMAND [ARGUMENT…]
 
 TEXT
 for file in tools/lab/*.sh; do
@@ -13,6 +13,6 @@ for file in tools/lab/*.sh; do
 done
 cat <<TEXT
 
-To see the lab: ./lab serve     To check all of it: ./lab test
-Tools are installed once, into $cache
+Start with './lab serve'. For a command's options, run './lab COMMAND --help'.
+Tools are installed once, in $cache
 TEXT

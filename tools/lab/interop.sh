@@ -1,22 +1,17 @@
-# holds the lab against a real Kafka 4.3.1: files, compaction, chosen partitions, client code, stories, random scripts
+# compares the lab with a real Kafka 4.3.1
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random [--write] [--seeds A..B]
 #        ./lab interop designs
 #
-#   segments     a broker starts on partition folders that the lab wrote, once as after a clean stop and once as after a
-#                crash; real consumers read them, real producers append to them, and the lab reads all of it again
-#   cleanings    a broker's log cleaner and the lab's clean the same compacted partitions and must leave the same
-#                files; then a broker starts on the lab's, and real consumers read what is left
-#   partitions   a real producer and the lab's send the same records: each key must be in the same partition, before and
-#                after the topic grows, and without keys as many records must be in a row in one partition
-#   programs     the client code of scene 01a runs against a broker, and must print and store what the lab says; the
-#                Python one needs Python 3 and pip
-#   designs      brokers, Kafka's tools and Java clients run with the configuration that the design canvas puts out
-#                for its briefs, and what --describe prints must be read back as the same design
-#   cluster      three brokers and three controllers play the lab's scripts, with crashes, frozen processes, cut
-#                connections and groups of consumers; at each mark both must say the same of leaders, replicas, logs and
-#                clients. Without the names of stories (tests/interop/scripts) all are played, which takes 20 minutes
+#   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
+#                append, and the lab reads the result
+#   cleanings    compacts the same partitions with Kafka's cleaner and the lab's, and compares the files
+#   partitions   compares the partitions that a real producer and the lab's choose, with and without keys
+#   programs     runs scene 01a's client code against a broker. The Python version needs Python 3 and pip
+#   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
+#   cluster      plays the stories in tests/interop/scripts on three brokers and three controllers, and compares
+#                leaders, replicas, logs and clients at each mark (default: all stories, 20 minutes)
 #   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100, a quarter
 #                of an hour). Logs, reads, positions, committed offsets and errors must match the lab's after every
 #                step. A script that differs is printed with both results
@@ -24,8 +19,8 @@
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
 #
-# It needs a JDK 17 or newer and Maven, which gets Kafka's jars (54 MB, once). Without them it names what is missing and
-# exits with 3. Everything only listens on 127.0.0.1. If something is wrong the folder it worked in is kept and named.
+# Needs JDK 17 or newer and Maven, which downloads Kafka's jars (54 MB, once). Exits with 3 if either is missing.
+# Servers listen only on 127.0.0.1. After a failure, the working folder is kept and its path is printed.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

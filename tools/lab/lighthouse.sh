@@ -1,11 +1,9 @@
-# asks Lighthouse about the built site: performance, accessibility, best practices, SEO
+# runs Lighthouse on the built site
 # usage: ./lab lighthouse [PAGE…]
 #
-# PAGE is 02, or '' for the front page; without one, both are looked at. Each is loaded three times, as Lighthouse's
-# mobile preset does: a slow phone on slow 4G, reckoned from a trace of a quick load. What is printed is the run whose
-# performance is the median. It exits with 1 if performance is under 95 or another under 100, and names the audits that
-# cost points.
-# A busy machine costs performance a few points, the others none.
+# PAGE is a folder such as 02, or '' for the front page (default: those two). Each page is loaded three times with
+# Lighthouse's mobile preset, and the run with the median performance is printed, with the audits that lost points.
+# Exits with 1 if performance is below 95 or another score is below 100. A busy machine lowers the performance score.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

@@ -1,14 +1,13 @@
-# changes the rules and the codec one operator at a time, and tells which changes no test sees
+# runs mutation tests on the rules and the codec
 # usage: ./lab mutants [--list] [--resume] [--shard K/N] [FILE…]
 #
-#   FILE          only this file's mutants; without one, those of all files that .cargo/mutants.toml names
-#   --shard K/N   every N-th mutant, from the K-th on (0/4, 1/4, 2/4, 3/4 are all of them)
-#   --resume      continues an interrupted run: a mutant that has been judged is not judged again
-#   --list        names the mutants, and tries none
+#   FILE          a file to mutate (default: those in .cargo/mutants.toml)
+#   --shard K/N   runs every Nth mutant, starting with number K (counted from 0)
+#   --resume      continues an interrupted run
+#   --list        lists the mutants without running them
 #
-# A mutant lives on if every test still passes: first the quick ones of its file, then, for what those miss, all that
-# know the core's rules and bytes. tests/mutants/survivors.md lists those that may, each with its reason;
-# one that is not listed fails the run.
+# Each mutant gets its file's tests first, then all tests of the rules and the codec. One that passes both fails the
+# run, unless tests/mutants/survivors.md explains why it is harmless.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 

@@ -1,12 +1,14 @@
-# takes pictures of the lab at 390, 820 and 1440, light and dark
+# takes screenshots at three widths, in light and dark
 # usage: ./lab shots [--full] [ROUTE…]
 #        ./lab shots --tour SCENE… [WIDTH…]
 #        ./lab shots --readme
 #
-# ROUTE is 02, or '#/02?beat=1'; without one, every page is taken. --full takes the whole page, not one screen of it.
-# --tour reads each scene to its end and takes a picture at every stop, question, solution and myth.
-# The pictures go to tests/screenshots/. Without a ROUTE, the README's docs/images/cluster.png is renewed too;
-# --readme takes only that one.
+#   ROUTE      a page such as 02 or '#/02?beat=1' (default: every page, and the README's picture)
+#   --full     captures the whole page instead of one screen
+#   --tour     captures every stop, question, solution and myth of a scene
+#   --readme   updates only the README's picture, docs/images/cluster.png
+#
+# Screenshots are saved in tests/screenshots/.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

@@ -1,13 +1,13 @@
-# plays random runs full of faults and checks every promise after every step
+# plays random runs with faults, and checks the invariants after every step
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #
-#   --seeds A..B      a run for each seed, not including B
-#   --steps N         steps of each run; 200 if it is not given
-#   --progress RUNS   says how far it is each time so many runs are done
-#   --parts           instead, compares the built-in rules with the ten parts' reference versions
+#   --seeds A..B      plays one run for each seed from A to B-1
+#   --steps N         the length of each run (default: 200)
+#   --progress RUNS   reports progress after every RUNS runs
+#   --parts           compares the built-in rules with the ten parts' reference versions instead
 #
-# One core, some hundred thousand steps a second. Interrupted, it prints the seed to continue from.
-# Exit code 1: a promise was broken although its premises were kept; the script that does it is printed.
+# If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
+# the script and exits with 1.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 

@@ -1,4 +1,4 @@
-# builds the lab with a stock Trunk, as `trunk build` does it, and uses what it made in Chromium
+# builds the lab with a stock Trunk, and tests the result in Chromium
 # usage: ./lab trunk [--release]
 #
 # Installs Trunk in the cache folder if it isn't on PATH.
