@@ -57,7 +57,7 @@ fn imports<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
                 }
             }
             // `pub(super)` names a layer, but imports nothing.
-            if found.as_str() != "super" {
+            if found.as_str().contains("::") {
                 imports.push(path);
             }
         }
@@ -79,7 +79,7 @@ fn each_kind_of_wrong_import_is_found() {
     let check = |files: &[(&str, &str)]| {
         check(&files.iter().map(|(name, code)| (format!("web/src/{name}.rs"), (*code).to_owned())).collect())
     };
-    assert!(check(&[("pages/a/b", "use crate::widgets::c; pub(super) use super::d; // crate::app")]).is_empty());
+    assert!(check(&[("pages/a/b", "use crate::widgets::c; pub(super) use super::d;\n// crate::app")]).is_empty());
     for code in ["crate::pages::b::f()", "use crate::{platform::b, app};", "use super::super::app::App;"] {
         assert_eq!(check(&[("widgets/a", code)]).len(), 1, "{code}");
     }

@@ -1,9 +1,5 @@
 //! The cluster player's labels.
 
-pub(crate) const PLAY: &str = "Play";
-pub(crate) const PAUSE: &str = "Pause";
-pub(super) const REPLAY: &str = "Replay";
-pub(super) const TIME: &str = "Time";
 pub(super) const ACKNOWLEDGED: &str = "acknowledged";
 pub(super) const READ: &str = "read";
 pub(super) const LOST: &str = "lost";

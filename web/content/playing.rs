@@ -29,6 +29,7 @@ pub(crate) mod transport {
     pub(crate) const LABEL: &str = "Playback";
     pub(crate) const PLAY: &str = "Play";
     pub(crate) const PAUSE: &str = "Pause";
+    pub(crate) const REPLAY: &str = "Replay";
     /// On both buttons, with an arrow. A step is one of the lesson.
     pub(crate) const EVENT_BUTTON: &str = "Event";
     pub(crate) const BACK: &str = "Previous event";

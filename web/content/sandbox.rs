@@ -46,12 +46,8 @@ pub(super) const HINT: &str = "Select anything to change it, or to crash it.";
 pub(super) const NEEDS_SCRIPT: &str = "This is a still picture of the cluster that you start with. With JavaScript, it \
     runs in your browser, and you can add brokers, crash them and rewind.";
 pub(super) const CLOSE: &str = "Close";
-pub(super) const PLAY: &str = "Play";
-pub(super) const PAUSE: &str = "Pause";
 pub(super) const REWIND: &str = "\u{2212}10 s";
 pub(super) const FORWARD: &str = "+10 s";
-pub(super) const TIME: &str = "Simulated time";
-pub(super) const SPEED: &str = "Speed";
 pub(super) const UNDO: &str = "Undo";
 pub(super) const RESTORED: &str = "Your cluster is as you left it.";
 pub(super) const NOT_RESTORED: &str = "Your saved cluster is damaged or needs a newer version of the lab, so here is a \

@@ -32,4 +32,5 @@ pub(super) const OFFLINE: [&str; 2] = [
 ];
 pub(super) const GET_OFFLINE: &str = "Download the offline file";
 pub(super) const NO_DOWNLOAD: &str = "This copy of the lab has no downloads. You can get them from the hosted site.";
+pub(super) const WRITE_LESSON: &str = "Write a lesson";
 pub(super) const LICENCES: &str = "Licences";

@@ -26,7 +26,7 @@ test("a pasted stack trace leads to its incident, which plays, rewinds and opens
   assert.deepEqual([broken, fixed].map((text) => text.includes("key missing")), [true, false]);
   assert.equal(await page.locator(".incident-step").getAttribute("href"), "#/05a/clean");
   await axeFindsNothing(page, "the incident");
-  await page.getByRole("slider", { name: "Time" }).press("Home");
+  await page.getByRole("slider", { name: "Timeline" }).press("Home");
   await page.locator(".player-findings li").waitFor({ state: "detached" });
   await page.getByRole("link", { name: "Open the problem in the sandbox" }).click();
   await page.locator('.live [data-entity="producer accounts"]').waitFor();

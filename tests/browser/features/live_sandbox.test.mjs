@@ -104,7 +104,7 @@ for (const [device, press, theme] of [["mouse", click, "light"], ["keyboard", ta
 test("the clock runs by itself, pauses, scrubs, and stops when the page is left", async () => {
   const page = await lab.open("#/sandbox");
   const before = await count(page, "acknowledged");
-  await page.getByRole("combobox", { name: "Speed" }).selectOption("4");
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("4×");
   await until(async () => await count(page, "acknowledged") > before, "more records are acknowledged");
   await button(page, "Pause").click();
   const paused = await seconds(page);

@@ -121,7 +121,7 @@ test("the clicker plays an incident sentence by sentence, and pauses the sandbox
   const first = await cue();
   await page.keyboard.press("PageDown");
   await button(page, "Play").waitFor();
-  assert.notEqual(await page.locator(".player-controls input").inputValue(), "0");
+  assert.notEqual(await page.locator(".player-controls .track").getAttribute("aria-valuenow"), "0");
   assert.equal(await cue(), first);
   await page.keyboard.press("PageDown");
   await page.locator(".player-cue", { hasNotText: first }).waitFor();
@@ -129,7 +129,7 @@ test("the clicker plays an incident sentence by sentence, and pauses the sandbox
   assert.equal(await cue(), first);
 
   await page.goto(`${lab.address}#/sandbox`);
-  await page.locator(".live-play", { hasText: "Pause" }).waitFor();
+  await page.locator(".transport-play", { hasText: "Pause" }).waitFor();
   await page.waitForFunction(() => !document.fullscreenElement);
   await present(page);
   await page.keyboard.press("PageDown");

@@ -43,7 +43,7 @@ async function crash(page, broker) {
   await cluster(page);
   await page.locator(`.cluster-button[data-entity="broker ${broker}"]`).first().dispatchEvent("click");
   await press(page.locator(".live-popup[open]"), "Crash");
-  await page.locator(".live-play").press("ArrowRight");
+  await page.locator(".live .transport-play").press("ArrowRight");
   return cluster(page);
 }
 

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::decided;
 use kafka_lab::frame::{Term, Terms};
@@ -10,6 +9,8 @@ use kafka_lab::goal::{Condition, Goal, Quantity, Sight};
 use kafka_lab::parts::{Code, Part, Question};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, describe};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::fold::FoldedRun;
 
 use serde::de::DeserializeOwned;
 
@@ -23,7 +24,7 @@ use crate::playback::player::reel::{Direction, Source};
 use crate::playback::player::{Moment, Schedule};
 use crate::playback::run::reel::reel_of;
 use crate::widgets::lesson::question::stage_question;
-use crate::widgets::lesson_cluster::Replay;
+use crate::widgets::lesson_cluster::lesson_frame;
 
 /// A late file as the content compiler wrote it.
 fn file<T: DeserializeOwned>(name: &str) -> T {
@@ -45,9 +46,9 @@ fn practices() -> Vec<(String, PracticeText)> {
 }
 
 fn run_of(what: &str, script: &str) -> Arc<Run> {
-    let parsed = Script::parse(script);
+    let parsed = Scenario::parse(script);
     assert_eq!(parsed.problems, [], "{what}");
-    Arc::new(Run::play(&parsed.script))
+    Arc::new(parsed.scenario.play())
 }
 
 fn played(scene: &SceneText) -> Arc<Run> {
@@ -172,7 +173,7 @@ fn every_sentence_stands_beside_its_picture() {
 fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking: bool) -> String {
     let moment = picture.moments.end;
     let (description, computed) = if picture.view == View::Cluster {
-        let frame = Replay::new(run).frame(moment, None, &picture.subjects, terms);
+        let frame = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &picture.subjects, terms);
         (frame.describe(), frame.caption)
     } else {
         let unfolded = picture.partition_in(run.end());
@@ -218,7 +219,7 @@ fn every_step_of_the_course_has_a_subject_and_every_scene_a_summary() {
 #[test]
 fn the_first_scene_grows_into_the_sandboxs_cluster() {
     let parts = |run: &Arc<Run>| {
-        let state = Replay::new(run).frame(run.len(), None, &[], Terms::ALL).state;
+        let state = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (run.len(), None), &[], Terms::ALL).state;
         let replicas = state.brokers.iter().flat_map(|broker| {
             broker.replicas.iter().map(|row| format!("{} in {:?}: {:?}", row.partition, broker.zone, row.role))
         });
@@ -269,7 +270,7 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
             for wrong in &challenge.wrong {
                 assert!(!goal.is_reached(&start, &end_of(&after(wrong))), "{what}: {wrong}");
             }
-            let moves = crate::playback::run::moves::moves(&(&Script::parse(&challenge.solution).script).into());
+            let moves = crate::playback::run::moves::moves(&Scenario::parse(&challenge.solution).scenario);
             assert_eq!(u32::try_from(moves).ok(), challenge.par, "{what}: the solution sets the par");
         }
     }
@@ -327,7 +328,7 @@ fn every_part_opens_on_a_short_run_that_calls_its_naive_version() {
         let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
         let build = practice.build.as_ref().expect(slug);
         let naive = Code::compile_part(part, &build.starts[0].code).expect(slug);
-        let run = Run::play_with(&Script::parse(&build.script).script, naive.rules());
+        let run = Scenario::parse(&build.script).scenario.play_with(Some(naive.rules()));
         let shown_from = run.moment_of_mark(PracticeText::SHOW).expect(slug);
         assert!(run.end().last_decision().is_some_and(|call| call.moment >= shown_from), "{slug}");
         assert_eq!(run.limit_reached(), None, "{slug}");
@@ -349,7 +350,7 @@ fn my_kafkas_cluster_calls_all_ten_parts() {
         "{}crash 1\nwait 25s\ncheck-retention 2 partition=orders-0\n",
         include_str!("../../content/my-kafka.lab")
     );
-    let run = Run::play_with(&Script::parse(&script).script, Code::reference().rules());
+    let run = Scenario::parse(&script).scenario.play_with(Some(Code::reference().rules()));
     let unused: Vec<_> = Part::ALL.into_iter().filter(|part| run.end().decision_count(*part) == 0).collect();
     assert_eq!((unused, run.limit_reached()), (Vec::new(), None));
 }

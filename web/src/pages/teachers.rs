@@ -49,10 +49,7 @@ fn sections(root: Option<&str>, is_hosted: bool) -> AnyView {
         (words::EMBED, link(root.map(|root| format!("{root}example-course/")), words::EXAMPLE)),
         (words::GRADEBOOK, download("downloads/kafka-lab-scorm.zip", words::GET_SCORM)),
         (words::OFFLINE, download("downloads/kafka-lab-offline.html", words::GET_OFFLINE)),
-        (
-            words::AUTHOR,
-            link(Some(href(&Route::Author { query: Query::default() })), crate::pages::author::words::HEADING),
-        ),
+        (words::AUTHOR, link(Some(href(&Route::Author { query: Query::default() })), words::WRITE_LESSON)),
     ]
     .map(|([heading, text], action)| view! { <section><h2>{heading}</h2><p>{text}</p>{action}</section> });
     let licences = hosted("licences.txt").map(|address| view! { <a class="note" href=address>{words::LICENCES}</a> });

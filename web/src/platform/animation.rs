@@ -10,7 +10,7 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 use crate::platform::events::use_window_event;
 
 /// A longer gap between two frames isn't made up for.
-const FRAME_MS_MAX: f64 = 100.0;
+pub(crate) const FRAME_MS_MAX: f64 = 100.0;
 
 /// While `is_running` and the tab is visible, calls `on_frame` with the milliseconds since the previous frame.
 pub(crate) fn use_animation_frames(is_running: Signal<bool>, on_frame: impl Fn(f64) + 'static) {

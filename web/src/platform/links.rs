@@ -7,6 +7,7 @@ use crate::platform::route::Route;
 use leptos::prelude::*;
 
 /// How many folders below the site's root the page lies that is being rendered.
+#[cfg(feature = "ssr")]
 #[derive(Clone, Copy, Debug)]
 pub struct Depth(pub usize);
 

@@ -2,22 +2,17 @@
 
 use std::sync::Arc;
 
-use kafka_lab::cluster::{Activity, ClusterFrame, Entity, Lesson};
+use kafka_lab::cluster::{ClusterFrame, Entity, Lesson};
 use kafka_lab::frame::{TapeId, Terms};
 use kafka_lab::ids::Tick;
-use kafka_lab::summary::Summarizer;
-use kafka_lab::timeline::{Run, Walk};
 use kafka_lab_content::picture::cluster_entities;
+use kafka_lab_view::fold::FoldedRun;
 use leptos::prelude::*;
 
 use crate::drawing::cluster::{ClusterView, Selection};
 use crate::drawing::stage::Subject;
 use crate::platform::late::chunk;
-use crate::playback::player::Playback;
 use crate::playback::run::lab::Lab;
-
-/// After the browser has been in the background, playback resumes where it was.
-const FRAME_MS_MAX: f64 = 100.0;
 
 chunk! { lesson_cluster:
 pub(crate) fn lesson_cluster(lab: Lab) -> AnyView {
@@ -25,69 +20,37 @@ pub(crate) fn lesson_cluster(lab: Lab) -> AnyView {
 }
 }
 
-/// Builds cluster frames along a run. Going forwards only costs the new events.
-pub(crate) struct Replay {
-    run: Arc<Run>,
-    walk: Walk,
-    activity: Activity,
-    summarizer: Summarizer,
-    moment: usize,
-}
-
-impl Replay {
-    pub(crate) fn new(run: &Arc<Run>) -> Self {
-        let (activity, summarizer) = Default::default();
-        Replay { run: Arc::clone(run), walk: Walk::along(Arc::clone(run)), activity, summarizer, moment: 0 }
+/// `now` is the simulated time during playback, and `None` at rest.
+pub(crate) fn lesson_frame(
+    folded: &mut FoldedRun,
+    (moment, now): (usize, Option<Tick>),
+    subjects: &[String],
+    terms: Terms,
+) -> ClusterFrame {
+    let has_traffic = folded.seek(moment, |_| None).producers.values().any(|producer| producer.traffic().is_some());
+    let mut frame = folded.frame(now.unwrap_or(Tick::ZERO), None);
+    // A single record that stopped halfway would seem not to have arrived.
+    if now.is_none() && !has_traffic {
+        frame.transfers.clear();
     }
-
-    /// `now` is the simulated time during playback, and `None` at rest.
-    pub(crate) fn frame(
-        &mut self,
-        moment: usize,
-        now: Option<Tick>,
-        subjects: &[String],
-        terms: Terms,
-    ) -> ClusterFrame {
-        if moment < self.moment {
-            *self = Replay::new(&self.run);
-        }
-        for event in self.run.events().get(self.moment..moment).unwrap_or_default() {
-            self.activity.push(event);
-            self.summarizer.push(event);
-        }
-        self.moment = moment;
-        let world = self.walk.to(moment);
-        let mut frame = ClusterFrame::new(world, &self.activity, &self.summarizer, now.unwrap_or(world.tick));
-        // A single record that stopped halfway would seem not to have arrived.
-        if now.is_none() && world.producers.values().all(|producer| producer.traffic().is_none()) {
-            frame.transfers.clear();
-        }
-        let subjects = subjects.iter().filter_map(|name| cluster_entities(name, self.run.end())).flatten().collect();
-        frame.adapt_to(Lesson { terms, subjects });
-        frame
-    }
+    let subjects = subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
+    frame.adapt_to(Lesson { terms, subjects });
+    frame
 }
 
 #[component]
 fn LessonCluster(lab: Lab) -> impl IntoView {
     let playback = lab.playback;
     playback.set_in_sight(true);
-    let now = RwSignal::new(None);
-    let is_animating = StoredValue::new(false);
-    Effect::new(move |_| {
-        playback.commands().track();
-        if !is_animating.get_value() {
-            animate(playback, now, is_animating, None);
-        }
-    });
-    let replay = StoredValue::new(Replay::new(&untrack(|| lab.run())));
+    let now = playback.use_clock();
+    let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
     let frame = Memo::new(move |_| {
-        let (run, mut replay) = (lab.run(), replay.write_value());
-        if !Arc::ptr_eq(&run, &replay.run) {
-            *replay = Replay::new(&run);
+        let (run, mut folded) = (lab.run(), folded.write_value());
+        if !Arc::ptr_eq(&run, folded.run()) {
+            *folded = FoldedRun::new(run);
         }
-        let picture = playback.picture().unwrap_or_default();
-        let mut frame = replay.frame(playback.moment().get().0, now.get(), &picture.subjects, playback.known_terms());
+        let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment().get().0, now.get()));
+        let mut frame = lesson_frame(&mut folded, at, &picture.subjects, playback.known_terms());
         if let Some(caption) = playback.caption_override() {
             frame.caption = caption;
         }
@@ -100,20 +63,6 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
         playback.selected.set(stage_subject(entity));
     };
     view! { <ClusterView frame selected on_select playing=playback.playing()/> }
-}
-
-/// Advances the player on every animation frame, until it stops or the view is gone.
-fn animate(playback: Playback, now: RwSignal<Option<Tick>>, is_animating: StoredValue<bool>, last_ms: Option<f64>) {
-    if is_animating.try_get_value().is_none() {
-        return;
-    }
-    let now_ms = window().performance().map_or(0.0, |performance| performance.now());
-    let is_moving = playback.advance(last_ms.map_or(0.0, |last_ms| (now_ms - last_ms).min(FRAME_MS_MAX)));
-    is_animating.set_value(is_moving);
-    now.set(is_moving.then(|| playback.with_player(|player| player.schedule().tick_at(player.clock_ms()))));
-    if is_moving {
-        request_animation_frame(move || animate(playback, now, is_animating, Some(now_ms)));
-    }
 }
 
 fn stage_subject(entity: Entity) -> Option<Subject> {

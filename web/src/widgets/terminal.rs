@@ -13,7 +13,6 @@ use web_sys::{HtmlInputElement, KeyboardEvent};
 use crate::platform::words::terminal as words;
 use crate::playback::run::lab::Lab;
 use crate::playback::run::refusal::describe_refusal;
-use crate::widgets::acting::what_comes;
 
 /// What was typed, and what came of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,7 +49,7 @@ struct Terminal {
 }
 
 #[component]
-pub(crate) fn TerminalView(lab: Lab) -> impl IntoView {
+pub(crate) fn TerminalView(lab: Lab, what_comes: fn(Lab) -> Option<Command>) -> impl IntoView {
     let clear = Trigger::new();
     Effect::new(move |previous: Option<BranchId>| {
         let root = lab.root();

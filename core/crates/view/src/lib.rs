@@ -6,6 +6,7 @@
 pub mod cluster;
 mod compat;
 pub mod explain;
+pub mod fold;
 pub mod frame;
 pub mod goal;
 #[doc(hidden)]

@@ -68,8 +68,6 @@ pub struct View {
     /// How far the tapes are scrolled; `None` follows the live end.
     pub scroll_px: Option<f64>,
     pub answer: Option<Answer>,
-    /// Draws routine messages too.
-    pub with_routine: bool,
     /// Only tapes that reach into these heights are drawn: for when very much moves.
     pub heights: Option<(f64, f64)>,
 }
@@ -78,7 +76,7 @@ impl View {
     /// A stage of this width that follows the live end.
     #[must_use]
     pub fn of_width(width_px: f64) -> Self {
-        View { width_px, height_px: None, fit: None, scroll_px: None, answer: None, with_routine: false, heights: None }
+        View { width_px, height_px: None, fit: None, scroll_px: None, answer: None, heights: None }
     }
 }
 
@@ -116,7 +114,6 @@ pub struct Layout {
     /// The names, notes and instruments of all bodies.
     pub(super) contents: Block,
     pub answer: Option<Answer>,
-    pub with_routine: bool,
     heights: Option<(f64, f64)>,
     /// The frame's virtual time.
     pub tick: Tick,
@@ -162,7 +159,6 @@ impl Layout {
             strips: Vec::new(),
             contents: Block::default(),
             answer: view.answer.clone(),
-            with_routine: view.with_routine,
             heights: view.heights,
             tick: frame.tick,
         };
@@ -357,4 +353,4 @@ fn first_offset(frame: &Frame, tape: &Tape) -> Offset {
 }
 
 #[cfg(test)]
-pub(super) mod tests;
+pub(crate) mod tests;

@@ -1,17 +1,16 @@
 //! Checks what the canvas shows for the course's briefs.
 
-use kafka_lab::command::Script;
 use kafka_lab::design::{
     Attack, Brief, Check, Diagnosis, Judgement, Knob, Part, Replay, SearchCache, Sizing, answered_trade_offs,
 };
 use kafka_lab::event::EventKind;
 use kafka_lab::groups::member::MemberTurn;
 use kafka_lab::summary::{FindingKind, Summary};
-use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
 
 use super::watch::received;
 use crate::platform::content::{CanvasText, packed};
-use crate::widgets::cluster_player::{Playback, Side};
+use crate::playback::synced::{Side, SyncedRuns};
 
 fn content() -> CanvasText {
     postcard::from_bytes(packed::file(CanvasText::FILE).unwrap()).unwrap()
@@ -27,8 +26,8 @@ fn finish<T>(work: impl FnMut() -> Option<T>) -> T {
 
 /// Whether the player shows the design's names, and the harm that the check is about.
 fn shows_verdict(sizing: &Sizing, check: &Check, replay: &Replay) -> bool {
-    let script = Script::parse(&replay.script).script;
-    let (run, mut playback) = (Run::play(&script), Playback::new(&[Side::new("", &script)], "show", &[]));
+    let script = Scenario::parse(&replay.script).scenario;
+    let (run, mut playback) = (script.play(), SyncedRuns::new(&[Side::new("", &script)], "show", &[]));
     let end_ms = playback.duration_ms();
     let (last, summary, received) = (playback.snapshot(0, end_ms), Summary::of(&run, run.len()), received(&run));
     let (state, design) = (&last.frame.state, &sizing.design);

@@ -1,10 +1,10 @@
 //! Plays the run that breaks a promise on the cluster view.
 
-use kafka_lab::command::Script;
 use kafka_lab::design::{Replay, Verdict};
 use kafka_lab::event::EventKind;
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use super::board::{Board, focus_soon};
@@ -47,8 +47,8 @@ pub(super) fn Watch(board: Board, watched: Watched) -> impl IntoView {
     let sizing = index.and(board.attacking.target.get_untracked()).unwrap_or_else(|| board.sizing.get_untracked());
     let check = index.and_then(|index| Some(board.promises.get_untracked().get(index)?.check.clone()));
     let Replay { script, steps, scale } = Replay::new(&sizing, check.as_ref(), &verdict)?;
-    let script = Script::parse(&script).script;
-    let (run, sides) = (Run::play(&script), vec![Side::new("", &script)]);
+    let script = Scenario::parse(&script).scenario;
+    let (run, sides) = (script.play(), vec![Side::new("", &script)]);
     let records = Some(received(&run)).filter(|records| (1..=RECEIVED_MAX).contains(&records.len()));
     let cause = move || index.is_none_or(|index| board.is_revealed(index)).then(|| verdict.says.clone());
     window().scroll_to_with_x_and_y(0.0, 0.0);

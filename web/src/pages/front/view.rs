@@ -11,8 +11,8 @@ use crate::platform::animation::{use_animation_frames, use_is_on_screen, wants_m
 use crate::platform::course::SceneId;
 use crate::platform::links::href;
 use crate::platform::route::{Query, Route};
+use crate::playback::player::words::transport::{PAUSE, PLAY};
 use crate::widgets::cluster_player::Counters;
-use crate::widgets::cluster_player::words::{PAUSE, PLAY};
 
 /// The picture's size on a typical phone, tablet and laptop.
 const STILL_SIZES: [(f64, f64); 3] = [(390.0, 509.0), (810.0, 672.0), (1_430.0, 583.0)];

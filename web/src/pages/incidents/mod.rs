@@ -9,14 +9,14 @@ pub(crate) mod words;
 
 use std::sync::Arc;
 
-use kafka_lab::command::Script;
 use kafka_lab_content::incidents::{FILE, Incident, Variant};
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use crate::platform::content::{Content, with_file};
 use crate::platform::late::{Late, chunk};
 use crate::platform::route::Route;
-use crate::widgets::cluster_player::{Playback, Side, Snapshot};
+use crate::playback::synced::{Side, Snapshot, SyncedRuns};
 use crate::widgets::not_found::NotFound;
 
 /// One incident, or the gallery if there is no `slug`.
@@ -71,12 +71,12 @@ pub(crate) fn title(incident: &Incident) -> String {
     format!("{} \u{b7} {}", incident.title, crate::platform::words::LAB)
 }
 
-fn script(variant: &Variant) -> Script {
-    Script::parse(&variant.script).script
+fn script(variant: &Variant) -> Scenario {
+    Scenario::parse(&variant.script).scenario
 }
 
 /// A variant's last picture.
 fn outcome(variant: &Variant) -> Snapshot {
-    let mut playback = Playback::new(&[Side::new("", &script(variant))], "", &[]);
+    let mut playback = SyncedRuns::new(&[Side::new("", &script(variant))], "", &[]);
     playback.snapshot(0, playback.duration_ms())
 }

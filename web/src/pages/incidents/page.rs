@@ -1,9 +1,9 @@
 //! One incident: its two runs, its cause and its fix.
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::link::{self, live};
-use kafka_lab::timeline::Run;
 use kafka_lab_content::incidents::Incident;
+use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use super::{script, words};
@@ -16,7 +16,7 @@ use crate::widgets::present::{Direction, PresentButton, present};
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 
 /// The running sandbox doesn't skip idle time, so a longer script opens as a finished run.
-const LIVE_MS_MAX: u64 = 600_000;
+const LIVE_MS_MAX: i64 = 600_000;
 
 pub(super) fn page(incident: &Incident) -> AnyView {
     let window_title = super::title(incident);
@@ -78,7 +78,7 @@ fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
         .into_any()
 }
 
-fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Script) -> AnyView {
+fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Scenario) -> AnyView {
     let spans = text.iter().map(|span| match span {
         Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
         other => other.text().to_owned().into_any(),
@@ -94,17 +94,16 @@ fn section(heading: &'static str, text: &[Inline], button: &'static str, script:
 }
 
 /// Opens at the first mark, with the incident still to come.
-pub(super) fn sandbox_route(script: &Script) -> Route {
-    let wait_ms = |command: &Command| if let Command::Wait { ms } = command { u64::from(*ms) } else { 0 };
-    let setup = script.commands().take_while(|command| !matches!(command, Command::Mark { .. }));
-    let parameters = if script.commands().map(wait_ms).sum::<u64>() > LIVE_MS_MAX {
-        let run = Run::play(script);
-        let start = run.performed().get(setup.count()).map_or(0, |mark| mark.to);
+pub(super) fn sandbox_route(script: &Scenario) -> Route {
+    let setup = script.statements().take_while(|it| !matches!(it.as_command(), Some(Command::Mark { .. })));
+    let parameters = if script.duration_ms() > LIVE_MS_MAX {
+        let run = script.play();
+        let start = run.executed().get(setup.count()).map_or(0, |mark| mark.to);
         vec![(link::RUN.to_owned(), link::write(&run, start))]
     } else {
         vec![
             (live::SCRIPT.to_owned(), link::write_document(&script.to_string())),
-            (live::TIME.to_owned(), setup.map(wait_ms).sum::<u64>().to_string()),
+            (live::TIME.to_owned(), setup.filter_map(|it| it.wait_ms().map(u64::from)).sum::<u64>().to_string()),
         ]
     };
     Route::Sandbox { query: Query(parameters) }

@@ -2,15 +2,15 @@ use kafka_lab::cluster::LiveCluster;
 use kafka_lab::event::EventKind;
 use kafka_lab::link::{self, live};
 use kafka_lab::summary::Summary;
-use kafka_lab::timeline::Run;
 use kafka_lab_content::incidents::{Variant, search};
+use kafka_lab_view::shared_run;
 
 use super::page::sandbox_route;
 use super::{all, outcome, script};
 use crate::drawing::cluster::picture;
 
 fn summary(variant: &Variant) -> Summary {
-    let run = Run::play(&script(variant));
+    let run = script(variant).play();
     let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
     assert!(refused.is_none() && !run.is_cut(), "{}: {refused:?}", variant.title);
     Summary::of(&run, run.len())
@@ -51,11 +51,11 @@ fn the_sandbox_link_plays_the_same_incident() {
         let route = sandbox_route(&script);
         let query = route.query().unwrap();
         let counts = if let Some(packed) = query.get(live::SCRIPT) {
-            let mut cluster = LiveCluster::new(&live::unpack(packed, None).unwrap().0);
-            cluster.seek(Run::play(&script).end().tick);
+            let mut cluster = LiveCluster::start(&shared_run::unpack_live(packed, None).unwrap().0, None);
+            cluster.seek(script.play().end().tick);
             cluster.summarizer().counts()
         } else {
-            let run = Run::play(&link::read(query.get(link::RUN).unwrap()).shared.unwrap().script);
+            let run = shared_run::read(query.get(link::RUN).unwrap()).shared.unwrap().scenario.play();
             Summary::of(&run, run.len()).counts
         };
         assert_eq!(counts, expected, "{}", incident.slug);

@@ -8,15 +8,16 @@ use std::sync::Arc;
 
 use kafka_lab::frame::{Frame, Term, Terms};
 use kafka_lab::ideas::Illustrate;
-use kafka_lab::ids::PartitionId;
+use kafka_lab::ids::{PartitionId, Tick};
 use kafka_lab::timeline::Side;
 use kafka_lab::words::Sentence;
 use leptos::prelude::*;
 
-use super::beat::{BeatKind, Moment};
+use super::beat::Moment;
 use super::player::{Player, PlayerCommand};
 use super::reel::{Direction, Reel};
 use crate::drawing::stage::{Question, Subject};
+use crate::platform::animation::use_animation_frames;
 use crate::platform::content::{PictureText, View};
 
 /// A moment that no run comes to.
@@ -25,21 +26,14 @@ const NOWHERE: Moment = Moment(usize::MAX);
 /// The state of playing, as signals, and the commands that change it.
 #[derive(Clone, Copy, Debug)]
 pub struct Playback {
-    reel: ReadSignal<Reel>,
-    set_reel: WriteSignal<Reel>,
+    reel: RwSignal<Reel>,
     player: StoredValue<Player>,
-    moment: ReadSignal<Moment>,
-    set_moment: WriteSignal<Moment>,
-    playing: ReadSignal<bool>,
-    set_playing: WriteSignal<bool>,
-    speed: ReadSignal<f64>,
-    set_speed: WriteSignal<f64>,
-    shows_routine: ReadSignal<bool>,
-    set_shows_routine: WriteSignal<bool>,
+    moment: RwSignal<Moment>,
+    playing: RwSignal<bool>,
+    speed: RwSignal<f64>,
     frame: Memo<Arc<Frame>>,
     /// Counts commands: the stage looks up when it changes.
-    commands: ReadSignal<u32>,
-    set_commands: WriteSignal<u32>,
+    commands: RwSignal<u32>,
     /// What was clicked last, or has the focus of the drawer.
     pub selected: RwSignal<Option<Subject>>,
     /// It was selected in a list of controls, to be acted on rather than asked about.
@@ -47,20 +41,17 @@ pub struct Playback {
     /// Of several partitions, the one whose replicas are shown.
     pub unfolded: RwSignal<Option<PartitionId>>,
     question: RwSignal<Asked>,
-    candidate: ReadSignal<Option<i64>>,
-    set_candidate: WriteSignal<Option<i64>>,
+    candidate: RwSignal<Option<i64>>,
     /// Of two runs in step, the one that is shown.
     side: Side,
     /// Another one lets the time pass.
     is_led: bool,
-    in_sight: ReadSignal<bool>,
-    set_in_sight: WriteSignal<bool>,
+    in_sight: RwSignal<bool>,
     /// What the stage may show, by what the reader has been told.
     terms: RwSignal<Terms>,
     lesson: Lesson,
     /// Nothing plays past this moment; [`NOWHERE`] holds nothing.
-    held_at: ReadSignal<Moment>,
-    set_held_at: WriteSignal<Moment>,
+    held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
     held: RwSignal<u32>,
 }
@@ -86,48 +77,28 @@ impl Playback {
     #[must_use]
     pub fn new(reel: Reel) -> Self {
         let player = StoredValue::new(Player::new(reel.beats.clone()));
-        let (reel, set_reel) = signal(reel);
-        let (moment, set_moment) = signal(Moment::START);
-        let (playing, set_playing) = signal(false);
-        let (speed, set_speed) = signal(1.0);
-        let (shows_routine, set_shows_routine) = signal(false);
-        let (commands, set_commands) = signal(0);
-        let (candidate, set_candidate) = signal(None);
-        let (in_sight, set_in_sight) = signal(true);
-        let (held_at, set_held_at) = signal(NOWHERE);
-        let (question, terms) = (RwSignal::new(None), RwSignal::new(Terms::ALL));
-        let unfolded = RwSignal::new(None);
+        let (reel, moment, held_at) = (RwSignal::new(reel), RwSignal::new(Moment::START), RwSignal::new(NOWHERE));
+        let (question, terms, unfolded) = (RwSignal::new(None), RwSignal::new(Terms::ALL), RwSignal::new(None));
         let lesson = Lesson { picture: RwSignal::new(None), illustrate: RwSignal::new(None) };
-        let frame = frame_of((reel, moment), Open { question, held_at }, terms, unfolded, lesson);
         Playback {
             reel,
-            set_reel,
             player,
             moment,
-            set_moment,
-            playing,
-            set_playing,
-            speed,
-            set_speed,
-            shows_routine,
-            set_shows_routine,
-            frame,
-            commands,
-            set_commands,
+            playing: RwSignal::new(false),
+            speed: RwSignal::new(1.0),
+            frame: frame_of((reel, moment), Open { question, held_at }, terms, unfolded, lesson),
+            commands: RwSignal::new(0),
             selected: RwSignal::new(None),
             is_selected_to_act: StoredValue::new(false),
             unfolded,
             question,
-            candidate,
-            set_candidate,
+            candidate: RwSignal::new(None),
             side: Side::Left,
             is_led: false,
-            in_sight,
-            set_in_sight,
+            in_sight: RwSignal::new(true),
             terms,
             lesson,
             held_at,
-            set_held_at,
             held: RwSignal::new(0),
         }
     }
@@ -136,10 +107,10 @@ impl Playback {
     /// the time pass for both.
     #[must_use]
     pub fn led(self, side: Side, reel: Reel) -> Self {
-        let (reel, set_reel) = signal(reel);
+        let reel = RwSignal::new(reel);
         let open = Open { question: self.question, held_at: self.held_at };
         let frame = frame_of((reel, self.moment), open, self.terms, self.unfolded, self.lesson);
-        Playback { reel, set_reel, frame, selected: RwSignal::new(None), side, is_led: true, ..self }
+        Playback { reel, frame, selected: RwSignal::new(None), side, is_led: true, ..self }
     }
 
     /// Of two runs in step, the one that is shown.
@@ -148,14 +119,8 @@ impl Playback {
         self.side
     }
 
-    /// The handle of the surrounding page.
-    #[must_use]
-    pub fn use_context() -> Option<Self> {
-        use_context::<Playback>()
-    }
-
     /// How many events have happened at what is shown.
-    pub fn moment(self) -> ReadSignal<Moment> {
+    pub fn moment(self) -> RwSignal<Moment> {
         self.moment
     }
 
@@ -165,7 +130,7 @@ impl Playback {
     }
 
     /// What is played.
-    pub fn reel(self) -> ReadSignal<Reel> {
+    pub fn reel(self) -> RwSignal<Reel> {
         self.reel
     }
 
@@ -174,32 +139,27 @@ impl Playback {
         self.frame
     }
 
-    pub fn playing(self) -> ReadSignal<bool> {
+    pub fn playing(self) -> RwSignal<bool> {
         self.playing
     }
 
     /// Whether the stage is on the screen, as far as it is known: off it nothing turns.
-    pub fn in_sight(self) -> ReadSignal<bool> {
+    pub fn in_sight(self) -> RwSignal<bool> {
         self.in_sight
     }
 
     /// The stage came into sight, or went out of it.
     pub fn set_in_sight(self, in_sight: bool) {
-        self.set_in_sight.set(in_sight);
+        self.in_sight.set(in_sight);
     }
 
     /// 1.0 is the speed that was chosen for reading.
-    pub fn speed(self) -> ReadSignal<f64> {
+    pub fn speed(self) -> RwSignal<f64> {
         self.speed
     }
 
-    /// Whether routine events are shown, stepped through and drawn on the track.
-    pub fn shows_routine(self) -> ReadSignal<bool> {
-        self.shows_routine
-    }
-
     /// Changes with every command, also with one that leaves the moment as it is.
-    pub fn commands(self) -> ReadSignal<u32> {
+    pub fn commands(self) -> RwSignal<u32> {
         self.commands
     }
 
@@ -209,7 +169,7 @@ impl Playback {
             && self.with_player(|player| player.is_held() && !player.is_playing());
         self.player.update_value(|player| player.command(command));
         self.tell();
-        self.set_commands.update(|count| *count = count.wrapping_add(1));
+        self.commands.update(|count| *count = count.wrapping_add(1));
         if is_held {
             self.point_to_question();
         }
@@ -310,6 +270,17 @@ impl Playback {
         self.with_player(Player::is_moving)
     }
 
+    /// Advances on every animation frame, for a picture that isn't a stage. Gives the simulated time while it moves.
+    pub(crate) fn use_clock(self) -> RwSignal<Option<Tick>> {
+        let now = RwSignal::new(None);
+        let advance = move |ms| {
+            now.set(self.advance(ms).then(|| self.with_player(|it| it.schedule().tick_at(it.clock_ms()))));
+        };
+        Effect::new(move |_| self.commands.with(|_| advance(0.0)));
+        use_animation_frames(Signal::derive(move || now.get().is_some()), advance);
+        now
+    }
+
     /// Looks at the player, outside of the reactive graph.
     pub fn with_player<T>(self, look: impl FnOnce(&Player) -> T) -> T {
         self.player.with_value(look)
@@ -322,23 +293,20 @@ impl Playback {
 
     /// Sets only the signals whose value is another one now.
     fn tell(self) {
-        let (moment, playing, speed, routine) =
-            self.with_player(|player| (player.moment(), player.is_playing(), player.speed(), player.shows_routine()));
+        let (moment, playing, speed) =
+            self.with_player(|player| (player.moment(), player.is_playing(), player.speed()));
         if self.moment.get_untracked() != moment {
-            self.set_moment.set(moment);
+            self.moment.set(moment);
         }
         if self.playing.get_untracked() != playing {
-            self.set_playing.set(playing);
+            self.playing.set(playing);
         }
         if self.speed.with_untracked(|old| (old - speed).abs() > f64::EPSILON) {
-            self.set_speed.set(speed);
-        }
-        if self.shows_routine.get_untracked() != routine {
-            self.set_shows_routine.set(routine);
+            self.speed.set(speed);
         }
         let held_at = self.with_player(Player::held_at).unwrap_or(NOWHERE);
         if self.held_at.get_untracked() != held_at {
-            self.set_held_at.set(held_at);
+            self.held_at.set(held_at);
         }
     }
 
@@ -366,20 +334,6 @@ impl Playback {
         self.command(PlayerCommand::Pause);
     }
 
-    pub fn toggle(self) {
-        self.command(PlayerCommand::Toggle);
-    }
-
-    /// To after the next event that the eye must follow.
-    pub fn step(self) {
-        self.command(PlayerCommand::Step);
-    }
-
-    /// Undoes a step, at once.
-    pub fn back(self) {
-        self.command(PlayerCommand::Back);
-    }
-
     /// Shows `moment` at once: seeking never animates.
     pub fn seek(self, moment: Moment) {
         self.command(PlayerCommand::Seek(moment));
@@ -394,23 +348,18 @@ impl Playback {
         self.command(PlayerCommand::Speed(speed));
     }
 
-    /// To after the next event of the kind; stays if there is none.
-    pub fn next_of_kind(self, kind: BeatKind) {
-        self.command(PlayerCommand::Next(kind));
-    }
-
     /// Puts another run in place, at `moment`.
     pub fn load(self, reel: Reel, moment: Moment) {
         self.player.update_value(|player| player.load(reel.beats.clone(), moment));
-        self.set_reel.set(reel);
+        self.reel.set(reel);
         self.tell();
-        self.set_commands.update(|count| *count = count.wrapping_add(1));
+        self.commands.update(|count| *count = count.wrapping_add(1));
     }
 
     /// Asks for an answer on the stage: nothing plays past `at` until the question is withdrawn. `on_commit` is given
     /// the number that was chosen.
     pub fn ask(self, question: Question, at: Moment, on_commit: Callback<i64>) {
-        self.set_candidate.set(None);
+        self.candidate.set(None);
         self.question.set(Some((question, at, on_commit)));
         self.hold_at(Some(at));
     }
@@ -438,13 +387,13 @@ impl Playback {
     }
 
     /// What is chosen, if anything is yet; it follows the drag.
-    pub fn candidate(self) -> ReadSignal<Option<i64>> {
+    pub fn candidate(self) -> RwSignal<Option<i64>> {
         self.candidate
     }
 
     pub fn set_candidate(self, number: i64) {
         if self.candidate.get_untracked() != Some(number) {
-            self.set_candidate.set(Some(number));
+            self.candidate.set(Some(number));
         }
     }
 
@@ -459,7 +408,7 @@ impl Playback {
     pub fn withdraw_question(self) {
         self.hold_at(None);
         self.question.set(None);
-        self.set_candidate.set(None);
+        self.candidate.set(None);
     }
 }
 
@@ -468,7 +417,7 @@ impl Playback {
 #[derive(Clone, Copy)]
 struct Open {
     question: RwSignal<Asked>,
-    held_at: ReadSignal<Moment>,
+    held_at: RwSignal<Moment>,
 }
 
 impl Open {
@@ -491,7 +440,7 @@ impl Open {
 /// What would give an answer away is not drawn: the rule in words, which records a producer has put together, and where
 /// logs differ while an offset is looked for.
 fn frame_of(
-    (reel, moment): (ReadSignal<Reel>, ReadSignal<Moment>),
+    (reel, moment): (RwSignal<Reel>, RwSignal<Moment>),
     open: Open,
     terms: RwSignal<Terms>,
     unfolded: RwSignal<Option<PartitionId>>,

@@ -27,11 +27,7 @@ pub enum PlayerCommand {
     Seek(Moment),
     Next(BeatKind),
     Previous(BeatKind),
-    Faster,
-    Slower,
     Speed(f64),
-    /// Whether routine events are shown and stepped through.
-    ShowRoutine(bool),
 }
 
 /// Where a run stands, and where it is going.
@@ -49,7 +45,6 @@ pub struct Player {
     haste: f64,
     /// False with reduced motion: events are shown in turn, nothing moves between them.
     motion: bool,
-    shows_routine: bool,
     /// Where "play" stops to let the learner read. None in a run that has no text.
     stops: Arc<[Moment]>,
     /// A question is open here: playing ends there.
@@ -68,7 +63,6 @@ impl Player {
             speed: 1.0,
             haste: 1.0,
             motion: true,
-            shows_routine: false,
             stops: Arc::default(),
             held_at: None,
         }
@@ -76,7 +70,7 @@ impl Player {
 
     /// Puts another run in place and stands at `moment`, paused.
     pub fn load(&mut self, beats: Arc<[Beat]>, moment: Moment) {
-        self.schedule = Schedule::of(beats, self.shows_routine);
+        self.schedule = Schedule::of(beats, false);
         (self.stops, self.held_at, self.haste) = (Arc::default(), None, 1.0);
         self.seek(moment);
     }
@@ -124,11 +118,6 @@ impl Player {
     #[must_use]
     pub fn goal(&self) -> Option<Moment> {
         self.goal
-    }
-
-    #[must_use]
-    pub fn shows_routine(&self) -> bool {
-        self.shows_routine
     }
 
     /// From now on "play" goes to the next of these moments, which ascend.
@@ -183,12 +172,7 @@ impl Player {
             PlayerCommand::Seek(moment) => self.seek(moment),
             PlayerCommand::Next(kind) => self.seek_if(self.schedule.next_of(kind, self.moment)),
             PlayerCommand::Previous(kind) => self.seek_if(self.schedule.previous_of(kind, self.moment)),
-            PlayerCommand::Faster => self.speed = speeds().find(|s| *s > self.speed).unwrap_or(self.speed),
-            PlayerCommand::Slower => {
-                self.speed = speeds().rev().find(|s| *s < self.speed).unwrap_or(self.speed);
-            }
             PlayerCommand::Speed(speed) => self.speed = speed.max(SPEEDS[0].0).min(SPEEDS[SPEEDS.len() - 1].0),
-            PlayerCommand::ShowRoutine(shows) => self.show_routine(shows),
         }
     }
 
@@ -257,16 +241,6 @@ impl Player {
             self.seek(moment);
         }
     }
-
-    fn show_routine(&mut self, shows: bool) {
-        self.shows_routine = shows;
-        self.schedule = Schedule::of(self.schedule.beats().clone(), shows);
-        self.clock_ms = self.schedule.rest_ms(self.moment);
-    }
-}
-
-fn speeds() -> impl DoubleEndedIterator<Item = f64> {
-    SPEEDS.into_iter().map(|(speed, _)| speed)
 }
 
 #[cfg(test)]

@@ -77,12 +77,6 @@ impl Reel {
         Reel { beats: beats.into(), frame_at: Arc::new(frame_at), place_at: None, source: None }
     }
 
-    /// Nothing to play: one empty frame.
-    #[must_use]
-    pub fn empty() -> Self {
-        Reel::new(Vec::new(), |_, _| Frame::default())
-    }
-
     /// The moment after the last event.
     #[must_use]
     pub fn end(&self) -> Moment {

@@ -67,8 +67,8 @@ pub struct Lab {
     outcome: RwSignal<Option<Outcome>>,
     /// What can be done stands beside what is to be reached by it, not under the stage.
     has_acts_at_hand: RwSignal<bool>,
-    /// How often somebody wanted to look closer, and at what.
-    wanted: RwSignal<(u32, LookAt)>,
+    /// How often somebody wanted to look closer.
+    wanted: RwSignal<u32>,
     /// The group whose lanes replace the usual picture.
     group: Option<GroupIndex>,
     pacing: StoredValue<Pacing>,
@@ -102,7 +102,7 @@ impl Lab {
             both_play: StoredValue::new(false),
             outcome: RwSignal::new(None),
             has_acts_at_hand: RwSignal::new(false),
-            wanted: RwSignal::new((0, LookAt::Why)),
+            wanted: RwSignal::new(0),
             group: None,
             pacing: StoredValue::new(Pacing::default()),
             myth: RwSignal::new(String::new()),
@@ -246,21 +246,6 @@ impl Lab {
     #[must_use]
     pub fn story(self, event: &Event) -> Sentence {
         words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.known_terms())
-    }
-
-    /// The world once the handler at work has finished, turned to the partition whose replicas are on the stage.
-    #[must_use]
-    pub fn settled_world_on_stage(self) -> World {
-        let run = self.run();
-        let world = run.world_at(run.next_boundary(self.playback.moment().get().0));
-        self.playback.unfolded.get().map_or(world.clone(), |partition| world.showing(partition))
-    }
-
-    /// The same, turned to the partition whose replicas are on the stage.
-    #[must_use]
-    pub fn world_on_stage(self) -> World {
-        let world = self.world();
-        self.playback.unfolded.get().map_or(world.clone(), |partition| world.showing(partition))
     }
 
     /// As [`Lab::can`], outside of the reactive graph.
@@ -501,24 +486,15 @@ impl Lab {
 
     /// Speaks of this event, and of what led to it.
     pub fn ask_why(self, id: EventId) {
-        self.look_closer(id, LookAt::Why);
-    }
-
-    /// Shows the code that decided this event.
-    pub fn show_code(self, id: EventId) {
-        self.look_closer(id, LookAt::Code);
-    }
-
-    fn look_closer(self, id: EventId, at: LookAt) {
         // While it plays, the drawer speaks of what happens.
         self.playback.pause();
         self.look_at(id);
-        self.wanted.update(|(times, wanted)| (*times, *wanted) = (*times + 1, at));
+        self.wanted.update(|times| *times += 1);
     }
 
     /// Changes when somebody wants to look closer.
     #[must_use]
-    pub fn wanted(self) -> (u32, LookAt) {
+    pub fn wanted(self) -> u32 {
         self.wanted.get()
     }
 
@@ -526,11 +502,4 @@ impl Lab {
     pub fn look_at(self, id: EventId) {
         self.chosen.set(Some((self.playback.moment().get_untracked(), id)));
     }
-}
-
-/// What of an event one wants to see.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LookAt {
-    Why,
-    Code,
 }

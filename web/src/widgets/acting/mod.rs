@@ -168,7 +168,7 @@ fn Folded(lab: Lab) -> impl IntoView {
                     <button class="button-plain" type="button" on:click=move |_| lab.undo()>{words::UNDO}</button>
                 </Show>
             </div>
-            <TerminalView lab/>
+            <TerminalView lab what_comes/>
         </details>
     }
 }
@@ -186,7 +186,7 @@ pub(crate) fn ActsAtHand(lab: Lab) -> impl IntoView {
     view! {
         <div class="acts acts-at-hand" role="group" aria-label=words::LABEL>
             {move || controls()}
-            <TerminalView lab/>
+            <TerminalView lab what_comes/>
         </div>
     }
 }

@@ -1,8 +1,6 @@
 //! Both stages, what they differ in first, and the way from difference to difference.
 
-use std::cell::Cell;
 use std::hint::black_box;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use kafka_lab::frame::{FrameDifference, Terms};
@@ -148,7 +146,7 @@ fn told(differences: &[FrameDifference], both: Playback) -> Arc<[FrameDifference
 /// Both stages, and what differs; `children` stand under them.
 #[component]
 fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>, children: Children) -> impl IntoView {
-    drive(both);
+    both.use_clock();
     let root: NodeRef<Div> = NodeRef::new();
     root.on_load(|both| {
         come_into_view(both);
@@ -276,36 +274,6 @@ fn Choice(shown: RwSignal<Shown>) -> impl IntoView {
         }
     });
     view! { <div class="compare-choice" role="group" aria-label=words::CHOICE>{buttons}</div> }
-}
-
-/// Lets the time of both pass, an animation frame after the other, while they play: neither stage does.
-fn drive(both: Playback) {
-    const DELTA_MOST_MS: f64 = 100.0;
-    let is_there = StoredValue::new(true);
-    let last_ms: Rc<Cell<Option<f64>>> = Rc::default();
-    let is_asked_for: Rc<Cell<bool>> = Rc::default();
-    fn turn(both: Playback, there: StoredValue<bool>, last: Rc<Cell<Option<f64>>>, asked: Rc<Cell<bool>>) {
-        if asked.replace(true) {
-            return;
-        }
-        request_animation_frame(move || {
-            asked.set(false);
-            if there.try_get_value().is_none() {
-                return;
-            }
-            let now_ms = window().performance().map_or(0.0, |performance| performance.now());
-            let delta_ms = last.get().map_or(0.0, |last_ms| (now_ms - last_ms).min(DELTA_MOST_MS));
-            let is_moving = both.advance(delta_ms);
-            last.set(is_moving.then_some(now_ms));
-            if is_moving {
-                turn(both, there, last, asked);
-            }
-        });
-    }
-    Effect::new(move |_| {
-        both.commands().track();
-        turn(both, is_there, Rc::clone(&last_ms), Rc::clone(&is_asked_for));
-    });
 }
 
 /// Scrolling one stage sideways scrolls the other: they have one ruler.

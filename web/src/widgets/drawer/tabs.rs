@@ -13,7 +13,7 @@ use super::story::Story;
 use super::why::Why;
 use crate::drawing::stage::Subject;
 use crate::platform::words::drawer as words;
-use crate::playback::run::lab::{Lab, LookAt};
+use crate::playback::run::lab::Lab;
 use crate::widgets::compare::Differences;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,13 +79,10 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
         chosen
     });
     Effect::new(move |before: Option<u32>| {
-        let (now, at) = lab.wanted();
+        let now = lab.wanted();
         // The request can come before the drawer has loaded.
         if before.unwrap_or(0) != now {
-            tab.set(match at {
-                LookAt::Why => Tab::Why,
-                LookAt::Code => Tab::Code,
-            });
+            tab.set(Tab::Why);
             sheet_open.set(true);
             come_into_view();
         }

@@ -4,31 +4,24 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use crate::platform::content::{Content, Fetched, NotFetched, SceneText};
+use crate::platform::content::{Content, SceneText};
 use crate::platform::course::SceneId;
 use crate::platform::words::notices;
 
 /// Shows a scene's content, or that it is on its way, or that it could not be fetched.
 pub(crate) fn loaded(scene: SceneId, body: impl Fn(Arc<SceneText>) -> AnyView + Send + 'static) -> AnyView {
-    let view = move |content: Content| viewed(content.scene(scene), &body);
-    shown(scene, Box::new(view))
+    show_when_loaded(scene, Box::new(body))
 }
 
-/// What is shown of what has come; what has not stays as it is.
-fn viewed<T>(fetched: Fetched<T>, body: impl Fn(Arc<T>) -> AnyView) -> Option<Result<AnyView, NotFetched>> {
-    fetched.map(|file| file.map(|text| untrack(|| body(text))))
-}
-
-/// As [`loaded`], of any content of the scene.
-fn shown(scene: SceneId, view: Box<dyn Fn(Content) -> Option<Result<AnyView, NotFetched>> + Send>) -> AnyView {
+fn show_when_loaded(scene: SceneId, body: Box<dyn Fn(Arc<SceneText>) -> AnyView + Send>) -> AnyView {
     let content = Content::use_context();
     let notice = move |said: AnyView| {
         view! { <div class="page"><h1 tabindex="-1">{scene.entry().title}</h1>{said}</div> }.into_any()
     };
-    let shown = move || match view(content) {
-        Some(Ok(view)) => {
+    let shown = move || match content.scene(scene) {
+        Some(Ok(text)) => {
             keep_heading_focused();
-            view
+            untrack(|| body(text))
         }
         None => notice(view! { <p role="status">{notices::LOADING}</p> }.into_any()),
         // Trying again only helps if the compiler's code failed to load.

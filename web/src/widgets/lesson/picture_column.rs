@@ -28,7 +28,7 @@ pub(crate) fn PictureColumn(
         forking.fork.run(());
     });
     Effect::new(move |before: Option<u32>| {
-        let (requests, _) = lab.wanted();
+        let requests = lab.wanted();
         if before.is_some_and(|before| before != requests) {
             inside.reveal();
         }

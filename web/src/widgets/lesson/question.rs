@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use super::prose::spans;
 use crate::drawing::sentence::sentence;
+use crate::drawing::sentence::{seconds, unbroken};
 use crate::drawing::stage::{Asks, Place, Question};
 use crate::platform::content::{Ask, Inline, WrongText};
 use crate::platform::words::scene as say;
@@ -384,7 +385,7 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         let decided = if verdict.is_earlier { say::DECIDED_EARLIER } else { say::DECIDED };
         view! {
             <p>
-                {crate::drawing::sentence::unbroken(&format!("{decided}{}: ", crate::drawing::sentence::seconds(event.tick)))}
+                {unbroken(&format!("{decided}{}: ", seconds(event.tick)))}
                 <button class="event-link" type="button" on:click=move |_| lab.ask_why(id)>
                     {sentence(untrack(|| lab.story(&event)).first())}
                 </button>

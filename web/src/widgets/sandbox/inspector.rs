@@ -44,7 +44,7 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
     request_animation_frame(|| focus(".live-back"));
     let back = move || {
         sandbox.excerpt.set(None);
-        request_animation_frame(|| focus(".live-play"));
+        request_animation_frame(|| focus(".live .transport-play"));
     };
     close_on_back(back);
     let base = Route::Sandbox { query: Query::default() };

@@ -69,7 +69,7 @@ pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
     let restore = move |_| {
         if offer.get_untracked().is_some_and(|snapshot| sandbox.restore(&snapshot)) {
             sandbox.save();
-            crate::platform::focus::catch_focus(".live-play");
+            crate::platform::focus::catch_focus(".live .transport-play");
         }
     };
     view! {

@@ -1,94 +1,84 @@
-//! The clock's controls: play, skip, scrub and speed.
+//! The running cluster's clock as a cursor, and its controls.
 
 use kafka_lab::ids::Tick;
 use leptos::prelude::*;
 
 use super::state::Sandbox;
 use super::words;
+use crate::drawing::cluster::{Turn, Turns};
 use crate::platform::events::use_window_event;
-use crate::playback::player::KeyAction;
-use crate::widgets::transport::asked_by;
+use crate::playback::cursor::Cursor;
+use crate::widgets::transport::{mark_at, on_key, play_button, scrubber, speed_select};
 
 pub(super) const SKIP_MS: i64 = 10_000;
 /// The resolution of the scrubber, the arrow keys and the displayed time.
 const STEP_MS: i64 = 100;
-const SPEEDS: [(&str, f64); 5] = [("0.1", 0.1), ("0.5", 0.5), ("1", 1.0), ("4", 4.0), ("16", 16.0)];
+const SPEEDS: [(f64, &str); 5] =
+    [(0.1, "0.1\u{d7}"), (0.5, "0.5\u{d7}"), (1.0, "1\u{d7}"), (4.0, "4\u{d7}"), (16.0, "16\u{d7}")];
+
+#[derive(Clone, Copy)]
+struct LiveCursor {
+    sandbox: Sandbox,
+    /// The position and the length. The session changes in every animation frame, but these only on their turn.
+    steps: Memo<[usize; 2]>,
+}
+
+impl Cursor for LiveCursor {
+    fn is_playing(self) -> bool {
+        self.sandbox.is_running()
+    }
+
+    fn position(self) -> usize {
+        self.steps.get()[0]
+    }
+
+    fn length(self) -> usize {
+        self.steps.get()[1]
+    }
+
+    fn label(self) -> String {
+        words::time(Tick(self.position() as i64 * STEP_MS))
+    }
+
+    fn toggle(self) {
+        self.sandbox.toggle();
+    }
+
+    fn seek(self, position: usize) {
+        let (time, horizon) = (Tick(position as i64 * STEP_MS), self.sandbox.session.read().horizon());
+        let is_end = position == self.length();
+        self.sandbox.pause();
+        self.sandbox.seek(if is_end { horizon } else { time });
+    }
+
+    /// Can go past the end, which then moves.
+    fn step(self) {
+        self.sandbox.skip(STEP_MS);
+    }
+}
 
 #[component]
 pub(super) fn Transport(sandbox: Sandbox) -> impl IntoView {
-    use_keys(sandbox);
-    let speeds = SPEEDS.map(|(label, speed)| {
-        view! { <option value=label selected=speed == sandbox.speed.get_untracked()>{label}"\u{d7}"</option> }
+    let steps = Turns::from_context().memo(Turn::Text, move || {
+        let session = sandbox.session.read();
+        [sandbox.returning_to().unwrap_or(session.live().now()), session.horizon()].map(|at| (at.0 / STEP_MS) as usize)
     });
-    let set_speed = move |event| {
-        if let Some((_, speed)) = SPEEDS.into_iter().find(|(label, _)| *label == event_target_value(&event)) {
-            sandbox.speed.set(speed);
-        }
+    let cursor = LiveCursor { sandbox, steps };
+    use_window_event(leptos::ev::keydown, move |event| on_key(cursor, &event));
+    let changes = move || {
+        let end_ms = cursor.length().max(1) as f64 * STEP_MS as f64;
+        sandbox.session.read().change_times().map(|at| mark_at((at.0 as f64 / end_ms).min(1.0))).collect::<String>()
     };
     view! {
         <div class="live-transport">
-            <button class="button primary live-play" type="button" on:click=move |_| sandbox.toggle()>
-                {move || if sandbox.is_running() { words::PAUSE } else { words::PLAY }}
-            </button>
+            {play_button(cursor)}
             <button class="button" type="button" on:click=move |_| sandbox.skip(-SKIP_MS)>{words::REWIND}</button>
             <button class="button" type="button" on:click=move |_| sandbox.skip(SKIP_MS)>{words::FORWARD}</button>
-            <select class="button" aria-label=words::SPEED on:change=set_speed>{speeds.collect_view()}</select>
-            <Scrubber sandbox/>
-        </div>
-    }
-}
-
-#[component]
-fn Scrubber(sandbox: Sandbox) -> impl IntoView {
-    let steps = Memo::new(move |_| {
-        let session = sandbox.session.read();
-        (sandbox.returning_to().unwrap_or(session.live().now()).0 / STEP_MS, session.horizon().0 / STEP_MS)
-    });
-    let time = move || steps.with(|(now, _)| words::time(Tick(now * STEP_MS)));
-    let slider = NodeRef::<leptos::html::Input>::new();
-    // The maximum has to be set first, or the browser clamps the value.
-    Effect::new(move |_| {
-        if let (Some(slider), (now, horizon)) = (slider.get(), steps.get()) {
-            slider.set_max(&horizon.to_string());
-            slider.set_value(&now.to_string());
-        }
-    });
-    let scrub = move |event| {
-        if let Ok(step) = event_target_value(&event).parse::<i64>() {
-            sandbox.pause();
-            sandbox.seek(Tick(step * STEP_MS));
-        }
-    };
-    let changes = Memo::new(move |_| {
-        let session = sandbox.session.read();
-        let marks = session.change_times().map(|at| format!("M{} 0v1", at.0 * 1_000 / session.horizon().0.max(1)));
-        marks.collect::<String>()
-    });
-    view! {
-        <div class="live-scrubber">
-            <div class="live-track">
-                <svg viewBox="0 0 1000 1" preserveAspectRatio="none" aria-hidden="true">
-                    <path d=move || changes.get()/>
-                </svg>
-                <input type="range" min="0" aria-label=words::TIME aria-valuetext=move || time() node_ref=slider
-                    on:input=scrub/>
+            {speed_select(SPEEDS, sandbox.speed.into(), Callback::new(move |speed| sandbox.speed.set(speed)))}
+            <div class="live-scrubber">
+                {scrubber(cursor, view! { <path class="tick mark" d=move || changes()/> }.into_any())}
+                <span class="live-time">{move || cursor.label()}</span>
             </div>
-            <span class="live-time">{move || time()}</span>
         </div>
     }
-}
-
-fn use_keys(sandbox: Sandbox) {
-    use_window_event(leptos::ev::keydown, move |event| {
-        let horizon = sandbox.session.read_untracked().horizon();
-        match asked_by(&event) {
-            Some(KeyAction::Toggle) => sandbox.toggle(),
-            Some(KeyAction::Step) => sandbox.skip(STEP_MS),
-            Some(KeyAction::Back) => sandbox.skip(-STEP_MS),
-            Some(KeyAction::Start) => sandbox.seek(Tick::ZERO),
-            Some(KeyAction::End) => sandbox.seek(horizon),
-            _ => return,
-        }
-        event.prevent_default();
-    });
 }

@@ -127,11 +127,7 @@ impl Stagehand {
     fn wanted_view(&self) -> View {
         let (question, chosen) = (self.playback.question().get_untracked(), self.playback.candidate().get_untracked());
         let frame = self.playback.frame().get_untracked();
-        View {
-            answer: question.map(|question| Answer::of(question, chosen, &frame)),
-            with_routine: self.playback.shows_routine().get_untracked(),
-            ..self.view.clone()
-        }
+        View { answer: question.map(|question| Answer::of(question, chosen, &frame)), ..self.view.clone() }
     }
 
     /// Sets out for another picture: by motion, or at once.

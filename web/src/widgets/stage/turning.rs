@@ -6,11 +6,9 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
 use super::stagehand::Stagehand;
+use crate::platform::animation::{FRAME_MS_MAX, wall_ms};
 use crate::playback::player::{Idle, Playback};
 use leptos::prelude::*;
-
-/// No frame lets more time pass than this: after a pause of the browser the run goes on where it was.
-const DELTA_MOST_MS: f64 = 100.0;
 
 /// A stage at work in the document. Cheap to clone; all clones are one.
 #[derive(Clone)]
@@ -84,8 +82,8 @@ impl Turning {
         if inside.is_over.get() || !inside.is_seen.get() {
             return;
         }
-        let now_ms = now_ms();
-        let delta_ms = inside.last_ms.get().map_or(0.0, |last_ms| (now_ms - last_ms).min(DELTA_MOST_MS));
+        let now_ms = wall_ms();
+        let delta_ms = inside.last_ms.get().map_or(0.0, |last_ms| (now_ms - last_ms).min(FRAME_MS_MAX));
         let is_moving = inside.playback.advance(delta_ms);
         self.look();
         inside.last_ms.set(is_moving.then_some(now_ms));
@@ -102,9 +100,4 @@ impl Turning {
             Err(problem) => web_sys::console::error_2(&"the stage could not be drawn".into(), &problem),
         }
     }
-}
-
-/// Milliseconds of the browser's clock.
-fn now_ms() -> f64 {
-    window().performance().map_or(0.0, |performance| performance.now())
 }

@@ -33,7 +33,6 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
         playback.frame().track();
         playback.question().track();
         playback.candidate().track();
-        playback.shows_routine().track();
         let selected = playback.selected.get();
         playback.set_motion(wants_motion());
         with_turning(work, |turning| turning.with_hand(|hand| hand.select(selected)));

@@ -5,8 +5,9 @@
 
 mod compat;
 
-use super::{Activity, ClusterFrame, TREND_INTERVAL_MS};
+use super::{ClusterFrame, TREND_INTERVAL_MS};
 use crate::command::Script;
+use crate::fold::Fold;
 use crate::ids::Tick;
 use crate::scenario::{Scenario, Statement};
 use crate::seam::SharedRules;
@@ -32,22 +33,19 @@ pub struct LiveCluster {
 #[derive(Clone, Debug)]
 struct State {
     run: LiveRun,
-    activity: Activity,
-    summarizer: Summarizer,
+    fold: Fold,
 }
 
 impl State {
     fn new(scenario: &mut Scenario, rules: Option<SharedRules>) -> Self {
-        let (activity, summarizer) = Default::default();
-        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), activity, summarizer };
+        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), fold: Fold::default() };
         state.advance(scenario, Tick::ZERO);
         state
     }
 
     fn advance(&mut self, scenario: &mut Scenario, to: Tick) {
         self.run.play_to(scenario, to, &mut |event| {
-            self.activity.push(event);
-            self.summarizer.push(event);
+            self.fold.push(event);
         });
     }
 }
@@ -83,19 +81,19 @@ impl LiveCluster {
 
     #[must_use]
     pub fn summarizer(&self) -> &Summarizer {
-        &self.state.summarizer
+        &self.state.fold.summarizer
     }
 
     #[must_use]
     pub fn frame(&self) -> ClusterFrame {
-        ClusterFrame::new(self.world(), &self.state.activity, self.summarizer(), self.now())
+        self.state.fold.frame(self.world(), self.now())
     }
 
     /// An `earlier` frame with only its time and moving records updated, which is much cheaper than a new frame.
     #[must_use]
     pub fn frame_from(&self, earlier: &ClusterFrame) -> ClusterFrame {
         let (now, state, caption) = (self.now(), earlier.state.clone(), earlier.caption.clone());
-        ClusterFrame { now, state, transfers: self.state.activity.transfers.unfinished(now), caption }
+        ClusterFrame { now, state, transfers: self.state.fold.activity.transfers.unfinished(now), caption }
     }
 
     /// Whether the clock can't advance, for lack of memory or because a custom rule failed.
@@ -122,7 +120,7 @@ impl LiveCluster {
                 self.save_checkpoint();
             }
             if now.0 % TREND_INTERVAL_MS == 0 {
-                self.state.activity.sample_backlogs(self.state.run.world(), &self.state.summarizer, now);
+                self.state.fold.activity.sample_backlogs(self.state.run.world(), &self.state.fold.summarizer, now);
             }
             self.state.advance(&mut self.scenario, to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS)));
         }

@@ -78,7 +78,7 @@ fn meets_cut(message: &FlyingMessage, frame: &Frame) -> bool {
 
 /// The messages that are on the stage, each with its way.
 fn drawn<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = (&'a FlyingMessage, Route)> {
-    let seen = frame.messages.iter().filter(|message| !message.routine || layout.with_routine);
+    let seen = frame.messages.iter().filter(|message| !message.routine);
     seen.filter_map(|message| Some((message, Route::of(message, frame, layout)?)))
 }
 

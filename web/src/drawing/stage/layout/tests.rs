@@ -178,7 +178,7 @@ fn what_can_be_hit_is_24_px_at_least() {
 }
 
 /// All text, except what is scrolled out of view.
-pub(in crate::drawing::stage) fn seen_texts(shapes: &[Shape], layout: &Layout) -> Vec<(String, Bounds)> {
+pub(crate) fn seen_texts(shapes: &[Shape], layout: &Layout) -> Vec<(String, Bounds)> {
     let gutter = layout.log_window().x;
     let mut texts = Vec::new();
     for shape in shapes {

@@ -142,25 +142,11 @@ fn without_motion_a_step_is_at_once_and_nothing_is_half_shown() {
 }
 
 #[test]
-fn routine_events_are_stepped_through_when_asked_for() {
-    let mut player = player();
-    player.command(PlayerCommand::Seek(Moment(1)));
-    player.command(PlayerCommand::ShowRoutine(true));
-    assert_eq!(player.moment(), Moment(1));
-    player.command(PlayerCommand::Step);
-    assert_eq!(run(&mut player).last(), Some(&Moment(2)));
-}
-
-#[test]
 fn speeds_stay_within_what_is_offered() {
     let mut player = player();
-    for _ in 0..9 {
-        player.command(PlayerCommand::Faster);
-    }
+    player.command(PlayerCommand::Speed(9.0));
     assert!((player.speed() - 4.0).abs() < 1e-9);
-    for _ in 0..9 {
-        player.command(PlayerCommand::Slower);
-    }
+    player.command(PlayerCommand::Speed(0.0));
     assert!((player.speed() - 0.25).abs() < 1e-9);
 }
 

@@ -1,28 +1,45 @@
-//! Finished runs that can be shown at any playback time. Nothing here depends on the browser.
+//! Finished runs on one playback clock, as cluster frames. Nothing here depends on the browser.
+
+mod schedule;
+#[cfg(test)]
+mod tests;
 
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use kafka_lab::cluster::{Activity, ClusterFrame, Lesson, Node, Note};
-use kafka_lab::command::{Command, Script};
+use kafka_lab::cluster::{ClusterFrame, Lesson, Node, Note};
+use kafka_lab::command::Command;
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::frame::Terms;
 use kafka_lab::ids::Tick;
-use kafka_lab::summary::{Counts, Summarizer};
-use kafka_lab::timeline::{Moment, Run, Walk};
+use kafka_lab::summary::Counts;
+use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::words::{FindingText, describe_finding};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::fold::FoldedRun;
 
-use super::Side;
-use super::schedule::{Beat, Position, Schedule};
+use self::schedule::{Beat, Position, Schedule};
 
 /// Consecutive events of one kind count as one beat if they are this close together.
 const BURST_MS: i64 = 50;
-/// Rewinding folds at most this many steps again.
-const CHECKPOINT_STEPS: usize = 2_000;
 /// The playback time of the setup, early enough that none of its records are still moving.
 const SETUP_TIME: Tick = Tick(-60_000);
 
-pub(crate) struct Playback {
+/// A script and its heading, which may be empty if it plays alone.
+#[derive(Clone, Debug)]
+pub struct Side {
+    pub title: String,
+    script: Scenario,
+}
+
+impl Side {
+    #[must_use]
+    pub fn new(title: impl Into<String>, script: &Scenario) -> Self {
+        Side { title: title.into(), script: script.clone() }
+    }
+}
+
+pub(crate) struct SyncedRuns {
     tracks: Vec<Track>,
     schedule: Schedule,
 }
@@ -35,7 +52,7 @@ pub(crate) struct Snapshot {
     pub findings: Vec<FindingText>,
 }
 
-impl Playback {
+impl SyncedRuns {
     /// Starts at the mark `start_at`, or else just before the first record or fault. Slows down at the `cues` marks.
     pub(crate) fn new(sides: &[Side], start_at: &str, cues: &[&str]) -> Self {
         let tracks: Vec<_> = sides.iter().map(|side| Track::new(&side.script, start_at, cues)).collect();
@@ -48,8 +65,8 @@ impl Playback {
             }
         }
         let start = tracks.iter().map(|track| track.start).min().unwrap_or(Tick::ZERO);
-        let end = tracks.iter().map(|track| track.run.end().tick).max().unwrap_or(start);
-        Playback { schedule: Schedule::new(start, &beats, end), tracks }
+        let end = tracks.iter().map(|track| track.folded.run().end().tick).max().unwrap_or(start);
+        SyncedRuns { schedule: Schedule::new(start, &beats, end), tracks }
     }
 
     pub(crate) fn duration_ms(&self) -> i64 {
@@ -57,18 +74,18 @@ impl Playback {
     }
 
     /// The simulated time since playback started.
-    pub(super) fn elapsed_ms(&self, ms: i64) -> i64 {
+    pub(crate) fn elapsed_ms(&self, ms: i64) -> i64 {
         self.schedule.position_at(ms).tick.0 - self.schedule.position_at(0).tick.0
     }
 
-    pub(super) fn brokers(&self) -> usize {
-        self.tracks.iter().map(|track| track.run.end().brokers.len()).max().unwrap_or(0)
+    pub(crate) fn brokers(&self) -> usize {
+        self.tracks.iter().map(|track| track.folded.run().end().brokers.len()).max().unwrap_or(0)
     }
 
     /// When the first side reaches a mark.
-    pub(super) fn time_of_mark(&self, mark: &str) -> Option<i64> {
+    pub(crate) fn time_of_mark(&self, mark: &str) -> Option<i64> {
         let track = self.tracks.first()?;
-        let moment = track.run.moment_of_mark(mark)?;
+        let moment = track.folded.run().moment_of_mark(mark)?;
         let step = track.steps.iter().rfind(|step| step.end <= moment);
         Some(step.map_or(0, |step| self.schedule.time_of(step.position)))
     }
@@ -79,14 +96,11 @@ impl Playback {
 }
 
 struct Track {
-    run: Arc<Run>,
-    walk: Walk,
+    folded: FoldedRun,
+    setup: Moment,
     start: Tick,
     /// Those after the setup.
     steps: Vec<Step>,
-    totals: Totals,
-    /// Never empty.
-    checkpoints: Vec<Totals>,
 }
 
 /// The events of one handler, which are shown together.
@@ -96,60 +110,27 @@ struct Step {
     beat: Option<Beat>,
 }
 
-#[derive(Clone, Default)]
-struct Totals {
-    steps: usize,
-    moment: Moment,
-    activity: Activity,
-    summarizer: Summarizer,
-}
-
-impl Totals {
-    fn advance(&mut self, run: &Run, to: Moment, shown_at: Tick) {
-        self.activity.set_playback_time(shown_at);
-        for event in &run.events()[self.moment..to] {
-            self.activity.push(event);
-            self.summarizer.push(event);
-        }
-        self.moment = to;
-    }
-}
-
 impl Track {
-    fn new(script: &Script, start_at: &str, cues: &[&str]) -> Self {
-        let run = Arc::new(Run::play(script));
+    fn new(script: &Scenario, start_at: &str, cues: &[&str]) -> Self {
+        let run = Arc::new(script.play());
         let setup = run.moment_of_mark(start_at).unwrap_or_else(|| end_of_setup(&run));
-        let (mut totals, mut walk) = (Totals::default(), Walk::along(Arc::clone(&run)));
-        totals.advance(&run, setup, SETUP_TIME);
-        let (start, steps) = (walk.to(setup).tick, steps(&run, setup, cues));
-        Track { run, walk, start, steps, checkpoints: vec![totals.clone()], totals }
+        Track { setup, start: run.world_at(setup).tick, steps: steps(&run, setup, cues), folded: FoldedRun::new(run) }
     }
 
     fn snapshot(&mut self, schedule: &Schedule, ms: i64) -> Snapshot {
-        let position = schedule.position_at(ms);
-        let shown = self.steps.partition_point(|step| step.position <= position);
-        let checkpoint = &self.checkpoints[(shown / CHECKPOINT_STEPS).min(self.checkpoints.len() - 1)];
-        if !(checkpoint.steps..=shown).contains(&self.totals.steps) {
-            self.totals = checkpoint.clone();
-        }
-        for step in &self.steps[self.totals.steps..shown] {
-            self.totals.advance(&self.run, step.end, Tick(schedule.time_of(step.position)));
-            self.totals.steps += 1;
-            if self.totals.steps == self.checkpoints.len() * CHECKPOINT_STEPS {
-                self.checkpoints.push(self.totals.clone());
-            }
-        }
-        let Totals { moment, activity, summarizer, .. } = &mut self.totals;
-        activity.set_playback_time(Tick(ms));
-        let world = self.walk.to(*moment);
-        let summary = summarizer.summary(world);
-        let mut frame = ClusterFrame::new(world, activity, summarizer, position.tick.min(self.run.end().tick));
-        frame.now = Tick(ms);
+        let (position, run) = (schedule.position_at(ms), Arc::clone(self.folded.run()));
+        let shown = &self.steps[..self.steps.partition_point(|step| step.position <= position)];
+        self.folded.seek(shown.last().map_or(self.setup, |step| step.end), |event| {
+            let step = shown.get(shown.partition_point(|step| step.end <= event)).filter(|_| event >= self.setup);
+            Some(step.map_or(SETUP_TIME, |step| Tick(schedule.time_of(step.position))))
+        });
+        let summary = self.folded.summary();
+        let mut frame = self.folded.frame(position.tick.min(run.end().tick), Some(Tick(ms)));
         frame.state.add_findings(&summary.findings);
         let is_harmed = |node: &&Node| node.notes.iter().any(|note| matches!(note, Note::Finding(_)));
         let subjects = frame.state.nodes().filter(is_harmed).map(|node| node.entity).collect();
         frame.adapt_to(Lesson { terms: Terms::ALL, subjects });
-        let findings = summary.findings.iter().map(|finding| describe_finding(&self.run, finding)).collect();
+        let findings = summary.findings.iter().map(|finding| describe_finding(&run, finding)).collect();
         Snapshot { frame: Arc::new(frame), counts: summary.counts, findings }
     }
 }
@@ -159,8 +140,8 @@ fn end_of_setup(run: &Run) -> Moment {
         !matches!(event.kind, EventKind::BecameLeader { .. } | EventKind::PartitionAssigned { .. })
             && beat_of(event, &[]).is_some()
     };
-    let first = run.events().iter().position(is_action).and_then(|index| run.performed_at(index + 1));
-    first.map(|command| command.from).or(run.performed().first().map(|cluster| cluster.to)).unwrap_or(0)
+    let first = run.events().iter().position(is_action).and_then(|index| run.executed_at(index + 1));
+    first.map(|command| command.from).or(run.executed().first().map(|cluster| cluster.to)).unwrap_or(0)
 }
 
 fn steps(run: &Run, mut from: Moment, cues: &[&str]) -> Vec<Step> {

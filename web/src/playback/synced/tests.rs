@@ -1,19 +1,18 @@
-use kafka_lab::command::Script;
+use kafka_lab_sim::scenario::Scenario;
 
-use super::track::Snapshot;
-use super::{Playback, Side};
+use super::{Side, Snapshot, SyncedRuns};
 
 const BY_HAND: &str = "cluster brokers=2\nschedule hand\nproducer p1 linger.ms=0\nsend p1 value=a\n\
     deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\ncrash 1";
 const A_WEEK: &str = "cluster brokers=1\nproducer p1\nsend p1 value=a\nwait 7d\nmark later\nsend p1 value=b\nwait 1s";
 
-fn play(scripts: &[&str], start_at: &str) -> Playback {
-    let sides: Vec<_> = scripts.iter().map(|text| Side::new("", &Script::parse(text).script)).collect();
-    Playback::new(&sides, start_at, &[])
+fn play(scripts: &[&str], start_at: &str) -> SyncedRuns {
+    let sides: Vec<_> = scripts.iter().map(|text| Side::new("", &Scenario::parse(text).scenario)).collect();
+    SyncedRuns::new(&sides, start_at, &[])
 }
 
 /// One snapshot for every 100 ms.
-fn film(playback: &mut Playback, side: usize) -> Vec<Snapshot> {
+fn film(playback: &mut SyncedRuns, side: usize) -> Vec<Snapshot> {
     (0..=playback.duration_ms() / 100).map(|step| playback.snapshot(side, step * 100)).collect()
 }
 

@@ -1,0 +1,88 @@
+//! Folds a run's events into what a cluster's picture needs besides the world.
+
+use std::sync::Arc;
+
+use crate::cluster::{Activity, ClusterFrame};
+use crate::event::Event;
+use crate::ids::Tick;
+use crate::summary::{Summarizer, Summary};
+use crate::timeline::{Moment, Run, Walk};
+use crate::world::World;
+
+/// Rewinding folds at most this many events again.
+const CHECKPOINT_EVENTS: usize = 4_000;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fold {
+    pub activity: Activity,
+    pub summarizer: Summarizer,
+}
+
+impl Fold {
+    pub(crate) fn push(&mut self, event: &Event) {
+        self.activity.push(event);
+        self.summarizer.push(event);
+    }
+
+    pub(crate) fn frame(&self, world: &World, now: Tick) -> ClusterFrame {
+        ClusterFrame::new(world, &self.activity, &self.summarizer, now)
+    }
+}
+
+/// A finished run, folded up to a moment that can move in either direction.
+#[derive(Debug)]
+pub struct FoldedRun {
+    run: Arc<Run>,
+    walk: Walk,
+    moment: Moment,
+    fold: Fold,
+    /// One for each multiple of [`CHECKPOINT_EVENTS`] that has been reached, including 0.
+    checkpoints: Vec<Fold>,
+}
+
+impl FoldedRun {
+    #[must_use]
+    pub fn new(run: Arc<Run>) -> Self {
+        let walk = Walk::along(Arc::clone(&run));
+        FoldedRun { run, walk, moment: 0, fold: Fold::default(), checkpoints: vec![Fold::default()] }
+    }
+
+    #[must_use]
+    pub fn run(&self) -> &Arc<Run> {
+        &self.run
+    }
+
+    /// Records move by the simulated clock, unless `playback_time` gives each event's index a time on another one.
+    /// It must give the same times in every call.
+    pub fn seek(&mut self, to: Moment, playback_time: impl Fn(usize) -> Option<Tick>) -> &World {
+        let to = to.min(self.run.len());
+        let nearest = (to / CHECKPOINT_EVENTS).min(self.checkpoints.len() - 1);
+        if !(nearest * CHECKPOINT_EVENTS..=to).contains(&self.moment) {
+            (self.moment, self.fold) = (nearest * CHECKPOINT_EVENTS, self.checkpoints[nearest].clone());
+        }
+        for event in &self.run.events()[self.moment..to] {
+            if let Some(time) = playback_time(self.moment) {
+                self.fold.activity.set_playback_time(time);
+            }
+            self.fold.push(event);
+            self.moment += 1;
+            if self.moment == self.checkpoints.len() * CHECKPOINT_EVENTS {
+                self.checkpoints.push(self.fold.clone());
+            }
+        }
+        self.walk.to(to)
+    }
+
+    /// `now` is the simulated time, which may be later than the last event.
+    pub fn frame(&mut self, now: Tick, playback_time: Option<Tick>) -> ClusterFrame {
+        if let Some(time) = playback_time {
+            self.fold.activity.set_playback_time(time);
+        }
+        let frame = self.fold.frame(self.walk.to(self.moment), now);
+        ClusterFrame { now: playback_time.unwrap_or(frame.now), ..frame }
+    }
+
+    pub fn summary(&mut self) -> Summary {
+        self.fold.summarizer.summary(self.walk.to(self.moment))
+    }
+}
