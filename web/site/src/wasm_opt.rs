@@ -19,8 +19,8 @@ const SMALL: &[&str] = &[
     "--reorder-functions-by-name",
 ];
 
-/// The worker counts in millions, and comes late.
-pub(crate) const FAST: &[&str] = &["-O3"];
+/// For the worker, which LLVM has already optimised for speed.
+pub(crate) const FAST: &[&str] = &["-O1"];
 
 /// In the features that Rust's wasm32 target uses by itself. Nothing lies in the first kilobyte of memory, where the
 /// linker puts the far end of the stack.
