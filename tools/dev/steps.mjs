@@ -40,7 +40,7 @@ export function createSteps({ root, target, site, prebuiltPacker }) {
   /** @param {string} args */
   const cargoBuild = (args) => run(root, ["cargo", "build", ...args.split(" ")], (text) => process.stderr.write(text));
 
-  const packer = () => prebuiltPacker ?? join(target, "tool/kafka-lab-pack");
+  const packer = () => prebuiltPacker || join(target, "tool/kafka-lab-pack");
 
   /** The first build compiles these beside the app, whose largest crates keep only one core busy. */
   async function buildTools() {

@@ -62,7 +62,8 @@ test_rust() {
 
 # browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.
 browser_tests() {
-  LAB_TARGET=$target LAB_SITE=$1 node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
+  LAB_TARGET=$target LAB_SITE=$1 LAB_PACKER=${as_tested:+$target/debug/kafka-lab-pack} \
+    node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
 }
 
 # on_dev_build WHAT FILE…

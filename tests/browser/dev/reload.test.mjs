@@ -16,7 +16,8 @@ before(async () => {
   for (const name of ["core", "tests"]) symlinkSync(join(ROOT, name), join(root, name));
   const site = join(root, "site");
   for (const suffix of ["", "-cache"]) cpSync(SITE + suffix, site + suffix, { recursive: true });
-  [browser, server] = await Promise.all([launch(), startDevServer({ root, target: process.env.LAB_TARGET, site }, 0)]);
+  const paths = { root, target: process.env.LAB_TARGET, site, prebuiltPacker: process.env.LAB_PACKER };
+  [browser, server] = await Promise.all([launch(), startDevServer(paths, 0)]);
   page = await openPage(browser, `${server.address}#/tracer`);
 });
 
