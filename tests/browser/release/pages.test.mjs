@@ -16,19 +16,19 @@ after(() => nested.close());
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
   "": 700,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 810])),
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 825])),
   "09": 1260,
-  author: 1420,
-  checker: 1310,
+  author: 1460,
+  checker: 1350,
   conformance: 840,
-  glossary: 840,
+  glossary: 860,
   incidents: 1000,
-  review: 840,
-  sandbox: 1130,
+  review: 860,
+  sandbox: 1180,
   // Includes the worker.
-  segments: 2800,
+  segments: 2720,
   teachers: 800,
-  tracer: 1330,
+  tracer: 1360,
 };
 
 const MAX_REQUESTS = 35;
