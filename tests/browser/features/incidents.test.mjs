@@ -47,3 +47,10 @@ test("a phone switches between problem and fix, and reduced motion opens at the 
   await page.getByRole("heading", { name: "Page not found" }).waitFor();
   await closeClean(page);
 });
+
+test("on a phone, Play is to the left of the timeline", async () => {
+  const page = await lab.open("#/incidents/rebalance-loop", { width: 390, reducedMotion: true });
+  const [play, track] = await Promise.all([".transport-play", ".track"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(play.x + play.width <= track.x && play.y < track.y + track.height, JSON.stringify([play, track]));
+  await closeClean(page);
+});
