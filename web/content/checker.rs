@@ -6,7 +6,6 @@ use kafka_lab::worst_case::Knob;
 pub(crate) const HEADING: &str = "Break my settings";
 pub(crate) const LEAD: &str = "Choose a topic's settings and see the worst case. The lab tries every sequence of steps \
     and failures, simplest first, until an acknowledged record is lost or there is nothing left to try.";
-#[cfg(feature = "ssr")]
 pub(crate) const NEEDS_SCRIPT: &str = "The search runs in the page, so it needs a browser that supports WebAssembly.";
 
 pub(super) const QUESTION: &str = "The question";
@@ -17,7 +16,6 @@ pub(super) const CANCEL: &str = "Cancel";
 pub(super) const SHARE: &str = "Share this search";
 pub(super) const NOT_UNDERSTOOD: &str = "Parts of this link can't be read. The readable settings have been applied.";
 pub(super) const NO_WORKER: &str = "The search has stopped: ";
-pub(super) const AGAIN: &str = "Try again";
 pub(super) const SEARCHING: &str = "Searching.";
 pub(super) const CHANGED: &str = "You have changed the settings. Search again.";
 

@@ -40,7 +40,6 @@ pub(super) const READING: &str = "Reading";
 pub(super) const OF: &str = "of";
 pub(super) const CANCEL: &str = "Cancel";
 pub(super) const READ_UP_TO: &str = "Cancelled after reading up to byte";
-pub(super) const AGAIN: &str = "Try again";
 pub(super) const NO_WORKER: &str = "The part of the lab that reads files couldn\u{2019}t start: ";
 pub(super) const NO_EXAMPLE: &str = "The examples couldn\u{2019}t be loaded.";
 pub(super) fn unreadable(file: &str, position: u64) -> String {

@@ -316,7 +316,7 @@ fn every_myth_is_refuted_in_a_few_seconds() {
 /// How long a script takes from `mark show` on.
 fn plays_ms(name: &str, script: &str) -> f64 {
     let run = run_of(name, script);
-    let schedule = Schedule::of(reel_of(&run).beats, false);
+    let schedule = Schedule::of(reel_of(&run, None).beats, false);
     let from = run.moment_of_mark(PracticeText::SHOW).map_or(Moment::START, Moment);
     schedule.total_ms() - schedule.rest_ms(from)
 }

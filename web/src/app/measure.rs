@@ -49,7 +49,7 @@ fn long_run(events: u32, partitions: u16) -> AnyView {
     }
     let events = usize::try_from(events).unwrap_or(usize::MAX);
     let run = Arc::new(Scenario::parse(&script).scenario.play_at_most(events));
-    view! { <Playing reel=reel_of(&run) from=Moment(events / 2)/> }.into_any()
+    view! { <Playing reel=reel_of(&run, None) from=Moment(events / 2)/> }.into_any()
 }
 }
 

@@ -31,8 +31,8 @@ use crate::pages::segments::Segments;
 use crate::pages::teachers::TeachersPage;
 use crate::platform::content::Content;
 use crate::platform::course::SceneId;
-use crate::platform::events::use_window_event;
-use crate::platform::focus::focus;
+use crate::platform::events::{closest, has_modifier, use_window_event};
+use crate::platform::focus::{focus, focus_soon};
 use crate::platform::history::use_history;
 use crate::platform::late::LateStyle;
 use crate::platform::progress::Progress;
@@ -46,7 +46,7 @@ use crate::widgets::not_found::NotFound;
 /// before the app took the place of the built page.
 #[component]
 pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoView {
-    let keep = Keep::new();
+    let keep = Keep::default();
     provide_context(keep);
     provide_context(Progress::new(keep));
     provide_context(content);
@@ -132,13 +132,13 @@ fn arrive(page: &Route, moved: bool) {
     // In a frame the focus belongs to the page around it.
     if moved && !page.is_embedded() {
         window().scroll_to_with_x_and_y(0.0, 0.0);
-        request_animation_frame(|| focus("#main h1"));
+        focus_soon("#main h1");
     }
 }
 
 fn listen_for_help(HelpOpen(open): HelpOpen) {
     use_window_event(leptos::ev::keydown, move |event| {
-        if event.key() == "?" && !crate::platform::events::is_typing(&event) {
+        if event.key() == "?" && !has_modifier(&event) && closest(&event, "input, textarea, select").is_none() {
             event.prevent_default();
             open.update(|open| *open = !*open);
         }

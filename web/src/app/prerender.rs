@@ -66,7 +66,7 @@ fn page(route: &Route) -> Page {
     let owner = Owner::new();
     let (body_html, description) = owner.with(|| {
         provide_context(Depth(depth));
-        let content = Content::new();
+        let content = Content::default();
         let description = match route {
             Route::Scene { scene: SceneId::CANVAS, .. } => crate::pages::canvas::words::LEAD.to_owned(),
             Route::Scene { scene, .. } => match content.scene(*scene) {

@@ -4,7 +4,7 @@ use kafka_lab::ids::Tick;
 use kafka_lab::words::{Sentence, Span, clock};
 use leptos::prelude::*;
 
-use crate::platform::content::noun_class;
+use crate::platform::content::{Inline, noun_class};
 
 /// The sentence, its nouns in their colours.
 #[must_use]
@@ -29,6 +29,24 @@ pub(crate) fn unbroken(text: &str) -> AnyView {
         false => run.to_owned().into_any(),
     });
     runs.collect_view().into_any()
+}
+
+/// A sentence from the core, in which backticks mark code.
+pub(crate) fn with_code(sentence: &str) -> AnyView {
+    let pieces = sentence.split('`').enumerate().map(|(index, piece)| match index % 2 {
+        0 => unbroken(piece),
+        _ => view! { <code>{piece.to_owned()}</code> }.into_any(),
+    });
+    pieces.collect_view().into_any()
+}
+
+/// Spans of which only the code is marked up.
+pub(crate) fn code_spans(spans: &[Inline]) -> AnyView {
+    let spans = spans.iter().map(|span| match span {
+        Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
+        other => other.text().to_owned().into_any(),
+    });
+    spans.collect_view().into_any()
 }
 
 /// Words that stay with the number after them.

@@ -29,17 +29,13 @@ fn Checker(route: Signal<Route>) -> impl IntoView {
     lab.playback.seek(Moment(usize::MAX));
     // A cell of the matrix asks its question in the panel.
     let wanted = RwSignal::new(None::<Asked>);
-    #[cfg(feature = "ssr")]
-    let needs_script = view! { <p class="note">{words::NEEDS_SCRIPT}</p> };
-    #[cfg(not(feature = "ssr"))]
-    let needs_script = ();
     view! {
         <div class="scene checker" class:is-idle=move || !lab.is_forked()>
             <article class="prose">
                 <h1 tabindex="-1">{words::HEADING}</h1>
                 <p class="lead">{words::LEAD}</p>
                 <Late class="checker-late" part=move || page_panel(lab, route, wanted)/>
-                {needs_script}
+                {cfg!(feature = "ssr").then(|| view! { <p class="note">{words::NEEDS_SCRIPT}</p> })}
             </article>
             <StageColumn lab base=base() route/>
         </div>

@@ -4,13 +4,12 @@ use std::rc::Rc;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
-use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 
+use crate::platform::dom::{matches_media, observe_visibility};
 use crate::platform::events::use_window_event;
 
 /// A longer gap between two frames isn't made up for.
-pub(crate) const FRAME_MS_MAX: f64 = 100.0;
+const FRAME_MS_MAX: f64 = 100.0;
 
 /// While `is_running` and the tab is visible, calls `on_frame` with the milliseconds since the previous frame.
 pub(crate) fn use_animation_frames(is_running: Signal<bool>, on_frame: impl Fn(f64) + 'static) {
@@ -47,33 +46,12 @@ pub(crate) fn wall_ms() -> f64 {
 /// Whether any part of an element is in the viewport.
 pub(crate) fn use_is_on_screen(element: NodeRef<Div>) -> RwSignal<bool> {
     let is_on_screen = RwSignal::new(false);
-    // The effect owns the observer, and drops it with the component.
-    Effect::new(move |_| {
-        let element = element.get()?;
-        let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-            is_on_screen.try_set(entries.at(-1).unchecked_into::<IntersectionObserverEntry>().is_intersecting());
-        });
-        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&element);
-        Some(ViewportObserver { observer, _callback: callback })
-    });
+    Effect::new(move |_| element.get().map(|it| observe_visibility(&it, Box::new(move |is| is_on_screen.set(is)))));
     is_on_screen
-}
-
-struct ViewportObserver {
-    observer: IntersectionObserver,
-    _callback: Closure<dyn FnMut(js_sys::Array)>,
-}
-
-impl Drop for ViewportObserver {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
 }
 
 /// Whether the reader or their system wants things to move.
 pub(crate) fn wants_motion() -> bool {
-    let system = window().match_media("(prefers-reduced-motion: reduce)").ok().flatten();
     let chosen = document().document_element().and_then(|root| root.get_attribute("data-motion"));
-    !(system.is_some_and(|query| query.matches()) || chosen.as_deref() == Some("reduced"))
+    !(matches_media("(prefers-reduced-motion: reduce)") || chosen.as_deref() == Some("reduced"))
 }

@@ -55,6 +55,23 @@ pub(crate) fn picked(files: &JsValue) -> Vec<Picked> {
     listed(files).into_iter().map(|file| (path(&file), file)).collect()
 }
 
+/// Takes the files out of the field that has changed, so that the same ones can be chosen again.
+pub(crate) fn take_chosen(event: &web_sys::Event) -> Vec<Picked> {
+    let field: web_sys::HtmlInputElement = part(event, "target").unchecked_into();
+    let files = picked(&part(&field, "files"));
+    field.set_value("");
+    files
+}
+
+pub(crate) fn file_size(file: &JsValue) -> u64 {
+    part(file, "size").as_f64().unwrap_or_default() as u64
+}
+
+pub(crate) async fn read_file(file: &JsValue) -> Option<Vec<u8>> {
+    let buffer = JsFuture::from(call(file, "arrayBuffer", &[]).dyn_into::<Promise>().ok()?).await.ok()?;
+    Some(js_sys::Uint8Array::new(&buffer).to_vec())
+}
+
 /// What is in one of the browser's lists.
 fn listed(list: &JsValue) -> Vec<JsValue> {
     let items = (0_u32..).map(|place| part(list, &place.to_string()));

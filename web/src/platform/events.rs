@@ -17,11 +17,24 @@ where
     }
 }
 
-/// Whether the key was meant for a field that is being written in.
-#[must_use]
-pub fn is_typing(event: &web_sys::KeyboardEvent) -> bool {
-    use wasm_bindgen::JsCast;
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let in_field = target.is_some_and(|target| matches!(target.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT"));
-    in_field || event.ctrl_key() || event.meta_key() || event.alt_key()
+/// Calls `dismiss` when the pointer or the focus goes anywhere but into an element that matches `selector`.
+pub(crate) fn on_leaving(selector: &'static str, dismiss: impl Fn() + Copy + 'static) {
+    use_window_event(leptos::ev::pointerdown, move |event| _ = closest(&event, selector).is_none().then(dismiss));
+    use_window_event(leptos::ev::focusin, move |event| _ = closest(&event, selector).is_none().then(dismiss));
+}
+
+/// The event's target or its nearest ancestor that matches.
+pub(crate) fn closest(event: &web_sys::Event, selector: &str) -> Option<web_sys::Element> {
+    event.target()?.dyn_into::<web_sys::Element>().ok()?.closest(selector).ok()?
+}
+
+/// Such a key is one of the browser's shortcuts.
+pub(crate) fn has_modifier(event: &web_sys::KeyboardEvent) -> bool {
+    event.ctrl_key() || event.meta_key() || event.alt_key()
+}
+
+/// Keeps an event from the browser and from outer listeners, such as the transport's.
+pub(crate) fn consume(event: &web_sys::Event) {
+    event.prevent_default();
+    event.stop_propagation();
 }

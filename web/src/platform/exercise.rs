@@ -19,7 +19,10 @@ pub(crate) struct ChallengeResult {
 #[derive(Clone, Debug)]
 pub(crate) enum ExerciseResult {
     Challenge(ChallengeResult),
-    Part { function: String },
+    /// The reader's code for this function has survived its attack.
+    Part {
+        function: String,
+    },
 }
 
 thread_local! {
@@ -32,16 +35,7 @@ pub(crate) fn listen(listener: Callback<ExerciseResult>) {
     LISTENER.set(Some(listener));
 }
 
-pub(crate) fn report_challenge(result: ChallengeResult) {
-    report(ExerciseResult::Challenge(result));
-}
-
-/// The reader's code for this function has survived its attack.
-pub fn report_part(function: &str) {
-    report(ExerciseResult::Part { function: function.to_owned() });
-}
-
-fn report(result: ExerciseResult) {
+pub(crate) fn report(result: ExerciseResult) {
     if let Some(listener) = LISTENER.get() {
         untrack(|| listener.try_run(result));
     }

@@ -1,9 +1,11 @@
 //! Fetches and decodes content files.
 
-use leptos::prelude::{document, window};
+use leptos::prelude::window;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
+
+use crate::platform::dom::find;
 
 /// Why a file is not there, in English, for the notice beside "try again".
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,8 +48,7 @@ pub(crate) fn read<T: DeserializeOwned>(name: &str, bytes: &[u8]) -> Result<T, N
 
 /// Where the site keeps the file: `<meta name="kafka-lab-files" content="02.bin=../02-1f….bin …">`.
 pub(crate) fn late_address(name: &str) -> Option<String> {
-    let meta = document().query_selector("meta[name=kafka-lab-files]").ok().flatten()?;
-    let list = meta.get_attribute("content")?;
+    let list = find("meta[name=kafka-lab-files]")?.get_attribute("content")?;
     let pairs = list.split(' ').filter_map(|pair| pair.split_once('='));
     pairs.into_iter().find(|(file, _)| *file == name).map(|(_, address)| address.to_owned())
 }

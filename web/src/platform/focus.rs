@@ -1,14 +1,35 @@
 //! Moves the keyboard focus.
 
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+
+use crate::platform::dom::find;
 
 pub(crate) fn focus(selector: &str) {
-    use wasm_bindgen::JsCast;
-    let element = document().query_selector(selector).ok().flatten();
-    if let Some(element) = element.and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok()) {
-        // Every heading that is focused here has a tabindex; should one not, the reader is at the page's top.
-        let _ = element.focus();
-    }
+    find(selector).inspect(focus_element);
+}
+
+/// Waits until what has just changed is on the page.
+pub(crate) fn focus_soon(selector: impl Into<String>) {
+    let selector = selector.into();
+    request_animation_frame(move || focus(&selector));
+}
+
+/// Works for SVG too, which has the same method. An element that can't have the focus leaves it where it is.
+pub(crate) fn focus_element(element: &Element) {
+    _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+pub(crate) fn focus_without_scrolling(element: &Element) {
+    let options = web_sys::FocusOptions::new();
+    options.set_prevent_scroll(true);
+    _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
+}
+
+/// Takes the focus out of a picture, so that the arrow keys play again.
+pub(crate) fn blur(event: &web_sys::Event) {
+    _ = event_target::<HtmlElement>(event).blur();
 }
 
 /// Who pressed something that is gone now goes on here, not at the page's top.

@@ -11,6 +11,7 @@ use leptos::prelude::*;
 use send_wrapper::SendWrapper;
 
 use crate::platform::fetch::late_address;
+use crate::platform::signals::set_if_changed;
 use crate::platform::words::notices as words;
 
 /// `chunk! { drawer: fn metrics(lab: Lab) -> AnyView { … } }` makes an `async fn` that gives `Result<AnyView,
@@ -81,6 +82,14 @@ where
     when_loaded(Box::new(move || Box::pin(part())))
 }
 
+/// Like [`Late`], but a prerendered page has the part itself in its place.
+pub(crate) fn late_or_prerendered<F>(class: &'static str, part: impl Fn() -> F + Send + 'static) -> AnyView
+where
+    F: Future<Output = Result<AnyView, NotLoaded>> + 'static,
+{
+    if cfg!(feature = "ssr") { prerendered(part) } else { view! { <Late class part/> }.into_any() }
+}
+
 fn when_loaded(part: Box<dyn Fn() -> Loading + Send>) -> AnyView {
     let again = Trigger::new();
     let is_slow = RwSignal::new(false);
@@ -94,7 +103,9 @@ fn when_loaded(part: Box<dyn Fn() -> Loading + Send>) -> AnyView {
             // Dropped, it does not go off any more.
             drop(patience);
             is_slow.set(false);
-            view.unwrap_or_else(|NotLoaded| view! { <TryAgain again/> }.into_any())
+            view.unwrap_or_else(|NotLoaded| {
+                retry_note("note", words::PART_NOT_LOADED.into(), Box::new(move || again.notify()))
+            })
         })
     };
     view! {
@@ -107,14 +118,14 @@ fn when_loaded(part: Box<dyn Fn() -> Loading + Send>) -> AnyView {
 /// A part that takes longer says that it is on its way.
 const PATIENCE_MS: u32 = 1_000;
 
-#[component]
-fn TryAgain(again: Trigger) -> impl IntoView {
+pub(crate) fn retry_note(class: &'static str, problem: String, retry: Box<dyn Fn()>) -> AnyView {
     view! {
-        <p class="note" role="alert">
-            {words::PART_NOT_LOADED}
-            <button class="button" type="button" on:click=move |_| again.notify()>{words::AGAIN}</button>
+        <p class=class role="alert">
+            {problem}
+            <button class="button" type="button" on:click=move |_| retry()>{words::AGAIN}</button>
         </p>
     }
+    .into_any()
 }
 
 /// Whether a late part was wanted, in context: they share one style sheet, which is small and comes before their code.
@@ -140,9 +151,6 @@ impl LateStyle {
 
     fn want() {
         // Once: a link that is made anew is fetched anew, and until then the page has no style.
-        if let Some(LateStyle(wanted)) = use_context::<LateStyle>().filter(|LateStyle(wanted)| !wanted.get_untracked())
-        {
-            wanted.set(true);
-        }
+        use_context::<LateStyle>().inspect(|style| set_if_changed(style.0, true));
     }
 }

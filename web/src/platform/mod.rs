@@ -3,6 +3,7 @@
 pub(crate) mod animation;
 pub mod content;
 pub(crate) mod course;
+pub(crate) mod dom;
 pub(crate) mod dropped;
 pub(crate) mod events;
 pub(crate) mod exercise;
@@ -11,11 +12,13 @@ pub(crate) mod focus;
 pub(crate) mod history;
 pub(crate) mod late;
 pub(crate) mod links;
+pub(crate) mod lists;
 pub mod panic;
 pub(crate) mod parts;
 pub(crate) mod progress;
 pub(crate) mod query;
 pub mod route;
+pub(crate) mod signals;
 pub(crate) mod slices;
 pub(crate) mod storage;
 #[path = "../../content/words.rs"]

@@ -39,7 +39,7 @@ fn challenge_prefix(scene: SceneId) -> String {
 impl Progress {
     #[must_use]
     pub fn new(keep: Keep) -> Self {
-        Progress { keep, changed: Trigger::new(), scratch: Keep::new(), is_scratch: StoredValue::new(false) }
+        Progress { keep, changed: Trigger::new(), scratch: Keep::default(), is_scratch: StoredValue::new(false) }
     }
 
     #[must_use]

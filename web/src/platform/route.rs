@@ -160,42 +160,22 @@ impl Route {
         }
         let mut parts = whole.split('/');
         let (first, beat, rest) = (parts.next().unwrap_or(""), parts.next(), parts.next());
-        if first.is_empty() && beat.is_none() && query.is_empty() {
-            return Route::Front;
-        }
-        if first == CONTENTS && beat.is_none() {
-            return Route::Contents;
-        }
-        if first == INCIDENTS && beat != Some("") && rest.is_none() {
-            return Route::Incidents { slug: beat.map(decoded) };
-        }
-        if first == SANDBOX && beat.is_none() {
-            return Route::Sandbox { query: parse_query(query) };
-        }
-        if first == SEGMENTS && beat.is_none() {
-            return Route::Segments { query: parse_query(query) };
-        }
-        if first == CHECKER && beat.is_none() {
-            return Route::Checker { query: parse_query(query) };
-        }
-        if first == GLOSSARY && beat.is_none() {
-            return Route::Glossary { query: parse_query(query) };
-        }
-        if first == AUTHOR && beat.is_none() {
-            return Route::Author { query: parse_query(query) };
-        }
-        if first == TEACHERS && beat.is_none() && query.is_empty() {
-            return Route::Teachers;
-        }
-        if first == REVIEW && beat.is_none() {
-            return Route::Review { query: parse_query(query) };
-        }
-        if first == CONFORMANCE && beat.is_none() && query.is_empty() {
-            return Route::Conformance;
-        }
-        match (SceneId::from_slug(first), beat, rest) {
-            (Some(_), Some(""), _) | (_, _, Some(_)) | (None, _, _) => unknown(),
-            (Some(scene), beat, None) => Route::Scene { scene, beat: beat.map(decoded), query: parse_query(query) },
+        let (is_bare, query) = (query.is_empty(), parse_query(query));
+        match (first, beat) {
+            _ if rest.is_some() || beat == Some("") => unknown(),
+            ("", None) if is_bare => Route::Front,
+            (TEACHERS, None) if is_bare => Route::Teachers,
+            (CONFORMANCE, None) if is_bare => Route::Conformance,
+            (CONTENTS, None) => Route::Contents,
+            (SANDBOX, None) => Route::Sandbox { query },
+            (SEGMENTS, None) => Route::Segments { query },
+            (CHECKER, None) => Route::Checker { query },
+            (GLOSSARY, None) => Route::Glossary { query },
+            (AUTHOR, None) => Route::Author { query },
+            (REVIEW, None) => Route::Review { query },
+            (INCIDENTS, _) => Route::Incidents { slug: beat.map(decoded) },
+            _ if let Some(scene) = SceneId::from_slug(first) => Route::Scene { scene, beat: beat.map(decoded), query },
+            _ => unknown(),
         }
     }
 

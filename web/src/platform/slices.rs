@@ -7,14 +7,10 @@ use leptos::prelude::*;
 const SLICE_MS: f64 = 40.0;
 
 /// Runs one job at a time, until it is done or its component is gone. It holds the number of the latest job.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(crate) struct Slices(StoredValue<u32>);
 
 impl Slices {
-    pub(crate) fn new() -> Slices {
-        Slices(StoredValue::new(0))
-    }
-
     /// Calls `step` for as long as it says that there is more to do.
     pub(crate) fn run(self, step: impl FnMut() -> bool + 'static) {
         self.stop();

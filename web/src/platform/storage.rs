@@ -14,7 +14,7 @@ pub(crate) enum Area {
 }
 
 /// A handle on the stored values, by name.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Keep {
     /// Only a fallback, so that it doesn't hide what another tab stores later.
     memory: StoredValue<LiteMap<String, String>>,
@@ -23,11 +23,6 @@ pub struct Keep {
 }
 
 impl Keep {
-    #[must_use]
-    pub fn new() -> Self {
-        Keep { memory: StoredValue::default(), is_detached: StoredValue::new(false), changed: Trigger::new() }
-    }
-
     /// The one of the surrounding page.
     #[must_use]
     pub fn use_context() -> Self {
@@ -114,12 +109,6 @@ impl Keep {
             Area::Tab => window().session_storage().ok()?,
             Area::Shared => window().local_storage().ok()?,
         }
-    }
-}
-
-impl Default for Keep {
-    fn default() -> Self {
-        Keep::new()
     }
 }
 

@@ -1,12 +1,15 @@
 //! The worker (`web/worker`) as the page sees it: requests out, replies in, or that it could not be started.
 //!
-//! It knows bytes and no more, so that its listeners name nothing of the pages that talk to a worker: what makes a
+//! A [`Client`] knows only bytes, so that its listeners name nothing of the pages that talk to a worker: what makes a
 //! closure for JavaScript is loaded with the first page, with all that it names.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Reflect;
+use leptos::prelude::*;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 use web_sys::{Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
@@ -16,19 +19,49 @@ pub(crate) use message::{AuditReply, AuditRequest, AuditResult, Job, JobTold, Ma
 #[path = "../../worker/src/message.rs"]
 mod message;
 
-/// What comes from the worker.
-#[derive(Debug)]
-pub(crate) enum Heard {
-    /// A reply, as postcard wrote it.
-    Reply(Vec<u8>),
-    /// Files that a job has made.
-    Files(JsValue),
-    /// It has stopped, or never began.
-    Failed(String),
+/// A worker that starts with the first request, and ends with the component that made it.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct LazyWorker {
+    client: StoredValue<Option<Client>, LocalStorage>,
+    /// The files that a job has made.
+    pub files: StoredValue<JsValue, LocalStorage>,
 }
 
+impl LazyWorker {
+    /// If this request starts the worker, `hear` gets every reply from then on. An error ends the worker.
+    pub(crate) fn ask<T: DeserializeOwned>(
+        self,
+        trade: Trade,
+        request: &impl Serialize,
+        files: &JsValue,
+        hear: impl Fn(Result<T, String>) + 'static,
+    ) {
+        let hear = Rc::new(move |bytes: Heard| {
+            let reply = bytes.and_then(|bytes| postcard::from_bytes(&bytes).map_err(|problem| problem.to_string()));
+            hear(reply.inspect_err(|_| self.stop()));
+        });
+        if !self.is_started() {
+            self.client.set_value(Client::begin(hear.clone(), self.files).map_err(|problem| hear(Err(problem))).ok());
+        }
+        if let (Some(client), Ok(request)) = (&*self.client.read_value(), postcard::to_allocvec(request)) {
+            client.ask(&Asked { trade, request, files: files.clone() });
+        }
+    }
+
+    pub(crate) fn is_started(self) -> bool {
+        self.client.read_value().is_some()
+    }
+
+    pub(crate) fn stop(self) {
+        self.client.set_value(None);
+    }
+}
+
+/// A reply as postcard wrote it, or why the worker has stopped or never began.
+type Heard = Result<Vec<u8>, String>;
+
 /// A running worker; dropping it ends it.
-pub(crate) struct Client {
+struct Client {
     worker: Worker,
     /// What is to be sent once it can be asked; none from then on.
     waiting: Rc<RefCell<Option<Vec<JsValue>>>>,
@@ -37,7 +70,7 @@ pub(crate) struct Client {
 
 impl Client {
     /// Starts a worker; `hear` is called with all that comes from it.
-    pub(crate) fn begin(hear: Rc<dyn Fn(Heard)>) -> Result<Client, String> {
+    fn begin(hear: Rc<dyn Fn(Heard)>, made: StoredValue<JsValue, LocalStorage>) -> Result<Client, String> {
         let options = WorkerOptions::new();
         // The hosted worker also runs in the offline file, where Chromium refuses module workers.
         options.set_type(if cfg!(feature = "split") { WorkerType::Classic } else { WorkerType::Module });
@@ -45,7 +78,7 @@ impl Client {
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let starting = Rc::clone(&waiting);
         let hear = Rc::new(move |heard: Heard| {
-            if matches!(heard, Heard::Failed(_)) && starting.borrow().is_some() {
+            if heard.is_err() && starting.borrow().is_some() {
                 crate::platform::fetch::report_load_error();
             }
             hear(heard);
@@ -57,27 +90,24 @@ impl Client {
                     let held = ready.borrow_mut().take();
                     held.into_iter().flatten().for_each(|message| send(&port, &message));
                 }
-                Ok(Said::Reply(bytes)) => hear(Heard::Reply(bytes)),
-                Ok(Said::Files(files)) => hear(Heard::Files(files)),
-                Ok(Said::Failed(problem)) => hear(Heard::Failed(problem)),
-                Err(problem) => hear(Heard::Failed(problem.to_string())),
+                Ok(Said::Reply(bytes)) => hear(Ok(bytes)),
+                Ok(Said::Files(files)) => made.set_value(files),
+                Ok(Said::Failed(problem)) => hear(Err(problem)),
+                Err(problem) => hear(Err(problem.to_string())),
             }
         });
         let on_error = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
             event.prevent_default();
-            let said = part(&event, "message").as_string().unwrap_or_else(|| "worker.js".to_owned());
-            hear_error(Heard::Failed(said));
+            hear_error(Err(part(&event, "message").as_string().unwrap_or_else(|| "worker.js".to_owned())));
         });
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         Ok(Client { worker, waiting, _listeners: [on_message, on_error] })
     }
 
-    /// Sends a request as postcard's bytes, with the files where some are opened.
-    pub(crate) fn ask(&self, trade: Trade, request: &[u8], files: &JsValue) {
-        let asked = Asked { trade, request: request.to_vec(), files: files.clone() };
+    fn ask(&self, asked: &Asked) {
         // Bytes and the browser's own handles can always be written.
-        let Ok(message) = serde_wasm_bindgen::to_value(&asked) else { return };
+        let Ok(message) = serde_wasm_bindgen::to_value(asked) else { return };
         match self.waiting.borrow_mut().as_mut() {
             Some(waiting) => waiting.push(message),
             None => send(&self.worker, &message),

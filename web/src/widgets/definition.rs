@@ -11,7 +11,9 @@ use web_sys::{Element, HtmlElement};
 
 use crate::platform::content::with_file;
 use crate::platform::course::words;
-use crate::platform::events::use_window_event;
+use crate::platform::dom::{find, set_style_px};
+use crate::platform::events::{closest, use_window_event};
+use crate::platform::focus::focus_without_scrolling;
 use crate::platform::late::{Late, chunk};
 use crate::platform::links::href;
 use crate::widgets::glossary::{entry, search_route};
@@ -19,7 +21,7 @@ use crate::widgets::glossary::{entry, search_route};
 const MARGIN_PX: f64 = 8.0;
 
 /// The term whose definition is open.
-type OpenTerm = RwSignal<Option<SendWrapper<HtmlElement>>>;
+type OpenTerm = RwSignal<Option<SendWrapper<Element>>>;
 
 /// Without JavaScript, or in a new tab, the link leads to the glossary.
 pub(crate) fn term(id: String, text: AnyView) -> AnyView {
@@ -47,34 +49,30 @@ pub fn Definitions() -> impl IntoView {
     view! { {move || popup()} }
 }
 
-fn closest(event: &web_sys::Event, selector: &str) -> Option<HtmlElement> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()??.dyn_into().ok()
-}
-
 /// A button in the popup may have removed itself by the time its click reaches the window.
 fn is_outside(event: &web_sys::Event) -> bool {
     closest(event, "html").is_some() && closest(event, ".definition-late").is_none()
 }
 
 chunk! { course:
-fn popup(term: HtmlElement, open: OpenTerm) -> AnyView {
+fn popup(term: Element, open: OpenTerm) -> AnyView {
     view! { <Popup term open/> }.into_any()
 }
 }
 
 #[component]
-fn Popup(term: HtmlElement, open: OpenTerm) -> impl IntoView {
+fn Popup(term: Element, open: OpenTerm) -> impl IntoView {
     let id = RwSignal::new(term.get_attribute("data-term").unwrap_or_default());
     let close = move || {
-        open.get_untracked().inspect(|term| focus(term));
+        open.get_untracked().inspect(|term| focus_without_scrolling(term));
         open.set(None);
     };
     let place = move || {
-        let popup: HtmlElement = document().query_selector(".definition").ok()??.dyn_into().ok()?;
+        let popup: HtmlElement = find(".definition")?.dyn_into().ok()?;
         place_beside(&popup, &*open.try_get_untracked()??);
         Some(popup)
     };
-    let show = move || request_animation_frame(move || place().iter().for_each(focus));
+    let show = move || request_animation_frame(move || place().iter().for_each(|popup| focus_without_scrolling(popup)));
     show();
     use_window_event(ev::resize, move |_| drop(place()));
     use_window_event(ev::hashchange, move |_| open.set(None));
@@ -121,15 +119,8 @@ fn definition(glossary: &GlossaryText, id: RwSignal<String>) -> AnyView {
     view! { <dl>{glossary.get(&shown).map(|found| entry(glossary, found))}</dl> {others} }.into_any()
 }
 
-fn focus(element: &HtmlElement) {
-    let options = web_sys::FocusOptions::new();
-    options.set_prevent_scroll(true);
-    // This only fails for an element that can't take the focus.
-    let _ = element.focus_with_options(&options);
-}
-
 /// Puts the popup below the term, or above it if it doesn't fit and there is more room there.
-fn place_beside(popup: &HtmlElement, term: &HtmlElement) {
+fn place_beside(popup: &HtmlElement, term: &Element) {
     let Some(root) = document().document_element() else { return };
     let (page, term) = (root.get_bounding_client_rect(), term.get_bounding_client_rect());
     let above = term.top() - 2.0 * MARGIN_PX;
@@ -141,7 +132,6 @@ fn place_beside(popup: &HtmlElement, term: &HtmlElement) {
     };
     let left = term.left().min(page.width() - f64::from(popup.offset_width()) - MARGIN_PX).max(MARGIN_PX);
     for (property, px) in [("left", left - page.left()), ("top", top - page.top()), ("max-height", room)] {
-        #[expect(clippy::cast_possible_truncation, reason = "a page is far smaller than i32::MAX pixels")]
-        let _ = HtmlElement::style(popup).set_property(property, &format!("{}px", px as i32));
+        set_style_px(popup, property, px);
     }
 }

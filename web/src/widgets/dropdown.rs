@@ -3,9 +3,9 @@
 use leptos::html::Details;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, FocusEvent, KeyboardEvent, MouseEvent, Node};
+use web_sys::{EventTarget, FocusEvent, KeyboardEvent, MouseEvent, Node};
 
-use crate::platform::events::use_window_event;
+use crate::platform::events::{closest, use_window_event};
 use crate::platform::focus::focus;
 
 /// The first child is its `<summary>`. No two menus may share a `class`.
@@ -30,7 +30,7 @@ pub(crate) fn Dropdown(class: &'static str, children: Children) -> impl IntoView
         }
     };
     let on_click = move |event: MouseEvent| {
-        if matches!(event_target::<Element>(&event).closest("a"), Ok(Some(_))) {
+        if closest(&event, "a").is_some() {
             close();
         }
     };

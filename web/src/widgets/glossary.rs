@@ -6,7 +6,8 @@ use kafka_lab::words::count;
 use kafka_lab_content::glossary::{Body, Entry, GlossaryText, StepLink};
 use leptos::prelude::*;
 
-use crate::platform::content::{Inline, with_file};
+use crate::drawing::sentence::code_spans;
+use crate::platform::content::with_file;
 use crate::platform::course::{SceneId, words};
 use crate::platform::links::{href, is_reachable};
 use crate::platform::route::{Query, Route};
@@ -45,13 +46,7 @@ pub(crate) fn page(query: &Query) -> AnyView {
 /// An item of a description list.
 pub(crate) fn entry(glossary: &GlossaryText, Entry { name, body, .. }: &Entry) -> AnyView {
     let body = match body {
-        Body::Definition(text, link) => {
-            let spans = text.iter().map(|span| match span {
-                Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
-                other => other.text().to_owned().into_any(),
-            });
-            view! { <p>{spans.collect_view()}</p> {step_link(link)} }.into_any()
-        }
+        Body::Definition(text, link) => view! { <p>{code_spans(text)}</p> {step_link(link)} }.into_any(),
         Body::Meanings(ids) => {
             let meanings = ids.iter().filter_map(|id| glossary.get(id)).map(|meaning| entry(glossary, meaning));
             view! { <p>{words::AMBIGUOUS}</p> <dl>{meanings.collect_view()}</dl> }.into_any()

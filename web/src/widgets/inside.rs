@@ -24,12 +24,7 @@ impl Inside {
         self.is_open.get()
     }
 
-    /// Opens it for this visit to the scene, because the reader asked for one of the tools.
-    pub(crate) fn reveal(self) {
-        self.is_open.set(true);
-    }
-
-    /// Doesn't change the choice that is remembered.
+    /// For this visit to the scene: it doesn't change the choice that is remembered.
     pub(crate) fn set_open(self, is_open: bool) {
         self.is_open.set(is_open);
     }

@@ -41,7 +41,7 @@ pub(crate) fn lesson_frame(
 #[component]
 fn LessonCluster(lab: Lab) -> impl IntoView {
     let playback = lab.playback;
-    playback.set_in_sight(true);
+    playback.in_sight.set(true);
     let now = playback.use_clock();
     let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
     let frame = Memo::new(move |_| {
@@ -49,8 +49,8 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
         if !Arc::ptr_eq(&run, folded.run()) {
             *folded = FoldedRun::new(run);
         }
-        let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment().get().0, now.get()));
-        let mut frame = lesson_frame(&mut folded, at, &picture.subjects, playback.known_terms());
+        let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment.get().0, now.get()));
+        let mut frame = lesson_frame(&mut folded, at, &picture.subjects, playback.terms.get());
         if let Some(caption) = playback.caption_override() {
             frame.caption = caption;
         }
@@ -62,7 +62,7 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
         clicked.set(Some(entity));
         playback.selected.set(stage_subject(entity));
     };
-    view! { <ClusterView frame selected on_select playing=playback.playing()/> }
+    view! { <ClusterView frame selected on_select playing=playback.playing/> }
 }
 
 fn stage_subject(entity: Entity) -> Option<Subject> {

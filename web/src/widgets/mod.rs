@@ -6,6 +6,7 @@ pub(crate) mod cluster_player;
 pub(crate) mod code_editor;
 pub(crate) mod compare;
 pub(crate) mod contents;
+pub(crate) mod controls;
 pub(crate) mod definition;
 pub(crate) mod drawer;
 pub(crate) mod dropdown;

@@ -13,7 +13,7 @@ const TOLD_MOST: usize = 3;
 
 #[component]
 pub(crate) fn News(lab: Lab) -> impl IntoView {
-    let playing = lab.playback.playing();
+    let playing = lab.playback.playing;
     let plays_long = RwSignal::new(false);
     let patience = StoredValue::new_local(None::<Timeout>);
     Effect::new(move |_| {
@@ -23,11 +23,11 @@ pub(crate) fn News(lab: Lab) -> impl IntoView {
         patience.set_value(waits);
     });
     let told = Memo::new(move |last: Option<&Told>| {
-        let Some(last) = last else { return Told { at: lab.playback.moment().get(), ..Told::default() } };
+        let Some(last) = last else { return Told { at: lab.playback.moment.get(), ..Told::default() } };
         if playing.get() {
             return Told { at: last.at, has_played: true, said: String::new() };
         }
-        let now = lab.playback.moment().get();
+        let now = lab.playback.moment.get();
         if now == last.at {
             return Told { has_played: false, ..last.clone() };
         }

@@ -4,11 +4,11 @@
 use std::sync::atomic::{AtomicI32, Ordering};
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 
+use crate::platform::dom::{find, observe_size};
 use crate::platform::events::use_window_event;
+use crate::platform::signals::set_if_changed;
 use crate::widgets::scroll::{covered_from_px, covered_px};
 
 /// A button's label, and the selector of the part that it leads to.
@@ -27,10 +27,7 @@ pub(crate) fn Shortcuts(to: &'static [Part]) -> impl IntoView {
         on_cleanup(|| count_strips(-1));
     });
     let arrows = RwSignal::new(Vec::new());
-    on_layout(move || {
-        let now = arrows_to(to);
-        arrows.try_maybe_update(|arrows| (std::mem::replace(arrows, now) != *arrows, ()));
-    });
+    on_layout(move || set_if_changed(arrows, arrows_to(to)));
     // The browser doesn't know that the strip may cover what it has focused.
     use_window_event(leptos::ev::focusin, |_| {
         find(".beat.open :is(input, button, a):focus-visible").iter().for_each(reveal);
@@ -64,10 +61,6 @@ pub(crate) fn reveal(part: &Element) {
     window().scroll_by_with_x_and_y(0.0, distance_px(part, STRIP_PX, GAP_PX).max(0.0));
 }
 
-fn find(selector: &str) -> Option<Element> {
-    document().query_selector(selector).ok().flatten()
-}
-
 /// Which way each part is, if it is out of view. A part that is on its own and has been passed needs no way back.
 fn arrows_to(parts: &[Part]) -> Vec<Option<&'static str>> {
     let with_strip = |strip_px: f64| -> Vec<_> {
@@ -93,18 +86,7 @@ fn distance_px(part: &Element, strip_px: f64, gap_px: f64) -> f64 {
 
 /// Calls `measure` now and whenever the page scrolls or changes size, until the current component is gone.
 fn on_layout(measure: impl Fn() + Copy + 'static) {
-    if !cfg!(feature = "csr") {
-        return;
-    }
     use_window_event(leptos::ev::scroll, move |_| measure());
     use_window_event(leptos::ev::resize, move |_| measure());
-    let on_size = Closure::<dyn Fn()>::new(measure);
-    let (Ok(sizes), Some(page)) = (ResizeObserver::new(on_size.as_ref().unchecked_ref()), document().body()) else {
-        return;
-    };
-    sizes.observe(&page);
-    let kept = StoredValue::new_local((sizes, on_size));
-    on_cleanup(move || {
-        kept.try_with_value(|(sizes, _)| sizes.disconnect());
-    });
+    Effect::new(move |_| document().body().map(|page| observe_size(&page, Box::new(measure))));
 }

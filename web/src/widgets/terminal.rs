@@ -2,7 +2,7 @@
 
 use kafka_lab::command::{Command, Expected, Known, Problem, complete_with_names};
 use kafka_lab::event::{ClusterEvent, EventKind};
-use kafka_lab::timeline::{BranchId, Run};
+use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use kafka_lab::world::{Recording, World};
 use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
 
+use crate::platform::signals::on_change;
 use crate::platform::words::terminal as words;
 use crate::playback::run::lab::Lab;
 use crate::playback::run::refusal::describe_refusal;
@@ -51,19 +52,13 @@ struct Terminal {
 #[component]
 pub(crate) fn TerminalView(lab: Lab, what_comes: fn(Lab) -> Option<Command>) -> impl IntoView {
     let clear = Trigger::new();
-    Effect::new(move |previous: Option<BranchId>| {
-        let root = lab.root();
-        if previous.is_some_and(|previous| previous != root) {
-            clear.notify();
-        }
-        root
-    });
+    on_change(move || lab.root(), move |_| clear.notify());
     let context = Callback::new(move |()| {
         lab.finish_act();
         untrack(|| (lab.run().scenario(), lab.world()))
     });
     let perform = Callback::new(move |mut commands: Vec<Statement>| {
-        lab.can_all(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
+        lab.can(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
         if !commands
             .iter()
             .any(|command| matches!(command.as_command(), Some(Command::Wait { .. } | Command::Step { .. })))

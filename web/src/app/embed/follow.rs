@@ -25,9 +25,9 @@ pub(super) fn tell_state(host: Host, shown: Shown) {
         let state = State {
             scene: ready.scene.clone(),
             beat: steps.filter(|_| has_prose).map_or_else(by_moment, |steps| steps.current_name()),
-            moment: lab.playback.moment().get().0,
+            moment: lab.playback.moment.get().0,
             end: lab.playback.end().get().0,
-            playing: lab.playback.playing().get(),
+            playing: lab.playback.playing.get(),
             forked: lab.is_forked(),
         };
         let now_ms = wall_ms();
@@ -46,7 +46,7 @@ pub(super) fn tell_state(host: Host, shown: Shown) {
 pub(super) fn use_seen(lab: Lab, seen: Seen) -> RwSignal<Seen> {
     let seen = RwSignal::new(seen.starting_at(untrack(|| lab.lesson_moment()).0));
     Effect::new(move |was_playing: Option<bool>| {
-        let (moment, is_playing) = (lab.playback.moment().get(), lab.playback.playing().get());
+        let (moment, is_playing) = (lab.playback.moment.get(), lab.playback.playing.get());
         if let (false, Some(was_playing)) = (lab.is_forked(), was_playing) {
             seen.write().note(moment.0, was_playing || is_playing);
         }

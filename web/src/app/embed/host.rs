@@ -1,21 +1,19 @@
 //! The window around the frame: who may speak, what it is told, how high the frame wants to be.
 
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Object};
+use js_sys::Object;
 use leptos::ev;
 use leptos::prelude::*;
-use send_wrapper::SendWrapper;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::Closure;
-use web_sys::{Element, MessageEvent, ResizeObserver, Window};
+use web_sys::{Element, MessageEvent, Window};
 
 use super::message::{is_ours, not_ours};
 use super::platform::{FrameResize, H5P, H5p, H5pMessage};
 use super::problem::Problem;
 use super::received::{Received, Value};
 use super::report::{Message, Misunderstanding, Report};
+use crate::platform::dom::observe_size;
 use crate::platform::events::use_window_event;
 use crate::widgets::share::embed_spec::EmbedSpec;
 
@@ -158,16 +156,11 @@ impl Host {
     /// Tells the host from now on how high `content` is, which does not depend on the frame's own height.
     pub(super) fn follow_height(self, content: &Element) {
         let measured = content.clone();
-        let on_size = Closure::<dyn FnMut(Array)>::new(move |_| {
+        let on_size = move || {
             self.0.update_value(|inside| inside.content_px = measured.get_bounding_client_rect().height().ceil());
             self.request_height();
-        });
-        // Without the observer the frame keeps the height that its host gave it.
-        if let Ok(sizes) = ResizeObserver::new(on_size.as_ref().unchecked_ref()) {
-            sizes.observe(content);
-            let observing = SendWrapper::new((sizes, on_size));
-            on_cleanup(move || observing.0.disconnect());
-        }
+        };
+        observe_size(content, Box::new(on_size));
     }
 
     pub(super) fn set_sizing(self, sizing: Sizing) {

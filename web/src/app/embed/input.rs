@@ -3,13 +3,12 @@
 use gloo_timers::callback::Timeout;
 use leptos::ev;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent};
+use web_sys::KeyboardEvent;
 
 use super::address::{follow_link, replace};
 use super::host::Host;
 use super::report::Report;
-use crate::platform::events::use_window_event;
+use crate::platform::events::{closest, has_modifier, use_window_event};
 use crate::platform::query::with;
 use crate::platform::route::Route;
 
@@ -60,7 +59,7 @@ pub(super) fn forward_keys(host: Host) {
 
 fn is_for_host(event: &KeyboardEvent) -> bool {
     let is_in = |selector| closest(event, selector).is_some();
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || is_in("textarea, [contenteditable], dialog") {
+    if has_modifier(event) || is_in("textarea, [contenteditable], dialog") {
         return false;
     }
     let can_scroll = document().document_element().is_some_and(|root| root.scroll_height() > root.client_height());
@@ -72,8 +71,4 @@ fn is_for_host(event: &KeyboardEvent) -> bool {
         " " => !can_scroll && !is_in("button, summary, [role=button]"),
         key => key.chars().count() == 1,
     }
-}
-
-fn closest(event: &Event, selector: &str) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }

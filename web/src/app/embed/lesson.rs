@@ -69,7 +69,7 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
     // The opener is embedded separately.
     let text = Arc::new(SceneText { hook: None, ..SceneText::clone(&text) });
     let steps = Steps::new(lab, scene, Arc::clone(&text), route.into());
-    let borders = (0..=text.beats.len()).map(|beat| steps.begins(beat).0).collect();
+    let borders = (0..=text.beats.len()).map(|beat| steps.border(beat).0).collect();
     session.enter(Shown { steps: Some(steps), has_prose: options.panels.prose, ..Shown::new(lab, ready, borders) });
     report_results(session, scene, &text, lab, steps);
 

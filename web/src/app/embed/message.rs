@@ -65,13 +65,7 @@ pub(super) fn is_ours(message: &Received) -> bool {
 /// Reads a message of ours. Total: an order is carried out as far as it was understood.
 pub(super) fn read(message: &Received) -> Heard {
     let mut problems = Vec::new();
-    let order = match version_of(message) {
-        Ok(()) => order_of(message, &mut problems),
-        Err(problem) => {
-            problems.push(problem);
-            None
-        }
-    };
+    let order = kept(version_of(message), &mut problems).and_then(|()| order_of(message, &mut problems));
     Heard { id: message.field("id").clone(), order, problems }
 }
 

@@ -32,12 +32,12 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     }
     let (counted, activity) = match text.beats.iter().enumerate().find(|(_, beat)| Some(&beat.id) == single.as_ref()) {
         Some((index, beat)) => {
-            lab.stop_at(Arc::new([steps.begins(index + 1)]));
+            lab.stop_at(Arc::new([steps.border(index + 1)]));
             (index..index + 1, book.activity.child(Kind::Step, &beat.id, &plain(&beat.title)))
         }
-        None => (0..steps.counted(), book.activity.clone()),
+        None => (0..steps.main_count(), book.activity.clone()),
     };
-    let seen = use_seen(lab, Seen::none_of((counted.start..=counted.end).map(|beat| steps.begins(beat).0).collect()));
+    let seen = use_seen(lab, Seen::none_of((counted.start..=counted.end).map(|beat| steps.border(beat).0).collect()));
     if has_prose {
         count_steps_read(steps, seen, counted.start);
         keep_bookmark(scene, (!only).then_some(steps), seen, counted.clone());

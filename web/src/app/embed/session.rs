@@ -3,8 +3,6 @@
 use std::cell::Cell;
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 
 use super::address::{VISIT, at_beat, page_route, replace};
 use super::follow;
@@ -17,6 +15,8 @@ use super::report::{Ready, Report};
 use super::scenario::standalone_run;
 use crate::platform::animation::wants_motion;
 use crate::platform::course::SceneId;
+use crate::platform::dom::find;
+use crate::platform::focus::focus_without_scrolling;
 use crate::platform::query::{OPENER, with};
 use crate::platform::route::{EmbedTarget, Query, Route};
 use crate::playback::player::Moment;
@@ -233,7 +233,7 @@ impl Session {
                 shown.lab.playback.seek(Moment::START);
             }
             Given::Run(run) => {
-                for note in shown.lab.play_link(run) {
+                for note in shown.lab.play_link(run, None) {
                     report("load.run", Wrong::Link(said_of(&note)));
                 }
                 if standalone_run(run).is_some() {
@@ -334,7 +334,6 @@ fn is_lesson(target: EmbedTarget) -> bool {
 /// Scrolls the frame, but not its host, to the open step. The first step is shown with the scene's title.
 fn show_step(takes_focus: bool) {
     const GAP_PX: f64 = 16.0;
-    let find = |selector| document().query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok();
     let Some(heading) = find(".beat.open h2") else { return };
     if takes_focus || find(".beat h2").as_ref() != Some(&heading) {
         window().scroll_by_with_x_and_y(0.0, heading.get_bounding_client_rect().top() - covered_px() - GAP_PX);
@@ -342,9 +341,6 @@ fn show_step(takes_focus: bool) {
         window().scroll_to_with_x_and_y(0.0, 0.0);
     }
     if takes_focus {
-        let options = web_sys::FocusOptions::new();
-        options.set_prevent_scroll(true);
-        // A heading that can't be focused is still there to be read.
-        let _ = heading.focus_with_options(&options);
+        focus_without_scrolling(&heading);
     }
 }

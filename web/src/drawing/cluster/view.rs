@@ -6,12 +6,13 @@ use kafka_lab::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlElement, MouseEvent, ResizeObserver};
+use web_sys::{HtmlElement, MouseEvent};
 
 use super::layout::rect;
 use super::surface::Surface;
 use super::turns::{Turn, Turns};
 use crate::drawing::stage::shape::Bounds;
+use crate::platform::dom::observe_size;
 
 const WIDTH_PX_MIN: f64 = 300.0;
 /// How often the description changes during playback, in real time.
@@ -45,16 +46,16 @@ pub fn ClusterView(
     let turns = if is_live { Turns::from_context() } else { Turns::default() };
     let canvas: NodeRef<Div> = NodeRef::new();
     let size = RwSignal::new(None::<(f64, f64)>);
-    let mounted = StoredValue::new_local(None::<(Surface, SizeObserver)>);
+    let mounted = StoredValue::new_local(None::<Surface>);
     Effect::new(move |_| {
-        if let Some(canvas) = canvas.get() {
-            mounted.set_value(Surface::new(&canvas, on_select.is_some()).ok().zip(SizeObserver::new(&canvas, size)));
-        }
+        let Some(canvas) = canvas.get() else { return };
+        mounted.set_value(Surface::new(&canvas, on_select.is_some()).ok());
+        observe_size(&canvas.clone(), Box::new(move || size.set(drawable_size(&canvas))));
     });
     Effect::new(move |_| {
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
         mounted.update_value(|mounted| {
-            let Some((surface, _)) = mounted else { return };
+            let Some(surface) = mounted else { return };
             if let Err(error) = surface.draw(&frame, size, turns).and_then(|()| surface.select(selected)) {
                 web_sys::console::error_1(&error);
             }
@@ -63,7 +64,7 @@ pub fn ClusterView(
     let on_click = move |event: MouseEvent| {
         let Some(on_select) = on_select else { return };
         let Some(button) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
-        let Some(entity) = mounted.with_value(|mounted| mounted.as_ref()?.0.entity_of(&button)) else { return };
+        let Some(entity) = mounted.with_value(|mounted| mounted.as_ref()?.entity_of(&button)) else { return };
         // Safari doesn't focus a button that is clicked.
         _ = button.focus();
         let at = button.get_bounding_client_rect();
@@ -101,27 +102,7 @@ fn stills(frame: &ClusterFrame, sizes: [(f64, f64); 3]) -> AnyView {
     pictures.collect_view().into_any()
 }
 
-/// Reports an element's size until it is dropped.
-struct SizeObserver {
-    observer: ResizeObserver,
-    _callback: Closure<dyn FnMut()>,
-}
-
-impl SizeObserver {
-    fn new(element: &HtmlElement, size: RwSignal<Option<(f64, f64)>>) -> Option<Self> {
-        let measured = element.clone();
-        let callback = Closure::<dyn FnMut()>::new(move || {
-            let (width, height) = (f64::from(measured.client_width()), f64::from(measured.client_height()));
-            size.try_set((width > 0.0).then_some((width.max(WIDTH_PX_MIN), height)));
-        });
-        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-        observer.observe(element);
-        Some(SizeObserver { observer, _callback: callback })
-    }
-}
-
-impl Drop for SizeObserver {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
+fn drawable_size(canvas: &HtmlElement) -> Option<(f64, f64)> {
+    let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
+    (width > 0.0).then_some((width.max(WIDTH_PX_MIN), height))
 }

@@ -5,6 +5,8 @@ use leptos::html::{Input, Textarea};
 use leptos::prelude::*;
 use web_sys::Element;
 
+use crate::widgets::controls::choice_button;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Line,
@@ -91,11 +93,7 @@ pub(super) fn button(class: &'static str, label: &'static str, press: impl Fn() 
 
 /// Two buttons that switch between views. The second is pressed while `is_second` is set.
 pub(super) fn tabs(labels: [&'static str; 2], is_second: RwSignal<bool>) -> AnyView {
-    let tabs = labels.into_iter().zip([false, true]).map(|(label, own)| {
-        view! {
-            <button class="button-plain" type="button" aria-pressed=move || (is_second.get() == own).to_string()
-                on:click=move |_| is_second.set(own)>{label}</button>
-        }
-    });
+    let tabs = labels.into_iter().zip([false, true]);
+    let tabs = tabs.map(|(label, own)| choice_button("button-plain", label, is_second, own));
     view! { <div class="author-tabs">{tabs.collect_view()}</div> }.into_any()
 }

@@ -1,18 +1,15 @@
 //! The "Lessons" panel: saved drafts, and lessons from a file or a link.
 
-use js_sys::{Function, Promise, Uint8Array};
 use kafka_lab_content::lesson::{Document, Problem};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::HtmlInputElement;
+use wasm_bindgen::JsValue;
 
 use super::editor::{Editor, blank_lesson, new_id};
 use super::fields::{Kind, button, text_field};
 use super::words;
+use crate::platform::dropped::{file_size, read_file, take_chosen};
 use crate::platform::focus::catch_focus;
-use crate::platform::worker::part;
 
 /// `notice` reports what came of opening a lesson.
 #[component]
@@ -52,13 +49,10 @@ pub(super) fn Library(editor: Editor, is_open: RwSignal<bool>, notice: RwSignal<
         }
     };
     let pick = move |event| {
-        let input = event_target::<HtmlInputElement>(&event);
-        let file = part(&part(&input, "files"), "0");
+        let Some((_, file)) = take_chosen(&event).pop() else { return };
         spawn_local(async move {
             let result = read(&file).await;
-            // Otherwise choosing the same file again would do nothing.
-            input.set_value("");
-            if file.is_object() && !notice.is_disposed() {
+            if !notice.is_disposed() {
                 open(result);
             }
         });
@@ -92,9 +86,6 @@ fn slug_in(text: &str) -> &str {
 }
 
 async fn read(file: &JsValue) -> Result<Document, Problem> {
-    Document::check_file_size(part(file, "size").as_f64().unwrap_or_default() as usize)?;
-    let unreadable = |_| Problem { line: None, message: words::UNREADABLE.to_owned() };
-    let promise = part(file, "arrayBuffer").dyn_into::<Function>().and_then(|read| read.call0(file));
-    let buffer = JsFuture::from(Promise::from(promise.map_err(unreadable)?)).await.map_err(unreadable)?;
-    Document::from_file(&Uint8Array::new(&buffer).to_vec())
+    Document::check_file_size(file_size(file).try_into().unwrap_or(usize::MAX))?;
+    Document::from_file(&read_file(file).await.ok_or(Problem { line: None, message: words::UNREADABLE.to_owned() })?)
 }

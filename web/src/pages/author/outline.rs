@@ -9,6 +9,7 @@ use super::fields::{Choice, Kind, button, menu, text_field};
 use super::step::step_form;
 use super::words;
 use crate::platform::focus::catch_focus;
+use crate::platform::lists::unique;
 use crate::widgets::sandbox::words::STARTS;
 
 #[derive(Clone, PartialEq, Eq)]
@@ -23,14 +24,9 @@ fn entries(lesson: &Document) -> Vec<Entry> {
     let tag = |subject: &str| if subject.is_empty() { words::STEP_TAG } else { words::QUESTION_TAG };
     let steps = lesson.steps().into_iter().map(|step| (step.prose, tag(&step.subject)));
     let challenges = lesson.challenges().into_iter().map(|challenge| (challenge.prose, words::CHALLENGE_TAG));
-    let mut entries: Vec<Entry> = Vec::new();
+    let entries = steps.chain(challenges).map(|(prose, tag)| Entry { id: prose.id, title: prose.title, tag });
     // The compiler reports a repeated id, but until then the list's keys must be unique.
-    for (prose, tag) in steps.chain(challenges) {
-        if entries.iter().all(|entry| entry.id != prose.id) {
-            entries.push(Entry { id: prose.id, title: prose.title, tag });
-        }
-    }
-    entries
+    unique(entries, |one, other| one.id == other.id)
 }
 
 pub(super) fn how_to() -> AnyView {

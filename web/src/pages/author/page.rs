@@ -18,6 +18,7 @@ use crate::platform::events::use_window_event;
 use crate::platform::query::RECORDING;
 use crate::platform::route::{Query, Route};
 use crate::widgets::code_editor::go_to_line;
+use crate::widgets::controls::guarded_button;
 use crate::widgets::share::words::SHARE;
 use crate::widgets::share::{ShareButton, ShareTarget, download};
 
@@ -30,10 +31,7 @@ pub(super) fn EditorPage(route: Signal<Route>) -> impl IntoView {
     let (has_library, shows_preview, area) = (RwSignal::new(false), RwSignal::new(false), NodeRef::new());
     let is_editable = Memo::new(move |_| editor.checked.read().is_editable());
     let history = move |label: &'static str, from: RwSignal<Vec<Document>>, to| {
-        view! {
-            <button class="button-plain" type="button" aria-disabled=move || from.read().is_empty().to_string()
-                on:click=move |_| editor.restore(from, to)>{label}</button>
-        }
+        guarded_button("button-plain", label, move || !from.read().is_empty(), move || editor.restore(from, to))
     };
     view! {
         <div class="author">

@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use leptos::context::Provider;
 use leptos::prelude::*;
-use web_sys::{Element, MouseEvent};
+use web_sys::MouseEvent;
 
 use super::editor::Editor;
 use super::words;
 use crate::platform::content::Content;
 use crate::platform::content::authored::AuthoredLesson;
 use crate::platform::course::SceneId;
+use crate::platform::events::closest;
 use crate::platform::focus::catch_focus;
 use crate::platform::progress::Progress;
 use crate::platform::route::Route;
@@ -31,7 +32,7 @@ pub(super) fn Preview(editor: Editor) -> impl IntoView {
     };
     // Links between steps select them instead of leaving the editor.
     let follow_link = move |event: MouseEvent| {
-        let link = event_target::<Element>(&event).closest("a").ok().flatten().filter(|_| !event.default_prevented());
+        let link = closest(&event, "a").filter(|_| !event.default_prevented());
         let route = link.and_then(|link| link.get_attribute("href")).map(|href| Route::parse(&href));
         if let Some(Route::Scene { beat: Some(step), .. }) = route {
             event.prevent_default();

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use super::challenge::{add_goal, goal_offers};
 use super::editor::Editor;
 use super::words;
-use crate::platform::focus::focus;
+use crate::platform::focus::focus_soon;
 
 /// Adds the recorded commands to a lesson. Returns the id of what it made, or why it can't.
 type Use = fn(Editor, &mut Document, &str) -> Result<String, String>;
@@ -54,7 +54,7 @@ fn record(editor: Editor, make: Use) -> Result<(), String> {
     }
     editor.edit(&|lesson| lesson.clone_from(&new));
     editor.selected.set(id);
-    request_animation_frame(|| focus(".author-outline .is-open textarea"));
+    focus_soon(".author-outline .is-open textarea");
     Ok(())
 }
 

@@ -11,7 +11,7 @@ use crate::platform::slices::Slices;
 thread_local!(pub(super) static SEARCHED: RefCell<SearchCache> = RefCell::default());
 
 /// A handle that is copied freely.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Attacking {
     /// What was attacked last.
     pub target: RwSignal<Option<Arc<Sizing>>>,
@@ -24,16 +24,6 @@ pub(super) struct Attacking {
 }
 
 impl Attacking {
-    pub(super) fn new() -> Attacking {
-        Attacking {
-            target: RwSignal::new(None),
-            verdicts: RwSignal::new(Vec::new()),
-            is_running: RwSignal::new(false),
-            states: RwSignal::new(0),
-            slices: Slices::new(),
-        }
-    }
-
     pub(super) fn begin(self, sizing: Arc<Sizing>, promises: Vec<Promise>) {
         self.target.set(Some(Arc::clone(&sizing)));
         self.verdicts.set(Vec::new());

@@ -11,6 +11,7 @@ use super::panels::Tab;
 use super::watch::Watched;
 use super::{Notice, Score, Scored};
 use crate::platform::content::CanvasText;
+use crate::platform::focus::focus_soon;
 use crate::platform::links::whole_address;
 use crate::platform::storage::{Area, Keep};
 use crate::platform::work::in_memory;
@@ -83,7 +84,7 @@ impl Board {
             let design = history.with(|history| history.versions[history.now].clone());
             Arc::new(Sizing::new(design, opened.read_value().brief.workload(is_surprised.get())))
         });
-        let attacking = Attacking::new();
+        let attacking = Attacking::default();
         Board {
             opened,
             text: StoredValue::new(text),
@@ -260,10 +261,4 @@ impl Board {
             host.run(notice);
         }
     }
-}
-
-/// Once what has just changed is on the page.
-pub(super) fn focus_soon(selector: impl Into<String>) {
-    let selector = selector.into();
-    request_animation_frame(move || crate::platform::focus::focus(&selector));
 }

@@ -4,11 +4,12 @@ use kafka_lab::design::{Brief, Surprise};
 use leptos::prelude::*;
 
 use super::address::{briefs, slugs};
-use super::board::{Board, focus_soon};
+use super::board::Board;
 use super::panels::Tab;
 use super::promises::Promises;
 use super::{attack_words, words};
 use crate::platform::course::SceneId;
+use crate::platform::focus::focus_soon;
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::route::Route;

@@ -4,8 +4,9 @@ use kafka_lab::design::{Diagnosis, Judgement, Knob, Part, Sizing};
 use leptos::prelude::*;
 
 use super::attacking::SEARCHED;
-use super::board::{Board, focus_soon};
+use super::board::Board;
 use super::{attack_words, words};
+use crate::platform::focus::focus_soon;
 use crate::platform::slices::Slices;
 
 /// `index` is the promise's. The form disappears once the cause is known, and leaves its feedback behind.
@@ -14,7 +15,7 @@ pub(super) fn Guess(board: Board, index: usize, id: String) -> impl IntoView {
     let sizing = board.attacking.target.get_untracked()?;
     let (promise, verdict) = board.attacking.verdicts.read_untracked().get(index).cloned()?;
     let (options, settings) = options(&sizing);
-    let (chosen, feedback, slices) = (RwSignal::new(None), RwSignal::new(String::new()), Slices::new());
+    let (chosen, feedback, slices) = (RwSignal::new(None), RwSignal::new(String::new()), Slices::default());
     let choose = move |event| {
         chosen.set(event_target_value(&event).parse().ok().and_then(|option: usize| settings.get(option).copied()));
     };

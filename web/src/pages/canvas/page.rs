@@ -11,13 +11,15 @@ use super::panels::Panels;
 use super::picture::Picture;
 use super::watch::Watch;
 use super::{Notice, words};
-use crate::platform::content::{CanvasText, Content};
+use crate::platform::content::{CanvasText, Content, fetch_error};
 use crate::platform::course::SceneId;
 use crate::platform::events::use_window_event;
+use crate::platform::focus::focus_soon;
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::route::{Query, Route};
 use crate::platform::words::notices;
+use crate::widgets::controls::guarded_button;
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 
 #[component]
@@ -32,20 +34,14 @@ pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl
         let _ = place.get();
         if before.is_some() && host.is_none() {
             window().scroll_to_with_x_and_y(0.0, 0.0);
-            super::board::focus_soon(".canvas-title");
+            focus_soon(".canvas-title");
         }
     });
     let shown = move || match content.get::<CanvasText>(CanvasText::FILE) {
         None => view! { <p class="page" role="status">{notices::LOADING}</p> }.into_any(),
-        Some(Err(problem)) => view! {
-            <div class="page">
-                <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
-                <button class="button" type="button" on:click=move |_| content.ask_again(CanvasText::FILE)>
-                    {notices::AGAIN}
-                </button>
-            </div>
+        Some(Err(problem)) => {
+            view! { <div class="page">{fetch_error(content, CanvasText::FILE.into(), problem)}</div> }.into_any()
         }
-        .into_any(),
         // Keyed, so that nothing of one brief's elements is reused for the next.
         Some(Ok(text)) => view! {
             <For each=move || [place.get()] key=|(slug, query)| (slug.clone(), query.to_string())
@@ -133,10 +129,7 @@ fn Tools(board: Board) -> impl IntoView {
         _ => words::HINT,
     };
     let travel = move |steps, label: &'static str| {
-        view! {
-            <button class="button-plain" type="button" aria-disabled=move || (!board.can_travel(steps)).to_string()
-                on:click=move |_| board.travel(steps)>{label}</button>
-        }
+        guarded_button("button-plain", label, move || board.can_travel(steps), move || board.travel(steps))
     };
     let targets = move || {
         let opened = board.opened.read_value();

@@ -4,10 +4,11 @@ use kafka_lab::design::{Outcome, Promise, Verdict};
 use kafka_lab::words::count;
 use leptos::prelude::*;
 
-use super::board::{Board, focus_soon};
+use super::board::Board;
 use super::diagnosis::Guess;
 use super::watch::Watched;
 use super::{attack_words, words};
+use crate::platform::focus::focus_soon;
 
 #[component]
 pub(super) fn Promises(board: Board) -> impl IntoView {
@@ -96,9 +97,4 @@ fn reason(board: Board, place: usize, promise: &str, verdict: Verdict) -> AnyVie
             .into_any()
         }
     }
-}
-
-/// [`Watched::button`] for a verdict about the design on the canvas.
-pub(super) fn watch_button(board: Board, promise: &str, verdict: Verdict, about: &str) -> Option<AnyView> {
-    Watched { promise: promise.to_owned(), verdict, index: None }.button(board, about)
 }

@@ -7,10 +7,11 @@ use kafka_lab::timeline::Run;
 use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
-use super::board::{Board, focus_soon};
+use super::board::Board;
 use super::diagnosis::Guess;
 use super::words;
 use crate::platform::content::PracticeText;
+use crate::platform::focus::focus_soon;
 use crate::platform::history::close_on_back;
 use crate::platform::route::{Query, Route};
 use crate::widgets::cluster_player::{ClusterPlayer, Side};

@@ -7,20 +7,15 @@ pub(crate) mod words;
 use leptos::prelude::*;
 
 use self::page::Page;
-use crate::platform::late::{Late, chunk};
+use crate::platform::late::{chunk, late_or_prerendered};
 
 #[component]
 pub fn Conformance() -> impl IntoView {
-    let inside = if cfg!(feature = "ssr") {
-        view! { <Page/> }.into_any()
-    } else {
-        view! { <Late class="conformance-late" part=late_page/> }.into_any()
-    };
     view! {
         <article class="prose conformance">
             <h1 tabindex="-1">{words::HEADING}</h1>
             <p class="lead">{words::LEAD}</p>
-            {inside}
+            {late_or_prerendered("conformance-late", late_page)}
         </article>
     }
 }

@@ -2,36 +2,24 @@
 
 use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, RandomScripts, Results, Stories, Story};
 use leptos::prelude::*;
+use std::sync::Arc;
 
 use super::words;
-use crate::platform::content::{Content, Fetched};
+use crate::platform::content::with_file;
 use crate::platform::links::href;
+use crate::platform::lists::unique;
 use crate::platform::route::{Query, Route};
-use crate::platform::words::notices;
 
 #[component]
 pub(super) fn Page() -> impl IntoView {
-    let content = Content::use_context();
-    move || {
-        let results: Fetched<Results> = content.get(FILE);
-        results.map(|results| match results {
-            Ok(results) => view! {
-                <StoriesPart stories=results.stories.clone()/>
-                <RandomPart random=results.random.clone()/>
-                {results.counts.iter().cloned().map(|counts| view! { <CountsPart counts/> }).collect_view()}
-            }
-            .into_any(),
-            Err(_) => view! {
-                <p class="note" role="alert">
-                    {notices::PART_NOT_LOADED}
-                    <button class="button" type="button" on:click=move |_| content.ask_again(FILE)>
-                        {notices::AGAIN}
-                    </button>
-                </p>
-            }
-            .into_any(),
-        })
-    }
+    with_file(FILE, |results: Arc<Results>| {
+        view! {
+            <StoriesPart stories=results.stories.clone()/>
+            <RandomPart random=results.random.clone()/>
+            {results.counts.iter().cloned().map(|counts| view! { <CountsPart counts/> }).collect_view()}
+        }
+        .into_any()
+    })
 }
 
 #[component]
@@ -57,13 +45,8 @@ fn StoriesPart(stories: Stories) -> impl IntoView {
 
 /// A difference is told once, however many marks have it.
 fn of_story(story: &Story) -> impl Iterator<Item = Difference> {
-    let mut told: Vec<Difference> = Vec::new();
-    for difference in story.marks.iter().flat_map(|mark| &mark.differences) {
-        if !told.iter().any(|other| other.fact == difference.fact && other.reason == difference.reason) {
-            told.push(difference.clone());
-        }
-    }
-    told.into_iter()
+    let all = story.marks.iter().flat_map(|mark| &mark.differences).cloned();
+    unique(all, |one, other| one.fact == other.fact && one.reason == other.reason).into_iter()
 }
 
 #[component]

@@ -7,16 +7,12 @@ mod words;
 
 use leptos::prelude::*;
 
-use crate::platform::late::{Late, chunk};
+use crate::platform::late::{chunk, late_or_prerendered};
 use crate::widgets::contents::Contents;
 use crate::widgets::navigation::{described_links, experiments, tools};
 
 #[component]
 pub(crate) fn FrontPage() -> impl IntoView {
-    let cluster = match cfg!(feature = "ssr") {
-        true => view! { <view::RunningCluster/> }.into_any(),
-        false => view! { <Late class="hero-late" part=running_cluster/> }.into_any(),
-    };
     view! {
         <div class="hero">
             <div class="hero-intro">
@@ -24,7 +20,7 @@ pub(crate) fn FrontPage() -> impl IntoView {
                 <p>{words::LEAD}</p>
                 {cfg!(feature = "ssr").then(|| view! { <noscript>{words::NEEDS_SCRIPT}</noscript> })}
             </div>
-            {cluster}
+            {late_or_prerendered("hero-late", running_cluster)}
         </div>
         <div class="front-contents">{contents()}</div>
     }

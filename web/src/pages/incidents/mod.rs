@@ -14,7 +14,8 @@ use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use crate::platform::content::{Content, with_file};
-use crate::platform::late::{Late, chunk};
+use crate::platform::focus::focus_soon;
+use crate::platform::late::{chunk, late_or_prerendered};
 use crate::platform::route::Route;
 use crate::playback::synced::{Side, Snapshot, SyncedRuns};
 use crate::widgets::not_found::NotFound;
@@ -22,10 +23,7 @@ use crate::widgets::not_found::NotFound;
 /// One incident, or the gallery if there is no `slug`.
 #[component]
 pub(crate) fn IncidentsPage(slug: Option<String>) -> impl IntoView {
-    match cfg!(feature = "ssr") {
-        true => body(slug),
-        false => view! { <Late class="incidents-late" part=move || late_body(slug.clone())/> }.into_any(),
-    }
+    late_or_prerendered("incidents-late", move || late_body(slug.clone()))
 }
 
 chunk! { incidents:
@@ -47,7 +45,7 @@ fn body(slug: Option<String>) -> AnyView {
     with_file(FILE, move |incidents: Arc<Vec<Incident>>| {
         // The heading wasn't there yet when the app tried to focus it.
         if is_late && use_context::<crate::platform::links::Frame>().is_none() {
-            request_animation_frame(|| crate::platform::focus::focus("#main h1"));
+            focus_soon("#main h1");
         }
         let Some(slug) = &slug else { return gallery::gallery(incidents) };
         match incidents.iter().find(|incident| incident.slug == *slug) {

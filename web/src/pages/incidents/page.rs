@@ -7,6 +7,7 @@ use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
 use super::{script, words};
+use crate::drawing::sentence::code_spans;
 use crate::platform::content::Inline;
 use crate::platform::course::SceneId;
 use crate::platform::links::href;
@@ -79,14 +80,10 @@ fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
 }
 
 fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Scenario) -> AnyView {
-    let spans = text.iter().map(|span| match span {
-        Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
-        other => other.text().to_owned().into_any(),
-    });
     view! {
         <section>
             <h2>{heading}</h2>
-            <p>{spans.collect_view()}</p>
+            <p>{code_spans(text)}</p>
             <p><a class="button" href=href(&sandbox_route(script))>{button}</a></p>
         </section>
     }

@@ -5,7 +5,7 @@ use kafka_lab::words::counted;
 use leptos::prelude::*;
 
 use super::reading::Reading;
-use super::table::{Heads, Wide, cells};
+use super::table::{Wide, cells, place_button};
 use super::words;
 
 #[component]
@@ -22,12 +22,7 @@ pub(super) fn Batches(reading: Reading) -> impl IntoView {
         <section>
             <h2>{words::BATCHES}</h2>
             // It scrolls sideways, also before there are rows to go to.
-            <Wide label=words::BATCHES>
-                <table class="fields data">
-                    <Heads columns=&words::COLUMNS/>
-                    <tbody>{move || rows()}</tbody>
-                </table>
-            </Wide>
+            <Wide label=words::BATCHES columns=&words::COLUMNS>{move || rows()}</Wide>
         </section>
     }
 }
@@ -42,12 +37,7 @@ fn Batch(reading: Reading, row: BatchRow, byte: String) -> impl IntoView {
     };
     view! {
         <tr class:pointed=move || is_chosen()>
-            <th scope="row">
-                <button class="segments-place" type="button" aria-current=move || is_chosen().then_some("true")
-                    on:click=move |_| reading.choose(place)>
-                    {byte}
-                </button>
-            </th>
+            <th scope="row">{place_button(byte, is_chosen, move || reading.choose(place))}</th>
             {cells(described(&row))}
         </tr>
     }
@@ -55,8 +45,7 @@ fn Batch(reading: Reading, row: BatchRow, byte: String) -> impl IntoView {
 
 /// In the order of [`words::COLUMNS`], without the first.
 fn described(row: &BatchRow) -> [String; 6] {
-    let first = row.place.offset;
-    let offsets = if first == row.last { row.last.to_string() } else { format!("{first}\u{2013}{}", row.last) };
+    let offsets = super::overview::range((row.place.offset, row.last));
     let time = if row.timestamp_ms < 0 { words::NO_TIME.to_owned() } else { iso_time(row.timestamp_ms) };
     let producer = row
         .producer

@@ -5,8 +5,8 @@ use js_sys::Array;
 use kafka_lab::inspect::{Compaction, FileGiven, FolderGiven, is_partition};
 use kafka_lab::words::sentence_case;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
 
-use super::far::Far;
 use super::reading::Reading;
 use super::running::Running;
 use super::sources::Sources;
@@ -39,19 +39,16 @@ pub(super) fn Cleaning(reading: Reading, title: String, compaction: Option<Compa
 fn CleanCopy(reading: Reading) -> impl IntoView {
     let running = Running::new(reading.notice);
     let settings = RwSignal::new(String::new());
-    let begin = move |_| {
-        let folder = reading.file.with_untracked(|opened| opened.as_ref()?.folders.first().cloned());
-        let Some(folder) = folder.filter(|_| !running.is_running.get_untracked()) else { return };
+    let begin = move || {
         reading.notice.set(None);
-        let files = reading.sources.with_value(|sources| sources.as_ref().map(|s| s.of(std::slice::from_ref(&folder))));
-        running.begin(&Job::Clean(folder, settings.get_untracked()), &files.unwrap_or_default());
+        reading.begin_job(running, 0, |folder| Job::Clean(folder, settings.get_untracked()));
     };
     Effect::new(move |_| {
         let Some(told) = running.told.get() else { return };
         match &told.made {
             Made::Refused(why) => reading.notice.set(Some(why.clone())),
             Made::Cleaned { told, files } => {
-                if let Some(cleaned) = running.files.get_value() {
+                if let Ok(cleaned) = running.worker.files.get_value().dyn_into() {
                     untrack(|| reading.compare_cleaned(files, &cleaned, told));
                 }
             }
@@ -60,17 +57,12 @@ fn CleanCopy(reading: Reading) -> impl IntoView {
     });
     view! {
         <p class="segments-open">
-            <button class="button" type="button" aria-disabled=move || running.is_running.get().to_string()
-                on:click=begin>
-                {words::CLEAN}
-            </button>
+            {running.button(words::CLEAN, begin)}
             <input class="field" type="text" aria-label=words::CLEAN_SETTINGS placeholder=words::CLEAN_SETTINGS_AS
                 on:input=move |event| settings.set(event_target_value(&event))/>
             <span class="note">{words::CLEAN_NOTE}</span>
         </p>
-        <Show when=move || running.is_running.get()>
-            <Far read=move || running.read() cancel=move || running.cancel()/>
-        </Show>
+        {running.progress()}
     }
 }
 

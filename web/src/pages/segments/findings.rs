@@ -5,9 +5,10 @@ use kafka_lab::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
 use super::reading::Reading;
-use super::said::said;
 use super::salvage::Salvage;
+use super::table::place_button;
 use super::words;
+use crate::drawing::sentence::with_code;
 
 #[component]
 pub(super) fn Findings(reading: Reading) -> impl IntoView {
@@ -51,7 +52,7 @@ fn Finding(reading: Reading, told: Told, is_said: bool) -> impl IntoView {
     let where_it_is = place_of(reading, &told);
     let Told { is_wrong, what, then, side, offset, place, has_salvage, .. } = told;
     let words = if is_said { what } else { format!("{what} {then}") };
-    let go = move |_| match (place, offset) {
+    let go = move || match (place, offset) {
         (Some(place), _) => reading.go(place),
         (None, Some(offset)) => reading.find(side, Sought::Offset(offset.0)),
         (None, None) => {}
@@ -61,17 +62,12 @@ fn Finding(reading: Reading, told: Told, is_said: bool) -> impl IntoView {
         chosen.is_some() && chosen == place.map(|at| (at.side, at.segment, at.position))
     };
     let at = if place.is_some() || offset.is_some() {
-        view! {
-            <button class="segments-place" type="button" aria-current=move || is_here().then_some("true") on:click=go>
-                {where_it_is}
-            </button>
-        }
-        .into_any()
+        place_button(where_it_is, is_here, go)
     } else {
         view! { <span class="note data">{where_it_is}</span> }.into_any()
     };
     let salvage = has_salvage.then(|| view! { <Salvage reading side/> });
-    view! { <li class:wrong=is_wrong><p>{said(&words)}</p>{at} {salvage}</li> }
+    view! { <li class:wrong=is_wrong><p>{with_code(&words)}</p>{at} {salvage}</li> }
 }
 
 /// Of two folders which, of several files which, and where in it.

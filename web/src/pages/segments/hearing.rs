@@ -8,24 +8,8 @@ use leptos::prelude::*;
 
 use super::reading::Reading;
 use super::words;
-use crate::platform::worker::Heard;
 
 impl Reading {
-    /// What comes from the worker.
-    pub(super) fn hear_worker(self, heard: Heard) {
-        let problem = match heard {
-            Heard::Reply(bytes) => match postcard::from_bytes(&bytes) {
-                Ok(reply) => return self.hear(reply),
-                Err(problem) => problem.to_string(),
-            },
-            // Only jobs make some.
-            Heard::Files(_) => return,
-            Heard::Failed(problem) => problem,
-        };
-        self.client.set_value(None);
-        self.failed.set(Some(format!("{}{problem}", words::NO_WORKER)));
-    }
-
     pub(super) fn hear(self, reply: Reply) {
         let numbers = self.numbers.get_value();
         match reply.answer {

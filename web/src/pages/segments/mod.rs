@@ -24,7 +24,6 @@ mod pointing;
 mod reading;
 mod records;
 mod running;
-mod said;
 mod salvage;
 mod saving;
 mod sources;
@@ -36,22 +35,17 @@ pub(crate) mod words;
 
 use leptos::prelude::*;
 
-use crate::platform::late::{Late, chunk};
+use crate::platform::late::{chunk, late_or_prerendered};
 use crate::platform::route::Route;
 use page::Page;
 
 /// The whole page. Which example it begins with, the route may say.
 #[component]
 pub fn Segments(route: Signal<Route>) -> impl IntoView {
-    let inside = if cfg!(feature = "ssr") {
-        view! { <Page route/> }.into_any()
-    } else {
-        view! { <Late class="segments-late" part=move || late_page(route)/> }.into_any()
-    };
     view! {
         <div class="segments">
             <h1 tabindex="-1">{words::HEADING}</h1>
-            {inside}
+            {late_or_prerendered("segments-late", move || late_page(route))}
         </div>
     }
 }

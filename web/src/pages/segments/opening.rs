@@ -2,14 +2,11 @@
 
 use std::sync::Arc;
 
-use js_sys::Reflect;
 use kafka_lab::inspect::{data_folder, partitions};
 use kafka_lab::words::count;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::JsValue;
-use web_sys::Event;
 
 use super::examples::{self, Examples};
 use super::reading::Reading;
@@ -49,12 +46,7 @@ pub(super) fn Opening(reading: Reading, examples: Examples) -> impl IntoView {
 /// A button that lets files be chosen, or a folder with all that is in it.
 #[component]
 fn FileField(reading: Reading, label: &'static str, class: &'static str, of_folder: bool) -> impl IntoView {
-    let choose = move |event: Event| {
-        let field = part(&event, "target");
-        take(reading, dropped::picked(&part(&field, "files")));
-        // The same can be chosen again.
-        let _ = Reflect::set(&field, &"value".into(), &"".into());
-    };
+    let choose = move |event| take(reading, dropped::take_chosen(&event));
     // Leptos has no name for it, but browsers agree on it.
     let folder = custom_attribute("webkitdirectory", of_folder.then_some(""));
     view! {
@@ -90,7 +82,7 @@ pub(super) fn take_drops(reading: Reading) {
 /// Opens the data folder or the partitions that are among the files, or says that there are none.
 fn take(reading: Reading, picked: Vec<Picked>) {
     let sizes: Vec<(String, u64)> =
-        picked.iter().map(|(path, file)| (path.clone(), bytes_of(&part(file, "size")))).collect();
+        picked.iter().map(|(path, file)| (path.clone(), dropped::file_size(file))).collect();
     let sources = || Sources::Browser(picked.iter().map(|(_, file)| file).collect());
     if let Some(folder) = data_folder(&sizes).filter(|_| sizes.len() > 1) {
         return reading.take_data_folder(folder, sources());
@@ -114,9 +106,4 @@ fn beside(path: &str) -> Option<String> {
     let (_, what) = words::BESIDE.iter().find(|(ending, _)| name.ends_with(ending))?;
     let (is, expected) = words::NO_RECORDS;
     Some(format!("{name}: {is}{what}{expected}"))
-}
-
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a file's size is a whole number")]
-fn bytes_of(size: &JsValue) -> u64 {
-    size.as_f64().unwrap_or(0.0) as u64
 }

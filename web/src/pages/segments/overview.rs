@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use super::cleaning::Cleaning;
 use super::reading::Reading;
-use super::table::{Heads, Wide, cells};
+use super::table::{Wide, cells};
 use super::words;
 use crate::platform::course::SceneId;
 use crate::platform::route::Route;
@@ -77,12 +77,7 @@ fn Table(
             <section>
                 <h2>{title.clone()}</h2>
                 {note.map(|note| view! { <p class="note">{note}</p> })}
-                <Wide label=title>
-                    <table class="fields data">
-                        <Heads columns/>
-                        <tbody>{rows.into_iter().map(row).collect_view()}</tbody>
-                    </table>
-                </Wide>
+                <Wide label=title columns>{rows.into_iter().map(row).collect_view()}</Wide>
             </section>
         }
     })

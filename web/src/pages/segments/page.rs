@@ -17,6 +17,7 @@ use super::records::Records;
 use super::saving::Saving;
 use super::tape::Tape;
 use super::words;
+use crate::platform::late::retry_note;
 use crate::platform::route::Route;
 
 /// The page, with an example in it: the one that the route names, or the first.
@@ -49,19 +50,10 @@ pub(super) fn Page(route: Signal<Route>) -> impl IntoView {
 #[component]
 fn Notices(reading: Reading) -> impl IntoView {
     let notice = move || reading.notice.get().map(|said| view! { <p class="segments-notice" role="alert">{said}</p> });
-    let failed = move || {
-        reading.failed.get().map(|said| {
-            view! {
-                <p class="segments-notice" role="alert">
-                    {said} " "
-                    <button class="button" type="button" on:click=move |_| reading.again()>{words::AGAIN}</button>
-                </p>
-            }
-        })
-    };
+    let retry = move |said| retry_note("segments-notice", format!("{said} "), Box::new(move || reading.again()));
     view! {
         {move || notice()}
-        {move || failed()}
+        {move || reading.failed.get().map(retry)}
     }
 }
 

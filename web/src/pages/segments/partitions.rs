@@ -27,40 +27,29 @@ pub(super) fn Partitions(reading: Reading) -> impl IntoView {
 #[component]
 fn Choice(reading: Reading, found: Vec<FolderGiven>) -> impl IntoView {
     // As they were opened.
-    let first = RwSignal::new(0_usize);
+    let first = RwSignal::new(Some(0_usize));
     let second = RwSignal::new((found.len() == 2).then_some(1_usize));
     let count = format!("{} {}", found.len(), words::PARTITIONS);
-    let firsts = found.iter().enumerate().map(|(place, folder)| {
-        let name = folder.name.clone();
-        view! { <option value=place.to_string() prop:selected=move || first.get() == place>{name}</option> }
-    });
-    let firsts = firsts.collect_view();
-    let seconds = found.iter().enumerate().map(|(place, folder)| {
-        let name = folder.name.clone();
-        view! { <option value=place.to_string() prop:selected=move || second.get() == Some(place)>{name}</option> }
-    });
-    let seconds = seconds.collect_view();
-    let open = move || {
-        let chosen = [Some(first.get_untracked()), second.get_untracked()];
-        let folder = |at: usize| reading.partitions.with_untracked(|all| all.get(at).cloned());
-        reading.open(chosen.into_iter().flatten().filter_map(folder).collect(), None);
+    let options = |chosen: RwSignal<Option<usize>>| {
+        let options = found.iter().map(|folder| folder.name.clone()).enumerate().map(|(place, name)| {
+            view! { <option value=place.to_string() prop:selected=move || chosen.get() == Some(place)>{name}</option> }
+        });
+        options.collect_view()
     };
-    let choose_first = move |event| {
-        first.set(event_target_value(&event).parse().unwrap_or(0));
-        open();
-    };
-    let choose_second = move |event| {
-        second.set(event_target_value(&event).parse().ok());
-        open();
+    let choose = move |chosen: RwSignal<Option<usize>>, event| {
+        chosen.set(event_target_value(&event).parse().ok());
+        let folder =
+            |at: RwSignal<Option<usize>>| reading.partitions.read_untracked().get(at.get_untracked()?).cloned();
+        reading.open([first, second].into_iter().filter_map(folder).collect(), None);
     };
     view! {
         <p class="segments-open">
             <span>{count}</span>
-            <select aria-label=words::PARTITIONS on:change=choose_first>{firsts}</select>
+            <select aria-label=words::PARTITIONS on:change=move |event| choose(first, event)>{options(first)}</select>
             <span>{words::COMPARED_WITH}</span>
-            <select aria-label=words::COMPARED_WITH on:change=choose_second>
+            <select aria-label=words::COMPARED_WITH on:change=move |event| choose(second, event)>
                 <option value="" prop:selected=move || second.get().is_none()>{words::NOTHING_ELSE}</option>
-                {seconds}
+                {options(second)}
             </select>
         </p>
     }

@@ -4,14 +4,16 @@ use std::sync::Arc;
 
 use kafka_lab::inspect::{Place, Window};
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent, MouseEvent, SvgElement};
+use web_sys::{KeyboardEvent, MouseEvent, SvgElement};
 
 use super::picture::part_of;
 use super::reading::Reading;
 use crate::drawing::stage::focus::{Direction, neighbour};
 use crate::drawing::stage::shape::Shape;
 use crate::drawing::stage::{Layout, Subject};
+use crate::platform::events::{consume, has_modifier};
+use crate::platform::focus::{focus, focus_element};
+use crate::widgets::stage::key_of;
 
 /// What was drawn, for what is done on it.
 pub(super) struct Pointing {
@@ -25,26 +27,22 @@ pub(super) struct Pointing {
 
 impl Pointing {
     pub(super) fn click(&self, event: &MouseEvent) {
-        hit(event).into_iter().for_each(|(_, key)| self.choose(&key));
+        key_of(event).inspect(|key| self.choose(key));
     }
 
     pub(super) fn key(&self, event: &KeyboardEvent) {
-        let Some((element, key)) = hit(event) else { return };
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
+        let Some(key) = key_of(event).filter(|_| !has_modifier(event)) else { return };
         match event.key().as_str() {
-            "ArrowLeft" => self.step(&element, &key, Direction::Left),
-            "ArrowRight" => self.step(&element, &key, Direction::Right),
-            "ArrowUp" => self.step(&element, &key, Direction::Up),
-            "ArrowDown" => self.step(&element, &key, Direction::Down),
+            "ArrowLeft" => self.step(&key, Direction::Left),
+            "ArrowRight" => self.step(&key, Direction::Right),
+            "ArrowUp" => self.step(&key, Direction::Up),
+            "ArrowDown" => self.step(&key, Direction::Down),
             "PageUp" => self.turn(Reading::earlier),
             "PageDown" => self.turn(Reading::later),
             "Enter" | " " => self.choose(&key),
             _ => return,
         }
-        event.prevent_default();
-        event.stop_propagation();
+        consume(event);
     }
 
     fn choose(&self, key: &str) {
@@ -61,13 +59,11 @@ impl Pointing {
     }
 
     /// To the next thing that way; at either end of a tape to another window.
-    fn step(&self, from: &Element, key: &str, direction: Direction) {
+    fn step(&self, key: &str, direction: Direction) {
         match (neighbour(&self.shapes, &self.layout, key, direction), direction) {
             (Some(next), _) => {
                 self.stop.set(next.to_owned());
-                let picture = from.closest("svg").ok().flatten();
-                let next = picture.and_then(|all| all.query_selector(&format!("g[role][data-key='{next}']")).ok()?);
-                next.iter().for_each(focus);
+                focus(&format!(".segments-tape g[role][data-key='{next}']"));
             }
             (None, Direction::Left) => self.turn(Reading::earlier),
             (None, Direction::Right) => self.turn(Reading::later),
@@ -79,14 +75,6 @@ impl Pointing {
     fn turn(&self, step: fn(Reading) -> bool) {
         self.reading.takes_focus.set_value(step(self.reading));
     }
-}
-
-/// The thing that an event is about, with its key.
-fn hit(event: &Event) -> Option<(Element, String)> {
-    let element: Element = event.target()?.dyn_into().ok()?;
-    let thing = element.closest("g[data-key][role]").ok()??;
-    let key = thing.get_attribute("data-key")?;
-    Some((thing, key))
 }
 
 /// The thing that Tab reaches is scrolled to; after a step to another window the focus goes along.
@@ -101,13 +89,6 @@ pub(super) fn show_stop(picture: &SvgElement, reading: Reading) {
     }
     if reading.takes_focus.get_value() {
         reading.takes_focus.set_value(false);
-        focus(&stop);
-    }
-}
-
-fn focus(element: &Element) {
-    if let Some(element) = element.dyn_ref::<SvgElement>() {
-        // What can't have the focus leaves it where it is.
-        let _ = element.focus();
+        focus_element(&stop);
     }
 }

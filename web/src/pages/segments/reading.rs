@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 use super::running::Running;
 use super::sources::Sources;
-use crate::platform::worker::{Client, Job};
+use crate::platform::worker::{Job, LazyWorker};
 
 /// What was opened: one folder, or two.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub(super) struct Listed {
 }
 
 /// Everything that the page shows of a file, and the worker behind it.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Reading {
     pub(super) file: RwSignal<Option<Opened>>,
     /// All partitions that were found in what was chosen, and what each of their files is read from.
@@ -97,7 +97,7 @@ pub(super) struct Reading {
     pub(super) sought: StoredValue<Option<Sought>>,
     pub(super) numbers: StoredValue<Numbers>,
     pub(super) sources: StoredValue<Option<Sources>, LocalStorage>,
-    pub(super) client: StoredValue<Option<Client>, LocalStorage>,
+    pub(super) worker: LazyWorker,
 }
 
 /// Numbers of requests: the last one given, and those whose answers are still of interest.
@@ -112,30 +112,14 @@ pub(super) struct Numbers {
 impl Reading {
     pub(super) fn new() -> Reading {
         let notice = RwSignal::new(None);
-        Reading {
-            file: RwSignal::new(None),
-            partitions: RwSignal::new(Vec::new()),
-            gathered: RwSignal::new(None),
-            data_folder: RwSignal::new(None),
-            survey: Running::new(notice),
-            read: RwSignal::new(None),
-            overview: RwSignal::new(None),
-            listed: RwSignal::new(None),
-            exported: RwSignal::new(None),
-            findings: RwSignal::new(Vec::new()),
-            window: RwSignal::new(None),
-            chosen: RwSignal::new(None),
-            bytes: RwSignal::new(None),
-            looking: RwSignal::new(None),
-            notice,
-            failed: RwSignal::new(None),
-            takes_focus: StoredValue::new(false),
-            found: StoredValue::new(None),
-            sought: StoredValue::new(None),
-            numbers: StoredValue::new(Numbers::default()),
-            sources: StoredValue::new_local(None),
-            client: StoredValue::new_local(None),
-        }
+        Reading { survey: Running::new(notice), notice, ..Reading::default() }
+    }
+
+    /// Starts a job on one of the open folders.
+    pub(super) fn begin_job(self, running: Running, side: usize, job: impl FnOnce(FolderGiven) -> Job) {
+        let Some(folder) = self.file.with_untracked(|it| it.as_ref()?.folders.get(side).cloned()) else { return };
+        let files = self.sources.read_value().as_ref().map(|sources| sources.of(std::slice::from_ref(&folder)));
+        running.begin(&job(folder), &files.unwrap_or_default());
     }
 
     /// Opens what was chosen: two partitions side by side, of more the first.
@@ -162,7 +146,7 @@ impl Reading {
     pub(super) fn take_data_folder(self, folder: FolderGiven, sources: Sources) {
         let files = sources.of(std::slice::from_ref(&folder));
         self.take_up(Vec::new(), Some(folder.clone()), sources);
-        self.client.set_value(None);
+        self.worker.stop();
         self.file.set(None);
         self.notice.set(None);
         self.failed.set(None);

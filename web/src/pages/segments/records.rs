@@ -6,8 +6,8 @@ use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
 use super::go_to::Sides;
-use super::reading::{Listed, Reading};
-use super::table::{Heads, Wide, cells};
+use super::reading::Reading;
+use super::table::{Wide, cells, place_button};
 use super::words;
 
 /// In the order of [`words::RECORD_KINDS`]; the first is any.
@@ -124,23 +124,16 @@ fn List(reading: Reading) -> impl IntoView {
         (Some(0), _) => words::NONE_FIT.to_owned(),
         (Some(count), _) => format!("{count} {}", words::LISTED),
     };
-    let rows = move || {
-        let Listed { rows, .. } = reading.listed.get().unwrap_or_default();
-        rows
-    };
+    let rows = move || reading.listed.get().unwrap_or_default().rows;
     let has_more = move || reading.listed.with(|listed| listed.as_ref().is_some_and(|listed| listed.next.is_some()));
     view! {
         <div>
             <p class="note" role="status">{move || said()}</p>
-            <Wide label=words::RECORDS is_unseen=Signal::derive(move || count().is_none())>
-                <table class="fields data">
-                    <Heads columns=&words::RECORD_COLUMNS/>
-                    <tbody>
-                        <For each=rows key=|row| (row.place.side, row.place.segment, row.place.offset) let:row>
-                            <Record reading row/>
-                        </For>
-                    </tbody>
-                </table>
+            <Wide label=words::RECORDS columns=&words::RECORD_COLUMNS
+                is_unseen=Signal::derive(move || count().is_none())>
+                <For each=rows key=|row| (row.place.side, row.place.segment, row.place.offset) let:row>
+                    <Record reading row/>
+                </For>
             </Wide>
             <p class="segments-paging">
                 <Show when=has_more>
@@ -164,14 +157,6 @@ fn Record(reading: Reading, row: RecordRow) -> impl IntoView {
         content(row.key),
         content(row.value),
     ];
-    view! {
-        <tr>
-            <th scope="row">
-                <button class="segments-place" type="button" on:click=move |_| reading.go(place)>
-                    {place.offset.to_string()}
-                </button>
-            </th>
-            {cells(others)}
-        </tr>
-    }
+    let offset = place_button(place.offset.to_string(), || false, move || reading.go(place));
+    view! { <tr><th scope="row">{offset}</th>{cells(others)}</tr> }
 }

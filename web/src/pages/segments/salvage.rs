@@ -3,7 +3,6 @@
 use kafka_lab::words::count;
 use leptos::prelude::*;
 
-use super::far::Far;
 use super::reading::Reading;
 use super::running::Running;
 use super::words;
@@ -13,12 +12,6 @@ use crate::platform::worker::{Job, Made};
 #[component]
 pub(super) fn Salvage(reading: Reading, side: u8) -> impl IntoView {
     let running = Running::new(reading.notice);
-    let save = move |_| {
-        let folder = reading.file.with_untracked(|opened| opened.as_ref()?.folders.get(usize::from(side)).cloned());
-        let Some(folder) = folder.filter(|_| !running.is_running.get_untracked()) else { return };
-        let files = reading.sources.with_value(|sources| sources.as_ref().map(|s| s.of(std::slice::from_ref(&folder))));
-        running.begin(&Job::Salvage(folder), &files.unwrap_or_default());
-    };
     let name = reading.file.with_untracked(|opened| opened.as_ref().map(|opened| opened.name(side.into())));
     let name = format!("{}.jsonl", name.unwrap_or_default().rsplit('/').next().unwrap_or_default());
     let file = move || {
@@ -30,14 +23,9 @@ pub(super) fn Salvage(reading: Reading, side: u8) -> impl IntoView {
     };
     view! {
         <p class="segments-open">
-            <button class="button" type="button" aria-disabled=move || running.is_running.get().to_string()
-                on:click=save>
-                {words::SALVAGE}
-            </button>
+            {running.button(words::SALVAGE, move || reading.begin_job(running, side.into(), Job::Salvage))}
             <span class="segments-open" role="status">{move || file()}</span>
         </p>
-        <Show when=move || running.is_running.get()>
-            <Far read=move || running.read() cancel=move || running.cancel()/>
-        </Show>
+        {running.progress()}
     }
 }

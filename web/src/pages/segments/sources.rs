@@ -1,7 +1,6 @@
 //! What is read, and who reads it: a worker in the browser; at build time the inspector itself, whose answers are there
 //! at once.
 
-use std::rc::Rc;
 use std::sync::Arc;
 
 use js_sys::{Array, Reflect, Uint8Array};
@@ -10,7 +9,8 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use super::reading::Reading;
-use crate::platform::worker::{Client, Heard, Trade, part};
+use super::words;
+use crate::platform::worker::{Trade, part};
 
 /// The bytes of the files, by their handles.
 #[derive(Clone, Debug)]
@@ -50,18 +50,14 @@ impl Reading {
         if let Some(Sources::BuiltIn(files)) = &sources {
             return answers(request, files).into_iter().for_each(|reply| self.hear(reply));
         }
-        if self.client.with_value(Option::is_none) {
-            match Client::begin(Rc::new(move |heard| self.hear_worker(heard))) {
-                Ok(client) => self.client.set_value(Some(client)),
-                Err(problem) => return self.hear_worker(Heard::Failed(problem)),
-            }
-        }
         let files = match (&request.ask, sources) {
             (Ask::Open(folders), Some(sources)) => sources.of(folders).into(),
             _ => JsValue::NULL,
         };
-        let Ok(bytes) = postcard::to_allocvec(request) else { return };
-        self.client.with_value(|client| client.iter().for_each(|client| client.ask(Trade::Files, &bytes, &files)));
+        self.worker.ask(Trade::Files, request, &files, move |reply| match reply {
+            Ok(reply) => self.hear(reply),
+            Err(problem) => self.failed.set(Some(format!("{}{problem}", words::NO_WORKER))),
+        });
     }
 }
 

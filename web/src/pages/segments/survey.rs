@@ -4,13 +4,12 @@ use kafka_lab::inspect::{DataFolder, PartitionTold, Told};
 use kafka_lab::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
-use super::far::Far;
 use super::overview::range;
 use super::reading::Reading;
-use super::said::said;
 use super::saving::written;
-use super::table::{Heads, Wide, cells};
+use super::table::{Wide, cells, place_button};
 use super::words;
+use crate::drawing::sentence::with_code;
 use crate::platform::worker::Made;
 
 /// Rows that are shown. Whoever looks for another one types a part of its name.
@@ -36,7 +35,7 @@ pub(super) fn Survey(reading: Reading) -> impl IntoView {
             <h2 class="data">{of_folder(|folder| folder.name.clone())}</h2>
             <p class="note data">{of_folder(DataFolder::about)}</p>
             <p class="note">{of_folder(|folder| sentence_case(format!("{}.", folder.stop())))}</p>
-            <Show when=is_running><Far read=move || survey.read() cancel=move || survey.cancel()/></Show>
+            {survey.progress()}
             <p role="status">{verdict}</p>
             <ul class="segments-findings">{move || findings().collect_view()}</ul>
             <Partitions reading/>
@@ -53,27 +52,16 @@ fn judged(folder: &DataFolder) -> String {
 fn finding(told: Told) -> impl IntoView {
     let Told { is_wrong, what, then, file, .. } = told;
     let words = format!("{what} {then}");
-    view! { <li class:wrong=is_wrong><p>{said(&words)}</p><span class="note data">{file}</span></li> }
+    view! { <li class:wrong=is_wrong><p>{with_code(&words)}</p><span class="note data">{file}</span></li> }
 }
 
 #[component]
 fn Partitions(reading: Reading) -> impl IntoView {
     let typed = RwSignal::new(String::new());
-    let matches = Memo::new(move |_| {
-        typed.with(|typed| {
-            with_folder(reading, |folder| {
-                folder.partitions.iter().filter(|told| told.name.contains(typed.trim())).count()
-            })
-        })
-    });
-    let rows = move || {
-        typed.with(|typed| {
-            with_folder(reading, |folder| {
-                let fitting = folder.partitions.iter().filter(|told| told.name.contains(typed.trim()));
-                fitting.take(ROWS_MAX).cloned().collect::<Vec<_>>()
-            })
-        })
-    };
+    let fits = move |told: &&PartitionTold| told.name.contains(typed.read().trim());
+    let matches = Memo::new(move |_| with_folder(reading, |folder| folder.partitions.iter().filter(fits).count()));
+    let first_rows = move |folder: &DataFolder| folder.partitions.iter().filter(fits).take(ROWS_MAX).cloned().collect();
+    let rows = move || with_folder::<Vec<_>>(reading, first_rows);
     let more = move || {
         let more = matches.get().saturating_sub(ROWS_MAX) as u64;
         let said = format!("{} {}", count(more, "more partition"), words::MORE_PARTITIONS);
@@ -88,13 +76,8 @@ fn Partitions(reading: Reading) -> impl IntoView {
             </label>
             <span class="note">{words::OPEN_PARTITION}</span>
         </p>
-        <Wide label=words::ALL_PARTITIONS is_long=true>
-            <table class="fields data">
-                <Heads columns=&words::PARTITION_COLUMNS/>
-                <tbody>
-                    <For each=rows key=|row| row.name.clone() let:row><Partition reading row/></For>
-                </tbody>
-            </table>
+        <Wide label=words::ALL_PARTITIONS columns=&words::PARTITION_COLUMNS is_long=true>
+            <For each=rows key=|row| row.name.clone() let:row><Partition reading row/></For>
         </Wide>
         {move || more()}
     }
@@ -110,12 +93,7 @@ fn Partition(reading: Reading, row: PartitionTold) -> impl IntoView {
     });
     view! {
         <tr class:pointed=move || is_open.get()>
-            <th scope="row">
-                <button class="segments-place" type="button" aria-current=move || is_open.get().then_some("true")
-                    on:click=move |_| reading.open_partition(&name)>
-                    {shown}
-                </button>
-            </th>
+            <th scope="row">{place_button(shown, move || is_open.get(), move || reading.open_partition(&name))}</th>
             <td class="segments-words">{words}</td>
             {cells([counted(segments), counted(size_bytes), offsets.map(range).unwrap_or_default()])}
         </tr>

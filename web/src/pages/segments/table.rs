@@ -6,23 +6,31 @@ use leptos::prelude::*;
 #[component]
 pub(super) fn Wide(
     #[prop(into)] label: String,
+    columns: &'static [&'static str],
     #[prop(optional, into)] is_unseen: Signal<bool>,
     #[prop(optional)] is_long: bool,
     children: Children,
 ) -> impl IntoView {
+    let heads = columns.iter().map(|name| view! { <th scope="col">{*name}</th> }).collect_view();
     view! {
         <div class="segments-wide" class:unseen=move || is_unseen.get() class:long=is_long tabindex="0" role="group"
             aria-label=label>
-            {children()}
+            <table class="fields data"><thead><tr>{heads}</tr></thead><tbody>{children()}</tbody></table>
         </div>
     }
 }
 
-/// The names of a table's columns.
-#[component]
-pub(super) fn Heads(columns: &'static [&'static str]) -> impl IntoView {
-    let heads = columns.iter().map(|name| view! { <th scope="col">{*name}</th> });
-    view! { <thead><tr>{heads.collect_view()}</tr></thead> }
+/// Leads to a place in the files.
+pub(super) fn place_button(
+    name: String,
+    is_here: impl Fn() -> bool + Send + 'static,
+    go: impl Fn() + 'static,
+) -> AnyView {
+    view! {
+        <button class="segments-place" type="button" aria-current=move || is_here().then_some("true")
+            on:click=move |_| go()>{name}</button>
+    }
+    .into_any()
 }
 
 /// Everything in a row but its head.

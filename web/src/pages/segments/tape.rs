@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use super::picture::Picture;
 use super::reading::Reading;
 use super::words;
+use crate::widgets::controls::guarded_button;
 
 #[component]
 pub(super) fn Tape(reading: Reading) -> impl IntoView {
@@ -54,23 +55,13 @@ fn Paging(reading: Reading) -> impl IntoView {
         reading.window.with(|window: &Option<Arc<Window>>| window.as_ref().is_some_and(|window| has(window)))
     };
     let seen = move || reading.window.with(|window| window.as_ref().map_or_else(String::new, |window| range(window)));
-    let earlier = move |_| {
-        reading.earlier();
+    let button = move |label, has: fn(&Window) -> bool, turn: fn(Reading) -> bool| {
+        guarded_button("button", label, move || of_window(has), move || _ = turn(reading))
     };
-    let later = move |_| {
-        reading.later();
-    };
-    // Not `disabled`: who goes to the end by keyboard keeps the focus there.
     view! {
         <p class="segments-paging">
-            <button class="button" type="button" on:click=earlier
-                aria-disabled=move || (!of_window(|window| window.has_before)).to_string()>
-                {words::EARLIER}
-            </button>
-            <button class="button" type="button" on:click=later
-                aria-disabled=move || (!of_window(|window| window.next.is_some())).to_string()>
-                {words::LATER}
-            </button>
+            {button(words::EARLIER, |window| window.has_before, Reading::earlier)}
+            {button(words::LATER, |window| window.next.is_some(), Reading::later)}
             <span role="status">{move || seen()}</span>
         </p>
     }

@@ -6,6 +6,8 @@ use leptos::prelude::*;
 use serde::de::DeserializeOwned;
 
 use super::Content;
+use crate::platform::content::NotFetched;
+use crate::platform::late::retry_note;
 use crate::platform::words::notices;
 
 /// Shows a content file once it has loaded, and offers a retry if that fails.
@@ -17,13 +19,16 @@ pub(crate) fn with_file<T: DeserializeOwned + Send + Sync + 'static>(
     let shown = move || match content.get::<T>(name) {
         Some(Ok(file)) => untrack(|| show(file)),
         None => view! { <p class="note" role="status">{notices::PART_LOADING}</p> }.into_any(),
-        Some(Err(_)) => view! {
-            <p class="note" role="alert">
-                {notices::PART_NOT_LOADED}
-                <button class="button" type="button" on:click=move |_| content.ask_again(name)>{notices::AGAIN}</button>
-            </p>
-        }
-        .into_any(),
+        Some(Err(_)) => retry_note("note", notices::PART_NOT_LOADED.into(), Box::new(move || content.ask_again(name))),
     };
     view! { {move || shown()} }.into_any()
+}
+
+/// Says why a file is missing, and offers to fetch it again.
+pub(crate) fn fetch_error(content: Content, file: String, problem: NotFetched) -> AnyView {
+    view! {
+        <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
+        <button class="button" type="button" on:click=move |_| content.ask_again(&file)>{notices::AGAIN}</button>
+    }
+    .into_any()
 }

@@ -13,7 +13,7 @@ pub use kafka_lab_content::model::{
 };
 pub use kafka_lab_content::noun_class;
 pub use kafka_lab_content::picture::{PictureText, View};
-pub(crate) use loading::with_file;
+pub(crate) use loading::{fetch_error, with_file};
 #[cfg(feature = "ssr")]
 pub use store::file_for;
 pub use store::{Content, Fetched};

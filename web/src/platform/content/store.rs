@@ -21,18 +21,13 @@ pub type Fetched<T> = Option<Result<Arc<T>, NotFetched>>;
 type File = ArcLocalResource<Result<Arc<dyn Any + Send + Sync>, NotFetched>>;
 
 /// A handle on everything that was fetched, by the files' names.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Content(StoredValue<LiteMap<String, File>>);
 
 impl Content {
-    #[must_use]
-    pub fn new() -> Self {
-        Content(StoredValue::new(LiteMap::new()))
-    }
-
     /// Starts with a lesson that has been compiled already.
     pub(crate) fn of_lesson(scene: SceneId, lesson: Arc<AuthoredLesson>) -> Self {
-        let (content, lesson) = (Content::new(), lesson as Arc<dyn Any + Send + Sync>);
+        let (content, lesson) = (Content::default(), lesson as Arc<dyn Any + Send + Sync>);
         let file = File::new(move || std::future::ready(Ok(Arc::clone(&lesson))));
         content.0.write_value().insert(scene_file(scene), file);
         content
@@ -70,16 +65,6 @@ impl Content {
         self.get(RuleText::FILE)
     }
 
-    /// Asks once more for what could not be fetched of a scene.
-    pub fn again(self, scene: SceneId) {
-        self.ask_again(&scene_file(scene));
-    }
-
-    /// As [`Content::again`], of the scene's practice.
-    pub fn practice_again(self, scene: SceneId) {
-        self.ask_again(&practice_file(scene));
-    }
-
     /// Waits for a file that has been requested.
     #[cfg(feature = "csr")]
     pub(crate) async fn arrival(self, name: &str) {
@@ -113,9 +98,7 @@ impl Content {
                     }
                 }
             });
-            self.0.update_value(|files| {
-                files.insert(name.to_owned(), file.clone());
-            });
+            self.0.write_value().insert(name.to_owned(), file.clone());
             file
         })
     }
@@ -152,10 +135,4 @@ fn scene_file(scene: SceneId) -> String {
 
 fn practice_file(scene: SceneId) -> String {
     PracticeText::file(scene.entry().slug)
-}
-
-impl Default for Content {
-    fn default() -> Self {
-        Content::new()
-    }
 }

@@ -19,21 +19,27 @@ use super::reel::{Direction, Reel};
 use crate::drawing::stage::{Question, Subject};
 use crate::platform::animation::use_animation_frames;
 use crate::platform::content::{PictureText, View};
+use crate::platform::signals::set_if_changed;
 
 /// A moment that no run comes to.
 const NOWHERE: Moment = Moment(usize::MAX);
 
-/// The state of playing, as signals, and the commands that change it.
+/// The state of playing, as signals, and the commands that change it. Only commands write the signals that mirror the
+/// player: `reel`, `moment`, `playing` and `speed`.
 #[derive(Clone, Copy, Debug)]
 pub struct Playback {
-    reel: RwSignal<Reel>,
+    /// What is played.
+    pub reel: RwSignal<Reel>,
     player: StoredValue<Player>,
-    moment: RwSignal<Moment>,
-    playing: RwSignal<bool>,
-    speed: RwSignal<f64>,
-    frame: Memo<Arc<Frame>>,
-    /// Counts commands: the stage looks up when it changes.
-    commands: RwSignal<u32>,
+    /// How many events have happened at what is shown.
+    pub moment: RwSignal<Moment>,
+    pub playing: RwSignal<bool>,
+    /// 1.0 is the speed that was chosen for reading.
+    pub speed: RwSignal<f64>,
+    /// What is drawn at the moment, at rest.
+    pub frame: Memo<Arc<Frame>>,
+    /// Notifies on every command, even one that leaves the moment as it is.
+    pub commands: Trigger,
     /// What was clicked last, or has the focus of the drawer.
     pub selected: RwSignal<Option<Subject>>,
     /// It was selected in a list of controls, to be acted on rather than asked about.
@@ -41,32 +47,23 @@ pub struct Playback {
     /// Of several partitions, the one whose replicas are shown.
     pub unfolded: RwSignal<Option<PartitionId>>,
     question: RwSignal<Asked>,
-    candidate: RwSignal<Option<i64>>,
+    /// The answer that is chosen so far; it follows the drag.
+    pub candidate: RwSignal<Option<i64>>,
     /// Of two runs in step, the one that is shown.
-    side: Side,
+    pub side: Side,
     /// Another one lets the time pass.
     is_led: bool,
-    in_sight: RwSignal<bool>,
+    /// Whether the stage is on the screen, as far as it is known: off it nothing turns.
+    pub in_sight: RwSignal<bool>,
     /// What the stage may show, by what the reader has been told.
-    terms: RwSignal<Terms>,
-    lesson: Lesson,
+    pub terms: RwSignal<Terms>,
+    /// The picture that a lesson asks for, and the code that applies it.
+    picture: RwSignal<Option<Arc<PictureText>>>,
+    illustrate: RwSignal<Option<Illustrate>>,
     /// Nothing plays past this moment; [`NOWHERE`] holds nothing.
     held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
-    held: RwSignal<u32>,
-}
-
-/// The picture that a lesson asks for, and the code that applies it.
-#[derive(Clone, Copy, Debug)]
-struct Lesson {
-    picture: RwSignal<Option<Arc<PictureText>>>,
-    illustrate: RwSignal<Option<Illustrate>>,
-}
-
-impl Lesson {
-    fn caption_at(self, now: Moment) -> Option<String> {
-        self.picture.get().filter(|picture| picture.moments.end == now.0)?.caption.clone()
-    }
+    pub held: RwSignal<u32>,
 }
 
 /// The question that is open, up to where the run plays for it, and who is given the answer.
@@ -76,52 +73,37 @@ impl Playback {
     /// A handle on `reel`, at its start and paused.
     #[must_use]
     pub fn new(reel: Reel) -> Self {
-        let player = StoredValue::new(Player::new(reel.beats.clone()));
-        let (reel, moment, held_at) = (RwSignal::new(reel), RwSignal::new(Moment::START), RwSignal::new(NOWHERE));
-        let (question, terms, unfolded) = (RwSignal::new(None), RwSignal::new(Terms::ALL), RwSignal::new(None));
-        let lesson = Lesson { picture: RwSignal::new(None), illustrate: RwSignal::new(None) };
-        Playback {
-            reel,
-            player,
-            moment,
+        let playback = Playback {
+            player: StoredValue::new(Player::new(reel.beats.clone())),
+            reel: RwSignal::new(reel),
+            moment: RwSignal::new(Moment::START),
             playing: RwSignal::new(false),
             speed: RwSignal::new(1.0),
-            frame: frame_of((reel, moment), Open { question, held_at }, terms, unfolded, lesson),
-            commands: RwSignal::new(0),
+            frame: Memo::new(|_| Arc::default()),
+            commands: Trigger::new(),
             selected: RwSignal::new(None),
             is_selected_to_act: StoredValue::new(false),
-            unfolded,
-            question,
+            unfolded: RwSignal::new(None),
+            question: RwSignal::new(None),
             candidate: RwSignal::new(None),
             side: Side::Left,
             is_led: false,
             in_sight: RwSignal::new(true),
-            terms,
-            lesson,
-            held_at,
+            terms: RwSignal::new(Terms::ALL),
+            picture: RwSignal::new(None),
+            illustrate: RwSignal::new(None),
+            held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
-        }
+        };
+        Playback { frame: Memo::new(move |_| Arc::new(playback.current_frame())), ..playback }
     }
 
     /// A stage for one of two runs in step: its own frames, at the moments and by the clock of this handle, which lets
     /// the time pass for both.
     #[must_use]
     pub fn led(self, side: Side, reel: Reel) -> Self {
-        let reel = RwSignal::new(reel);
-        let open = Open { question: self.question, held_at: self.held_at };
-        let frame = frame_of((reel, self.moment), open, self.terms, self.unfolded, self.lesson);
-        Playback { reel, frame, selected: RwSignal::new(None), side, is_led: true, ..self }
-    }
-
-    /// Of two runs in step, the one that is shown.
-    #[must_use]
-    pub fn side(self) -> Side {
-        self.side
-    }
-
-    /// How many events have happened at what is shown.
-    pub fn moment(self) -> RwSignal<Moment> {
-        self.moment
+        let led = Playback { reel: RwSignal::new(reel), selected: RwSignal::new(None), side, is_led: true, ..self };
+        Playback { frame: Memo::new(move |_| Arc::new(led.current_frame())), ..led }
     }
 
     /// The moment after the last event.
@@ -129,47 +111,17 @@ impl Playback {
         Signal::derive(move || self.reel.with(Reel::end))
     }
 
-    /// What is played.
-    pub fn reel(self) -> RwSignal<Reel> {
-        self.reel
-    }
-
-    /// What is drawn at the moment, at rest.
-    pub fn frame(self) -> Memo<Arc<Frame>> {
-        self.frame
-    }
-
-    pub fn playing(self) -> RwSignal<bool> {
-        self.playing
-    }
-
-    /// Whether the stage is on the screen, as far as it is known: off it nothing turns.
-    pub fn in_sight(self) -> RwSignal<bool> {
-        self.in_sight
-    }
-
-    /// The stage came into sight, or went out of it.
-    pub fn set_in_sight(self, in_sight: bool) {
-        self.in_sight.set(in_sight);
-    }
-
-    /// 1.0 is the speed that was chosen for reading.
-    pub fn speed(self) -> RwSignal<f64> {
-        self.speed
-    }
-
-    /// Changes with every command, also with one that leaves the moment as it is.
-    pub fn commands(self) -> RwSignal<u32> {
-        self.commands
+    pub(crate) fn is_at_end(self) -> bool {
+        self.moment.get() >= self.reel.read().end()
     }
 
     /// Carries out a command and tells the signals.
     pub fn command(self, command: PlayerCommand) {
         let is_held = matches!(command, PlayerCommand::Play | PlayerCommand::Toggle)
-            && self.with_player(|player| player.is_held() && !player.is_playing());
+            && self.with_player(|player| player.is_held() && !player.playing);
         self.player.update_value(|player| player.command(command));
         self.tell();
-        self.commands.update(|count| *count = count.wrapping_add(1));
+        self.commands.notify();
         if is_held {
             self.point_to_question();
         }
@@ -180,24 +132,6 @@ impl Playback {
         self.held.update(|count| *count = count.wrapping_add(1));
     }
 
-    /// Changes when somebody would go on where a question has to be answered first.
-    #[must_use]
-    pub fn held(self) -> Signal<u32> {
-        self.held.into()
-    }
-
-    /// What the stage may show.
-    #[must_use]
-    pub fn terms(self) -> Terms {
-        self.terms.get_untracked()
-    }
-
-    /// The same, and follows when more is explained.
-    #[must_use]
-    pub fn known_terms(self) -> Terms {
-        self.terms.get()
-    }
-
     /// Whether the reader has been told what this is.
     #[must_use]
     pub fn knows(self, term: Term) -> bool {
@@ -206,14 +140,12 @@ impl Playback {
 
     /// From now on the stage shows what these terms are for, and nothing else that needs explaining.
     pub fn keep_to(self, terms: Terms) {
-        if self.terms.get_untracked() != terms {
-            self.terms.set(terms);
-        }
+        set_if_changed(self.terms, terms);
     }
 
     /// How the run is drawn, if a lesson has said so.
     pub(crate) fn picture(self) -> Option<Arc<PictureText>> {
-        self.lesson.picture.get()
+        self.picture.get()
     }
 
     /// The current frame, including whatever the lesson's picture hides or redraws.
@@ -225,11 +157,14 @@ impl Playback {
 
     /// The frame that the lesson's current picture ends on.
     pub(crate) fn frame_at_stop(self) -> Option<Frame> {
-        let (source, picture) = (self.reel.get().source?, &self.picture().filter(|picture| picture.moments.end > 0)?);
-        let asking = Open { question: self.question, held_at: self.held_at }.is_ahead();
-        let (unfolded, terms, illustrate) = (self.unfolded.get(), self.terms.get(), self.lesson.illustrate.get());
-        let stop = Moment(picture.moments.end.min(source.run.len()));
-        Some(source.lesson_frame(stop, Direction { picture, unfolded, terms, asking, illustrate }))
+        self.lesson_frame(Moment(self.picture().filter(|picture| picture.moments.end > 0)?.moments.end))
+    }
+
+    fn lesson_frame(self, moment: Moment) -> Option<Frame> {
+        let (source, picture, asking) = (self.reel.get().source?, &self.picture()?, self.has_question_ahead());
+        let (unfolded, terms, illustrate) = (self.unfolded.get(), self.terms.get(), self.illustrate.get());
+        let moment = Moment(moment.0.min(source.run.len()));
+        Some(source.lesson_frame(moment, Direction { picture, unfolded, terms, asking, illustrate }))
     }
 
     pub(crate) fn shows_cluster(self) -> bool {
@@ -237,28 +172,29 @@ impl Playback {
     }
 
     pub(crate) fn set_picture(self, picture: Option<PictureText>) {
-        if self.lesson.picture.get_untracked().as_deref() == picture.as_ref() {
+        if self.picture.get_untracked().as_deref() == picture.as_ref() {
             return;
         }
         let needs_ideas = picture.as_ref().is_some_and(|new| !new.ideas.is_empty() || !new.subjects.is_empty());
-        if needs_ideas && self.lesson.illustrate.get_untracked().is_none() {
-            super::ideas::load(self.lesson.illustrate);
+        if needs_ideas && self.illustrate.get_untracked().is_none() {
+            super::ideas::load(self.illustrate);
         }
         let partition = |picture: Option<&PictureText>| {
             self.reel.with_untracked(|reel| picture?.partition_in(reel.source.as_ref()?.run.end()))
         };
         // A partition that the reader has unfolded stays, unless the lesson names one.
-        let named_one = self.lesson.picture.get_untracked().is_some_and(|old| old.partition.is_some());
+        let named_one = self.picture.get_untracked().is_some_and(|old| old.partition.is_some());
         if named_one || partition(picture.as_ref()).is_some() {
             self.unfolded.set(partition(picture.as_ref()));
         }
-        self.lesson.picture.set(picture.map(Arc::new));
+        self.picture.set(picture.map(Arc::new));
     }
 
     /// What replaces the computed caption: the lesson's own at a stop, or an empty one during a question.
     pub(crate) fn caption_override(self) -> Option<String> {
-        let (now, open) = (self.moment.get(), Open { question: self.question, held_at: self.held_at });
-        self.lesson.caption_at(now).or_else(|| open.asks(now).then(String::new))
+        let now = self.moment.get();
+        let own = self.picture().filter(|picture| picture.moments.end == now.0).and_then(|it| it.caption.clone());
+        own.or_else(|| (self.question.read().is_some() || self.held_at.get() <= now).then(String::new))
     }
 
     /// Lets `delta_ms` of the learner's time pass; true while there is more to show.
@@ -274,9 +210,12 @@ impl Playback {
     pub(crate) fn use_clock(self) -> RwSignal<Option<Tick>> {
         let now = RwSignal::new(None);
         let advance = move |ms| {
-            now.set(self.advance(ms).then(|| self.with_player(|it| it.schedule().tick_at(it.clock_ms()))));
+            now.set(self.advance(ms).then(|| self.with_player(|it| it.schedule.tick_at(it.clock_ms))));
         };
-        Effect::new(move |_| self.commands.with(|_| advance(0.0)));
+        Effect::new(move |_| {
+            self.commands.track();
+            advance(0.0);
+        });
         use_animation_frames(Signal::derive(move || now.get().is_some()), advance);
         now
     }
@@ -293,21 +232,11 @@ impl Playback {
 
     /// Sets only the signals whose value is another one now.
     fn tell(self) {
-        let (moment, playing, speed) =
-            self.with_player(|player| (player.moment(), player.is_playing(), player.speed()));
-        if self.moment.get_untracked() != moment {
-            self.moment.set(moment);
-        }
-        if self.playing.get_untracked() != playing {
-            self.playing.set(playing);
-        }
-        if self.speed.with_untracked(|old| (old - speed).abs() > f64::EPSILON) {
-            self.speed.set(speed);
-        }
-        let held_at = self.with_player(Player::held_at).unwrap_or(NOWHERE);
-        if self.held_at.get_untracked() != held_at {
-            self.held_at.set(held_at);
-        }
+        let player = self.player.read_value();
+        set_if_changed(self.moment, player.moment);
+        set_if_changed(self.playing, player.playing);
+        set_if_changed(self.speed, player.speed);
+        set_if_changed(self.held_at, player.held_at.unwrap_or(NOWHERE));
     }
 
     pub fn play(self) {
@@ -353,7 +282,7 @@ impl Playback {
         self.player.update_value(|player| player.load(reel.beats.clone(), moment));
         self.reel.set(reel);
         self.tell();
-        self.commands.update(|count| *count = count.wrapping_add(1));
+        self.commands.notify();
     }
 
     /// Asks for an answer on the stage: nothing plays past `at` until the question is withdrawn. `on_commit` is given
@@ -366,19 +295,15 @@ impl Playback {
 
     /// Nothing plays past this moment until it is told otherwise, or a question is withdrawn.
     pub fn hold_at(self, at: Option<Moment>) {
-        self.player.update_value(|player| player.hold_at(at));
+        self.player.update_value(|player| player.held_at = at);
         self.tell();
     }
 
     /// What was loaded has a text that is read along: "play" goes to the next of these moments, and not past an open
     /// question.
     pub fn stop_at(self, stops: Arc<[Moment]>) {
-        let held_at = self.question.with_untracked(|open| open.as_ref().map(|(_, at, _)| *at));
-        self.player.update_value(|player| {
-            player.stop_at(stops);
-            player.hold_at(held_at);
-        });
-        self.tell();
+        self.player.update_value(|player| player.stops = stops);
+        self.hold_at(self.question.with_untracked(|open| open.as_ref().map(|(_, at, _)| *at)));
     }
 
     /// The question that is open on the stage.
@@ -386,15 +311,8 @@ impl Playback {
         Signal::derive(move || self.question.with(|open| open.as_ref().map(|(question, ..)| question.clone())))
     }
 
-    /// What is chosen, if anything is yet; it follows the drag.
-    pub fn candidate(self) -> RwSignal<Option<i64>> {
-        self.candidate
-    }
-
     pub fn set_candidate(self, number: i64) {
-        if self.candidate.get_untracked() != Some(number) {
-            self.candidate.set(Some(number));
-        }
+        set_if_changed(self.candidate, Some(number));
     }
 
     /// Hands the candidate to whoever asked, and leaves the question open until it is withdrawn.
@@ -410,23 +328,10 @@ impl Playback {
         self.question.set(None);
         self.candidate.set(None);
     }
-}
 
-/// What is open on the stage. A question comes with its controls, which may take a while; until then only the moment is
-/// known at which it is asked.
-#[derive(Clone, Copy)]
-struct Open {
-    question: RwSignal<Asked>,
-    held_at: RwSignal<Moment>,
-}
-
-impl Open {
-    fn asks(self, now: Moment) -> bool {
-        self.question.with(Option::is_some) || self.held_at.get() <= now
-    }
-
-    /// Whether something is asked, or will be where the run comes to it.
-    fn is_ahead(self) -> bool {
+    /// Whether something is asked, or will be where the run comes to it. A question comes with its controls, which may
+    /// take a while; until then only the moment is known at which it is asked.
+    fn has_question_ahead(self) -> bool {
         self.held_at.get() != NOWHERE || self.question.with(Option::is_some)
     }
 
@@ -435,43 +340,22 @@ impl Open {
         self.held_at.get() != NOWHERE
             && self.question.with(|asked| asked.as_ref().is_none_or(|(asked, ..)| asked.on_tape().is_some()))
     }
-}
 
-/// What would give an answer away is not drawn: the rule in words, which records a producer has put together, and where
-/// logs differ while an offset is looked for.
-fn frame_of(
-    (reel, moment): (RwSignal<Reel>, RwSignal<Moment>),
-    open: Open,
-    terms: RwSignal<Terms>,
-    unfolded: RwSignal<Option<PartitionId>>,
-    lesson: Lesson,
-) -> Memo<Arc<Frame>> {
-    let frame = move || {
-        let now = moment.get();
-        let (reel, unfolded, terms) = (reel.get(), unfolded.get(), terms.get());
-        let mut frame = if let (Some(source), Some(picture)) = (&reel.source, &lesson.picture.get()) {
-            let (asking, illustrate) = (open.is_ahead(), lesson.illustrate.get());
-            source.lesson_frame(now, Direction { picture, unfolded, terms, asking, illustrate })
-        } else {
-            let mut frame = reel.frame_at(now, unfolded);
-            frame.keep_to(terms);
-            frame
-        };
-        let differs = frame.tapes.iter().any(|tape| tape.parts_at.is_some());
-        let hides_border = differs && open.asks_for_place();
-        if hides_border {
+    /// What would give an answer away is not drawn: the rule in words, which records a producer has put together, and
+    /// where logs differ while an offset is looked for.
+    fn current_frame(self) -> Frame {
+        let mut frame = self.lesson_frame(self.moment.get()).unwrap_or_else(|| self.plain_frame());
+        if frame.tapes.iter().any(|tape| tape.parts_at.is_some()) && self.asks_for_place() {
             frame.tapes.iter_mut().for_each(|tape| tape.parts_at = None);
+            frame.caption = Sentence::new();
         }
-        if open.is_ahead() {
+        if self.has_question_ahead() {
             let pending = frame.actors.iter_mut().flat_map(|actor| &mut actor.pending);
             pending.for_each(|pending| pending.begins_batch = false);
         }
-        if let Some(caption) = lesson.caption_at(now) {
-            frame.caption = Sentence::new().say(caption);
-        } else if hides_border || open.asks(now) {
-            frame.caption = Sentence::new();
+        if let Some(caption) = self.caption_override() {
+            frame.caption = if caption.is_empty() { Sentence::new() } else { Sentence::new().say(caption) };
         }
         frame
-    };
-    Memo::new_with_compare(move |_| Arc::new(frame()), |old: Option<&Arc<Frame>>, new: Option<&Arc<Frame>>| old != new)
+    }
 }

@@ -30,25 +30,26 @@ pub enum PlayerCommand {
     Speed(f64),
 }
 
-/// Where a run stands, and where it is going.
+/// Where a run stands, and where it is going. Its `Playback` only lends it out for reading.
 #[derive(Clone, Debug)]
 pub struct Player {
-    schedule: Schedule,
-    moment: Moment,
-    clock_ms: f64,
+    pub schedule: Schedule,
+    pub moment: Moment,
+    /// Presentation time.
+    pub clock_ms: f64,
     /// Plays until here; `None` is paused.
-    goal: Option<Moment>,
-    /// A goal that was set by playing, not by a single step.
-    playing: bool,
-    speed: f64,
+    pub goal: Option<Moment>,
+    /// True from "play" until the end or a pause; a single step is not playing.
+    pub playing: bool,
+    pub speed: f64,
     /// How many times faster than at that speed this run plays.
     haste: f64,
     /// False with reduced motion: events are shown in turn, nothing moves between them.
-    motion: bool,
-    /// Where "play" stops to let the learner read. None in a run that has no text.
-    stops: Arc<[Moment]>,
-    /// A question is open here: playing ends there.
-    held_at: Option<Moment>,
+    pub motion: bool,
+    /// Where "play" stops to let the learner read, ascending. None in a run that has no text.
+    pub stops: Arc<[Moment]>,
+    /// A question is open here: playing ends there, but a seek may go past it.
+    pub held_at: Option<Moment>,
 }
 
 impl Player {
@@ -81,69 +82,16 @@ impl Player {
         self.haste = (left_ms / 10_000.0).clamp(1.0, 2.0);
     }
 
-    #[must_use]
-    pub fn schedule(&self) -> &Schedule {
-        &self.schedule
-    }
-
-    #[must_use]
-    pub fn moment(&self) -> Moment {
-        self.moment
-    }
-
-    /// Presentation time, in milliseconds.
-    #[must_use]
-    pub fn clock_ms(&self) -> f64 {
-        self.clock_ms
-    }
-
-    #[must_use]
-    pub fn speed(&self) -> f64 {
-        self.speed
-    }
-
-    /// True from "play" until the end or a pause; a single step is not playing.
-    #[must_use]
-    pub fn is_playing(&self) -> bool {
-        self.playing
-    }
-
     /// True while [`Player::advance`] would change something.
     #[must_use]
     pub fn is_moving(&self) -> bool {
         self.goal.is_some()
     }
 
-    /// Where playing is to end; `None` while paused.
-    #[must_use]
-    pub fn goal(&self) -> Option<Moment> {
-        self.goal
-    }
-
-    /// From now on "play" goes to the next of these moments, which ascend.
-    pub fn stop_at(&mut self, stops: Arc<[Moment]>) {
-        self.stops = stops;
-    }
-
-    /// Nothing plays past this moment, until it is let go. Who seeks may go there.
-    pub fn hold_at(&mut self, moment: Option<Moment>) {
-        self.held_at = moment;
-    }
-
-    #[must_use]
-    pub fn held_at(&self) -> Option<Moment> {
-        self.held_at
-    }
-
     /// It stands where an open question has to be answered before it plays on.
     #[must_use]
     pub fn is_held(&self) -> bool {
         self.held_at == Some(self.moment)
-    }
-
-    #[must_use]
-    pub fn motion(&self) -> bool {
-        self.motion
     }
 
     /// Turns motion off or on. What is under way ends at its moment.

@@ -102,27 +102,16 @@ impl Track {
     }
 
     fn share(&self, happened: usize) -> Share {
-        if self.events.is_empty() {
-            return 0.0;
-        }
-        #[expect(clippy::cast_precision_loss, reason = "a place on a screen")]
-        let share = happened as f64 / self.events.len() as f64;
-        share
+        happened as f64 / self.events.len().max(1) as f64
     }
 
     /// The ticks of one style as SVG path data. Where events lie closer than a tick, the one that says most stays.
     #[must_use]
     pub fn path(&self, style: TickStyle) -> String {
         const COLUMNS: usize = 330;
-        let mut d = String::new();
-        let columns = self.columns(COLUMNS);
-        for (x, drawn) in columns {
-            if drawn == style {
-                let (top, bottom) = if style.is_long() { (2, TRACK_HEIGHT - 2) } else { (7, TRACK_HEIGHT - 7) };
-                d.push_str(&format!("M{} {top}V{bottom}", number(x)));
-            }
-        }
-        d
+        let (top, bottom) = if style.is_long() { (2, TRACK_HEIGHT - 2) } else { (7, TRACK_HEIGHT - 7) };
+        let columns = self.columns(COLUMNS).into_iter().filter(|(_, drawn)| *drawn == style);
+        columns.map(|(x, _)| format!("M{} {top}V{bottom}", number(x))).collect()
     }
 
     /// Each column that has an event, with the style that says most.

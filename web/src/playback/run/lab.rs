@@ -17,7 +17,7 @@ use kafka_lab::world::World;
 use kafka_lab_sim::scenario::{Scenario, Statement};
 
 use super::moves::moves;
-use super::reel::{reel_of, reel_of_group};
+use super::reel::reel_of;
 use super::refusal::try_statements;
 use crate::platform::content::{ChallengeText, PracticeText};
 use crate::playback::player::{Moment, Playback};
@@ -29,6 +29,10 @@ pub(crate) fn can_tell(event: &Event, terms: Terms) -> bool {
     let speaks_of_mark = || words::story(event).speaks_of(Noun::HighWatermark);
     term_of_event(&event.kind).is_none_or(|term| terms.contains(term))
         && (terms.contains(Term::HighWatermark) || !speaks_of_mark())
+}
+
+pub(crate) fn event_at(run: &Run, id: EventId) -> Option<&Arc<Event>> {
+    run.event(usize::try_from(id.0).ok()?)
 }
 
 /// What is to be said of a link that was opened.
@@ -64,11 +68,11 @@ pub struct Lab {
     /// Whether what is shown is played, together with another run.
     pub(crate) both_play: StoredValue<bool>,
     /// What is said above the picture of what a run has come to; nothing while it plays.
-    outcome: RwSignal<Option<Outcome>>,
+    pub(crate) outcome: RwSignal<Option<Outcome>>,
     /// What can be done stands beside what is to be reached by it, not under the stage.
-    has_acts_at_hand: RwSignal<bool>,
+    pub(crate) has_acts_at_hand: RwSignal<bool>,
     /// How often somebody wanted to look closer.
-    wanted: RwSignal<u32>,
+    pub(crate) wanted: RwSignal<u32>,
     /// The group whose lanes replace the usual picture.
     group: Option<GroupIndex>,
     pacing: StoredValue<Pacing>,
@@ -87,7 +91,7 @@ impl Lab {
     #[must_use]
     pub fn new(script: &str) -> Self {
         let timeline = Timeline::of_runs(Arc::new(Scenario::parse(script).scenario.play()), None);
-        let playback = Playback::new(reel_of(timeline.run(Timeline::TRUNK)));
+        let playback = Playback::new(reel_of(timeline.run(Timeline::TRUNK), None));
         let lab = Lab {
             playback,
             timeline: StoredValue::new(timeline),
@@ -108,7 +112,7 @@ impl Lab {
             myth: RwSignal::new(String::new()),
         };
         Effect::new(move |_| {
-            playback.in_sight().track();
+            playback.in_sight.track();
             lab.finish_act_out_of_sight();
         });
         lab
@@ -120,27 +124,9 @@ impl Lab {
         self.comparing.get() && self.beside.get() != self.branch.get()
     }
 
-    /// Says above the picture what the run has come to, as long as it is shown.
-    pub(crate) fn set_outcome(self, outcome: Outcome) {
-        self.outcome.set(Some(outcome));
-    }
-
-    pub(crate) fn clear_outcome(self) {
-        self.outcome.set(None);
-    }
-
     /// What is said above the picture. The outer one is whether there is a place for it.
     pub(crate) fn outcome(self) -> Option<Option<AnyView>> {
         self.outcome.get()?.try_run(())
-    }
-
-    /// What can be done is shown elsewhere than under the stage.
-    pub(crate) fn put_acts_at_hand(self) {
-        self.has_acts_at_hand.set(true);
-    }
-
-    pub(crate) fn has_acts_at_hand(self) -> bool {
-        self.has_acts_at_hand.get()
     }
 
     /// Shows both runs beside each other, or one alone.
@@ -151,14 +137,13 @@ impl Lab {
     /// The run that is shown.
     #[must_use]
     pub fn run(self) -> Arc<Run> {
-        let branch = self.branch.get();
-        self.timeline.with_value(|timeline| Arc::clone(timeline.run(branch)))
+        self.run_of(self.branch.get())
     }
 
     /// The run of the lesson, which nothing changes.
     #[must_use]
     pub fn lesson(self) -> Arc<Run> {
-        self.timeline.with_value(|timeline| Arc::clone(timeline.run(Timeline::TRUNK)))
+        self.run_of(Timeline::TRUNK)
     }
 
     /// The run of a branch.
@@ -181,14 +166,12 @@ impl Lab {
     /// The moment where the run that is shown left the lesson.
     #[must_use]
     pub fn forked_at(self) -> Option<Moment> {
-        let mut branch = self.branch.get();
-        self.timeline.with_value(|timeline| {
-            let mut at = None;
-            while let Some((parent, moment)) = timeline.branch(branch).parent {
-                (branch, at) = (parent, Some(Moment(moment)));
-            }
-            at
-        })
+        self.first_fork().map(|(_, moment)| Moment(moment))
+    }
+
+    /// The oldest ancestor of the run that is shown, and where it was forked.
+    fn first_fork(self) -> Option<(BranchId, usize)> {
+        std::iter::successors(self.parent_of(self.branch.get()), |(parent, _)| self.parent_of(*parent)).last()
     }
 
     /// As [`Lab::forked_at`]; for a script of the learner's own, which forks from nothing, its beginning.
@@ -200,87 +183,70 @@ impl Lab {
     /// Where the lesson stands, also while a fork is shown.
     #[must_use]
     pub fn lesson_moment(self) -> Moment {
-        if self.is_forked() { self.left_at.get_value() } else { self.playback.moment().get() }
+        if self.is_forked() { self.left_at.get_value() } else { self.playback.moment.get() }
     }
 
     /// The run that the shown one was forked from first: the lesson, or a script that was opened beside it.
     #[must_use]
     pub fn root(self) -> BranchId {
-        let mut branch = self.branch.get();
-        self.timeline.with_value(|timeline| {
-            while let Some((parent, _)) = timeline.branch(branch).parent {
-                branch = parent;
-            }
-        });
-        branch
+        self.first_fork().map_or(self.branch.get(), |(root, _)| root)
     }
 
     /// How many moves were made in the run since it was opened.
     #[must_use]
     pub fn acts_done(self) -> usize {
-        let acts = |run: &Run| moves(&run.scenario());
-        let root = self.root();
-        let begun = self.timeline.with_value(|timeline| acts(timeline.run(root)));
-        acts(&self.run()).saturating_sub(begun)
+        moves(&self.run().scenario()).saturating_sub(moves(&self.run_of(self.root()).scenario()))
     }
 
     /// The moment that is shown, to be read from.
     #[must_use]
     pub fn sight(self) -> Sight {
-        Sight::new(&self.run(), self.playback.moment().get().0)
+        Sight::new(&self.run(), self.playback.moment.get().0)
     }
 
     /// The world at the moment that is shown.
     #[must_use]
     pub fn world(self) -> World {
-        self.run().world_at(self.playback.moment().get().0)
+        self.run().world_at(self.playback.moment.get().0)
     }
 
     /// Whether the reader has been told enough to understand the story's sentence about an event.
     #[must_use]
     pub fn can_tell(self, event: &Event) -> bool {
-        can_tell(event, self.playback.known_terms())
+        can_tell(event, self.playback.terms.get())
     }
 
     /// That sentence, without what the reader has not been told yet.
     #[must_use]
     pub fn story(self, event: &Event) -> Sentence {
-        words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.known_terms())
+        words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.terms.get())
     }
 
-    /// As [`Lab::can`], outside of the reactive graph.
-    ///
-    /// # Errors
-    /// The first refusal.
-    pub fn can_all(self, commands: &[impl Clone + Into<Statement>]) -> Result<(), Refusal> {
-        untrack(|| self.can(commands))
-    }
-
-    /// Whether these commands can be carried out now.
+    /// Whether these commands can be carried out now. It isn't reactive.
     ///
     /// # Errors
     /// The first refusal.
     pub fn can(self, commands: &[impl Clone + Into<Statement>]) -> Result<(), Refusal> {
-        try_statements(self.world(), &statements(commands))
+        try_statements(untrack(|| self.world()), &statements(commands))
     }
 
     /// Whether what somebody did is still being shown.
     #[must_use]
     pub fn is_showing_act(self) -> bool {
-        self.playback.playing().get() && self.act_ends.get_value().is_some()
+        self.playback.playing.get() && self.act_ends.get_value().is_some()
     }
 
     /// Whether the stage stands still, and all that came of the last act has been shown.
     #[must_use]
     pub fn is_settled(self) -> bool {
-        let (playing, shown) = (self.playback.playing().get(), self.playback.moment().get());
+        let (playing, shown) = (self.playback.playing.get(), self.playback.moment.get());
         !playing && self.act_ends.get_value().is_none_or(|end| end <= shown)
     }
 
     /// An act that is still being shown is shown whole, at once: what comes next comes after it.
     pub fn finish_act(self) {
-        let plays = self.playback.playing().get_untracked() || self.both_play.get_value();
-        let shown = self.playback.moment().get_untracked();
+        let plays = self.playback.playing.get_untracked() || self.both_play.get_value();
+        let shown = self.playback.moment.get_untracked();
         if let Some(end) = self.act_ends.get_value().filter(|end| plays && *end > shown) {
             self.playback.seek(end);
         }
@@ -288,7 +254,7 @@ impl Lab {
 
     /// Off the screen nothing turns. What is read there instead tells what came of the act, and does not wait for it.
     fn finish_act_out_of_sight(self) {
-        if self.playback.playing().get_untracked() && !self.playback.in_sight().get_untracked() {
+        if self.playback.playing.get_untracked() && !self.playback.in_sight.get_untracked() {
             self.finish_act();
         }
     }
@@ -297,14 +263,11 @@ impl Lab {
     pub fn act(self, commands: &[impl Clone + Into<Statement>]) {
         let from = self.branch.get_untracked();
         self.finish_act();
-        let moment = self.playback.moment().get_untracked();
+        let moment = self.playback.moment.get_untracked();
         self.leave_lesson();
-        let forked = self.timeline.try_update_value(|timeline| {
-            let (branch, parted) = timeline.fork_with(from, moment.0, &statements(commands));
-            (branch, parted, Arc::clone(timeline.run(branch)))
-        });
-        let Some((branch, parted, run)) = forked else { return };
-        self.show(branch, &run, Moment(parted));
+        let (branch, parted) = self.timeline.write_value().fork_with(from, moment.0, &statements(commands));
+        let run = self.run_of(branch);
+        self.show(branch, Moment(parted));
         let begun = run.executed().iter().filter(|executed| executed.from >= parted);
         let Some(last) = begun.take(commands.len()).last() else { return };
         self.playback.play_until(Moment(last.to));
@@ -321,13 +284,8 @@ impl Lab {
     /// Shows the run as it was before the last act, where it was acted in. It is still there, and so can be redone
     /// by acting again.
     pub fn undo(self) {
-        let branch = self.branch.get_untracked();
-        let parent = self.timeline.with_value(|timeline| {
-            let (parent, moment) = timeline.branch(branch).parent?;
-            Some((parent, moment, Arc::clone(timeline.run(parent))))
-        });
-        if let Some((parent, moment, run)) = parent {
-            self.show(parent, &run, Moment(moment));
+        if let Some((parent, moment)) = self.parent_of(self.branch.get_untracked()) {
+            self.show(parent, Moment(moment));
         }
     }
 
@@ -339,17 +297,15 @@ impl Lab {
     /// The moment that is shown or, until the stage has settled, the end of the last act or of the run.
     pub(crate) fn resting_moment(self) -> Moment {
         let end = || self.act_ends.get_value().unwrap_or(Moment(self.run().len()));
-        if self.is_settled() { self.playback.moment().get() } else { end() }
+        if self.is_settled() { self.playback.moment.get() } else { end() }
     }
 
     /// Shows a saved fork of the run on the stage, unless its script can't be read.
     pub(crate) fn restore_fork(self, forked_at: Moment, script: &str, moment: Moment) -> Option<BranchId> {
         let parsed = Some(Scenario::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
-        let branch = self
-            .timeline
-            .write_value()
-            .add_scenario(&parsed.scenario, Some((self.branch.get_untracked(), forked_at.0)));
-        self.show(branch, &self.run_of(branch), moment);
+        let parent = Some((self.branch.get_untracked(), forked_at.0));
+        let branch = self.timeline.write_value().add_scenario(&parsed.scenario, parent);
+        self.show(branch, moment);
         Some(branch)
     }
 
@@ -361,34 +317,29 @@ impl Lab {
             self.playback.selected.set(None);
             self.outcome.set(None);
             self.has_acts_at_hand.set(false);
-            self.show(Timeline::TRUNK, &self.lesson(), self.left_at.get_value());
+            self.show(Timeline::TRUNK, self.left_at.get_value());
         }
     }
 
     /// Another script takes the lesson's place, and is shown at its end; what was forked from the lesson is gone.
     pub fn begin_anew(self, script: &Scenario) {
-        let timeline = Timeline::of_runs(Arc::new(script.play()), None);
-        let run = Arc::clone(timeline.run(Timeline::TRUNK));
-        self.timeline.set_value(timeline);
-        self.show(Timeline::TRUNK, &run, Moment(usize::MAX));
+        self.timeline.set_value(Timeline::of_runs(Arc::new(script.play()), None));
+        self.show(Timeline::TRUNK, Moment(usize::MAX));
     }
 
     /// Plays another script beside the lesson; says what of it was not understood, and plays the rest.
     pub fn play_text(self, text: &str) -> Vec<Problem> {
         let parsed = Scenario::parse(text);
-        self.play_script(&parsed.scenario, self.playback.moment().get_untracked());
+        self.play_script(&parsed.scenario, self.playback.moment.get_untracked());
         parsed.problems
     }
 
     /// Opens another script beside the lesson and stands at its `mark here`, its `mark show` or its end, the first that
     /// there is; or plays to its end from `mark show` or `mark here` on.
     pub fn open(self, script: &str, plays: bool) -> BranchId {
-        let end = Moment(usize::MAX);
-        let script = Scenario::parse(script).scenario;
-        let run = self.play_script(&script, end);
-        let branch = self.branch.get_untracked();
+        let branch = self.play_script(&Scenario::parse(script).scenario, Moment(usize::MAX));
         self.beside.set(branch);
-        let at = |mark| run.as_ref().and_then(|run| run.moment_of_mark(mark)).map(Moment);
+        let at = |mark| self.run_of(branch).moment_of_mark(mark).map(Moment);
         if plays {
             let begins = at(PracticeText::SHOW).or_else(|| at(ChallengeText::HERE));
             self.playback.seek(begins.unwrap_or(Moment::START));
@@ -399,29 +350,27 @@ impl Lab {
         branch
     }
 
-    fn play_script(self, script: &Scenario, moment: Moment) -> Option<Arc<Run>> {
+    fn play_script(self, script: &Scenario, moment: Moment) -> BranchId {
         self.leave_lesson();
         self.outcome.set(None);
         self.playback.selected.set(None);
         self.beside.set(Timeline::TRUNK);
-        let (branch, run) = self.timeline.try_update_value(|timeline| {
-            let branch = timeline.add_scenario(script, None);
-            (branch, Arc::clone(timeline.run(branch)))
-        })?;
-        self.show(branch, &run, moment);
-        Some(run)
+        let branch = self.timeline.write_value().add_scenario(script, None);
+        self.show(branch, moment);
+        branch
     }
 
     fn leave_lesson(self) {
         if self.branch.get_untracked() == Timeline::TRUNK {
-            self.left_at.set_value(self.playback.moment().get_untracked());
+            self.left_at.set_value(self.playback.moment.get_untracked());
         }
     }
 
-    fn show(self, branch: BranchId, run: &Arc<Run>, moment: Moment) {
+    fn show(self, branch: BranchId, moment: Moment) {
+        let run = &self.run_of(branch);
         self.branch.set(branch);
         self.act_ends.set_value(None);
-        let mut reel = reel_of_group(run, self.group);
+        let mut reel = reel_of(run, self.group);
         if branch == Timeline::TRUNK {
             reel.beats = self.pacing.read_value().apply(&reel.beats, run);
         } else if let Some(picture) = untrack(|| self.playback.picture().filter(|_| self.playback.shows_cluster()))
@@ -439,7 +388,7 @@ impl Lab {
     pub(crate) fn set_pacing(self, pacing: Pacing) {
         if pacing != Pacing::default() {
             self.pacing.set_value(pacing);
-            self.show(Timeline::TRUNK, &self.lesson(), Moment::START);
+            self.show(Timeline::TRUNK, Moment::START);
         }
     }
 
@@ -461,9 +410,9 @@ impl Lab {
     #[must_use]
     pub fn event(self) -> Option<Arc<Event>> {
         let run = self.run();
-        let moment = self.playback.moment().get();
+        let moment = self.playback.moment.get();
         if let Some(id) = self.chosen() {
-            return usize::try_from(id.0).ok().and_then(|index| run.event(index).cloned());
+            return event_at(&run, id).cloned();
         }
         let happened = run.events().get(..moment.0).unwrap_or_default();
         happened.iter().rev().find(|event| !event.kind.is_bookkeeping()).cloned()
@@ -472,8 +421,16 @@ impl Lab {
     /// The event that was chosen at this moment, if one was.
     #[must_use]
     pub fn chosen(self) -> Option<EventId> {
-        let moment = self.playback.moment().get();
+        let moment = self.playback.moment.get();
         self.chosen.get().filter(|(at, _)| *at == moment).map(|(_, id)| id)
+    }
+
+    /// How far the run that is shown has been seen, from now on.
+    pub(crate) fn use_furthest_moment(self) -> Memo<(BranchId, usize)> {
+        Memo::new(move |before: Option<&(BranchId, usize)>| {
+            let before = before.filter(|(branch, _)| *branch == self.branch()).map_or(0, |(_, seen)| *seen);
+            (self.branch(), before.max(self.playback.moment.get().0))
+        })
     }
 
     /// Speaks of this event from now on, and stands right after it.
@@ -492,14 +449,8 @@ impl Lab {
         self.wanted.update(|times| *times += 1);
     }
 
-    /// Changes when somebody wants to look closer.
-    #[must_use]
-    pub fn wanted(self) -> u32 {
-        self.wanted.get()
-    }
-
     /// Speaks of this event, and stays at the moment that is shown.
     pub fn look_at(self, id: EventId) {
-        self.chosen.set(Some((self.playback.moment().get_untracked(), id)));
+        self.chosen.set(Some((self.playback.moment.get_untracked(), id)));
     }
 }

@@ -92,17 +92,17 @@ thread_local!(pub(crate) static SHOWN: Cell<Option<Playback>> = const { Cell::ne
 
 /// What plays both runs of the page's lab, if they are shown.
 pub(crate) fn shown() -> Option<Playback> {
-    SHOWN.get().filter(|both| both.moment().try_get_untracked().is_some())
+    SHOWN.get().filter(|both| both.moment.try_get_untracked().is_some())
 }
 
 /// Where the run that is compared with stands, or would stand, at the moment that is shown.
 pub(crate) fn moment_beside(lab: Lab, beside: &Arc<Run>, run: &Arc<Run>) -> Moment {
     let pair = pair_of(beside, run);
-    let both = shown().filter(|_| lab.is_comparing()).map(|both| both.moment().get_untracked().0);
+    let both = shown().filter(|_| lab.is_comparing()).map(|both| both.moment.get_untracked().0);
     let steps = match (both, lab.beside_begins.get_value()) {
         (Some(steps), _) => steps,
         (None, Some(moment)) => return moment,
-        (None, None) => pair.steps_to(Side::Right, lab.playback.moment().get_untracked().0),
+        (None, None) => pair.steps_to(Side::Right, lab.playback.moment.get_untracked().0),
     };
     Moment(pair.moment(Side::Left, steps))
 }

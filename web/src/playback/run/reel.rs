@@ -9,14 +9,9 @@ use kafka_lab::timeline::Run;
 use crate::playback::player::reel::Source;
 use crate::playback::player::{Beat, Reel};
 
-/// The run's events as the player sees them, and the frame of each moment.
-#[must_use]
-pub(crate) fn reel_of(run: &Arc<Run>) -> Reel {
-    reel_of_group(run, None)
-}
-
-/// Like [`reel_of`], but shows this group's lanes while it exists and no partition is unfolded.
-pub(super) fn reel_of_group(run: &Arc<Run>, group: Option<GroupIndex>) -> Reel {
+/// The run's events as the player sees them, and the frame of each moment. It shows the lanes of `group` while that
+/// exists and no partition is unfolded.
+pub(crate) fn reel_of(run: &Arc<Run>, group: Option<GroupIndex>) -> Reel {
     let source = Arc::new(Source::new(run));
     let worlds = Arc::clone(&source);
     let mut reel = Reel::new(Beat::all(run), move |moment, unfolded| {
@@ -39,7 +34,7 @@ mod tests {
     fn schedule(script: &str) -> Schedule {
         let parsed = Scenario::parse(script);
         assert_eq!(parsed.problems, []);
-        Schedule::of(reel_of(&Arc::new(parsed.scenario.play())).beats, false)
+        Schedule::of(reel_of(&Arc::new(parsed.scenario.play()), None).beats, false)
     }
 
     #[test]

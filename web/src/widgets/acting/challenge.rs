@@ -30,8 +30,8 @@ fn Controls(lab: Lab) -> impl IntoView {
     });
     // The menus don't change while the run plays.
     let resting_at = Memo::new(move |last: Option<&_>| match last {
-        Some(last) if lab.playback.playing().get() => *last,
-        _ => (lab.branch(), lab.playback.moment().get()),
+        Some(last) if lab.playback.playing.get() => *last,
+        _ => (lab.branch(), lab.playback.moment.get()),
     });
     let world = move || resting_at.with(|(branch, moment)| lab.run_of(*branch).world_at(moment.0));
     let targets = Memo::new(move |_| targets(&world()));
@@ -44,11 +44,8 @@ fn Controls(lab: Lab) -> impl IntoView {
     };
     let rows = move || {
         let rows = possible_menu(&untrack(|| lab.run()).scenario(), &world(), target.get()?).rows;
-        let row = |Row { label, items, .. }| {
-            let buttons = items.into_iter().map(|item| button(lab, item)).collect_view();
-            view! { <fieldset>{(!label.is_empty()).then(|| view! { <legend>{label}</legend> })} {buttons}</fieldset> }
-        };
-        Some(rows.into_iter().map(row).collect_view())
+        let choose = move |item: &Item| act(lab, item);
+        Some(rows.into_iter().map(|row| Row { note: None, ..row }.view(choose)).collect_view())
     };
     let waits = WAITS_S.map(|seconds| {
         let wait = move |_| lab.act(&[Command::Wait { ms: seconds * 1_000 }]);
@@ -66,19 +63,14 @@ fn Controls(lab: Lab) -> impl IntoView {
     }
 }
 
-fn button(lab: Lab, Item { label, script, is_current }: Item) -> AnyView {
-    let (title, pressed) = (script.clone(), is_current.map(|is_current| is_current.to_string()));
-    let act = move |_| {
+fn act(lab: Lab, item: &Item) {
+    lab.finish_act();
+    let commands = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &item.script));
+    if let Some(commands) = commands.filter(|commands| item.is_current != Some(true) && lab.can(commands).is_ok()) {
+        lab.act(&commands);
         lab.finish_act();
-        let commands = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script));
-        if let Some(commands) = commands.filter(|commands| is_current != Some(true) && lab.can_all(commands).is_ok()) {
-            lab.act(&commands);
-            lab.finish_act();
-            catch_focus(".menus-late select");
-        }
-    };
-    view! { <button class="button" type="button" title=title aria-pressed=pressed on:click=act>{label}</button> }
-        .into_any()
+        catch_focus(".menus-late select");
+    }
 }
 
 fn targets(world: &World) -> Vec<(Target, String)> {

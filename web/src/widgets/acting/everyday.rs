@@ -17,7 +17,7 @@ pub(super) const WHAT_COMES: Command = Command::Wait { ms: WHAT_COMES_MS };
 const WHAT_COMES_MS: u32 = 60;
 
 /// Long enough for what is silent to be fenced: `broker.session.timeout.ms` is 9 s.
-const LONG: Command = Command::Wait { ms: 10_000 };
+const LONG_MS: u32 = 10_000;
 
 /// Keys and amounts for records that the learner sends, in turn.
 const RECORDS: [(&str, &str); 4] = [("dee", "+10"), ("ada", "-5"), ("bo", "+15"), ("cy", "-30")];
@@ -30,11 +30,13 @@ const STATES: [(&str, Option<&str>); 3] = [("bo", Some("35")), ("ada", Some("60"
 
 /// What one could do at this frame, before the engine is asked whether it can be done.
 pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
+    let second = wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000);
+    let long = wait(words::PASSES_LONG, words::LET_PASS_LONG, LONG_MS);
     if !frame.groups.is_empty() {
-        return members::acts(frame, world);
+        return [members::acts(frame, world), vec![second, long]].concat();
     }
     if transactions::has_numbered_batches(world) {
-        return transactions::acts(frame, world);
+        return [transactions::acts(frame, world), vec![second, long]].concat();
     }
     // Where replicas are moved by hand, what is to be delivered stays near the top.
     let reads_last = is_busy(world) && world.schedule == Schedule::ByHand;
@@ -56,23 +58,20 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
         acts.extend(frame.messages.iter().flat_map(message));
     }
     acts.append(&mut last);
-    if world.schedule == Schedule::Automatic {
-        with_what_comes(&mut acts);
-    }
+    with_what_comes(&mut acts, world);
     if !is_busy(world) && !ages(world) {
         acts.push(rule(world));
     }
     acts.extend(one_more_partition(world));
-    acts.push(Act::new(words::TIME, words::PASSES, words::LET_PASS.to_owned(), vec![Command::Wait { ms: 100 }]));
-    // As long as it takes the controller to miss a broker.
-    let long = Act::new(words::TIME, words::PASSES_LONG, words::LET_PASS_LONG.to_owned(), vec![LONG]);
+    acts.push(wait(words::PASSES, words::LET_PASS, 100));
     acts.extend(is_busy(world).then_some(long));
-    let wait =
-        |does: &'static str, label: &str, ms| Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }]);
-    let works = world.consumers.values().any(|reader| reader.settings.work_ms >= 1_000);
-    acts.extend(works.then(|| wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000)));
+    acts.extend(world.consumers.values().any(|reader| reader.settings.work_ms >= 1_000).then_some(second));
     acts.extend(ages(world).then(|| wait(words::PASSES_DAY, words::LET_PASS_DAY, DAY_MS)));
     acts
+}
+
+fn wait(does: &str, label: &str, ms: u32) -> Act {
+    Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }])
 }
 
 /// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
@@ -81,8 +80,7 @@ fn fetch(broker: BrokerId, world: &World) -> Act {
     let role = world.default_partition().broker(broker).map(|at| &at.replica.role);
     let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
     if has_asked && world.schedule == Schedule::ByHand {
-        let label = format!("{who}: {}", words::HAS_FETCHED);
-        return Act::new(who, words::HAS_FETCHED, label, Vec::new());
+        return Act::on(&who, words::HAS_FETCHED, Vec::new());
     }
     let label = format!("{} {who} {}", words::LET, words::FETCH);
     Act::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
@@ -101,8 +99,8 @@ pub(super) fn is_busy(world: &World) -> bool {
 }
 
 /// Where messages arrive by themselves, an act is shown with what comes of it.
-pub(super) fn with_what_comes(acts: &mut [Act]) {
-    acts.iter_mut().for_each(|act| act.commands.push(WHAT_COMES));
+pub(super) fn with_what_comes(acts: &mut [Act], world: &World) {
+    acts.iter_mut().filter(|_| world.schedule == Schedule::Automatic).for_each(|act| act.commands.push(WHAT_COMES));
 }
 
 pub(super) fn message(message: &FlyingMessage) -> Vec<Act> {
@@ -125,9 +123,7 @@ pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Ve
     if lingers {
         acts.iter_mut().for_each(|act| act.commands.truncate(1));
         let has_open = frame.actors.iter().any(|actor| actor.id == producer.into() && !actor.pending.is_empty());
-        let at = |does: &str, command| {
-            Act::new(format!("producer {producer}"), does, format!("{producer}: {does}"), vec![command])
-        };
+        let at = |does, command| Act::by(producer.into(), does, vec![command]);
         let end = at(words::END_PROGRAM, Command::Crash { at: producer.into(), keep: None });
         acts.extend(has_open.then(|| [at(words::FLUSH, Command::Flush { producer }), end]).into_iter().flatten());
     }
@@ -208,17 +204,14 @@ fn one_more_partition(world: &World) -> Option<Act> {
         .filter(|partitions| *partitions > 1)?;
     let settings = TopicChange::default();
     let add = Command::Topic { topic, partitions: partitions + 1, replication_factor: None, settings };
-    Some(Act::new(words::TOPIC, words::ONE_MORE, format!("{}: {}", words::TOPIC, words::ONE_MORE), vec![add]))
+    Some(Act::on(words::TOPIC, words::ONE_MORE, vec![add]))
 }
 
 /// The other of the two rules of what becomes of records that have been read.
 pub(super) fn rule(world: &World) -> Act {
-    match world.topic.storage {
-        StorageRule::DeleteOnAcknowledge => ruled(words::KEEP, StorageRule::Keep),
-        StorageRule::Keep => ruled(words::DELETE, StorageRule::DeleteOnAcknowledge),
-    }
-}
-
-fn ruled(does: &str, rule: StorageRule) -> Act {
-    Act::new(words::RULE, does, format!("{}: {does}", words::RULE), vec![Command::Storage(rule)])
+    let (does, rule) = match world.topic.storage {
+        StorageRule::DeleteOnAcknowledge => (words::KEEP, StorageRule::Keep),
+        StorageRule::Keep => (words::DELETE, StorageRule::DeleteOnAcknowledge),
+    };
+    Act::on(words::RULE, does, vec![Command::Storage(rule)])
 }

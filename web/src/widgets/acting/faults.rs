@@ -20,10 +20,7 @@ const SLOW_DISK_MS: u32 = 400;
 /// What can be done to it, before the engine is asked.
 pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
     let name = who.name(frame);
-    let act = |does: String, commands| {
-        let label = format!("{name}: {does}");
-        Act::new(name.clone(), does, label, commands)
-    };
+    let act = |does: String, commands| Act::on(&name, &does, commands);
     let one = |(does, command): (&str, Command)| act(does.to_owned(), vec![command]);
     match who {
         Who::Machine(Endpoint::Broker(id)) => {
@@ -49,7 +46,8 @@ pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
         Who::Link(link) => on_link(link, world).into_iter().map(|(does, command)| act(does, vec![command])).collect(),
         Who::Message(id) => {
             let chosen = frame.messages.iter().filter(|message| message.id == id);
-            chosen.flat_map(message).chain(on_next(id.kind, Link { from: id.from, to: id.to }).map(one)).collect()
+            let lose_next = Command::DropNext { kind: id.kind, link: Link { from: id.from, to: id.to } };
+            chosen.flat_map(message).chain([one((words::LOSE_NEXT_TOO, lose_next))]).collect()
         }
         Who::Messages => frame.messages.iter().flat_map(message).collect(),
         Who::Mark(_) => {
@@ -192,11 +190,6 @@ fn copies_by(link: Link, world: &World) -> Option<(MessageKind, &'static str)> {
         (from, Endpoint::Broker(_)) if from == leader => Some((MessageKind::FetchResponse, words::LOSE_FETCH_REPLY)),
         _ => None,
     }
-}
-
-/// The next one of its kind can be lost, too.
-fn on_next(kind: MessageKind, link: Link) -> impl Iterator<Item = (&'static str, Command)> {
-    [(words::LOSE_NEXT_TOO, Command::DropNext { kind, link })].into_iter()
 }
 
 fn commit_rules(world: &World) -> impl Iterator<Item = (String, Command)> {

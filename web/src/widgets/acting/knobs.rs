@@ -29,19 +29,16 @@ pub(super) fn unclean_elections(world: &World) -> Option<(String, Command)> {
 /// Another producer like this one, with another `acks`.
 pub(super) fn acks(like: ProducerIndex, world: &World) -> impl Iterator<Item = (String, Command)> {
     let settings = world.producers.get(&like).map(|producer| producer.settings);
-    let next = world
-        .producers
-        .keys()
-        .map(|id| id.0)
-        .filter(|index| !NAMED.contains(index))
-        .max()
-        .unwrap_or(0)
-        .saturating_add(1);
-    let id = ProducerIndex(next);
+    let id = ProducerIndex(last_numbered(world.producers.keys().map(|id| id.0)).saturating_add(1));
     [Acks::None, Acks::Leader, Acks::All].into_iter().filter_map(move |acks| {
         let settings = ProducerSettings { acks, ..settings.filter(|settings| settings.acks != acks)? };
         Some((format!("start {id} with acks={acks}"), Command::Producer { id, settings }))
     })
+}
+
+/// The highest id of a client that has no name of its own.
+pub(super) fn last_numbered(ids: impl Iterator<Item = u8>) -> u8 {
+    ids.filter(|id| !NAMED.contains(id)).max().unwrap_or(0)
 }
 
 /// Ends its program and starts it again, with other batches.

@@ -1,8 +1,7 @@
 //! What can be done where consumers share partitions as a group: they start, stop, crash and freeze.
 
-use kafka_lab::command::{Command, Schedule};
+use kafka_lab::command::Command;
 use kafka_lab::frame::Frame;
-use kafka_lab::ids::names::NAMED;
 use kafka_lab::ids::{ConsumerIndex, Endpoint};
 use kafka_lab::world::{Process, World};
 
@@ -18,22 +17,14 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
             acts.extend(member(consumer, world));
         }
     }
-    if world.schedule == Schedule::Automatic {
-        super::everyday::with_what_comes(&mut acts);
-    }
+    super::everyday::with_what_comes(&mut acts, world);
     acts.extend(another(world));
-    let wait =
-        |does: &'static str, label: &str, ms| Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }]);
-    acts.push(wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000));
-    acts.push(wait(words::PASSES_LONG, words::LET_PASS_LONG, 10_000));
     acts
 }
 
 /// What its process can do now. A button that is not there has nothing to say.
 fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
-    let act = |does: &str, command| {
-        Act::new(format!("consumer {consumer}"), does, format!("{consumer}: {does}"), vec![command])
-    };
+    let act = |does, command| Act::by(consumer.into(), does, vec![command]);
     let at = Endpoint::Consumer(consumer);
     match world.process(at) {
         Process::Up => vec![
@@ -50,8 +41,7 @@ fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 /// One more like the last one.
 fn another(world: &World) -> Option<Act> {
     let last = world.consumers.values().rfind(|consumer| consumer.settings.member.is_some())?;
-    let numbered = world.consumers.keys().map(|id| id.0).filter(|index| !NAMED.contains(index));
-    let id = ConsumerIndex(numbered.max().unwrap_or(0).checked_add(1)?);
+    let id = ConsumerIndex(super::knobs::last_numbered(world.consumers.keys().map(|id| id.0)).checked_add(1)?);
     let mut settings = last.settings;
     // With the same `group.instance.id`, it would replace the last member instead of joining it.
     settings.member.iter_mut().for_each(|member| member.instance_id = None);

@@ -11,13 +11,10 @@ mod members;
 mod transactions;
 mod who;
 
-use std::sync::Arc;
-
 use kafka_lab::command::{Command, ElectionType, Schedule, TopicChange};
-use kafka_lab::event::Event;
 use kafka_lab::frame::{Frame, Term};
-use kafka_lab::ids::{Endpoint, EventId};
-use kafka_lab::timeline::{Run, first_difference};
+use kafka_lab::ids::Endpoint;
+use kafka_lab::timeline::first_difference;
 use kafka_lab::world::World;
 use leptos::html::Details;
 use leptos::prelude::*;
@@ -26,9 +23,12 @@ use wasm_bindgen::JsCast;
 use who::Who;
 
 use crate::drawing::sentence::{seconds, sentence};
+use crate::platform::dom::find;
 use crate::platform::late::Late;
+use crate::platform::lists::unique;
+use crate::platform::signals::on_change;
 use crate::platform::words::acting as words;
-use crate::playback::run::lab::Lab;
+use crate::playback::run::lab::{Lab, event_at};
 use crate::widgets::acting::challenge::challenge_controls;
 use crate::widgets::scroll::back_to_lesson;
 use crate::widgets::shortcut::reveal;
@@ -52,6 +52,14 @@ struct Act {
 impl Act {
     fn new(who: impl Into<String>, does: impl Into<String>, label: String, commands: Vec<Command>) -> Self {
         Act { who: who.into(), does: does.into(), label, commands, is_possible: true }
+    }
+
+    fn on(who: &str, does: &str, commands: Vec<Command>) -> Self {
+        Act::new(who, does, format!("{who}: {does}"), commands)
+    }
+
+    fn by(client: Endpoint, does: &str, commands: Vec<Command>) -> Self {
+        Act::new(kafka_lab::words::endpoint_name(client), does, format!("{client}: {does}"), commands)
     }
 }
 
@@ -83,7 +91,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     // A message that waits to be delivered is what comes next.
     let delivers = |act: &Act| matches!(act.commands.first(), Some(Command::Deliver { .. }));
     let is_message = own.with_untracked(|own| own.iter().any(delivers));
-    if is_message && untrack(|| lab.has_acts_at_hand()) {
+    if is_message && lab.has_acts_at_hand.get_untracked() {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
     }
     let buttons = move || {
@@ -102,7 +110,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
             let act = move |event: web_sys::MouseEvent| {
                 has_keyboard.set_value(event.detail() == 0);
                 lab.finish_act();
-                if lab.can_all(&commands).is_ok() {
+                if lab.can(&commands).is_ok() {
                     lab.act(&commands);
                 }
             };
@@ -138,7 +146,7 @@ pub(crate) fn ActingPanel(lab: Lab, back_label: &'static str, children: Children
     view! {
         <div class="acting">
             <Show when=move || has_left(lab)><Forked lab back_label/></Show>
-            <Show when=move || !lab.has_acts_at_hand()><Folded lab/></Show>
+            <Show when=move || !lab.has_acts_at_hand.get()><Folded lab/></Show>
             {children()}
         </div>
     }
@@ -151,13 +159,7 @@ fn Folded(lab: Lab) -> impl IntoView {
     let acting = Acting::new(lab, is_open);
     let list: NodeRef<Details> = NodeRef::new();
     // Who begins a run of their own wants to change something.
-    Effect::new(move |had_left: Option<bool>| {
-        let has_left = lab.forked_at().is_some();
-        if has_left && had_left == Some(false) {
-            is_open.set(true);
-        }
-        has_left
-    });
+    on_change(move || lab.forked_at().is_some(), move |has_left| _ = has_left.then(|| is_open.set(true)));
     view! {
         <details class="acts" node_ref=list open=move || is_open.get()
             on:toggle=move |_| is_open.set(list.get_untracked().is_some_and(|list| list.open()))>
@@ -193,9 +195,7 @@ pub(crate) fn ActsAtHand(lab: Lab) -> impl IntoView {
 
 /// The buttons for what was chosen may be below the window.
 fn reveal_chosen() {
-    if let Some(row) = document().query_selector(".acts-at-hand .acts-more > :last-child").ok().flatten() {
-        reveal(&row);
-    }
+    find(".acts-at-hand .acts-more > :last-child").inspect(reveal);
 }
 
 /// A handle that is copied freely.
@@ -213,11 +213,11 @@ impl Acting {
         let who = RwSignal::new(None);
         Effect::new(move |_| {
             if let Some(subject) = lab.playback.selected.get() {
-                let chosen = Who::of(&subject, &lab.playback.frame().get_untracked());
+                let chosen = Who::of(&subject, &lab.playback.frame.get_untracked());
                 let is_told = |who: &Who| who.term().is_none_or(|term| lab.playback.knows(term));
                 if chosen.filter(is_told).is_some_and(Who::has_knobs) {
                     is_open.set(true);
-                    if untrack(|| lab.has_acts_at_hand()) {
+                    if lab.has_acts_at_hand.get_untracked() {
                         request_animation_frame(reveal_chosen);
                     }
                 }
@@ -290,9 +290,7 @@ fn Acts(acting: Acting) -> impl IntoView {
         // Another one may be chosen at any time.
         acting.possible(None, |frame, world| {
             let mut acts = acting.who.get().map(|who| faults::acts(who, frame, world)).unwrap_or_default();
-            if world.schedule == Schedule::Automatic {
-                everyday::with_what_comes(&mut acts);
-            }
+            everyday::with_what_comes(&mut acts, world);
             acts
         })
     });
@@ -316,25 +314,15 @@ fn is_of_nobody(who: Option<Who>) -> bool {
 /// A row for each actor.
 #[component]
 fn Rows(lab: Lab, acts: Memo<Vec<Act>>) -> impl IntoView {
-    let actors = move || {
-        let mut actors: Vec<String> = Vec::new();
-        acts.with(|acts| {
-            for act in acts {
-                // Two messages that say the same share a row.
-                if !actors.contains(&act.who) {
-                    actors.push(act.who.clone());
-                }
-            }
-        });
-        actors
-    };
+    // Two messages that say the same share a row.
+    let actors = move || unique(acts.read().iter().map(|act| act.who.clone()), String::eq);
     view! { <For each=actors key=String::clone let:who><Row lab acts who/></For> }
 }
 
 /// Whom one could act upon: one at a time.
 #[component]
 fn Choice(acting: Acting) -> impl IntoView {
-    let frame = acting.lab.playback.frame();
+    let frame = acting.lab.playback.frame;
     let knows = move |who: &Who| who.term().is_none_or(|term| acting.lab.playback.knows(term));
     let all = Memo::new(move |_| Who::all(&acting.lab.world()).into_iter().filter(knows).collect::<Vec<_>>());
     view! {
@@ -352,7 +340,7 @@ fn Choice(acting: Acting) -> impl IntoView {
 
 /// A challenge is no run of the learner's own until something was done in it.
 fn has_left(lab: Lab) -> bool {
-    lab.is_forked() && (lab.can_undo() || !lab.has_acts_at_hand())
+    lab.is_forked() && (lab.can_undo() || !lab.has_acts_at_hand.get())
 }
 
 /// Where this run parted from the one it was forked from, what differs first, and the way back.
@@ -365,23 +353,24 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
     let differs = move || {
         let (before, at) = (lab.compared_with()?, lab.forked_at()?);
         // A run that ended there says nothing of what would have come. In a challenge, the goals say what matters.
-        if before.len() <= at.0 || lab.has_acts_at_hand() {
+        if before.len() <= at.0 || lab.has_acts_at_hand.get() {
             return None;
         }
         let Some(difference) = first_difference(&before, &lab.run()) else { return Some(words::SAME.into_any()) };
-        let differing = [event_at(&before, difference.left), event_at(&lab.run(), difference.right)];
+        let differing = [(before, difference.left), (lab.run(), difference.right)];
+        let differing = differing.map(|(run, id)| event_at(&run, id?).cloned());
         if differing.iter().flatten().any(|event| !lab.can_tell(event)) {
             return None;
         }
-        let [left, right] = differing.map(|event| event.map(|event| (lab.story(&event).to_string(), event.tick)));
+        let [left, right] = differing.map(|event| event.map(|event| (lab.story(&event), event.tick)));
         if let (Some((before, was)), Some((yours, is))) = (&left, &right)
-            && before == yours
+            && before.to_string() == yours.to_string()
             && was != is
         {
             let times = format!("{} {}, {} {}.", words::YOURS_AT, seconds(*is), words::BEFORE_AT, seconds(*was));
-            return Some(view! { {words::DIFFERS} {yours.clone()} " " {times} }.into_any());
+            return Some(view! { {words::DIFFERS} {yours.to_string()} " " {times} }.into_any());
         }
-        let said = match (event_of(lab, &before, difference.left), event_of(lab, &lab.run(), difference.right)) {
+        let said = match (left.map(|(story, _)| sentence(story)), right.map(|(story, _)| sentence(story))) {
             (None, Some(yours)) => view! { {words::DIFFERS} {yours} " " {words::NOT_BEFORE} }.into_any(),
             (Some(before), None) => view! { {words::NOT_YOURS} {before} }.into_any(),
             (before, yours) => view! { {words::DIFFERS} {yours} " " {words::BEFORE} {before} }.into_any(),
@@ -406,13 +395,4 @@ fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
             </p>
         </div>
     }
-}
-
-/// The sentence of an event of a run, if there is one.
-fn event_of(lab: Lab, run: &Run, event: Option<EventId>) -> Option<AnyView> {
-    event_at(run, event).map(|event| sentence(lab.story(&event)))
-}
-
-fn event_at(run: &Run, event: Option<EventId>) -> Option<Arc<Event>> {
-    event.and_then(|id| usize::try_from(id.0).ok()).and_then(|index| run.event(index).cloned())
 }

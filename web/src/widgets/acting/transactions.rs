@@ -1,6 +1,6 @@
 //! What can be done where programs write in transactions: they begin and end them, crash, and are started again.
 
-use kafka_lab::command::{Command, Link, Schedule, TransactionStep};
+use kafka_lab::command::{Command, Link, TransactionStep};
 use kafka_lab::frame::Frame;
 use kafka_lab::ids::{Endpoint, MessageKind, ProducerIndex};
 use kafka_lab::transactions::ProducerStep;
@@ -21,19 +21,12 @@ pub(super) fn has_numbered_batches(world: &World) -> bool {
 pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     let producers = world.producers.keys().copied();
     let mut acts: Vec<Act> = producers.flat_map(|producer| program(frame, producer, world)).collect();
-    if world.schedule == Schedule::Automatic {
-        super::everyday::with_what_comes(&mut acts);
-    }
-    let wait =
-        |does: &'static str, label: &str, ms| Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }]);
-    acts.push(wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000));
-    acts.push(wait(words::PASSES_LONG, words::LET_PASS_LONG, 10_000));
+    super::everyday::with_what_comes(&mut acts, world);
     acts
 }
 
 fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
-    let act =
-        |does: &str, commands| Act::new(format!("producer {producer}"), does, format!("{producer}: {does}"), commands);
+    let act = |does: &str, commands| Act::by(producer.into(), does, commands);
     let Some(at) = world.producers.get(&producer) else { return Vec::new() };
     let again = Command::Producer { id: producer, settings: at.settings };
     if at.ended {

@@ -13,6 +13,7 @@ use super::run::{Actions, steps};
 use super::search::Search;
 use super::turned::SearchedAgain;
 use super::words;
+use crate::platform::focus::focus_element;
 use crate::playback::run::lab::Lab;
 
 /// What is known so far of the answer. `with_stop`: it also says whether writes can be stopped.
@@ -30,12 +31,10 @@ fn Answer(lab: Lab, search: Search, verdict: Arc<Verdict>, asked: Asked, with_st
     let heading: NodeRef<H2> = NodeRef::new();
     let is_wanted = search.takes_focus.try_update_value(std::mem::take).unwrap_or_default();
     if is_wanted && !is_late(search) {
-        heading.on_load(|heading| {
-            // A heading that can't be focused is still there to be read.
-            let _ = heading.focus();
-        });
+        heading.on_load(|heading| focus_element(&heading));
     }
-    let rests_on = format!("{} {}", rests_on(&verdict, &asked), words::took(&seconds(search.took_ms.get_untracked())));
+    let rests_on =
+        format!("{} {}", rests_on(&verdict, &asked), words::took(&seconds(search.line.took_ms.get_untracked())));
     let run = verdict.run.as_ref().map(|run| {
         view! {
             <Actions lab script=run.script.clone() play=words::PLAY/>
@@ -136,12 +135,12 @@ fn states(verdict: &Verdict) -> AnyView {
 const LATE_MS: f64 = 2_500.0;
 
 fn is_late(search: Search) -> bool {
-    search.took_ms.get_untracked() > LATE_MS
+    search.line.took_ms.get_untracked() > LATE_MS
 }
 
 /// What is announced of a search: that it goes on, and an answer that does not take the focus.
 pub(super) fn announced(search: Search) -> String {
-    if search.is_searching.get() {
+    if search.is_searching() {
         return words::SEARCHING.to_owned();
     }
     let verdict = search.verdict.get().filter(|_| is_late(search));

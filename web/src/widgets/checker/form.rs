@@ -10,6 +10,7 @@ use super::answer::announced;
 use super::link::LinkToQuestion;
 use super::search::Search;
 use super::words;
+use crate::platform::late::retry_note;
 use crate::platform::route::Route;
 
 /// Those that say what the topic is.
@@ -87,12 +88,8 @@ fn Choice(search: Search, knob: Knob, value: String) -> impl IntoView {
     let chosen = value.clone();
     let is_chosen = move || search.asked.with(|asked| knob.value(asked) == chosen);
     let wanted = value.clone();
-    let choose = move |_| {
-        search.asked.update(|asked| {
-            // The choices are the knob's own values.
-            let _ = asked.set(knob, &wanted);
-        });
-    };
+    // The choices are the knob's own values.
+    let choose = move |_| _ = search.asked.write().set(knob, &wanted);
     view! {
         <label class="knob-value">
             <input type="radio" name=format!("knob.{}", knob.name()) value=value prop:checked=move || is_chosen()
@@ -130,7 +127,7 @@ fn Controls(search: Search, base: Route) -> impl IntoView {
     view! {
         <div class="checker-controls">
             <button class="button primary" type="submit">{words::SEARCH}</button>
-            <Show when=move || search.is_working.get()>
+            <Show when=move || search.line.is_working.get()>
                 <button class="button" type="button" on:click=move |_| search.cancel()>{words::CANCEL}</button>
             </Show>
             <LinkToQuestion search base/>
@@ -142,30 +139,21 @@ fn Controls(search: Search, base: Route) -> impl IntoView {
 #[component]
 fn Progress(search: Search) -> impl IntoView {
     let far = move || {
-        let (looked, took_ms) = (search.looked.get(), search.took_ms.get());
+        let (looked, took_ms) = (search.line.looked.get(), search.line.took_ms.get());
         let cost = cost(looked.faults, looked.steps);
         format!("{} \u{b7} {cost} \u{b7} {}", checked(looked), seconds(took_ms))
     };
-    let failed = move || {
-        search.failed.get().map(|said| {
-            view! {
-                <p class="note" role="alert">
-                    {said} " "
-                    <button class="button" type="button" on:click=move |_| search.begin()>{words::AGAIN}</button>
-                </p>
-            }
-        })
-    };
+    let retry = move |said| retry_note("note", format!("{said} "), Box::new(move || search.begin()));
     view! {
         <div>
             <p class="unseen" role="status">{move || announced(search)}</p>
-            <Show when=move || search.is_searching.get()>
+            <Show when=move || search.is_searching()>
                 <p class="checker-progress data">
                     <progress aria-label=words::SEARCHING></progress>
                     {move || far()}
                 </p>
             </Show>
-            {move || failed()}
+            {move || search.line.failed.get().map(retry)}
         </div>
     }
 }

@@ -1,70 +1,64 @@
 //! A line to a worker of one's own: the last request counts, and what comes for an older one is not heard.
 
-use std::rc::Rc;
-
-use kafka_lab::worst_case::{Answer, Ask, Reply, Request};
+use js_sys::Date;
+use kafka_lab::worst_case::{Answer, Ask, Looked, Reply, Request};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use super::words;
-use crate::platform::worker::{Client, Heard, Trade};
+use crate::platform::worker::{LazyWorker, Trade};
 
 /// A handle that is copied freely. The worker ends with the part of the page that it belongs to.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Line {
+    /// Something is still being worked out, be it after a verdict.
+    pub(super) is_working: RwSignal<bool>,
+    /// It was cancelled or has failed, so what is missing is not known.
+    pub(super) is_cut_short: RwSignal<bool>,
+    pub(super) looked: RwSignal<Looked>,
+    /// How long the search has taken. The next request adds to it.
+    pub(super) took_ms: RwSignal<f64>,
+    /// Why the worker is gone. The next request gets another one.
+    pub(super) failed: RwSignal<Option<String>>,
+    began_ms: StoredValue<f64>,
     number: StoredValue<u32>,
-    client: StoredValue<Option<Client>, LocalStorage>,
+    worker: LazyWorker,
 }
 
 impl Line {
-    pub(super) fn new() -> Line {
-        Line { number: StoredValue::new(0), client: StoredValue::new_local(None) }
+    /// Asks in the place of what was asked before, or cancels that. `take` is given the results.
+    pub(super) fn ask(self, ask: Ask, take: impl Fn(Answer) + 'static) {
+        let cancels = matches!(ask, Ask::Cancel);
+        self.is_cut_short.set(cancels);
+        if !cancels {
+            *self.number.write_value() += 1;
+            self.failed.set(None);
+            self.looked.set(Looked::default());
+            self.is_working.set(true);
+            self.began_ms.set_value(Date::now() - self.took_ms.get_untracked());
+        }
+        let request = Request { id: self.number.get_value(), ask };
+        self.worker.ask(Trade::Checker, &request, &JsValue::NULL, move |reply| self.hear(reply, &take));
     }
 
-    /// Asks, in the place of what was asked before. `hear` is given each answer, or why there will be none.
-    pub(super) fn ask(self, ask: Ask, hear: Rc<dyn Fn(Result<Answer, String>)>) {
-        if self.client.with_value(Option::is_none) {
-            let listener = Rc::clone(&hear);
-            match Client::begin(Rc::new(move |heard| self.hear(heard, &*listener))) {
-                Ok(client) => self.client.set_value(Some(client)),
-                Err(problem) => return self.fail(&problem, &*hear),
+    fn hear(self, reply: Result<Reply, String>, take: &dyn Fn(Answer)) {
+        let answer = match reply {
+            Ok(reply) if self.number.try_get_value() == Some(reply.id) => reply.answer,
+            // To a question that nobody asks any more.
+            Ok(_) => return,
+            Err(problem) => {
+                self.is_cut_short.set(true);
+                self.failed.set(Some(format!("{}{problem}", words::NO_WORKER)));
+                Answer::Done
             }
+        };
+        if matches!(answer, Answer::Looking(_) | Answer::Verdict(_) | Answer::Row(_)) {
+            self.took_ms.set(Date::now() - self.began_ms.get_value());
         }
-        self.number.update_value(|number| *number += 1);
-        self.send(ask);
-    }
-
-    /// Goes no further; the answers to that belong to what was asked last.
-    pub(super) fn cancel(self) {
-        self.send(Ask::Cancel);
-    }
-
-    fn send(self, ask: Ask) {
-        let id = self.number.with_value(|number| *number);
-        let Ok(bytes) = postcard::to_allocvec(&Request { id, ask }) else { return };
-        let tell = |client: &Client| client.ask(Trade::Checker, &bytes, &JsValue::NULL);
-        self.client.with_value(|client| client.iter().for_each(tell));
-    }
-
-    fn hear(self, heard: Heard, hear: &dyn Fn(Result<Answer, String>)) {
-        // The reader has gone to another page.
-        let Some(number) = self.number.try_get_value() else { return };
-        match heard {
-            Heard::Failed(problem) => self.fail(&problem, hear),
-            // A search makes none.
-            Heard::Files(_) => {}
-            Heard::Reply(bytes) => match postcard::from_bytes::<Reply>(&bytes) {
-                Ok(reply) if reply.id == number => hear(Ok(reply.answer)),
-                // To a question that nobody asks any more.
-                Ok(_) => {}
-                Err(problem) => self.fail(&problem.to_string(), hear),
-            },
+        match answer {
+            Answer::Looking(looked) => self.looked.set(looked),
+            Answer::Done => self.is_working.set(false),
+            result => take(result),
         }
-    }
-
-    /// The next question gets another worker.
-    fn fail(self, problem: &str, hear: &dyn Fn(Result<Answer, String>)) {
-        self.client.set_value(None);
-        hear(Err(format!("{}{problem}", words::NO_WORKER)));
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn SearchedAgain(search: Search, harm: Harm) -> impl IntoView {
     let how_many = move |is_listed: IsListed| {
         search.turned.with(|all| all.iter().filter(|turned| is_listed(turned)).count() as u64)
     };
-    let unfinished = move || match (search.is_working.get(), search.is_cut_short.get()) {
+    let unfinished = move || match (search.line.is_working.get(), search.line.is_cut_short.get()) {
         (true, _) => Some(format!("{}{}.", words::STILL_SEARCHING, counted(how_many(|_| true)))),
         (false, true) => Some(words::CUT_SHORT.to_owned()),
         (false, false) => None,

@@ -17,6 +17,7 @@ use crate::platform::animation::{use_animation_frames, use_is_on_screen, wants_m
 use crate::playback::cursor::Cursor;
 pub(crate) use crate::playback::synced::Side;
 use crate::playback::synced::{Snapshot, SyncedRuns};
+use crate::widgets::controls::choice_button;
 use crate::widgets::transport::{play_button, scrubber};
 
 const STILL_SIZES: [(f64, f64); 3] = [(390.0, 440.0), (630.0, 440.0), (950.0, 400.0)];
@@ -59,12 +60,7 @@ pub fn ClusterPlayer(
     });
     // A narrow player has room for only one side at a time.
     let chosen = RwSignal::new(0);
-    let tabs = sides.iter().enumerate().map(|(index, side)| {
-        view! {
-            <button class="button" type="button" aria-pressed=move || (chosen.get() == index).to_string()
-                on:click=move |_| chosen.set(index)>{side.title.clone()}</button>
-        }
-    });
+    let tabs = sides.iter().enumerate().map(|(index, side)| choice_button("button", &side.title, chosen, index));
     let tabs = (sides.len() > 1).then(|| view! { <div class="player-tabs">{tabs.collect_view()}</div> });
     let sides = sides.into_iter().enumerate().map(|(index, Side { title, .. })| {
         let snapshot = Memo::new(move |_| runs.write_value().snapshot(index, time_ms.get() as i64));

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 use crate::drawing::sentence::{seconds, sentence};
 use crate::platform::words::compare as words;
 use crate::playback::player::Moment;
-use crate::playback::run::lab::{Lab, can_tell};
+use crate::playback::run::lab::{Lab, can_tell, event_at};
 use crate::playback::run::pair::{pair_of, shown};
 
 /// So many differences are listed; what comes after them mostly follows from them.
@@ -37,7 +37,7 @@ pub(crate) fn Differences(lab: Lab) -> impl IntoView {
             lab.beside_begins.set_value(Some(left));
             lab.compare(true);
         });
-        let (names, terms) = (words::LETTERS.map(str::to_owned), lab.playback.known_terms());
+        let (names, terms) = (words::LETTERS.map(str::to_owned), lab.playback.terms.get());
         view! { <div class="compare-list"><List pair names terms go/></div> }.into_any()
     };
     view! { {move || differences()} }
@@ -90,7 +90,7 @@ fn told(event: &Event, terms: Terms) -> Sentence {
 }
 
 fn event_of(pair: &Pair, side: Side, id: Option<EventId>) -> Option<&Event> {
-    id.and_then(|id| usize::try_from(id.0).ok()).and_then(|at| pair.run(side).event(at)).map(AsRef::as_ref)
+    event_at(pair.run(side), id?).map(AsRef::as_ref)
 }
 
 /// What happens in each of the two runs, or in the only one where it does. In one of them it may happen later.

@@ -3,6 +3,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use crate::platform::dom::find_all;
 use crate::playback::run::lab::Lab;
 
 /// The paragraphs of an outcome, and its goals without their signs.
@@ -17,12 +18,12 @@ pub(crate) fn OutcomeView(lab: Lab) -> impl IntoView {
     let drawn = Trigger::new();
     Effect::new(move |_| {
         drawn.track();
-        if lab.playback.playing().get() {
+        if lab.playback.playing.get() {
             announced.set(String::new());
         } else {
             request_animation_frame(move || {
                 let place = place.try_get_untracked().flatten().filter(|place| place.is_connected());
-                let text = place.and_then(|place| text_of(&place)).unwrap_or_default();
+                let text = place.map(|place| text_of(&place)).unwrap_or_default();
                 announced.try_set(text);
             });
         }
@@ -36,13 +37,8 @@ pub(crate) fn OutcomeView(lab: Lab) -> impl IntoView {
     view! { {move || shown()} <p class="unseen outcome-announced" role="status">{move || announced.get()}</p> }
 }
 
-fn text_of(outcome: &web_sys::Element) -> Option<String> {
-    let sentences = outcome.query_selector_all(SENTENCES).ok()?;
-    let mut all = String::new();
-    for text in (0..sentences.length()).filter_map(|at| sentences.item(at)?.text_content()) {
-        all.push_str(&text);
-        // A goal has no full stop, and would run into the next one.
-        all.push_str(if text.is_empty() || text.ends_with('.') { " " } else { ". " });
-    }
-    Some(all)
+fn text_of(outcome: &web_sys::Element) -> String {
+    // A goal has no full stop, and would run into the next one.
+    let end = |text: String| if text.is_empty() || text.ends_with('.') { text + " " } else { text + ". " };
+    find_all(outcome, SENTENCES).iter().filter_map(|sentence| sentence.text_content()).map(end).collect()
 }

@@ -7,17 +7,19 @@ use kafka_lab::frame::{FrameDifference, Terms};
 use kafka_lab::timeline::{Difference, Pair, Run, Side};
 use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlDivElement, HtmlElement};
+use web_sys::{Event, HtmlDivElement};
 
 use super::list::{List, Now, in_words, is_worth_a_line};
 use crate::drawing::sentence::seconds;
 use crate::drawing::stage::layers::{More, beside};
+use crate::platform::dom::{find_all, window_height};
+use crate::platform::events::closest;
 use crate::platform::history::close_on_back;
 use crate::platform::words::compare as words;
 use crate::playback::player::{Moment, Playback};
 use crate::playback::run::lab::Lab;
 use crate::playback::run::pair::{Frames, SHOWN, pair_of};
+use crate::widgets::controls::{choice_button, guarded_button};
 use crate::widgets::stage::Stage;
 use crate::widgets::transport::{Forking, Transport};
 
@@ -46,11 +48,11 @@ fn OfRuns(lab: Lab, left: Arc<Run>, right: Arc<Run>, forking: Option<Forking>, c
     let begins = lab.beside_begins.get_value();
     lab.beside_begins.set_value(None);
     let pair = pair_of(&left, &right);
-    let right_at = lab.playback.moment().get_untracked().0;
+    let right_at = lab.playback.moment.get_untracked().0;
     let steps =
         begins.map_or_else(|| pair.steps_to(Side::Right, right_at), |left_at| pair.steps_to_both(left_at.0, right_at));
     let both = play(&pair, Moment(steps), lab.playback);
-    both.set_speed(lab.playback.speed().get_untracked());
+    both.set_speed(lab.playback.speed.get_untracked());
     follow(lab, both, &pair);
     let is_sandbox = forking.is_some_and(|forking| forking.is_sandbox);
     let is_lesson = !is_sandbox && Arc::ptr_eq(&left, &lab.lesson());
@@ -69,14 +71,15 @@ fn OfRuns(lab: Lab, left: Arc<Run>, right: Arc<Run>, forking: Option<Forking>, c
 pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
     close_on_back(move || comparing.set(false));
     let [(left_name, left), (right_name, right)] = labs;
-    let at = |lab: Lab| lab.playback.moment().get_untracked().0;
+    let at = |lab: Lab| lab.playback.moment.get_untracked().0;
     let names = [left_name, right_name];
     let pair = pair_of(&left.lesson(), &right.lesson());
     // Whoever has seen both to their end is shown what has come of it, or else the last thing that differed.
     let is_over = [left, right].into_iter().all(|lab| at(lab) >= lab.lesson().len());
     let end = pair.steps().len();
     let differ_now = || !told(&Frames::new(&pair).differences(Moment(end)), left.playback).is_empty();
-    let last = || if differ_now() { Some(end) } else { places(&pair, left.playback.terms()).last().copied() };
+    let last =
+        || if differ_now() { Some(end) } else { places(&pair, left.playback.terms.get_untracked()).last().copied() };
     let last = is_over.then(last).flatten();
     let steps = last.unwrap_or_else(|| pair.steps_to_both(at(left), at(right)));
     let both = play(&pair, Moment(steps), left.playback);
@@ -85,7 +88,7 @@ pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> imp
     view! {
         <Both pair=Arc::clone(&pair) both names=names.clone() leave>
             <Transport playback=both forking=None/>
-            <div class="compare-list"><List pair names terms=left.playback.terms() go/></div>
+            <div class="compare-list"><List pair names terms=left.playback.terms.get_untracked() go/></div>
         </Both>
     }
 }
@@ -94,8 +97,7 @@ pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> imp
 fn come_into_view(both: HtmlDivElement) {
     request_animation_frame(move || {
         let top = both.get_bounding_client_rect().top();
-        let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(f64::MAX);
-        if top < 0.0 || top > height / 2.0 {
+        if top < 0.0 || top > window_height() / 2.0 {
             both.scroll_into_view();
         }
     });
@@ -104,7 +106,7 @@ fn come_into_view(both: HtmlDivElement) {
 /// A player of both runs, at a place on the pair's line. It shows what `one` of them would.
 fn play(pair: &Arc<Pair>, at: Moment, one: Playback) -> Playback {
     let both = Playback::new(Frames::new(pair).reel(Side::Right));
-    both.keep_to(one.terms());
+    both.keep_to(one.terms.get_untracked());
     both.seek(at);
     both
 }
@@ -112,24 +114,24 @@ fn play(pair: &Arc<Pair>, at: Moment, one: Playback) -> Playback {
 /// Keeps the lab's own place, which the drawer and links speak of, and the place of both together.
 fn follow(lab: Lab, both: Playback, pair: &Arc<Pair>) {
     SHOWN.set(Some(both));
-    Effect::new(move |_| lab.both_play.set_value(both.playing().get()));
+    Effect::new(move |_| lab.both_play.set_value(both.playing.get()));
     let (of_both, of_lab, of_play) = (Arc::clone(pair), Arc::clone(pair), Arc::clone(pair));
     Effect::new(move |_| {
-        let here = Moment(of_both.moment(Side::Right, both.moment().get().0));
-        if lab.playback.moment().get_untracked() != here {
+        let here = Moment(of_both.moment(Side::Right, both.moment.get().0));
+        if lab.playback.moment.get_untracked() != here {
             lab.playback.seek(here);
         }
     });
     Effect::new(move |_| {
-        let here = lab.playback.moment().get();
-        if of_lab.moment(Side::Right, both.moment().get_untracked().0) != here.0 {
+        let here = lab.playback.moment.get();
+        if of_lab.moment(Side::Right, both.moment.get_untracked().0) != here.0 {
             both.seek(Moment(of_lab.steps_to(Side::Right, here.0)));
         }
     });
     // What the lab begins to play is played for both.
     Effect::new(move |_| {
-        if lab.playback.playing().get() {
-            let goal = lab.playback.with_player(|player| player.goal());
+        if lab.playback.playing.get() {
+            let goal = lab.playback.with_player(|player| player.goal);
             lab.playback.pause();
             let goal = goal.map_or(usize::MAX, |goal| of_play.steps_to(Side::Right, goal.0));
             both.play_until(Moment(goal));
@@ -139,7 +141,7 @@ fn follow(lab: Lab, both: Playback, pair: &Arc<Pair>) {
 
 /// Of what differs, that which the reader has been told the meaning of.
 fn told(differences: &[FrameDifference], both: Playback) -> Arc<[FrameDifference]> {
-    let knows = |found: &&FrameDifference| found.term().is_none_or(|term| both.terms().contains(term));
+    let knows = |found: &&FrameDifference| found.term().is_none_or(|term| both.terms.get_untracked().contains(term));
     differences.iter().filter(knows).cloned().collect()
 }
 
@@ -159,12 +161,12 @@ fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>
     let frames = Frames::new(&pair);
     let client_names = [Side::Left, Side::Right].map(|side| pair.run(side).end().names().clone());
     let of_now = frames.clone();
-    let differences = Memo::new(move |_| told(&of_now.differences(both.moment().get()), both));
+    let differences = Memo::new(move |_| told(&of_now.differences(both.moment.get()), both));
     let stages = [Side::Left, Side::Right].into_iter().zip(words::LETTERS).zip(names.clone());
     let stages = stages.map(|((side, letter), name)| {
         let differing = frames.clone();
         let more: More = Arc::new(move |layout| {
-            beside::layer(&told(&differing.differences(both.moment().get_untracked()), both), side, layout)
+            beside::layer(&told(&differing.differences(both.moment.get_untracked()), both), side, layout)
         });
         view! {
             <section class="compare-side" class:shown=move || shown.get() == Shown::Side(side)
@@ -196,18 +198,18 @@ fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>
 /// the first one tells how all the others came about.
 #[component]
 fn Head(pair: Arc<Pair>, both: Playback, leave: Callback<()>) -> impl IntoView {
-    let terms = both.terms();
+    let terms = both.terms.get_untracked();
     let places = places(&pair, terms);
     let (first, all) = (places.first().copied(), places.clone());
     let end = pair.steps().len();
     let last = Memo::new(move |_| {
-        let now = both.moment().get().0;
+        let now = both.moment.get().0;
         if now >= end {
             return all.first().copied();
         }
         all.iter().rfind(|place| **place <= now).or(all.first()).copied()
     });
-    let is_over = Memo::new(move |_| both.moment().get().0 >= end);
+    let is_over = Memo::new(move |_| both.moment.get().0 >= end);
     let said = move || match last.get() {
         None => words::SAME.into_any(),
         Some(place) => {
@@ -221,21 +223,11 @@ fn Head(pair: Arc<Pair>, both: Playback, leave: Callback<()>) -> impl IntoView {
         }
     };
     let after = places.clone();
-    let before = Memo::new(move |_| {
-        let here = both.moment().get().0;
-        places.iter().copied().rfind(|place| *place < here)
-    });
-    let next = Memo::new(move |_| {
-        let here = both.moment().get().0;
-        after.iter().copied().find(|place| *place > here)
-    });
+    let before = Memo::new(move |_| places.iter().copied().rfind(|place| *place < both.moment.get().0));
+    let next = Memo::new(move |_| after.iter().copied().find(|place| *place > both.moment.get().0));
     let way = |label, to: Memo<Option<usize>>| {
-        view! {
-            <button class="button" type="button" aria-disabled=move || to.get().is_none().to_string()
-                on:click=move |_| to.get_untracked().into_iter().for_each(|place| both.seek(Moment(place)))>
-                {label}
-            </button>
-        }
+        let go = move || to.get_untracked().into_iter().for_each(|place| both.seek(Moment(place)));
+        guarded_button("button", label, move || to.get().is_some(), go)
     };
     view! {
         <div class="compare-head">
@@ -265,22 +257,12 @@ fn places(pair: &Pair, terms: Terms) -> Vec<usize> {
 fn Choice(shown: RwSignal<Shown>) -> impl IntoView {
     let [a, b] = words::LETTERS;
     let choices = [(Shown::Side(Side::Left), a), (Shown::Side(Side::Right), b), (Shown::Difference, words::DIFFERENCE)];
-    let buttons = choices.map(|(this, label)| {
-        view! {
-            <button class="button" type="button" aria-pressed=move || (shown.get() == this).to_string()
-                on:click=move |_| shown.set(this)>
-                {label}
-            </button>
-        }
-    });
+    let buttons = choices.map(|(this, label)| choice_button("button", label, shown, this));
     view! { <div class="compare-choice" role="group" aria-label=words::CHOICE>{buttons}</div> }
 }
 
 /// Scrolling one stage sideways scrolls the other: they have one ruler.
 fn scroll_together(sides: NodeRef<Div>, event: &Event) {
-    let Some(scrolled) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
-    let planes = sides.get_untracked().and_then(|sides| sides.query_selector_all(".stage-scroll").ok());
-    let Some(planes) = planes.filter(|_| scrolled.class_name() == "stage-scroll") else { return };
-    let planes = (0..planes.length()).filter_map(|at| planes.item(at)?.dyn_into::<HtmlElement>().ok());
-    planes.for_each(|plane| plane.set_scroll_left(scrolled.scroll_left()));
+    let (Some(scrolled), Some(sides)) = (closest(event, ".stage-scroll"), sides.get_untracked()) else { return };
+    find_all(&sides, ".stage-scroll").iter().for_each(|plane| plane.set_scroll_left(scrolled.scroll_left()));
 }

@@ -14,16 +14,8 @@ pub(super) fn Code(lab: Lab) -> impl IntoView {
     let content = Content::use_context();
     // The rule behind the event at hand, or behind the last one that had a rule.
     let decision = Memo::new(move |_| {
-        let run = lab.run();
-        let event = lab.event()?;
-        let mut at = usize::try_from(event.id.0).ok()?;
-        loop {
-            let event = run.event(at)?;
-            if let Some(decided) = decided(&run, event.id) {
-                return Some((decided, event.clone()));
-            }
-            at = at.checked_sub(1)?;
-        }
+        let (run, last) = (lab.run(), usize::try_from(lab.event()?.id.0).ok()?);
+        run.events().get(..=last)?.iter().rev().find_map(|event| Some((decided(&run, event.id)?, event.clone())))
     });
     let hint = || view! { <p class="note">{say::CODE_HINT}</p> }.into_any();
     let shown = move || {

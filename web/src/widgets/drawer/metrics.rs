@@ -11,10 +11,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 
 use crate::drawing::stage::element::number;
+use crate::platform::events::consume;
 use crate::platform::late::{Late, chunk};
 use crate::platform::words::metrics as say;
 use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
+use crate::widgets::controls::choice_button;
 
 /// The plot's own units; it is stretched to the panel's width.
 const WIDTH: f64 = 600.0;
@@ -56,12 +58,7 @@ struct Panel {
 impl Panel {
     fn new(lab: Lab) -> Self {
         let chosen = RwSignal::new(0);
-        let moment = lab.playback.moment();
-        let seen = Memo::new(move |before: Option<&(BranchId, usize)>| {
-            let (branch, now) = (lab.branch(), moment.get().0);
-            let before = before.filter(|(of, _)| *of == branch).map_or(0, |(_, seen)| *seen);
-            (branch, before.max(now))
-        });
+        let seen = lab.use_furthest_moment();
         let points = Memo::new(move |_| Arc::new(series(&lab.run(), METRICS[chosen.get()].metric)));
         Panel { lab, chosen, seen, points, hovered: RwSignal::new(None) }
     }
@@ -69,7 +66,7 @@ impl Panel {
     /// The metric at the moment that is shown: every process' reading.
     fn readings(self) -> Vec<(usize, Known, Vec<Reading>)> {
         let (run, world) = (self.lab.run(), self.lab.world());
-        let meter = Meter::at(&run, self.lab.playback.moment().get().0);
+        let meter = Meter::at(&run, self.lab.playback.moment.get().0);
         let rows = METRICS.into_iter().enumerate();
         let rows = rows.map(|(place, known)| (place, known, known.metric.read(&world, &meter)));
         rows.filter(|(_, _, readings)| !readings.is_empty()).collect()
@@ -130,7 +127,7 @@ impl Panel {
 
     /// The arrows go from change to change, as far as the run has been seen.
     fn on_key(self, event: &KeyboardEvent) {
-        let now = self.lab.playback.moment().get_untracked().0;
+        let now = self.lab.playback.moment.get_untracked().0;
         let seen = self.seen.get_untracked().1;
         let to = self.points.with_untracked(|points| {
             let moments = || points.iter().map(|point| point.moment).filter(|moment| *moment <= seen);
@@ -143,9 +140,7 @@ impl Panel {
             }
         });
         if let Some(to) = to {
-            event.prevent_default();
-            // The arrows of the transport must not hear it too.
-            event.stop_propagation();
+            consume(event);
             self.lab.playback.seek(Moment(to));
         }
     }
@@ -162,12 +157,7 @@ fn Table(panel: Panel) -> impl IntoView {
         });
         view! {
             <tr>
-                <th scope="row">
-                    <button class="button-plain" type="button" on:click=move |_| panel.chosen.set(place)
-                        aria-pressed=move || (panel.chosen.get() == place).to_string()>
-                        {short(&known)}
-                    </button>
-                </th>
+                <th scope="row">{choice_button("button-plain", short(&known), panel.chosen, place)}</th>
                 <td class="metric-total">{total}</td>
                 <td>{each.collect_view()}</td>
             </tr>
@@ -181,7 +171,7 @@ fn Table(panel: Panel) -> impl IntoView {
 /// The chosen metric: its name in JMX, what it says, and how it has gone.
 #[component]
 fn Plotted(panel: Panel) -> impl IntoView {
-    let moment = panel.lab.playback.moment();
+    let moment = panel.lab.playback.moment;
     let known = move || METRICS[panel.chosen.get()];
     let line = move || panel.points.with(|points| panel.path(points));
     let now = move || format!("M{} 0V{}", number(panel.x(moment.get())), number(HEIGHT));

@@ -3,6 +3,8 @@
 use leptos::prelude::*;
 use web_sys::Element;
 
+use crate::platform::dom::{find, window_height};
+
 /// Scrolls the panel, and only the panel, so that this line can be seen.
 pub(super) fn reveal(line: &'static str) {
     // A panel that was just opened has its lines one frame later.
@@ -10,14 +12,12 @@ pub(super) fn reveal(line: &'static str) {
 }
 
 fn scroll_to(line: &str) {
-    let find = |selector| document().query_selector(selector).ok().flatten();
     let (Some(panel), Some(line)) = (find("#drawer-panel"), find(line)) else { return };
-    let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(f64::MAX);
     // It is the last one, with as many before it as there is room for.
     panel.set_scroll_top(0);
     let (panel_box, line_box) = (panel.get_bounding_client_rect(), line.get_bounding_client_rect());
     // Under a high picture the panel's lower end is out of sight.
-    let mut by = line_box.bottom() + CLEAR_PX - panel_box.bottom().min(height);
+    let mut by = line_box.bottom() + CLEAR_PX - panel_box.bottom().min(window_height());
     if by <= 0.0 {
         return;
     }

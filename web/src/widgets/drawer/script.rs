@@ -27,7 +27,7 @@ pub(super) fn ScriptPanel(lab: Lab) -> impl IntoView {
 fn Lines(lab: Lab) -> impl IntoView {
     // How many commands have been begun: the last of them is at work.
     let at_work = Memo::new(move |_| {
-        let moment = lab.playback.moment().get().0;
+        let moment = lab.playback.moment.get().0;
         lab.run().executed().iter().take_while(|executed| executed.from < moment).count()
     });
     let lines = move || {

@@ -9,12 +9,13 @@ use kafka_lab::ids::MessageKind;
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{lag_check, with_partitions};
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::KeyboardEvent;
 
 use super::reveal::reveal;
 use super::summary::RunSummary;
 use crate::drawing::sentence::{seconds, sentence};
+use crate::platform::events::{closest, consume};
+use crate::platform::focus::focus_element;
 use crate::platform::words::drawer as say;
 use crate::playback::player::Beat;
 use crate::playback::run::lab::Lab;
@@ -51,7 +52,7 @@ fn told(run: &Run) -> Vec<Beat> {
 #[component]
 pub(super) fn Story(lab: Lab, in_sandbox: bool) -> impl IntoView {
     let routine = RwSignal::new(false);
-    let moment = lab.playback.moment();
+    let moment = lab.playback.moment;
     let beats = Memo::new(move |_| told(&lab.run()));
     // The latest event that is listed, by its place in the run.
     let current = Memo::new(move |_| {
@@ -71,23 +72,29 @@ pub(super) fn Story(lab: Lab, in_sandbox: bool) -> impl IntoView {
         // Another run has its own sentences, where this one had others.
         let _ = lab.branch();
         // An outcome appears above the picture when a run ends, and pushes the list down.
-        lab.playback.playing().track();
+        lab.playback.playing.track();
         reveal(".story li:has([aria-current])");
     });
     let nothing = move || current.get().is_none().then(|| view! { <p class="note">{say::NOTHING_YET}</p> }.into_any());
     view! {
         {in_sandbox.then(|| view! { <RunSummary lab/> })}
-        <label class="story-routine">
-            <input type="checkbox" prop:checked=move || routine.get()
-                on:change=move |event| routine.set(event_target_checked(&event))/>
-            {say::ROUTINE}
-        </label>
+        {routine_checkbox(routine)}
         {move || nothing()}
         <ol class="story" on:keydown=move |event| walk(&event)>
             <For each=lines key=move |event| (lab.branch().0, event.id) let:event>
                 <Line lab event current in_sandbox/>
             </For>
         </ol>
+    }
+}
+
+pub(super) fn routine_checkbox(routine: RwSignal<bool>) -> impl IntoView {
+    view! {
+        <label class="story-routine">
+            <input type="checkbox" prop:checked=move || routine.get()
+                on:change=move |event| routine.set(event_target_checked(&event))/>
+            {say::ROUTINE}
+        </label>
     }
 }
 
@@ -107,7 +114,7 @@ fn Line(lab: Lab, event: Arc<Event>, current: Memo<Option<usize>>, in_sandbox: b
     let text = move || if in_sandbox { with_partitions(&told, lab.story(&told)) } else { lab.story(&told) };
     let place = usize::try_from(id.0).unwrap_or(usize::MAX);
     view! {
-        <li hidden=move || lab.playback.moment().get().0 <= place>
+        <li hidden=move || lab.playback.moment.get().0 <= place>
             <button class="story-line" type="button"
                 aria-current=move || (current.get() == Some(place)).then_some("true")
                 tabindex=move || if current.get() == Some(place) { "0" } else { "-1" }
@@ -121,19 +128,12 @@ fn Line(lab: Lab, event: Arc<Event>, current: Memo<Option<usize>>, in_sandbox: b
 
 /// The list is one stop of the Tab key. Arrows go from sentence to sentence, as in any list to choose from.
 fn walk(event: &KeyboardEvent) {
-    let line = document().active_element().filter(|element| element.matches(".story-line").unwrap_or_default());
-    let Some(item) = line.and_then(|line| line.parent_element()) else { return };
+    let Some(item) = closest(event, "li") else { return };
     let next = match event.key().as_str() {
         "ArrowUp" => item.previous_element_sibling(),
         "ArrowDown" => item.next_element_sibling(),
         _ => return,
     };
-    event.prevent_default();
-    // The transport must not hear it too.
-    event.stop_propagation();
-    let line = next.filter(|item| !item.has_attribute("hidden")).and_then(|item| item.first_element_child());
-    if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
-        // A line that can't take the focus is still read.
-        let _ = line.focus();
-    }
+    consume(event);
+    next.filter(|it| !it.has_attribute("hidden")).and_then(|it| it.first_element_child()).inspect(focus_element);
 }

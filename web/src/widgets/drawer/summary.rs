@@ -7,7 +7,7 @@ use leptos::prelude::*;
 
 use crate::drawing::sentence::{seconds, sentence};
 use crate::platform::words::drawer as say;
-use crate::playback::run::lab::Lab;
+use crate::playback::run::lab::{Lab, event_at};
 
 #[component]
 pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
@@ -35,8 +35,7 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
 fn item(lab: Lab, run: &Run, finding: &Finding) -> AnyView {
     let FindingText { label, text, settings, .. } = describe_finding(run, finding);
     let id = finding.event;
-    let event = usize::try_from(id.0).ok().and_then(|index| run.event(index));
-    let button = event.map(|event| {
+    let button = event_at(run, id).map(|event| {
         let (time, line) = (seconds(event.tick), with_partitions(event, story(event)));
         view! {
             <button class="run-summary-event" type="button" on:click=move |_| lab.choose(id)>

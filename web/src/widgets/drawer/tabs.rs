@@ -1,8 +1,6 @@
-//! The tabs of the drawer, as WAI-ARIA describes them: arrows move between them, the panel follows.
+//! The drawer's tabs and their panels.
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
 
 use super::bytes::Bytes;
 use super::code::Code;
@@ -12,9 +10,11 @@ use super::space_time::SpaceTime;
 use super::story::Story;
 use super::why::Why;
 use crate::drawing::stage::Subject;
+use crate::platform::dom::find;
 use crate::platform::words::drawer as words;
 use crate::playback::run::lab::Lab;
 use crate::widgets::compare::Differences;
+use crate::widgets::controls::TabList;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Tab {
@@ -42,20 +42,13 @@ impl Tab {
     ];
 
     /// Those that there are now.
-    fn there(two_runs: bool) -> impl Iterator<Item = (Tab, &'static str, &'static str)> {
-        Tab::ALL.into_iter().filter(move |(tab, _, _)| two_runs || *tab != Tab::Differences)
+    fn there(two_runs: bool) -> Vec<(Tab, &'static str)> {
+        let tabs = Tab::ALL.into_iter().map(|(tab, _, label)| (tab, label));
+        tabs.filter(|(tab, _)| two_runs || *tab != Tab::Differences).collect()
     }
 
-    fn name(self) -> &'static str {
-        Tab::ALL.iter().find(|(tab, _, _)| *tab == self).map_or("", |(_, name, _)| name)
-    }
-
-    /// The tab so many places further on, around the end.
-    fn turned(self, by: isize, two_runs: bool) -> Tab {
-        let there: Vec<Tab> = Tab::there(two_runs).map(|(tab, _, _)| tab).collect();
-        let at = there.iter().position(|tab| *tab == self).unwrap_or(0).checked_add_signed(by);
-        let at = at.unwrap_or(there.len() - 1) % there.len();
-        there[at]
+    fn id(self) -> String {
+        format!("tab-{}", Tab::ALL.iter().find(|(tab, _, _)| *tab == self).map_or("", |(_, name, _)| name))
     }
 }
 
@@ -66,7 +59,8 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
     let sheet_open = RwSignal::new(false);
     Effect::new(move |_| {
         tab.track();
-        to_the_top();
+        // Another panel is read from its beginning.
+        find("#drawer-panel").inspect(|panel| panel.set_scroll_top(0));
     });
     // Who clicks a thing on the stage wants to know about it.
     Effect::new(move |before: Option<Option<Subject>>| {
@@ -79,7 +73,7 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
         chosen
     });
     Effect::new(move |before: Option<u32>| {
-        let now = lab.wanted();
+        let now = lab.wanted.get();
         // The request can come before the drawer has loaded.
         if before.unwrap_or(0) != now {
             tab.set(Tab::Why);
@@ -114,10 +108,11 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
                 {move || if sheet_open.get() { words::CLOSE } else { words::OPEN }}
             </button>
             <div class="drawer-sheet">
-                <TabList tab two_runs/>
+                <TabList tabs=Signal::derive(move || Tab::there(two_runs.get())) selected=tab id_of=Tab::id
+                    panel_id="drawer-panel" label=words::LABEL on_click=come_into_view/>
                 <Show when=of_one><p class="note drawer-of">{words::OF_YOURS}</p></Show>
                 <div class="drawer-panel" id="drawer-panel" role="tabpanel" tabindex="0"
-                    aria-labelledby=move || format!("tab-{}", tab.get().name())>
+                    aria-labelledby=move || tab.get().id()>
                     {move || panel()}
                 </div>
             </div>
@@ -125,61 +120,7 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
     }
 }
 
-#[component]
-fn TabList(tab: RwSignal<Tab>, two_runs: Memo<bool>) -> impl IntoView {
-    let on_key = move |event: KeyboardEvent| {
-        let next = match event.key().as_str() {
-            "ArrowRight" => tab.get_untracked().turned(1, two_runs.get_untracked()),
-            "ArrowLeft" => tab.get_untracked().turned(-1, two_runs.get_untracked()),
-            "Home" => Tab::Story,
-            "End" => Tab::Story.turned(-1, two_runs.get_untracked()),
-            _ => return,
-        };
-        event.prevent_default();
-        // The arrows of the transport must not hear it too.
-        event.stop_propagation();
-        tab.set(next);
-        focus_tab(next);
-    };
-    let one = move |(this, name, label)| {
-        view! {
-            <button type="button" role="tab" id=format!("tab-{name}") aria-controls="drawer-panel"
-                aria-selected=move || (tab.get() == this).to_string()
-                tabindex=move || if tab.get() == this { "0" } else { "-1" }
-                on:click=move |_| {
-                    tab.set(this);
-                    come_into_view();
-                }>
-                {label}
-            </button>
-        }
-    };
-    view! {
-        <div class="tabs" role="tablist" aria-label=words::LABEL on:keydown=on_key>
-            <For each=move || Tab::there(two_runs.get()) key=|(_, name, _)| *name children=one/>
-        </div>
-    }
-}
-
-/// Another panel is read from its beginning.
-fn to_the_top() {
-    if let Some(panel) = document().get_element_by_id("drawer-panel") {
-        panel.set_scroll_top(0);
-    }
-}
-
 /// Under a high picture the drawer lies out of sight: whoever asks for a panel is shown it.
 fn come_into_view() {
-    request_animation_frame(|| {
-        let Ok(Some(column)) = document().query_selector(".stage-column") else { return };
-        column.set_scroll_top(column.scroll_height());
-    });
-}
-
-fn focus_tab(tab: Tab) {
-    let button = document().get_element_by_id(&format!("tab-{}", tab.name()));
-    if let Some(button) = button.and_then(|button| button.dyn_into::<web_sys::HtmlElement>().ok()) {
-        // A tab that can't take the focus is still selected.
-        let _ = button.focus();
-    }
+    request_animation_frame(|| _ = find(".stage-column").map(|column| column.set_scroll_top(column.scroll_height())));
 }

@@ -3,7 +3,7 @@
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::explain::{About, Question, Remedy, explain_in, questions_in};
 use kafka_lab::frame::{Frame, TapeId, Term};
-use kafka_lab::ids::{BrokerId, Endpoint, EventId, PartitionId};
+use kafka_lab::ids::{BrokerId, Endpoint, PartitionId};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, Noun};
 use kafka_lab::world::{PartitionView, World};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 use crate::drawing::sentence::{seconds, sentence};
 use crate::drawing::stage::{MarkName, Subject};
 use crate::platform::words::drawer as say;
-use crate::playback::run::lab::Lab;
+use crate::playback::run::lab::{Lab, event_at};
 use crate::widgets::acting::with_what_comes;
 
 /// Longest chain that is printed; what lies before it can be clicked to.
@@ -52,8 +52,8 @@ pub(super) fn Why(lab: Lab) -> impl IntoView {
 fn open_questions(lab: Lab, thing: Option<&Subject>) -> (World, PartitionId, Vec<Question>) {
     // Within a handler it isn't settled what becomes of a request.
     let run = lab.run();
-    let world = run.world_at(run.next_boundary(lab.playback.moment().get().0));
-    let (partition, mut questions) = about(&world, &lab.playback.frame().get(), thing, lab.playback.unfolded.get());
+    let world = run.world_at(run.next_boundary(lab.playback.moment.get().0));
+    let (partition, mut questions) = about(&world, &lab.playback.frame.get(), thing, lab.playback.unfolded.get());
     let knows_mark = lab.playback.knows(Term::HighWatermark);
     questions
         .retain(|question| !matches!(question, Question::NotInSync(_)) || lab.playback.knows(Term::InSyncReplicas));
@@ -67,14 +67,14 @@ pub(crate) fn first_reason(lab: Lab, thing: &Subject) -> Option<AnyView> {
     let question = *questions.first().filter(|_| world.rules().is_none())?;
     let [question, answer] =
         [words::question(question), words::why_not(question, &explain_in(world.partition(partition), question))]
-            .map(|text| sentence(text.with_names(world.names()).keep_to(lab.playback.terms())));
+            .map(|text| sentence(text.with_names(world.names()).keep_to(lab.playback.terms.get_untracked())));
     Some(view! { <p><em>{question}</em> " " {answer}</p> }.into_any())
 }
 
 /// Why something has not happened, and the event that it waits on since.
 fn reason(lab: Lab, view: PartitionView<'_>, question: Question) -> AnyView {
     let (world, explained) = (view.world, explain_in(view, question));
-    let touched = explained.last_touch.and_then(|id| event_at(&lab.run(), id));
+    let touched = explained.last_touch.and_then(|id| event_at(&lab.run(), id).cloned());
     let because = sentence(words::why_not(question, &explained).with_names(world.names()));
     let helping: Vec<AnyView> = explained.remedies.into_iter().map(|remedy| helps(lab, world, remedy)).collect();
     view! {
@@ -105,7 +105,7 @@ fn Chain(lab: Lab, event: Arc<Event>) -> impl IntoView {
     let run = untrack(|| lab.run());
     let links = std::iter::successors(Some(event), |event| cause_of(&run, event));
     let links = links.take(LINKS_MOST).enumerate().map(|(place, event)| {
-        let rests_on: Vec<Arc<Event>> = event.rests_on.iter().filter_map(|id| event_at(&run, *id)).collect();
+        let rests_on: Vec<Arc<Event>> = event.rests_on.iter().filter_map(|id| event_at(&run, *id).cloned()).collect();
         let rests_on = (!rests_on.is_empty()).then(|| {
             let items = rests_on.into_iter().map(|event| view! { <li><EventLink lab event/></li> });
             view! { <p class="chain-word">{say::RESTS_ON}</p><ul class="rests-on">{items.collect_view()}</ul> }
@@ -136,20 +136,16 @@ fn EventLink(lab: Lab, event: Arc<Event>) -> impl IntoView {
 /// An event's trigger. One decision can write a metadata record for each of many partitions; the run chains those
 /// records, but none of them causes the next.
 fn cause_of(run: &Run, event: &Event) -> Option<Arc<Event>> {
-    let trigger = |event: &Event| event_at(run, event.trigger?);
+    let trigger = |event: &Event| event_at(run, event.trigger?).cloned();
     let is_record = |event: &Event| matches!(event.kind, EventKind::MetadataAppended { .. });
     std::iter::successors(trigger(event), |earlier| trigger(earlier))
         .find(|earlier| !(is_record(event) && is_record(earlier)))
 }
 
-fn event_at(run: &Run, id: EventId) -> Option<Arc<Event>> {
-    usize::try_from(id.0).ok().and_then(|index| run.event(index).cloned())
-}
-
 /// The event that last touched a thing on the stage.
 pub(crate) fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
     use kafka_lab::event::Subject as Of;
-    let frame = lab.playback.frame().get();
+    let frame = lab.playback.frame.get();
     let world = lab.world();
     let on_stage = world.partition(lab.playback.unfolded.get().unwrap_or(PartitionId::FIRST));
     let on_tape = |tape: &TapeId, of: &dyn Fn(BrokerId) -> Of| {
@@ -178,7 +174,7 @@ pub(crate) fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
         Subject::Actor(Endpoint::Controller(_)) => world.last_touch_anywhere(Of::Partition),
         Subject::Isr => world.last_touch_anywhere(Of::Isr),
     };
-    touch.and_then(|id| event_at(&lab.run(), id))
+    touch.and_then(|id| event_at(&lab.run(), id).cloned())
 }
 
 /// What could be asked about a thing; of nothing in particular, about the cluster. And the partition that is meant:

@@ -4,11 +4,12 @@ use kafka_lab::words::sentence_case;
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, SvgElement};
+use web_sys::{Element, HtmlElement};
 
 use crate::drawing::sentence::{seconds, sentence};
-use crate::platform::events::use_window_event;
+use crate::platform::dom::{find, find_all, set_style_px};
+use crate::platform::events::{on_leaving, use_window_event};
+use crate::platform::focus::focus_element;
 use crate::platform::late::{Late, chunk};
 use crate::playback::player::words::explanation as words;
 use crate::playback::run::lab::Lab;
@@ -30,7 +31,7 @@ pub(crate) fn Explanation(lab: Lab, inside: Option<Inside>) -> impl IntoView {
             Some(_) => ".stage g[role=button]:focus, .cluster-button:focus",
             None => ".cluster-button:focus",
         };
-        anchor.set(document().query_selector(selector).ok().flatten());
+        anchor.set(find(selector));
     });
     let shown = move || {
         anchor.get().map(|_| view! { <Late class="explanation-late" part=move || popover(lab, inside, anchor)/> })
@@ -47,7 +48,7 @@ fn popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> AnyView {
 #[component]
 fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
     // While a click also chooses what the tools act on, the popover must not take the focus or catch clicks.
-    let is_dialog = untrack(|| inside.is_none_or(|inside| !inside.is_open()) && !lab.has_acts_at_hand());
+    let is_dialog = untrack(|| inside.is_none_or(|inside| !inside.is_open()) && !lab.has_acts_at_hand.get());
     if is_dialog && inside.is_some() {
         lab.playback.pause();
     }
@@ -99,16 +100,16 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
 
 /// A shape's accessible name starts with the text that is drawn on it, which the title needn't repeat.
 fn title_of(anchor: &Element) -> Option<String> {
-    let (name, texts) = (anchor.get_attribute("aria-label")?, anchor.query_selector_all("text").ok()?);
-    let drawn: Vec<String> = (0..texts.length()).filter_map(|index| texts.item(index)?.text_content()).collect();
+    let name = anchor.get_attribute("aria-label")?;
+    let drawn: Vec<String> = find_all(anchor, "text").iter().filter_map(|text| text.text_content()).collect();
     Some(name.strip_prefix(&format!("{}: ", drawn.join(" "))).unwrap_or(&name).to_owned())
 }
 
 /// Closes on Escape, when the run moves, and when the reader turns to something else.
 fn dismiss_when_left(lab: Lab, anchor: Anchor) {
-    let opened_at = lab.playback.moment().get_untracked();
+    let opened_at = lab.playback.moment.get_untracked();
     Effect::new(move |_| {
-        if lab.playback.moment().get() != opened_at {
+        if lab.playback.moment.get() != opened_at {
             close(anchor);
         }
     });
@@ -117,27 +118,14 @@ fn dismiss_when_left(lab: Lab, anchor: Anchor) {
             close(anchor);
         }
     });
-    let dismiss_if_outside = move |event: &web_sys::Event| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        if !target.is_some_and(|target| is_in_popover(&target)) {
-            anchor.set(None);
-        }
-    };
-    use_window_event(ev::pointerdown, move |event| dismiss_if_outside(&event));
-    use_window_event(ev::focusin, move |event| dismiss_if_outside(&event));
-}
-
-fn is_in_popover(element: &Element) -> bool {
-    element.closest(".explanation").ok().flatten().is_some()
+    on_leaving(".explanation", move || anchor.set(None));
 }
 
 /// Returns the focus to the picture, if the popover has it.
 fn close(anchor: Anchor) {
-    let has_focus = document().active_element().is_some_and(|focused| is_in_popover(&focused));
-    if let Some(element) = anchor.get_untracked().filter(|_| has_focus) {
-        _ = element.dyn_ref::<SvgElement>().map(SvgElement::focus);
-        _ = element.dyn_ref::<HtmlElement>().map(HtmlElement::focus);
-    }
+    let has_focus =
+        find(".explanation").is_some_and(|popover| popover.contains(document().active_element().as_deref()));
+    anchor.get_untracked().filter(|_| has_focus).inspect(focus_element);
     anchor.set(None);
 }
 
@@ -147,9 +135,7 @@ fn place_beside(popover: &HtmlElement, anchor: &Element) {
     let (own, at) = (popover.get_bounding_client_rect(), anchor.get_bounding_client_rect());
     let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
     let top_max = f64::from(root.client_height()) - own.height() - GAP_PX;
-    let left = at.left().min(left_max);
     let top = if at.bottom() + GAP_PX <= top_max { at.bottom() + GAP_PX } else { at.top() - GAP_PX - own.height() };
-    for (property, px) in [("left", left), ("top", top.min(top_max))] {
-        _ = popover.style().set_property(property, &format!("{}px", px.max(GAP_PX) as i32));
-    }
+    set_style_px(popover, "left", at.left().min(left_max).max(GAP_PX));
+    set_style_px(popover, "top", top.min(top_max).max(GAP_PX));
 }

@@ -10,6 +10,7 @@ use super::explanation::Explanation;
 use super::prose::spans;
 use super::wires::Wires;
 use crate::platform::content::{HookText, PictureText, WorldText};
+use crate::platform::dom::bounds_of;
 use crate::platform::events::use_window_event;
 use crate::platform::words::{compare as compare_words, hook as words};
 use crate::playback::player::clock::HOOK_SPEED;
@@ -39,8 +40,7 @@ pub(crate) fn hook_stage(hook: &HookText) -> AnyView {
             }
         });
         // On a narrow screen the worlds are below the button.
-        let column = document().query_selector(".hook").ok().flatten();
-        if column.is_some_and(|column| column.get_bounding_client_rect().left() <= 1.0) {
+        if bounds_of(".hook").is_some_and(|column| column.left() <= 1.0) {
             look_at(".hook-controls", ".hook-worlds");
         }
     };
@@ -48,8 +48,8 @@ pub(crate) fn hook_stage(hook: &HookText) -> AnyView {
     Effect::new(move |_| {
         pressed.with_value(|worlds| {
             let playbacks = || worlds.iter().map(|(lab, _)| lab.playback);
-            if playbacks().any(is_over) {
-                let waiting = playbacks().filter(|playback| !playback.in_sight().get() && !is_over(*playback));
+            if playbacks().any(Playback::is_at_end) {
+                let waiting = playbacks().filter(|playback| !playback.in_sight.get() && !playback.is_at_end());
                 waiting.for_each(|playback| playback.seek(playback.end().get_untracked()));
             }
         });
@@ -132,10 +132,6 @@ fn together(worlds: &[World]) -> AnyView {
     view! { <div class="hook-worlds">{worlds.iter().map(World::view).collect_view()}</div> }.into_any()
 }
 
-fn is_over(playback: Playback) -> bool {
-    playback.moment().get() >= playback.end().get()
-}
-
 /// One of the worlds, with a run of its own.
 struct World {
     text: WorldText,
@@ -156,7 +152,7 @@ impl World {
 
     fn view(&self) -> AnyView {
         let (world, lab) = (self.text.clone(), self.lab);
-        let is_over = Memo::new(move |_| is_over(lab.playback));
+        let is_over = Memo::new(move |_| lab.playback.is_at_end());
         let name = format!("{}: ", world.name.trim_end_matches('.'));
         let room = spans(&world.told);
         let outcome = move || {

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use crate::platform::content::{Content, SceneText};
+use crate::platform::content::{Content, SceneText, fetch_error};
 use crate::platform::course::SceneId;
+use crate::platform::focus::focus_soon;
 use crate::platform::words::notices;
 
 /// Shows a scene's content, or that it is on its way, or that it could not be fetched.
@@ -28,13 +29,7 @@ fn show_when_loaded(scene: SceneId, body: Box<dyn Fn(Arc<SceneText>) -> AnyView 
         Some(Err(problem)) if scene.is_authored() && problem.0 != notices::PART_NOT_LOADED => {
             notice(view! { <div role="alert"><p>{notices::BAD_LESSON}</p><p>{problem.0}</p></div> }.into_any())
         }
-        Some(Err(problem)) => notice(
-            view! {
-                <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
-                <button class="button" type="button" on:click=move |_| content.again(scene)>{notices::AGAIN}</button>
-            }
-            .into_any(),
-        ),
+        Some(Err(problem)) => notice(fetch_error(content, SceneText::file(scene.entry().slug), problem)),
     };
     view! { {move || shown()} }.into_any()
 }
@@ -42,6 +37,6 @@ fn show_when_loaded(scene: SceneId, body: Box<dyn Fn(Arc<SceneText>) -> AnyView 
 /// Leptos puts the new part in the place of the old one, focus and all: who heard the heading still stands there.
 fn keep_heading_focused() {
     if cfg!(feature = "csr") && document().active_element().is_some_and(|element| element.tag_name() == "H1") {
-        request_animation_frame(|| crate::platform::focus::focus("#main h1"));
+        focus_soon("#main h1");
     }
 }

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::explanation::Explanation;
 use super::steps::{Step, Steps};
 use crate::platform::route::Route;
+use crate::platform::signals::on_change;
 use crate::platform::words::scene as words;
 use crate::playback::run::lab::Lab;
 use crate::widgets::compare::Picture;
@@ -24,25 +25,16 @@ pub(crate) fn PictureColumn(
 ) -> impl IntoView {
     let forking = forking(lab, false);
     let fork = Callback::new(move |()| {
-        inside.reveal();
+        inside.set_open(true);
         forking.fork.run(());
     });
-    Effect::new(move |before: Option<u32>| {
-        let requests = lab.wanted();
-        if before.is_some_and(|before| before != requests) {
-            inside.reveal();
-        }
-        requests
-    });
-    Effect::new(move |was_open: Option<bool>| {
-        // On a narrow screen the tools are above the prose, so the page scrolls there and back.
-        match (was_open, inside.is_open()) {
-            (Some(false), true) => request_animation_frame(look_at_acts),
-            (Some(true), false) => look_at(".beat.open h2", ".beat.open"),
-            _ => {}
-        }
-        inside.is_open()
-    });
+    on_change(move || lab.wanted.get(), move |_| inside.set_open(true));
+    // On a narrow screen the tools are above the prose, so the page scrolls there and back.
+    let scroll = |is_open| match is_open {
+        true => request_animation_frame(look_at_acts),
+        false => look_at(".beat.open h2", ".beat.open"),
+    };
+    on_change(move || inside.is_open(), scroll);
     let program = steps.program_beside_picture();
     view! {
         <section class="stage-column lesson-column" class:is-simple=move || !inside.is_open()

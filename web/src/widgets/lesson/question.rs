@@ -15,9 +15,12 @@ use crate::drawing::sentence::sentence;
 use crate::drawing::sentence::{seconds, unbroken};
 use crate::drawing::stage::{Asks, Place, Question};
 use crate::platform::content::{Ask, Inline, WrongText};
+use crate::platform::lists::unique;
+use crate::platform::signals::on_change;
 use crate::platform::words::scene as say;
 use crate::playback::player::Playback;
 use crate::playback::run::lab::Lab;
+use crate::widgets::controls::choice_button;
 
 /// What came of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,32 +80,26 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
     }
     let frame = of_world(&asked_at.world, Window::ALL);
     let on_tape = |asks| Some(Place::OnTape { tape: tape_of(quantity, &frame)?.id.clone(), asks });
-    let place = match quantity {
-        Quantity::HighWatermark(_) => on_tape(Asks::HighWatermark)?,
-        Quantity::End(_) => on_tape(Asks::LogEnd)?,
+    let (place, start) = match quantity {
+        Quantity::HighWatermark(_) => (on_tape(Asks::HighWatermark)?, quantity.read(asked_at)?),
+        Quantity::End(_) | Quantity::LogEnd(_) => (on_tape(Asks::LogEnd)?, quantity.read(asked_at)?),
         // An empty log has no newest record.
-        Quantity::Newest(_) => {
-            let start = quantity.read(asked_at).unwrap_or(0);
-            return Some(Question { place: on_tape(Asks::Cell)?, start });
+        Quantity::Newest(_) => (on_tape(Asks::Cell)?, quantity.read(asked_at).unwrap_or(0)),
+        Quantity::LogStart(_) | Quantity::Position(_) | Quantity::Committed(_) => {
+            (on_tape(Asks::Cell)?, quantity.read(asked_at)?)
         }
-        Quantity::LogEnd(_) => on_tape(Asks::LogEnd)?,
-        Quantity::LogStart(_) | Quantity::Position(_) | Quantity::Committed(_) => on_tape(Asks::Cell)?,
         // It may be given the same record again.
-        Quantity::Got(consumer) => {
-            let start = Quantity::Position(*consumer).read(asked_at)?;
-            return Some(Question { place: on_tape(Asks::Cell)?, start });
-        }
+        Quantity::Got(consumer) => (on_tape(Asks::Cell)?, Quantity::Position(*consumer).read(asked_at)?),
         // Where it stands now may be the answer: the border begins at the log's start.
         Quantity::EpochEnd(id, _) | Quantity::AgreeTo(id, _) => {
-            let start = Quantity::LogStart(*id).read(asked_at)?;
-            return Some(Question { place: on_tape(Asks::Border)?, start });
+            (on_tape(Asks::Border)?, Quantity::LogStart(*id).read(asked_at)?)
         }
-        Quantity::Row(consumer, key) => Place::InTable { consumer: *consumer, key: key.clone() },
+        Quantity::Row(id, key) => (Place::InTable { consumer: *id, key: key.clone() }, quantity.read(asked_at)?),
         // Nobody is chosen at first: who is in sync or leads now may be the answer.
-        Quantity::InSync => return Some(Question { place: Place::AtBrokers { set: true }, start: 0 }),
-        Quantity::Leader => return Some(Question { place: Place::AtBrokers { set: false }, start: 0 }),
+        Quantity::InSync => (Place::AtBrokers { set: true }, 0),
+        Quantity::Leader => (Place::AtBrokers { set: false }, 0),
         Quantity::In(_, inner) if inner.brokers(0).is_some() => return stage_question(inner, asked_at),
-        Quantity::Partition(_) => return Some(Question { place: Place::AtPartitions, start: -1 }),
+        Quantity::Partition(_) => (Place::AtPartitions, -1),
         // What it is now may be the answer.
         Quantity::Lag(_)
         | Quantity::Homes(_)
@@ -116,21 +113,16 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         | Quantity::VisibleOf(..)
         | Quantity::ReadAborted(_)
         | Quantity::Stored
-        | Quantity::Batches => {
-            return Some(Question { place: Place::Count, start: 0 });
-        }
+        | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {
             let choices = of.choices(&asked_at.world);
-            let place = if choices.is_empty() { Place::Count } else { Place::OneOf(choices) };
-            return Some(Question { place, start: 0 });
+            (if choices.is_empty() { Place::Count } else { Place::OneOf(choices) }, 0)
         }
         // No word is chosen at first: what is so now need not be in the end.
-        Quantity::Fate(producer) => {
-            return Some(Question { place: Place::OfRecord { producer: *producer }, start: -1 });
-        }
+        Quantity::Fate(producer) => (Place::OfRecord { producer: *producer }, -1),
         _ => return None,
     };
-    Some(Question { place, start: quantity.read(asked_at)? })
+    Some(Question { place, start })
 }
 
 fn is_yes_or_no(quantity: &Quantity) -> bool {
@@ -142,7 +134,7 @@ fn yes_or_no(number: i64) -> &'static str {
 }
 
 fn run_of(playback: Playback) -> Option<Arc<Run>> {
-    playback.reel().with_untracked(|reel| Some(Arc::clone(&reel.source.as_ref()?.run)))
+    playback.reel.with_untracked(|reel| Some(Arc::clone(&reel.source.as_ref()?.run)))
 }
 
 /// The tape that the quantity is drawn on. A reader's is one that is up: what it reads next stands there.
@@ -192,20 +184,16 @@ pub(crate) fn AnswerControls(
             view! { <NumberField playback question/> }.into_any()
         }
     };
-    let candidate = playback.candidate();
+    let candidate = playback.candidate;
     let nothing_chosen = move || candidate.get().is_none();
     // Who would go on from here is taken to what has to be answered first, and told so.
-    let held = playback.held();
     let is_told = RwSignal::new(false);
-    Effect::new(move |before: Option<u32>| {
-        let now = held.get();
-        if before.is_some_and(|before| before != now) {
-            is_told.set(true);
-            crate::platform::focus::focus(".ask-controls :is(input, .ask-words button)");
-            crate::widgets::scroll::look_at(".ask", ".ask");
-        }
-        now
-    });
+    let point_here = move |_| {
+        is_told.set(true);
+        crate::platform::focus::focus(".ask-controls :is(input, .ask-words button)");
+        crate::widgets::scroll::look_at(".ask", ".ask");
+    };
+    on_change(move || playback.held.get(), point_here);
     view! {
         <div class="ask-controls">
             {given}
@@ -224,21 +212,16 @@ pub(crate) fn AnswerControls(
 /// A button for each broker of the stage, pressed if the answer names it.
 #[component]
 fn BrokerChoice(playback: Playback, question: Question) -> impl IntoView {
-    let candidate = playback.candidate();
-    let frame = untrack(|| playback.frame().get());
+    let candidate = playback.candidate;
+    let frame = untrack(|| playback.frame.get());
     let brokers = frame.tapes.iter().filter_map(|tape| match tape.id {
         TapeId::Broker(id) => Some(id),
         TapeId::Partition(_) | TapeId::File(_) => None,
     });
-    let mut brokers: Vec<_> = brokers.collect();
     // A broker may be drawn with instruments in place of its log.
-    for (host, _) in &frame.picture.instruments {
-        if let Host::Node(Endpoint::Broker(id)) = host
-            && !brokers.contains(id)
-        {
-            brokers.push(*id);
-        }
-    }
+    let hosts = frame.picture.instruments.iter().map(|(host, _)| host);
+    let hosts = hosts.filter_map(|host| if let Host::Node(Endpoint::Broker(id)) = host { Some(*id) } else { None });
+    let mut brokers = unique(brokers.chain(hosts), PartialEq::eq);
     // A teacher's picture may leave out the broker that is the answer.
     if let Some(run) = run_of(playback).filter(|_| untrack(|| playback.picture()).is_some_and(|it| it.is_recorded)) {
         brokers = run.end().brokers.keys().copied().collect();
@@ -260,14 +243,7 @@ fn BrokerChoice(playback: Playback, question: Question) -> impl IntoView {
         }
     });
     let is_set = question.place == (Place::AtBrokers { set: true });
-    let nobody = (!is_set).then(|| {
-        view! {
-            <button class="button" type="button" on:click=move |_| playback.set_candidate(0)
-                aria-pressed=move || (candidate.get() == Some(0)).to_string()>
-                {say::NOBODY}
-            </button>
-        }
-    });
+    let nobody = (!is_set).then(|| choice_button("button", say::NOBODY, candidate, Some(0)));
     let label = if is_set { say::ANSWER_BROKERS } else { say::ANSWER_BROKER };
     view! { <span class="ask-number ask-words" role="group" aria-label=label>{choice.collect_view()} {nobody}</span> }
 }
@@ -275,8 +251,8 @@ fn BrokerChoice(playback: Playback, question: Question) -> impl IntoView {
 /// A button for each partition of the stage.
 #[component]
 fn PartitionChoice(playback: Playback) -> impl IntoView {
-    let candidate = playback.candidate();
-    let frame = untrack(|| playback.frame().get());
+    let candidate = playback.candidate;
+    let frame = untrack(|| playback.frame.get());
     let partitions = frame.tapes.iter().filter_map(|tape| match tape.id {
         TapeId::Partition(id) => Some(id.index),
         TapeId::Broker(_) | TapeId::File(_) => None,
@@ -300,24 +276,14 @@ fn PartitionChoice(playback: Playback) -> impl IntoView {
 /// A button for each word that may be the answer.
 #[component]
 fn WordChoice(playback: Playback, choices: Vec<(i64, String)>, label: &'static str) -> impl IntoView {
-    let candidate = playback.candidate();
-    let buttons = choices.into_iter().map(|(number, word)| {
-        view! {
-            <button class="button" type="button"
-                aria-pressed=move || (candidate.get() == Some(number)).to_string()
-                on:click=move |_| playback.set_candidate(number)>
-                {word}
-            </button>
-        }
-    });
-    view! {
-        <span class="ask-number ask-words" role="group" aria-label=label>{buttons.collect_view()}</span>
-    }
+    let buttons =
+        choices.into_iter().map(|(value, word)| choice_button("button", word, playback.candidate, Some(value)));
+    view! { <span class="ask-number ask-words" role="group" aria-label=label>{buttons.collect_view()}</span> }
 }
 
 #[component]
 fn NumberField(playback: Playback, question: Question) -> impl IntoView {
-    let candidate = playback.candidate();
+    let candidate = playback.candidate;
     let is_offset = question.on_tape().is_some();
     let least = if is_offset || question.place == Place::Count { 0 } else { i64::MIN };
     let question = StoredValue::new(question);

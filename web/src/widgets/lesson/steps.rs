@@ -26,6 +26,7 @@ use crate::platform::course::SceneId;
 use crate::platform::links::{href, is_reachable};
 use crate::platform::progress::{Answer, Attempt, Progress};
 use crate::platform::route::Route;
+use crate::platform::signals::set_if_changed;
 use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
 use crate::widgets::scroll::focus_beat;
@@ -133,7 +134,7 @@ impl Steps {
     }
 
     /// Where the beat begins; past the last one, the run's end.
-    fn border(self, beat: usize) -> Moment {
+    pub(crate) fn border(self, beat: usize) -> Moment {
         self.stretch(beat, |stretch| stretch.begins).unwrap_or_else(|| Moment(self.lab.lesson().len()))
     }
 
@@ -154,7 +155,7 @@ impl Steps {
     }
 
     /// How many beats everybody reads: the first ones.
-    fn main_count(self) -> usize {
+    pub(crate) fn main_count(self) -> usize {
         self.text.with_value(|text| text.beats.iter().filter(|beat| !beat.is_deeper).count())
     }
 
@@ -179,7 +180,7 @@ impl Steps {
     pub(crate) fn open(self, step: Step, plays: bool) {
         self.lab.playback.withdraw_question();
         self.lab.back_to_lesson();
-        self.lab.clear_outcome();
+        self.lab.outcome.set(None);
         self.lab.playback.selected.set(None);
         self.lab.playback.set_picture(None);
         self.lab.playback.unfolded.set(None);
@@ -191,9 +192,7 @@ impl Steps {
             Step::Part(_) => self.show_summary(),
         }
         untrack(|| self.update_picture());
-        if self.opened.get_untracked() != step {
-            self.opened.set(step);
-        }
+        set_if_changed(self.opened, step);
     }
 
     /// A link opens the beat at its question, at its first button or else at its beginning. An answered beat opens at
@@ -233,7 +232,7 @@ impl Steps {
         let is_at_start =
             || self.stretch(0, |first| self.lab.lesson_moment() <= first.begins && first.begins < first.stop(0));
         let is_unplayed = self.scene.is_authored() && beat == 0 && is_at_start() == Some(true);
-        if is_unplayed && !self.lab.playback.playing().get() { 0 } else { self.reading(beat) + 1 }
+        if is_unplayed && !self.lab.playback.playing.get() { 0 } else { self.reading(beat) + 1 }
     }
 
     /// Plays a piece of the beat, and stands at its end.
@@ -252,7 +251,7 @@ impl Steps {
         if is_there {
             self.read(beat, next);
             // A stage that is out of view doesn't play, and the text must not wait for it.
-            if !self.lab.playback.in_sight().get_untracked() {
+            if !self.lab.playback.in_sight.get_untracked() {
                 self.stretch(beat, |stretch| self.lab.playback.seek(stretch.stop(next)));
             }
         }

@@ -10,6 +10,7 @@ use std::fmt::Display;
 
 use kafka_lab::world::World;
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use leptos::prelude::*;
 
 use crate::drawing::cluster::Entity;
 use crate::playback::run::refusal::try_statements;
@@ -42,6 +43,19 @@ pub(crate) struct Row {
 impl Row {
     fn with_note(self, note: &'static str) -> Self {
         Row { note: Some(note), ..self }
+    }
+
+    pub(crate) fn view(self, choose: impl Fn(&Item) + Copy + 'static) -> AnyView {
+        let buttons = self.items.into_iter().map(|item| {
+            let Item { label, script, is_current } = item.clone();
+            view! {
+                <button class="button" type="button" title=script aria-pressed=is_current.map(|it| it.to_string())
+                    on:click=move |_| choose(&item)>{label}</button>
+            }
+        });
+        let legend = (!self.label.is_empty()).then(|| view! { <legend>{self.label}</legend> });
+        let note = self.note.map(|note| view! { <p class="note">{note}</p> });
+        view! { <fieldset>{legend} {buttons.collect_view()} {note}</fieldset> }.into_any()
     }
 }
 

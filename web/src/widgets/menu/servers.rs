@@ -4,6 +4,7 @@ use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, Rack};
 use kafka_lab::world::{Process, World};
 
 use super::{Item, Row, action, choice, duration, lines, row, words};
+use crate::platform::lists::unique;
 
 pub(super) fn cluster(world: &World) -> Vec<Row> {
     let consumers = world.consumers.values().filter(|consumer| !super::clients::is_removed(consumer));
@@ -101,11 +102,5 @@ fn servers(world: &World) -> impl Iterator<Item = Endpoint> {
 }
 
 fn racks(world: &World) -> Vec<Rack> {
-    let mut racks = Vec::new();
-    for rack in world.brokers.values().filter_map(|broker| broker.rack) {
-        if !racks.contains(&rack) {
-            racks.push(rack);
-        }
-    }
-    racks
+    unique(world.brokers.values().filter_map(|broker| broker.rack), Rack::eq)
 }

@@ -4,12 +4,13 @@ use gloo_timers::callback::Timeout;
 use leptos::ev;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{HtmlElement, KeyboardEvent};
 
 use super::{Clicker, Direction, words};
 use crate::drawing::stage::element::number;
-use crate::platform::events::use_window_event;
-use crate::platform::focus::focus;
+use crate::platform::dom::matches_media;
+use crate::platform::events::{closest, consume, has_modifier, use_window_event};
+use crate::platform::focus::{focus, focus_soon};
 use crate::widgets::overlay::over_page;
 
 /// The smallest window that the layout needs. In a larger one, everything is magnified.
@@ -24,7 +25,8 @@ pub(crate) fn presenter(clicker: Clicker, exit: Callback<()>) -> AnyView {
 
 #[component]
 fn Presenter(clicker: Clicker, exit: Callback<()>) -> impl IntoView {
-    let has_text = RwSignal::new(is_wide_screen());
+    // A 4:3 projector has no room for a lesson's paragraphs beside the picture.
+    let has_text = RwSignal::new(matches_media("(min-device-aspect-ratio: 3/2)"));
     let toggle_text = move || has_text.update(|has_text| *has_text = !*has_text);
     use_full_screen(has_text, exit);
     let (message, is_blank) = (RwSignal::new(Some(words::KEYS)), RwSignal::new(false));
@@ -33,8 +35,8 @@ fn Presenter(clicker: Clicker, exit: Callback<()>) -> impl IntoView {
     let hide_hint = move || _ = message.try_update(|message| message.take_if(|text| *text == words::KEYS));
     Timeout::new(HINT_MS, hide_hint).forget();
     use_keys_first(move |event| {
-        let is_in = |selector| matches!(event_target::<Element>(&event).closest(selector), Ok(Some(_)));
-        if event.ctrl_key() || event.meta_key() || event.alt_key() || is_in("dialog, [role=dialog]") {
+        let is_in = |selector| closest(&event, selector).is_some();
+        if has_modifier(&event) || is_in("dialog, [role=dialog]") {
             return;
         }
         let is_typing = is_in("input, textarea, select, [contenteditable]");
@@ -52,14 +54,13 @@ fn Presenter(clicker: Clicker, exit: Callback<()>) -> impl IntoView {
             "F5" => &|| (),
             _ => return,
         };
-        event.prevent_default();
-        event.stop_propagation();
+        consume(&event);
         // A key that is held down must not run through a question.
         if !event.repeat() {
             action();
         }
     });
-    request_animation_frame(|| focus(".presenter"));
+    focus_soon(".presenter");
     view! {
         <section class="presenter" tabindex="-1" aria-label=words::LABEL>
             <p role="status">{move || if is_blank.get() { Some(words::IS_BLANK) } else { message.get() }}</p>
@@ -76,11 +77,6 @@ fn Presenter(clicker: Clicker, exit: Callback<()>) -> impl IntoView {
             <div class="presenter-blank" hidden=move || !is_blank.get() on:click=move |_| is_blank.set(false)></div>
         </section>
     }
-}
-
-/// A 4:3 projector has no room for a lesson's paragraphs beside the picture.
-fn is_wide_screen() -> bool {
-    window().match_media("(min-device-aspect-ratio: 3/2)").ok().flatten().is_some_and(|query| query.matches())
 }
 
 /// Where the browser refuses full screen, the presentation fills the window.

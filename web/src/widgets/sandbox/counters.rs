@@ -4,7 +4,7 @@ use kafka_lab::summary::{Client, Counts, Finding, FindingKind};
 use kafka_lab::words::{FindingText, describe_counts};
 use leptos::prelude::*;
 
-use super::popup::{Anchor, Popup};
+use super::popup::Popup;
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::words::counters as words;
@@ -54,7 +54,7 @@ pub(super) fn Counters(sandbox: Sandbox) -> impl IntoView {
     let buttons = [Counter::Acknowledged, Counter::Read, Counter::Lost, Counter::Duplicated].map(|counter| {
         let value = move || counter.value(counts.get());
         let is_harm = matches!(counter, Counter::Lost | Counter::Duplicated);
-        let open = move |event| sandbox.popup.set(Some((Popup::Counter(counter), Anchor::of_button(&event))));
+        let open = move |event| sandbox.open_popup(Popup::Counter(counter), &event);
         view! {
             <button class="button-plain" class:harm=move || is_harm && value() != 0 type="button"
                 aria-haspopup="dialog" on:click=open>

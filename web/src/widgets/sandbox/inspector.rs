@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::replay::{Comparison, Excerpt, Inspection};
 use super::state::Sandbox;
 use super::words;
-use crate::platform::focus::focus;
+use crate::platform::focus::focus_soon;
 use crate::platform::history::close_on_back;
 use crate::platform::route::{Query, Route};
 use crate::playback::player::Moment;
@@ -41,10 +41,10 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
             lab.ask_why(id);
         }
     }
-    request_animation_frame(|| focus(".live-back"));
+    focus_soon(".live-back");
     let back = move || {
         sandbox.excerpt.set(None);
-        request_animation_frame(|| focus(".live .transport-play"));
+        focus_soon(".live .transport-play");
     };
     close_on_back(back);
     let base = Route::Sandbox { query: Query::default() };

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::clock::use_clock;
 use super::counters::Counters;
 use super::inspector::Inspector;
-use super::popup::{Anchor, Popup, PopupButton, PopupDialog};
+use super::popup::{Popup, PopupButton, PopupDialog};
 use super::recorder::split_at_changes;
 use super::replay::Inspection;
 use super::saving::{RestoreButton, use_saving};
@@ -19,8 +19,9 @@ use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
 use crate::drawing::cluster::{ClusterView, Selection, Turn, Turns};
-use crate::platform::focus::focus;
+use crate::platform::focus::focus_soon;
 use crate::platform::route::{Query, Route};
+use crate::widgets::controls::guarded_button;
 use crate::widgets::menu::{Target, words as menu_words};
 use crate::widgets::present::{Direction, PresentButton, present};
 use crate::widgets::share::{self, ShareButton, ShareTarget};
@@ -115,7 +116,6 @@ fn Picture(sandbox: Sandbox) -> impl IntoView {
         _ => None,
     });
     let on_select = Callback::new(move |Selection { entity, anchor }| {
-        let anchor = Anchor { left: anchor.x, top: anchor.y, bottom: anchor.y + anchor.height };
         sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor)));
     });
     let playing = Signal::derive(move || sandbox.is_running());
@@ -138,13 +138,11 @@ fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
     let is_embedded = use_context::<crate::platform::links::Frame>().is_some();
     let toggle_terminal = move |_| {
         has_terminal.update(|is_open| *is_open = !*is_open);
-        request_animation_frame(|| focus(".terminal-line"));
+        focus_soon(".terminal-line");
     };
     view! {
         <div class="live-tools">
-            // Not `disabled`, which would drop the focus after the last undo.
-            <button class="button-plain" type="button" aria-disabled=move || is_unchanged.get().to_string()
-                on:click=move |_| sandbox.undo()>{words::UNDO}</button>
+            {guarded_button("button-plain", words::UNDO, move || !is_unchanged.get(), move || sandbox.undo())}
             <button class="button-plain" type="button" disabled=move || is_unchanged.get()
                 on:click=move |_| sandbox.inspect(Inspection::Comparison)>{words::COMPARE}</button>
             <button class="button-plain" type="button" aria-expanded=move || has_terminal.get().to_string()

@@ -3,16 +3,19 @@
 use leptos::html::Dialog;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlDialogElement, HtmlElement, MouseEvent};
+use web_sys::{HtmlDialogElement, MouseEvent};
 
 use super::counters::{Counter, explanation};
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::{SCRIPT_VIEW, words};
 use crate::drawing::cluster::Entity;
+use crate::drawing::stage::shape::Bounds;
+use crate::platform::dom::set_style_px;
+use crate::platform::events::closest;
 use crate::platform::links::href;
 use crate::platform::route::{Query, Route};
-use crate::widgets::menu::{Item, Row, Target, words as menu_words};
+use crate::widgets::menu::{Item, Target, words as menu_words};
 
 const GAP_PX: f64 = 8.0;
 
@@ -23,27 +26,17 @@ pub(super) enum Popup {
     Counter(Counter),
 }
 
-/// The edges of what opened a popup, in the viewport.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Anchor {
-    pub left: f64,
-    pub top: f64,
-    pub bottom: f64,
-}
-
-impl Anchor {
-    pub(super) fn of_button(event: &MouseEvent) -> Self {
-        let button = event_target::<Element>(event).closest("button").ok().flatten();
-        let bounds = button.map(|button| button.get_bounding_client_rect());
-        bounds
-            .map(|bounds| Anchor { left: bounds.left(), top: bounds.top(), bottom: bounds.bottom() })
-            .unwrap_or_default()
+impl Sandbox {
+    /// Opens a popup beside the button that was pressed.
+    pub(super) fn open_popup(self, popup: Popup, event: &MouseEvent) {
+        let at = closest(event, "button").map(|button| button.get_bounding_client_rect());
+        self.popup.set(at.map(|at| (popup, Bounds { x: at.x(), y: at.y(), width: at.width(), height: at.height() })));
     }
 }
 
 #[component]
 pub(super) fn PopupButton(sandbox: Sandbox, popup: Popup, #[prop(into)] label: String) -> impl IntoView {
-    let open = move |event| sandbox.popup.set(Some((popup, Anchor::of_button(&event))));
+    let open = move |event| sandbox.open_popup(popup, &event);
     view! { <button class="button" type="button" aria-haspopup="dialog" on:click=open>{label}</button> }
 }
 
@@ -87,16 +80,15 @@ pub(super) fn PopupDialog(sandbox: Sandbox) -> impl IntoView {
 }
 
 /// Opens below the anchor, or else above it, or else wherever it fits.
-fn show(dialog: &HtmlDialogElement, anchor: Anchor) -> Option<()> {
+fn show(dialog: &HtmlDialogElement, anchor: Bounds) -> Option<()> {
     dialog.show_modal().ok()?;
     let (size, viewport) = (dialog.get_bounding_client_rect(), document().document_element()?);
     let left_max = f64::from(viewport.client_width()) - size.width() - GAP_PX;
     let top_max = f64::from(viewport.client_height()) - size.height() - GAP_PX;
-    let tops = [anchor.bottom + GAP_PX, anchor.top - GAP_PX - size.height()];
+    let tops = [anchor.y + anchor.height + GAP_PX, anchor.y - GAP_PX - size.height()];
     let top = tops.into_iter().find(|top| (GAP_PX..=top_max).contains(top)).unwrap_or(top_max);
-    for (name, px) in [("--popup-left", anchor.left.min(left_max)), ("--popup-top", top)] {
-        HtmlElement::style(dialog).set_property(name, &format!("{}px", px.max(GAP_PX) as i32)).ok()?;
-    }
+    set_style_px(dialog, "--popup-left", anchor.x.min(left_max).max(GAP_PX));
+    set_style_px(dialog, "--popup-top", top.max(GAP_PX));
     Some(())
 }
 
@@ -134,17 +126,10 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         view! { <button class="button primary" type="button" on:click=open>{label}</button> }
     });
     let nothing = menu.rows.is_empty().then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
-    let rows = menu.rows.into_iter().map(|Row { label, items, note }| {
-        let legend = (!label.is_empty()).then(|| view! { <legend>{label}</legend> });
-        let note = note.map(|note| view! { <p class="note">{note}</p> });
-        view! { <fieldset>{legend} {items.into_iter().map(|it| item(sandbox, it)).collect_view()} {note}</fieldset> }
-    });
+    let choose = move |item: &Item| match item.is_current {
+        Some(true) => sandbox.popup.set(None),
+        _ => sandbox.choose(&item.script),
+    };
+    let rows = menu.rows.into_iter().map(|row| row.view(choose));
     (menu.title, view! { {details} {nothing} {rows.collect_view()} }.into_any())
-}
-
-fn item(sandbox: Sandbox, Item { label, script, is_current }: Item) -> AnyView {
-    let (title, pressed) = (script.clone(), is_current.map(|is_current| is_current.to_string()));
-    let choose = move |_| if is_current == Some(true) { sandbox.popup.set(None) } else { sandbox.choose(&script) };
-    view! { <button class="button" type="button" title=title aria-pressed=pressed on:click=choose>{label}</button> }
-        .into_any()
 }

@@ -45,7 +45,7 @@ impl Recorder {
     pub(crate) fn load(self, draft: usize, text: &str) {
         self.sandbox.stop_saving();
         let script = Scenario::parse(text).scenario;
-        let (session, end) = (Session::new(&script), Tick(script.duration_ms()));
+        let (session, end) = (Session::new(&script, None), Tick(script.duration_ms()));
         self.base.set_value((text.to_owned(), draft));
         self.sandbox.saving.marked_actions.set_value(actions(session.live().scenario()).len());
         self.sandbox.load(session);
@@ -176,7 +176,7 @@ mod tests {
     #[test]
     fn every_starting_point_replays_to_what_the_sandbox_showed() {
         for start in STARTS {
-            let mut session = Session::start(start.script);
+            let mut session = Session::start(start.script, None);
             for (line, ms) in [("crash 1", 500), ("producer extra", 22_000), ("start 1", 1_000)] {
                 session.act(&session.parse(line).unwrap()).unwrap();
                 session.seek(session.live().now().plus_ms(ms));

@@ -14,7 +14,7 @@ use crate::platform::route::Query;
 use crate::platform::storage::Keep;
 use crate::platform::work::{self, Snapshot, Work, checksum, in_memory};
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Saving {
     pub keep: Keep,
     work: StoredValue<Option<Work>>,
@@ -33,14 +33,7 @@ struct Parked(StoredValue<Option<Session>>);
 
 impl Saving {
     pub(super) fn new() -> Self {
-        Saving {
-            keep: Keep::use_context(),
-            work: StoredValue::default(),
-            is_fresh_link: StoredValue::default(),
-            offer: RwSignal::default(),
-            saved_time: StoredValue::new(Tick::ZERO),
-            marked_actions: StoredValue::default(),
-        }
+        Saving { keep: Keep::use_context(), ..Saving::default() }
     }
 }
 
@@ -57,7 +50,7 @@ pub(super) fn use_saving(sandbox: Sandbox) {
     on_cleanup(move || {
         sandbox.stop_saving();
         if sandbox.rules.read_untracked().is_none() {
-            let session = std::mem::replace(&mut *sandbox.session.write_untracked(), Session::start(""));
+            let session = std::mem::replace(&mut *sandbox.session.write_untracked(), Session::start("", None));
             in_memory::<Parked>().0.set_value(Some(session));
         }
     });
@@ -145,7 +138,7 @@ impl Sandbox {
         }
     }
 
-    fn target_time(self) -> Tick {
+    pub(super) fn target_time(self) -> Tick {
         self.seeking.get_untracked().map_or_else(|| self.now(), |seek| seek.to)
     }
 

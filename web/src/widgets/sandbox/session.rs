@@ -24,23 +24,15 @@ struct Change {
 
 impl Session {
     /// Starts a script at time 0.
-    pub(super) fn new(script: &Scenario) -> Self {
-        Session::with_rules(script, None)
-    }
-
-    pub(super) fn with_rules(script: &Scenario, rules: Option<SharedRules>) -> Self {
+    pub(super) fn new(script: &Scenario, rules: Option<SharedRules>) -> Self {
         let live = LiveCluster::start(script, rules);
         Session { live, horizon: Tick::ZERO, changes: Vec::new() }
     }
 
     /// Plays a starting point to its end.
-    pub(super) fn start(text: &str) -> Self {
-        Session::start_with_rules(text, None)
-    }
-
-    pub(super) fn start_with_rules(text: &str, rules: Option<SharedRules>) -> Self {
+    pub(super) fn start(text: &str, rules: Option<SharedRules>) -> Self {
         let script = Scenario::parse(text).scenario;
-        let mut session = Session::with_rules(&script, rules);
+        let mut session = Session::new(&script, rules);
         session.seek(Tick(script.duration_ms()));
         session
     }
@@ -58,7 +50,7 @@ impl Session {
     /// The inverse of [`Session::versions`], at time 0.
     pub(super) fn restore(versions: &[(usize, String)], rules: Option<SharedRules>) -> Option<Self> {
         let ((horizon_ms, script), earlier) = versions.split_last()?;
-        let mut session = Session::with_rules(&parse_saved(script)?, rules);
+        let mut session = Session::new(&parse_saved(script)?, rules);
         session.horizon = Tick(*horizon_ms as i64);
         let changes = earlier.iter().cloned().map(|(ms, script_before)| Change { at: Tick(ms as i64), script_before });
         session.changes = changes.collect();
@@ -95,13 +87,9 @@ impl Session {
         self.changes.clear();
     }
 
-    fn check(&self, statements: &[Statement]) -> Result<(), Refusal> {
-        try_statements(self.live.world().clone(), statements)
-    }
-
     /// Applies all of the statements as one change, or none of them.
     pub(super) fn act(&mut self, statements: &[Statement]) -> Result<(), Refusal> {
-        self.check(statements)?;
+        try_statements(self.live.world().clone(), statements)?;
         self.changes.push(Change { at: self.live.now(), script_before: self.live.scenario().to_string() });
         self.live.execute(statements);
         Ok(())

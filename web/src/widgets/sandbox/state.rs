@@ -8,11 +8,12 @@ use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
-use super::popup::{Anchor, Popup};
+use super::popup::Popup;
 use super::replay::{Excerpt, Inspection, Replay, percent};
 use super::saving::Saving;
 use super::session::Session;
 use super::words;
+use crate::drawing::stage::shape::Bounds;
 use crate::platform::animation::wants_motion;
 use crate::platform::parts;
 use crate::platform::parts::{with_linked_rules, with_rules};
@@ -35,7 +36,8 @@ pub(super) struct Sandbox {
     pub playing: RwSignal<bool>,
     pub speed: RwSignal<f64>,
     pub seeking: RwSignal<Option<Seek>>,
-    pub popup: RwSignal<Option<(Popup, Anchor)>>,
+    /// With the bounds of what opened it, in the viewport.
+    pub popup: RwSignal<Option<(Popup, Bounds)>>,
     /// Prepares the `excerpt` that the inspector shows.
     pub replay: RwSignal<Option<Replay>>,
     pub excerpt: RwSignal<Option<Excerpt>>,
@@ -51,7 +53,7 @@ pub(super) struct Sandbox {
 impl Sandbox {
     pub(super) fn new() -> Self {
         Sandbox {
-            session: RwSignal::new(Session::new(&Scenario::default())),
+            session: RwSignal::new(Session::new(&Scenario::default(), None)),
             playing: RwSignal::new(false),
             speed: RwSignal::new(1.0),
             seeking: RwSignal::new(None),
@@ -66,7 +68,7 @@ impl Sandbox {
     }
 
     pub(super) fn start(self, script: &str) {
-        self.load(Session::start_with_rules(script, self.rules.get_untracked()));
+        self.load(Session::start(script, self.rules.get_untracked()));
         self.playing.set(wants_motion());
     }
 
@@ -96,7 +98,7 @@ impl Sandbox {
     fn open_script(self, query: &Query) {
         match query.get(live::SCRIPT).map(|script| shared_run::unpack_live(script, query.get(live::TIME))) {
             Some(Ok((script, time))) => {
-                self.load(Session::with_rules(&script, self.rules.get_untracked()));
+                self.load(Session::new(&script, self.rules.get_untracked()));
                 self.seek(time);
             }
             Some(Err(problem)) => {
@@ -161,7 +163,7 @@ impl Sandbox {
     }
 
     pub(super) fn skip(self, ms: i64) {
-        self.seek(self.seeking.get_untracked().map_or_else(|| self.now(), |seek| seek.to).plus_ms(ms));
+        self.seek(self.target_time().plus_ms(ms));
     }
 
     /// The earlier time that the clock is on its way back to.

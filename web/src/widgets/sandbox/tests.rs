@@ -64,7 +64,7 @@ fn assert_equals_its_link(session: &Session) -> Run {
 /// A starting point with small internal topics, which makes it quicker to check.
 fn small_start(index: usize) -> Session {
     let cluster = "cluster offsets.topic.num.partitions=3 transaction.state.log.num.partitions=1";
-    Session::start(&STARTS[index].script.replace("cluster", cluster))
+    Session::start(&STARTS[index].script.replace("cluster", cluster), None)
 }
 
 fn assert_invariants(run: &Run) {
@@ -83,7 +83,7 @@ fn assert_invariants(run: &Run) {
 fn every_starting_point_has_records_flowing() {
     for Start { name, script, .. } in STARTS {
         assert_eq!(Scenario::parse(script).problems, [], "{name}");
-        let run = record(&Session::start(script));
+        let run = record(&Session::start(script, None));
         assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{name}");
         let summary = Summary::of(&run, run.len());
         assert!(summary.counts.acknowledged > 0 && summary.counts.read > 0, "{name}");
@@ -202,7 +202,7 @@ fn everything_that_a_menu_adds_can_be_removed_even_after_a_crash() {
 
 #[test]
 fn every_example_in_help_works_in_the_default_sandbox() {
-    let (mut shop, mut failures) = (Session::start(STARTS[0].script), Vec::new());
+    let (mut shop, mut failures) = (Session::start(STARTS[0].script, None), Vec::new());
     // With the clock paused, and with the clock running while each line is typed.
     for typing_ms in [0, 730] {
         let mut without_example = Vec::new();

@@ -1,16 +1,18 @@
 //! The page's `@font-face` rules with their files inlined, so that a saved picture needs nothing else.
 
-use js_sys::{Array, Reflect, Uint8Array};
+use js_sys::{Array, Uint8Array};
 use leptos::prelude::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
 
+use crate::platform::worker::part;
+
 pub(super) async fn inlined() -> Result<String, JsValue> {
     let mut css = String::new();
     for sheet in list(&document(), "styleSheets") {
-        let base = text(&sheet, "href").unwrap_or(document().url()?);
-        for rule in list(&sheet, "cssRules").iter().filter_map(|rule| text(&rule, "cssText")) {
+        let base = part(&sheet, "href").as_string().unwrap_or(document().url()?);
+        for rule in list(&sheet, "cssRules").iter().filter_map(|rule| part(&rule, "cssText").as_string()) {
             if rule.starts_with("@font-face")
                 && let Some((before, rest)) = rule.split_once("url(")
                 && let Some((address, after)) = rest.split_once(')')
@@ -38,10 +40,5 @@ async fn data_url(address: &str) -> Result<String, JsValue> {
 
 /// Empty if it can't be read, like the rules of a browser extension's sheet.
 fn list(object: &JsValue, property: &str) -> Array {
-    let list = Reflect::get(object, &property.into()).ok().filter(JsValue::is_object);
-    list.map(|list| Array::from(&list)).unwrap_or_default()
-}
-
-fn text(object: &JsValue, property: &str) -> Option<String> {
-    Reflect::get(object, &property.into()).ok()?.as_string()
+    Some(part(object, property)).filter(JsValue::is_object).map(|list| Array::from(&list)).unwrap_or_default()
 }

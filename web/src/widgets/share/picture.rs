@@ -5,10 +5,11 @@
 
 use leptos::prelude::{document, window};
 use wasm_bindgen::JsCast;
-use web_sys::{DomRect, Element, NodeList};
+use web_sys::{DomRect, Element};
 
 use crate::drawing::stage::element::number;
 use crate::drawing::stage::svg_text::escape;
+use crate::platform::dom::find_all;
 
 const PICTURES: &str = ".stage-canvas, .cluster-canvas, .wires";
 const PANELS: &str = ".hook-world, .player-side, .compare-side, .hook";
@@ -46,10 +47,9 @@ struct Panel {
 impl Picture {
     /// Every picture that is displayed, side by side. `None` if there are none.
     pub(super) fn capture() -> Option<Picture> {
-        let pictures = elements(&document().query_selector_all(PICTURES).ok()?);
-        let panels: Vec<_> = pictures.iter().filter_map(Panel::capture).collect();
-        let top = MARGIN_PX + panels.iter().map(|panel| panel.heading.len()).max()? as f64 * LINE_PX;
         let root = document().document_element()?;
+        let panels: Vec<_> = find_all(&root, PICTURES).iter().filter_map(Panel::capture).collect();
+        let top = MARGIN_PX + panels.iter().map(|panel| panel.heading.len()).max()? as f64 * LINE_PX;
         let [background, ink, serif] = ["--stage", "--ink", "--serif"].map(|name| escape(&style(&root, name)));
         let mut markup = format!(r#"<rect width="100%" height="100%" fill="{background}"/>"#);
         let (mut width, mut height) = (0.0, 0.0_f64);
@@ -87,10 +87,7 @@ impl Picture {
 
 impl Panel {
     fn capture(picture: &Element) -> Option<Panel> {
-        let planes = match picture.tag_name().as_str() {
-            "svg" => vec![picture.clone()],
-            _ => elements(&picture.query_selector_all("svg").ok()?),
-        };
+        let planes = if picture.tag_name() == "svg" { vec![picture.clone()] } else { find_all(picture, "svg") };
         // The top plane has the whole picture's size, even where the page scrolls it.
         let bounds = Some(planes.last()?.get_bounding_client_rect()).filter(|bounds| bounds.width() > 0.0)?;
         let text = |ancestor, selector| {
@@ -169,10 +166,6 @@ fn attribute(svg: &mut String, name: &str, value: &str) {
 fn style(element: &Element, property: &str) -> String {
     let computed = window().get_computed_style(element).ok().flatten();
     computed.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default()
-}
-
-fn elements(list: &NodeList) -> Vec<Element> {
-    (0..list.length()).filter_map(|index| list.item(index)?.dyn_into().ok()).collect()
 }
 
 /// The left and right of a CSS `inset()`, in whole pixels.

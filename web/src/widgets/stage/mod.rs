@@ -2,7 +2,7 @@
 
 mod pointing;
 mod stagehand;
-mod turning;
 mod view;
 
+pub(crate) use pointing::key_of;
 pub use view::Stage;

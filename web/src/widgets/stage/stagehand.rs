@@ -25,7 +25,9 @@ use leptos::prelude::*;
 
 /// The picture of one stage, and how far it has come to what is wanted.
 pub(super) struct Stagehand {
-    playback: Playback,
+    pub(super) playback: Playback,
+    /// While an answer is dragged: how far from it the pointer holds it.
+    pub(super) held_px: Option<f64>,
     /// Over the standard layers.
     more: Option<More>,
     pub(super) painter: Painter,
@@ -66,6 +68,7 @@ impl Stagehand {
         let layout = Layout::of(&frame, &view);
         Stagehand {
             playback,
+            held_px: None,
             more,
             painter,
             view,
@@ -92,13 +95,13 @@ impl Stagehand {
     /// Looks at what is to be shown now, and writes what differs. Says what idle time is passing.
     pub(super) fn look(&mut self) -> Result<Option<Idle>, JsValue> {
         let (moment, shown, clock_ms, idle) = self.playback.with_player(|player| {
-            let (moment, clock_ms) = (player.moment(), player.clock_ms());
-            let idle = player.schedule().idle_at(moment, clock_ms);
-            let clock_ms = if player.motion() { clock_ms } else { player.schedule().rest_ms(moment) };
+            let (moment, clock_ms) = (player.moment, player.clock_ms);
+            let idle = player.schedule.idle_at(moment, clock_ms);
+            let clock_ms = if player.motion { clock_ms } else { player.schedule.rest_ms(moment) };
             (moment, player.shown(), clock_ms, idle)
         });
         let view = self.wanted_view();
-        let frame = self.playback.frame().get_untracked();
+        let frame = self.playback.frame.get_untracked();
         if !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.shapes.is_empty() {
             let plays_on = moment > self.moment && shown < 1.0 && view == self.view && !self.shapes.is_empty();
             let in_crowd = self.is_crowded();
@@ -125,8 +128,8 @@ impl Stagehand {
     }
 
     fn wanted_view(&self) -> View {
-        let (question, chosen) = (self.playback.question().get_untracked(), self.playback.candidate().get_untracked());
-        let frame = self.playback.frame().get_untracked();
+        let (question, chosen) = (self.playback.question().get_untracked(), self.playback.candidate.get_untracked());
+        let frame = self.playback.frame.get_untracked();
         View { answer: question.map(|question| Answer::of(question, chosen, &frame)), ..self.view.clone() }
     }
 
@@ -318,8 +321,8 @@ impl Stagehand {
     /// Messages, by the presentation clock.
     fn fly(&mut self, clock_ms: f64, shown: f64) -> Result<(), JsValue> {
         let progress = |message: &FlyingMessage| {
-            let (id, held) = ((message.id, self.playback.side()), message.due.is_none());
-            self.playback.with_player(|player| player.schedule().progress(id, held, clock_ms))
+            let (id, held) = ((message.id, self.playback.side), message.due.is_none());
+            self.playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
         };
         messages::fly(&mut self.shapes, &self.frame, &self.layout, &progress);
         for shape in self.shapes.iter().filter(|shape| shape.key.starts_with(messages::KEY)) {
@@ -341,11 +344,10 @@ impl Stagehand {
     }
 
     /// The reader has scrolled: the stage stays there until they come back to the live end.
-    /// True when other columns have to be drawn now.
-    pub(super) fn scrolled(&mut self) -> bool {
+    pub(super) fn scrolled(&mut self) {
         let here_px = f64::from(self.painter.scroller.scroll_left());
         if (here_px - self.scroll_written_px).abs() < 1.5 {
-            return false;
+            return;
         }
         let furthest_px = self.layout.content_width_px - self.layout.width_px;
         self.scroll_written_px = here_px;
@@ -353,12 +355,9 @@ impl Stagehand {
         let at_the_end =
             self.frame.picture.scroll_to.is_none() && here_px >= furthest_px - self.layout.metrics.pitch / 2.0;
         let scroll_px = if at_the_end { None } else { Some(here_px) };
-        let changed = self.view.scroll_px != scroll_px;
-        self.view.scroll_px = scroll_px;
-        if changed {
+        if std::mem::replace(&mut self.view.scroll_px, scroll_px) != scroll_px {
             self.start_over();
         }
-        changed
     }
 
     /// The next look draws everything anew, without motion.
@@ -398,16 +397,11 @@ impl Stagehand {
         self.painter.set_stop(entry)
     }
 
-    /// The answer of an open question.
-    pub(super) fn answer(&self) -> Option<&Answer> {
-        self.view.answer.as_ref()
-    }
-
     /// The least and the largest answer. Some columns past the live end may be the answer, too.
     pub(super) fn answers(&self) -> (i64, i64) {
         const BEYOND: i64 = 8;
         const FAR: i64 = 1_000;
-        match self.answer().filter(|answer| answer.question.on_tape().is_none()) {
+        match self.view.answer.as_ref().filter(|answer| answer.question.on_tape().is_none()) {
             Some(answer) => (answer.question.start.saturating_sub(FAR), answer.question.start.saturating_add(FAR)),
             None => (self.layout.origin.0, self.layout.live_end.plus(BEYOND).0),
         }
@@ -432,10 +426,5 @@ impl Stagehand {
     /// Whether a height on the stage lies in a tape's rows.
     pub(super) fn is_on_tape(&self, tape: &TapeId, y: f64) -> bool {
         self.layout.tape_row(tape).is_some_and(|row| row.top <= y && y <= row.bottom)
-    }
-
-    /// The thing that a key names, if it can be pointed at.
-    pub(super) fn subject(&self, key: &str) -> Option<Subject> {
-        self.painter.shape(key)?.target.as_ref().map(|target| target.subject.clone())
     }
 }

@@ -19,7 +19,7 @@ pub(crate) fn Sharing(lab: Lab, base: Route, route: Signal<Route>) -> impl IntoV
         let Some(query) = linked.get() else { return };
         let text = query.get(RUN).unwrap_or_default().to_owned();
         with_linked_rules(&query, move |rules| match rules {
-            Ok(rules) => notes.set(lab.play_link_with(&text, rules.as_ref())),
+            Ok(rules) => notes.set(lab.play_link(&text, rules.as_ref())),
             Err(reason) => notes.set(vec![LinkNote::BadCode(reason)]),
         });
     });
@@ -69,7 +69,7 @@ pub(crate) fn moment_route(lab: Lab, page: Route) -> Route {
     let place = if untrack(|| lab.is_forked()) || matches!(page, Route::Sandbox { .. }) {
         (RUN.to_owned(), lab.link())
     } else {
-        ("at".to_owned(), Place::of(&lab.lesson(), lab.playback.moment().get_untracked().0).to_string())
+        ("at".to_owned(), Place::of(&lab.lesson(), lab.playback.moment.get_untracked().0).to_string())
     };
     page.with_query(with_rules(vec![place], untrack(|| lab.run()).end()))
 }

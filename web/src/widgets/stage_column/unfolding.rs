@@ -15,17 +15,12 @@ pub(crate) fn Unfolding(lab: Lab) -> impl IntoView {
         lab.playback.selected.set(None);
         unfolded.set(partition);
     };
-    let shown = move || match (unfolded.get(), chosen(lab)) {
-        (Some(_), _) => {
-            let back = move |_| choose(None);
-            Some(view! { <button class="button" type="button" on:click=back>{words::FOLD}</button> }.into_any())
-        }
-        (None, Some(partition)) => {
-            let label = format!("{} {}", words::UNFOLD, partition.index);
-            let open = move |_| choose(Some(partition));
-            Some(view! { <button class="button" type="button" on:click=open>{label}</button> }.into_any())
-        }
-        (None, None) => None,
+    let shown = move || {
+        let (label, partition) = match unfolded.get() {
+            Some(_) => (words::FOLD.to_owned(), None),
+            None => chosen(lab).map(|partition| (format!("{} {}", words::UNFOLD, partition.index), Some(partition)))?,
+        };
+        Some(view! { <button class="button" type="button" on:click=move |_| choose(partition)>{label}</button> })
     };
     view! { {move || shown()} }
 }

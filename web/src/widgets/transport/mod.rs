@@ -5,10 +5,10 @@ mod stepper;
 use leptos::ev::{KeyboardEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
 
 pub(crate) use self::stepper::{Forking, Transport};
 use crate::drawing::stage::element::number;
+use crate::platform::events::{closest, consume, has_modifier};
 use crate::playback::cursor::Cursor;
 use crate::playback::player::keys::{KeyAction, action_of};
 use crate::playback::player::track::{TRACK_HEIGHT, TRACK_WIDTH};
@@ -106,8 +106,7 @@ fn on_slider_key(cursor: impl Cursor, event: &KeyboardEvent) {
         "PageDown" => cursor.seek(cursor.position().saturating_sub(PAGE_STEPS)),
         _ => return on_key(cursor, event),
     }
-    event.prevent_default();
-    event.stop_propagation();
+    consume(event);
 }
 
 /// Handles the keys that mean the same for every cursor.
@@ -125,7 +124,7 @@ pub(crate) fn on_key(cursor: impl Cursor, event: &KeyboardEvent) {
 
 /// What a key asks for, if it is for those who play and not for where it was pressed.
 pub(crate) fn asked_by(event: &KeyboardEvent) -> Option<KeyAction> {
-    if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
+    if event.default_prevented() || has_modifier(event) {
         return None;
     }
     action_of(&event.key()).filter(|action| !belongs_elsewhere(event, *action))
@@ -133,9 +132,7 @@ pub(crate) fn asked_by(event: &KeyboardEvent) -> Option<KeyAction> {
 
 /// Where keys write, choose or press something, they do that and do not play.
 fn belongs_elsewhere(event: &KeyboardEvent, action: KeyAction) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let Some(target) = target else { return false };
-    let is_in = |selector: &str| target.closest(selector).ok().flatten().is_some();
+    let is_in = |selector| closest(event, selector).is_some();
     if is_in("input, textarea, select, dialog, [contenteditable]") {
         return true;
     }

@@ -36,22 +36,22 @@ struct EventCursor {
 
 impl Cursor for EventCursor {
     fn is_playing(self) -> bool {
-        self.playback.playing().get()
+        self.playback.playing.get()
     }
 
     fn position(self) -> usize {
-        self.playback.moment().get().0
+        self.playback.moment.get().0
     }
 
     fn length(self) -> usize {
-        self.playback.reel().read().end().0
+        self.playback.reel.read().end().0
     }
 
     fn label(self) -> String {
-        if let Some(place_at) = self.playback.reel().with(|reel| reel.place_at.clone()) {
+        if let Some(place_at) = self.playback.reel.with(|reel| reel.place_at.clone()) {
             return place_at(Moment(self.position()));
         }
-        let at = clock(self.playback.frame().get().tick);
+        let at = clock(self.playback.frame.get().tick);
         format!("{at} \u{b7} {} {} {} {}", words::EVENT, self.position(), words::OF, self.length())
     }
 
@@ -89,7 +89,7 @@ impl Cursor for EventCursor {
 pub fn Transport(playback: Playback, forking: Option<Forking>) -> impl IntoView {
     let kind = RwSignal::new(BeatKind::JUMPS[0]);
     let is_open = RwSignal::new(false);
-    let track = Memo::new(move |_| playback.reel().with(|_| playback.with_player(|it| Track::of(it.schedule()))));
+    let track = Memo::new(move |_| playback.reel.with(|_| playback.with_player(|it| Track::of(&it.schedule))));
     let cursor = EventCursor { playback, track };
     use_window_event(ev::keydown, move |event| {
         match (asked_by(&event), forking) {
@@ -117,7 +117,7 @@ pub fn Transport(playback: Playback, forking: Option<Forking>) -> impl IntoView 
     view! {
         <div class="transport" role="group" aria-label=words::LABEL>
             {scrubber(cursor, view! { {ticks.collect_view()} {move || fork()} }.into_any())}
-            <span class="transport-clock" aria-hidden="true">{move || clock(playback.frame().get().tick)}</span>
+            <span class="transport-clock" aria-hidden="true">{move || clock(playback.frame.get().tick)}</span>
             <div class="transport-row">
                 {play_button(cursor)}
                 <button class="button transport-back" type="button" aria-keyshortcuts="ArrowLeft"
@@ -136,7 +136,7 @@ pub fn Transport(playback: Playback, forking: Option<Forking>) -> impl IntoView 
                     "\u{22ef}"
                 </button>
                 <div class="transport-extra" class:open=move || is_open.get()>
-                    {speed_select(SPEEDS, playback.speed().into(), Callback::new(move |it| playback.set_speed(it)))}
+                    {speed_select(SPEEDS, playback.speed.into(), Callback::new(move |it| playback.set_speed(it)))}
                     <Jump playback kind/>
                     <Place cursor forking/>
                     {forking.map(|forking| view! { <Fork forking/> })}

@@ -10,6 +10,7 @@ use crate::pages::canvas::attacking::Attacking;
 use crate::pages::canvas::board::Board;
 use crate::pages::canvas::promises::mark;
 use crate::pages::canvas::words;
+use crate::widgets::controls::choice_button;
 
 /// The design next to the learner's.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,13 +29,7 @@ impl Rival {
 #[component]
 pub(super) fn Compare(board: Board, rival: RwSignal<Option<Rival>>) -> impl IntoView {
     let brief = board.opened.get_value().brief;
-    let choice = move |this: Rival| {
-        let (name, chosen) = (this.name.clone(), Some(this.clone()));
-        view! {
-            <button class="button" type="button" aria-pressed=move || (rival.get() == chosen).to_string()
-                on:click=move |_| rival.set(Some(this.clone()))>{name}</button>
-        }
-    };
+    let choice = move |this: Rival| choice_button("button", this.name.clone(), rival, Some(this));
     let row = |label: &'static str, examples: &[Example]| {
         let choices = examples.iter().map(|example| choice(Rival::of(&brief, example))).collect_view();
         view! { <p class="canvas-choices" hidden=examples.is_empty()><span>{label}</span>{choices}</p> }.into_any()
@@ -70,7 +65,7 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
     let theirs = Memo::new(move |_| {
         Arc::new(Sizing::new(design.clone(), board.opened.read_value().brief.workload(board.is_surprised.get())))
     });
-    let attacking = Attacking::new();
+    let attacking = Attacking::default();
     Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get()));
     board.keep_attacking();
     let knobs = move || {

@@ -7,9 +7,9 @@ use kafka_lab::design::{Outcome, Verdict};
 use leptos::prelude::*;
 
 use super::paste::{Pasting, Status};
-use crate::pages::canvas::board::focus_soon;
-use crate::pages::canvas::promises::watch_button;
+use crate::pages::canvas::watch::Watched;
 use crate::pages::canvas::words;
+use crate::platform::focus::focus_soon;
 use crate::platform::worker::AuditResult;
 
 impl AuditResult {
@@ -68,7 +68,7 @@ fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) ->
         let says = format!("{} {}", risk.consequence, proof.legend.unwrap_or_default());
         let (script, steps) = (Some(proof.script), proof.steps);
         let verdict = Verdict { outcome: Outcome::Unknown, says, script, steps, down: Vec::new() };
-        watch_button(pasting.board, &proof.promise, verdict, &id)
+        Watched { promise: proof.promise, verdict, index: None }.button(pasting.board, &id)
     });
     let show = topic.map(|_| {
         view! {

@@ -13,8 +13,9 @@ mod text;
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
-use super::board::{Board, focus_soon};
+use super::board::Board;
 use super::words;
+use crate::widgets::controls::TabList;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tab {
@@ -54,24 +55,6 @@ pub(super) fn Panels(board: Board) -> impl IntoView {
     // An embedded canvas stays with the brief that its teacher chose.
     let is_offered = move |tab| board.host.is_none() || (tab != Tab::Editor && (tab != Tab::Paste || is_own));
     let tabs: Vec<_> = TABS.into_iter().filter(|(tab, _)| is_offered(*tab)).collect();
-    let buttons = tabs.clone().into_iter().map(|(this, label)| {
-        view! {
-            <button type="button" role="tab" id=this.id() aria-controls="canvas-panel" on:click=move |_| tab.set(this)
-                aria-selected=move || (tab.get() == this).to_string()
-                tabindex=move || if tab.get() == this { "0" } else { "-1" }>{label}</button>
-        }
-    });
-    let on_key = move |event: web_sys::KeyboardEvent| {
-        let (here, last) =
-            (tabs.iter().position(|(this, _)| *this == tab.get_untracked()).unwrap_or(0), tabs.len() - 1);
-        let moves = [("ArrowRight", here + 1), ("ArrowLeft", here + last), ("Home", 0), ("End", last)];
-        if let Some((_, place)) = moves.into_iter().find(|(key, _)| *key == event.key()) {
-            event.prevent_default();
-            let (next, _) = tabs[place % tabs.len()];
-            tab.set(next);
-            focus_soon(format!("#{}", next.id()));
-        }
-    };
     // What was typed or chosen in a panel outlives a look at another one.
     let (pasting, rival) = (paste::Pasting::new(board), RwSignal::new(None));
     let draft = RwSignal::new(board.opened.read_value().source.clone());
@@ -87,7 +70,7 @@ pub(super) fn Panels(board: Board) -> impl IntoView {
     };
     view! {
         <section class="canvas-panels" class:audit-first=is_audit_first aria-label=words::PANELS>
-            <div class="tabs" role="tablist" aria-label=words::PANELS on:keydown=on_key>{buttons.collect_view()}</div>
+            <TabList tabs selected=tab id_of=Tab::id panel_id="canvas-panel" label=words::PANELS/>
             <div class="canvas-panel" id="canvas-panel" role="tabpanel" aria-labelledby=move || tab.get().id()>
                 <For each=move || [tab.get()] key=|tab| *tab as usize children=panel/>
             </div>

@@ -1,6 +1,5 @@
 //! The audit's input: pasted text, and chosen or dropped files. A worker reads and judges them.
 
-use std::rc::Rc;
 use std::sync::Arc;
 
 use js_sys::Array;
@@ -11,15 +10,16 @@ use wasm_bindgen::JsValue;
 
 use super::findings::Findings;
 use crate::pages::canvas::address::OWN;
-use crate::pages::canvas::board::{Board, focus_soon};
+use crate::pages::canvas::board::Board;
 use crate::pages::canvas::words;
 use crate::platform::course::SceneId;
 use crate::platform::dropped::{self, Picked};
 use crate::platform::events::use_window_event;
+use crate::platform::focus::focus_soon;
 use crate::platform::links::href;
 use crate::platform::route::Route;
 use crate::platform::work::in_memory;
-use crate::platform::worker::{AuditReply, AuditRequest, AuditResult, Client, Heard, Trade, part};
+use crate::platform::worker::{AuditReply, AuditRequest, AuditResult, LazyWorker, Trade, part};
 
 /// A longer paste is attached like a file, because laying it out in the text area would block the page.
 const MAX_TYPED_LENGTH: u32 = 100_000;
@@ -47,7 +47,7 @@ impl Default for Status {
 pub(super) struct Pasting {
     pub board: Board,
     pub audit: Audit,
-    worker: StoredValue<Option<Client>, LocalStorage>,
+    worker: LazyWorker,
 }
 
 /// The input and its result. They may contain secrets, so they survive navigation but are never stored.
@@ -65,25 +65,19 @@ pub(super) struct Audit {
 
 impl Pasting {
     pub(super) fn new(board: Board) -> Pasting {
-        Pasting { board, audit: in_memory(), worker: StoredValue::new_local(None) }
+        Pasting { board, audit: in_memory(), worker: LazyWorker::default() }
     }
 
     fn stop(self, reason: &str) {
-        self.worker.set_value(None);
+        self.worker.stop();
         self.audit.status.set(Status::Idle(reason.to_owned()));
     }
 
     fn start(self) {
-        match self.start_worker() {
-            Ok(worker) => {
-                self.worker.set_value(Some(worker));
-                self.audit.status.set(Status::Reading);
-            }
-            Err(reason) => self.stop(&reason),
-        }
+        self.start_worker().unwrap_or_else(|reason| self.stop(reason));
     }
 
-    fn start_worker(self) -> Result<Client, String> {
+    fn start_worker(self) -> Result<(), &'static str> {
         let typed = Some(self.audit.typed.get_untracked()).filter(|text| !text.trim().is_empty());
         let mut files = self.audit.files.get_value();
         files.extend(typed.map(|text| (words::PASTED.to_owned(), JsValue::from(text))));
@@ -97,14 +91,14 @@ impl Pasting {
         (options.provider, options.client) = (provider.parse().ok(), client.parse().ok());
         options.exclude = exclude.split([',', ' ']).filter(|it| !it.is_empty()).map(str::to_owned).collect();
         let request = AuditRequest { names: files.iter().map(|(name, _)| name.clone()).collect(), options };
-        let worker = Client::begin(Rc::new(move |heard| self.receive(heard))).or(Err(words::AUDIT_FAILED))?;
         let handles: Array = files.iter().map(|(_, file)| file).collect();
-        worker.ask(Trade::Audit, &postcard::to_allocvec(&request).or(Err(words::AUDIT_FAILED))?, &handles);
-        Ok(worker)
+        self.worker.stop();
+        self.audit.status.set(Status::Reading);
+        self.worker.ask(Trade::Audit, &request, &handles, move |reply| self.receive(reply.ok()));
+        Ok(())
     }
 
-    fn receive(self, heard: Heard) {
-        let reply = if let Heard::Reply(bytes) = heard { postcard::from_bytes(&bytes).ok() } else { None };
+    fn receive(self, reply: Option<AuditReply>) {
         match reply {
             Some(AuditReply::Progress { done, total }) => self.audit.status.set(Status::Proving { done, total }),
             Some(AuditReply::Done(result)) => {
@@ -165,11 +159,7 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
             pasting.add_files(files);
         }
     });
-    let choose = move |event: web_sys::Event| {
-        let field = event_target::<web_sys::HtmlInputElement>(&event);
-        pasting.add_files(dropped::picked(&part(&field, "files")));
-        field.set_value("");
-    };
+    let choose = move |event| pasting.add_files(dropped::take_chosen(&event));
     // A verdict must not outlive the input that it was about.
     let edit = move |event: web_sys::Event| {
         pasting.audit.typed.set(event_target_value(&event));
@@ -186,7 +176,7 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
     };
     let is_running = move || matches!(*pasting.audit.status.read(), Status::Reading | Status::Proving { .. });
     // Leaving the page stopped the worker.
-    if untrack(is_running) && pasting.worker.read_value().is_none() {
+    if untrack(is_running) && !pasting.worker.is_started() {
         pasting.start();
     }
     let has_files = move || !pasting.audit.file_names.with(Vec::is_empty);

@@ -5,7 +5,8 @@ use leptos::prelude::*;
 
 use crate::pages::canvas::board::Board;
 use crate::pages::canvas::words;
-use crate::platform::events::use_window_event;
+use crate::platform::events::on_leaving;
+use crate::widgets::controls::toggle_button;
 use crate::widgets::glossary::step_link;
 
 /// So many changed figures are shown at the knob. The rest are under the picture.
@@ -66,23 +67,15 @@ fn Dial(board: Board, part: Part, knob: Knob, blame: Memo<Vec<String>>) -> impl 
     let choices = values.into_iter().map(|value| {
         let (label, this, before) = (choice_label(&before.design, part, knob, &value), value.clone(), before.clone());
         // From the design as it was, so that a knob that gave way to one choice comes back with the next.
-        let turn = move |_| {
+        let turn = move || {
             let mut design = before.design.clone();
             notes.set(design.turn(part, knob, &value, &before.workload).unwrap_or_default());
             board.change(design);
         };
-        let is_chosen = move || (board.sizing.get().design.get(part, knob) == this).to_string();
-        view! { <button class="button" type="button" aria-pressed=move || is_chosen() on:click=turn>{label}</button> }
+        toggle_button("button", label, move || board.sizing.get().design.get(part, knob) == this, turn)
     });
     let choices = choices.collect_view();
-    let close_if_outside = move |event: &web_sys::Event| {
-        let target = event_target::<web_sys::Element>(event);
-        if target.closest(".design-knob.is-open").ok().flatten().is_none() {
-            board.knob.set(None);
-        }
-    };
-    use_window_event(leptos::ev::pointerdown, move |event| close_if_outside(&event));
-    use_window_event(leptos::ev::focusin, move |event| close_if_outside(&event));
+    on_leaving(".design-knob.is-open", move || board.knob.set(None));
     // Its end first, so that all of it is scrolled into view.
     request_animation_frame(|| {
         [".design-leave button", ".design-dial [aria-pressed=true]"].into_iter().for_each(crate::platform::focus::focus)

@@ -6,8 +6,10 @@ use kafka_lab::seam::Part;
 use leptos::prelude::*;
 
 use super::{CustomPart, PartSet, Status};
+use crate::platform::dom::find;
 use crate::platform::late::chunk;
 use crate::platform::parts::words;
+use crate::platform::signals::set_if_changed;
 use crate::platform::slices::Slices;
 use crate::widgets::sandbox::custom_cluster;
 
@@ -32,8 +34,7 @@ fn Cluster(set: PartSet) -> impl IntoView {
     let code = (!file.is_empty()).then(|| Code::compile(&file)).transpose();
     problems.extend(code.as_ref().err().map(|error| words::unreadable(&error.message)));
     let cluster = custom_cluster(SCRIPT, code.ok().flatten().map(|code| code.rules()), move |world| {
-        let calls = Some(Part::ALL.map(|part| world.decision_count(part)));
-        set.calls.maybe_update(|shown| std::mem::replace(shown, calls) != calls);
+        set_if_changed(set.calls, Some(Part::ALL.map(|part| world.decision_count(part))));
     });
     on_cleanup(move || {
         set.calls.try_set(None);
@@ -48,7 +49,6 @@ fn Cluster(set: PartSet) -> impl IntoView {
 
 /// Keeps the picture of the parts in view too, unless it would fill the screen.
 fn scroll_to_cluster() {
-    let find = |selector| document().query_selector(selector).ok().flatten();
     let picture = find(".my-machines").filter(|picture| picture.client_width() > 2 * picture.client_height());
     picture.or_else(|| find(".my-cluster-late")).inspect(|element| element.scroll_into_view());
 }
@@ -64,7 +64,7 @@ pub(super) fn attacks(set: PartSet, is_open: RwSignal<bool>) -> AnyView {
 fn Attacks(set: PartSet, is_open: RwSignal<bool>) -> impl IntoView {
     let progress = RwSignal::new(None);
     let mut running: Option<Attack> = None;
-    Slices::new().run(move || {
+    Slices::default().run(move || {
         let parts = set.parts.read_value();
         let Some(custom) = parts.iter().find(|custom| custom.status.get_untracked() == Status::Unproven) else {
             is_open.set(false);

@@ -1,23 +1,19 @@
 //! My Kafka's section of the last page.
 
-use js_sys::{Function, Promise, Uint8Array};
 use kafka_lab::seam::Part;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::HtmlInputElement;
 
 use super::picture::picture;
 use super::running::{attacks, cluster};
 use super::{CustomPart, PartSet, Status};
-use crate::platform::dropped::picked;
+use crate::platform::dropped::{file_size, read_file, take_chosen};
 use crate::platform::late::Late;
 use crate::platform::links::{href, navigate};
 use crate::platform::parts::link::{FILE_BYTES_MAX, parts_in_file, parts_in_link, shared_route};
 use crate::platform::parts::words;
 use crate::platform::route::{Query, Route};
-use crate::platform::worker::part as property;
 use crate::widgets::code_editor::{CodeBlock, Language};
 use crate::widgets::share::{ShareButton, ShareTarget, download};
 
@@ -107,10 +103,7 @@ fn adoption(set: PartSet) -> AnyView {
 #[component]
 fn Import(problem: RwSignal<Option<String>>) -> impl IntoView {
     let choose = move |event| {
-        let field = event_target::<HtmlInputElement>(&event);
-        let Some((_, file)) = picked(&property(&field, "files")).pop() else { return };
-        // So that the same file can be chosen again.
-        field.set_value("");
+        let Some((_, file)) = take_chosen(&event).pop() else { return };
         spawn_local(async move {
             let text = read(&file).await.and_then(|text| parts_in_file(&text).map(|_| text));
             problem.try_set(text.map(|text| navigate(&shared_route(&text))).err());
@@ -121,11 +114,9 @@ fn Import(problem: RwSignal<Option<String>>) -> impl IntoView {
 
 async fn read(file: &JsValue) -> Result<String, String> {
     // UTF-16 needs twice the bytes.
-    if property(file, "size").as_f64() > Some(2.0 * FILE_BYTES_MAX as f64) {
+    if file_size(file) > 2 * FILE_BYTES_MAX as u64 {
         return Err(words::TOO_LARGE.to_owned());
     }
-    let reading = Function::from(property(file, "arrayBuffer")).call0(file).map_err(|_| words::NOT_TEXT)?;
-    let buffer = JsFuture::from(Promise::from(reading)).await.map_err(|_| words::NOT_TEXT)?;
-    let bytes = Uint8Array::new(&buffer).to_vec();
+    let bytes = read_file(file).await.ok_or(words::NOT_TEXT)?;
     Ok(kafka_lab::text::decode(&bytes).map_err(|_| words::NOT_TEXT)?.text.into_owned())
 }

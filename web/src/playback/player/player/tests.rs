@@ -16,14 +16,14 @@ fn player() -> Player {
 
 /// Runs the player as a window would: a frame every 16 ms, until it stands still.
 fn run(player: &mut Player) -> Vec<Moment> {
-    let mut seen = vec![player.moment()];
+    let mut seen = vec![player.moment];
     for _ in 0..10_000 {
         if !player.is_moving() {
             return seen;
         }
         player.advance(16.0);
-        if seen.last() != Some(&player.moment()) {
-            seen.push(player.moment());
+        if seen.last() != Some(&player.moment) {
+            seen.push(player.moment);
         }
     }
     panic!("the player never comes to rest");
@@ -33,12 +33,12 @@ fn run(player: &mut Player) -> Vec<Moment> {
 fn playing_passes_every_moment_and_pauses_at_the_end() {
     let mut player = player();
     player.command(PlayerCommand::Play);
-    assert!(player.is_playing());
+    assert!(player.playing);
     let seen = run(&mut player);
     assert_eq!(seen.first(), Some(&Moment(0)));
     assert_eq!(seen.last(), Some(&Moment(4)));
     assert!(seen.windows(2).all(|pair| pair[0] < pair[1]));
-    assert!(!player.is_playing());
+    assert!(!player.playing);
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn speed_divides_the_time_it_takes() {
 fn a_step_shows_one_event_and_is_not_playing() {
     let mut player = player();
     player.command(PlayerCommand::Step);
-    assert!(player.is_moving() && !player.is_playing());
+    assert!(player.is_moving() && !player.playing);
     assert_eq!(run(&mut player).last(), Some(&Moment(1)));
     player.command(PlayerCommand::Step);
     assert_eq!(run(&mut player).last(), Some(&Moment(3)), "the routine event is passed over");
@@ -83,7 +83,7 @@ fn back_is_at_once_and_undoes_a_step() {
     let mut player = player();
     player.command(PlayerCommand::Seek(Moment(3)));
     player.command(PlayerCommand::Back);
-    assert_eq!(player.moment(), Moment(1));
+    assert_eq!(player.moment, Moment(1));
     assert!(!player.is_moving());
     player.command(PlayerCommand::Step);
     assert_eq!(run(&mut player).last(), Some(&Moment(3)));
@@ -95,10 +95,10 @@ fn seeking_never_animates_and_pauses() {
     player.command(PlayerCommand::Play);
     player.advance(50.0);
     player.command(PlayerCommand::Seek(Moment(4)));
-    assert!(!player.is_moving() && !player.is_playing());
+    assert!(!player.is_moving() && !player.playing);
     assert!((player.shown() - 1.0).abs() < 1e-9);
     player.command(PlayerCommand::Seek(Moment(99)));
-    assert_eq!(player.moment(), Moment(4), "the end is as far as it goes");
+    assert_eq!(player.moment, Moment(4), "the end is as far as it goes");
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn what_is_paused_is_fully_shown() {
     assert!(player.shown() < 1.0);
     player.command(PlayerCommand::Pause);
     assert!((player.shown() - 1.0).abs() < 1e-9);
-    assert_eq!(player.moment(), Moment(1));
+    assert_eq!(player.moment, Moment(1));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn play_until_stops_there_and_seeks_when_it_lies_behind() {
     player.command(PlayerCommand::PlayUntil(Moment(3)));
     assert_eq!(run(&mut player).last(), Some(&Moment(3)));
     player.command(PlayerCommand::PlayUntil(Moment(1)));
-    assert_eq!((player.moment(), player.is_moving()), (Moment(1), false));
+    assert_eq!((player.moment, player.is_moving()), (Moment(1), false));
 }
 
 #[test]
@@ -126,8 +126,8 @@ fn playing_from_the_end_begins_again() {
     let mut player = player();
     player.command(PlayerCommand::Seek(Moment(4)));
     player.command(PlayerCommand::Toggle);
-    assert_eq!(player.moment(), Moment(0));
-    assert!(player.is_playing());
+    assert_eq!(player.moment, Moment(0));
+    assert!(player.playing);
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn without_motion_a_step_is_at_once_and_nothing_is_half_shown() {
     let mut player = player();
     player.set_motion(false);
     player.command(PlayerCommand::Step);
-    assert_eq!((player.moment(), player.is_moving()), (Moment(1), false));
+    assert_eq!((player.moment, player.is_moving()), (Moment(1), false));
     player.command(PlayerCommand::Play);
     player.advance(1.0);
     assert!((player.shown() - 1.0).abs() < 1e-9);
@@ -145,9 +145,9 @@ fn without_motion_a_step_is_at_once_and_nothing_is_half_shown() {
 fn speeds_stay_within_what_is_offered() {
     let mut player = player();
     player.command(PlayerCommand::Speed(9.0));
-    assert!((player.speed() - 4.0).abs() < 1e-9);
+    assert!((player.speed - 4.0).abs() < 1e-9);
     player.command(PlayerCommand::Speed(0.0));
-    assert!((player.speed() - 0.25).abs() < 1e-9);
+    assert!((player.speed - 0.25).abs() < 1e-9);
 }
 
 #[test]
@@ -156,6 +156,6 @@ fn an_empty_run_can_be_commanded() {
     for command in [PlayerCommand::Play, PlayerCommand::Step, PlayerCommand::Back, PlayerCommand::Seek(Moment(3))] {
         player.command(command);
         player.advance(16.0);
-        assert_eq!((player.moment(), player.is_moving()), (Moment(0), false));
+        assert_eq!((player.moment, player.is_moving()), (Moment(0), false));
     }
 }

@@ -18,17 +18,12 @@ impl Lab {
     #[must_use]
     pub fn link_to_here(self) -> String {
         let run = untrack(|| self.run());
-        let (script, moment) = run.scenario_to(self.playback.moment().get_untracked().0);
+        let (script, moment) = run.scenario_to(self.playback.moment.get_untracked().0);
         link::write(&play(&script, run.end().rules()), moment)
     }
 
     /// Plays what a link holds beside the lesson, and stands at its moment; says what is wrong with the link.
-    pub fn play_link(self, text: &str) -> Vec<LinkNote> {
-        self.play_link_with(text, None)
-    }
-
-    /// Like [`Lab::play_link`], for a link that may come with custom rules.
-    pub(crate) fn play_link_with(self, text: &str, rules: Option<&SharedRules>) -> Vec<LinkNote> {
+    pub(crate) fn play_link(self, text: &str, rules: Option<&SharedRules>) -> Vec<LinkNote> {
         let read = shared_run::read(text);
         let mut notes: Vec<LinkNote> = read.problems.into_iter().map(LinkNote::Problem).collect();
         let Some(shared) = read.shared else { return notes };
@@ -60,22 +55,17 @@ impl Lab {
     /// whether something else is seen than when the link was made.
     fn play_beside(self, shared: &SharedRun, beside: &Baseline, rules: Option<&SharedRules>) -> bool {
         self.leave_lesson();
-        let played = self.timeline.try_update_value(|timeline| {
-            let lesson = timeline.run(Timeline::TRUNK).scenario();
-            let other = &beside.shared.scenario;
-            let is_lesson = other.seed == lesson.seed && other.statements().eq(lesson.statements());
-            let from = if is_lesson { Timeline::TRUNK } else { timeline.add_run(play(other, rules)) };
-            let other = Arc::clone(timeline.run(from));
-            let branch = match beside.parted {
-                Some(parted) => timeline.add_scenario(&shared.scenario, Some((from, parted.moment(&other)))),
-                None => timeline.add_run(play(&shared.scenario, rules)),
-            };
-            (from, other, branch, Arc::clone(timeline.run(branch)))
-        });
-        let Some((from, other, branch, run)) = played else { return false };
-        let (here, there) = (shared.open(&run), beside.shared.open(&other));
+        let (lesson, other) = (self.lesson().scenario(), &beside.shared.scenario);
+        let is_lesson = other.seed == lesson.seed && other.statements().eq(lesson.statements());
+        let from = if is_lesson { Timeline::TRUNK } else { self.timeline.write_value().add_run(play(other, rules)) };
+        let other = self.run_of(from);
+        let branch = match beside.parted {
+            Some(at) => self.timeline.write_value().add_scenario(&shared.scenario, Some((from, at.moment(&other)))),
+            None => self.timeline.write_value().add_run(play(&shared.scenario, rules)),
+        };
+        let (here, there) = (shared.open(&self.run_of(branch)), beside.shared.open(&other));
         self.beside.set(from);
-        self.show(branch, &run, Moment(here.moment));
+        self.show(branch, Moment(here.moment));
         self.beside_begins.set_value(Some(Moment(there.moment)));
         self.comparing.set(true);
         here.differs || there.differs
@@ -85,7 +75,7 @@ impl Lab {
     #[must_use]
     pub fn link(self) -> String {
         untrack(|| {
-            let (run, moment) = (self.run(), self.playback.moment().get().0);
+            let (run, moment) = (self.run(), self.playback.moment.get().0);
             let Some(beside) = self.compared_with() else { return link::write(&run, moment) };
             let parted = self.forked_at().filter(|_| self.root() == self.beside.get());
             let at = At { run: &beside, moment: pair::moment_beside(self, &beside, &run).0 };

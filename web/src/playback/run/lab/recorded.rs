@@ -14,9 +14,9 @@ impl Lab {
     pub(crate) fn open_run(self, run: Arc<Run>) -> BranchId {
         self.leave_lesson();
         self.playback.selected.set(None);
-        let branch = self.timeline.write_value().add_run(Arc::clone(&run));
+        let branch = self.timeline.write_value().add_run(run);
         self.beside.set(branch);
-        self.show(branch, &run, Moment::START);
+        self.show(branch, Moment::START);
         branch
     }
 
@@ -27,7 +27,7 @@ impl Lab {
         baseline: Option<(Arc<Run>, Moment)>,
         group: Option<GroupIndex>,
     ) -> Self {
-        let (lab, shown) = (Lab { group, ..Lab::new("") }, Arc::clone(&run));
+        let lab = Lab { group, ..Lab::new("") };
         lab.compare(baseline.is_some());
         let (timeline, branch) = match baseline {
             Some((baseline, forked_at)) => {
@@ -37,7 +37,7 @@ impl Lab {
             None => (Timeline::of_runs(run, None), Timeline::TRUNK),
         };
         lab.timeline.set_value(timeline);
-        lab.show(branch, &shown, moment);
+        lab.show(branch, moment);
         lab
     }
 }

@@ -8,23 +8,23 @@ use std::sync::Arc;
 
 use kafka_lab::frame::{self, SpaceTimeWindow, chain};
 use kafka_lab::ids::EventId;
-use kafka_lab::timeline::BranchId;
 use kafka_lab::words;
 use leptos::html::{Details, Div};
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, HtmlElement, KeyboardEvent, SvgElement};
+use web_sys::{HtmlElement, KeyboardEvent};
 
 use geometry::{At, Geometry, Time};
 use picture::{Thing, lanes, times};
 
 use crate::drawing::sentence::sentence;
 use crate::drawing::stage::element::number;
-use crate::platform::events::use_window_event;
+use crate::platform::events::{consume, has_modifier, use_window_event};
+use crate::platform::focus::{blur, focus};
 use crate::platform::late::{Late, chunk};
 use crate::platform::words::{drawer as drawer_words, space_time as say};
 use crate::playback::player::{Moment, Schedule};
 use crate::playback::run::lab::Lab;
+use crate::widgets::stage::key_of;
 
 /// So many things are drawn before the moment that is shown, and a quarter as many after it.
 const THINGS_MOST: usize = 120;
@@ -61,14 +61,9 @@ struct Panel {
 impl Panel {
     fn new(lab: Lab, width: ReadSignal<f64>) -> Self {
         let (routine, around) = (RwSignal::new(false), RwSignal::new(None::<usize>));
-        let moment = lab.playback.moment();
+        let moment = lab.playback.moment;
         let diagram = Memo::new(move |_| Arc::new(frame::SpaceTime::of(&lab.run())));
-        // How far this run has been seen since the panel was opened.
-        let seen = Memo::new(move |before: Option<&(BranchId, usize)>| {
-            let (branch, now) = (lab.branch(), moment.get().0);
-            let before = before.filter(|(of, _)| *of == branch).map_or(0, |(_, seen)| *seen);
-            (branch, before.max(now))
-        });
+        let seen = lab.use_furthest_moment();
         Effect::new(move |_| {
             moment.track();
             around.set(None);
@@ -77,13 +72,13 @@ impl Panel {
             let around = around.get().unwrap_or_else(|| moment.get().0);
             diagram.get().window(around, seen.get().1, THINGS_MOST, routine.get())
         });
-        let clock = Memo::new(move |_| Arc::new(Schedule::of(lab.playback.reel().get().beats, routine.get())));
+        let clock = Memo::new(move |_| Arc::new(Schedule::of(lab.playback.reel.get().beats, routine.get())));
         let geometry = Memo::new(move |_| {
             let time = if width.get() < ACROSS_FROM_PX { Time::Down } else { Time::Across };
             window.with(|window| Geometry::new(window, clock.get(), time, width.get()))
         });
         let chain = Memo::new(move |_| {
-            let event = if lab.playback.playing().get() { None } else { lab.event().map(|event| event.id) };
+            let event = if lab.playback.playing.get() { None } else { lab.event().map(|event| event.id) };
             (event, event.map(|event| chain(&lab.run(), event)).unwrap_or_default())
         });
         Panel { lab, routine, around, window, geometry, chain, stop: RwSignal::new(None) }
@@ -108,10 +103,7 @@ impl Panel {
     }
 
     fn on_key(self, event: &KeyboardEvent) {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
-        let Some(key) = key_of(event.target()) else { return };
+        let Some(key) = key_of(event).filter(|_| !has_modifier(event)) else { return };
         let things = self.window.with_untracked(Thing::all);
         let Some(here) = things.iter().position(|thing| thing.key == key) else { return };
         let is_down = self.geometry.with_untracked(|geometry| geometry.time == Time::Down);
@@ -127,17 +119,15 @@ impl Panel {
             ("Home", _) => things.first(),
             ("End", _) => things.last(),
             ("Escape", _) => {
-                blur(event.target());
+                blur(event);
                 None
             }
             _ => return,
         };
-        event.prevent_default();
-        // The arrows of the transport must not hear it too.
-        event.stop_propagation();
+        consume(event);
         if let Some(next) = next {
             self.stop.set(Some(next.key.clone()));
-            focus(&next.key);
+            focus(&format!(".spacetime-svg [data-key=\"{}\"]", next.key));
         }
     }
 
@@ -172,11 +162,7 @@ fn Diagram(lab: Lab, to_why: Callback<()>) -> impl IntoView {
     let panel = Panel::new(lab, width);
     let is_down = Memo::new(move |_| panel.geometry.with(|geometry| geometry.time == Time::Down));
     view! {
-        <label class="story-routine">
-            <input type="checkbox" prop:checked=move || panel.routine.get()
-                on:change=move |event| panel.routine.set(event_target_checked(&event))/>
-            {drawer_words::ROUTINE}
-        </label>
+        {super::story::routine_checkbox(panel.routine)}
         <Said lab to_why/>
         <div class="spacetime-frame" class:down=move || is_down.get() node_ref=frame>
             <Names panel/>
@@ -255,7 +241,7 @@ fn Picture(panel: Panel) -> impl IntoView {
     };
     let now = move || {
         panel.geometry.with(|geometry| {
-            let along = geometry.along(panel.lab.playback.moment().get());
+            let along = geometry.along(panel.lab.playback.moment.get());
             let edge = |across| geometry.point(At { along: along + 5.0, across });
             format!("M{}L{}", edge(0.0), edge(geometry.size().across))
         })
@@ -263,7 +249,7 @@ fn Picture(panel: Panel) -> impl IntoView {
     let scroller: NodeRef<Div> = NodeRef::new();
     // What is shown now stays in view.
     Effect::new(move |_| {
-        let moment = panel.lab.playback.moment().get();
+        let moment = panel.lab.playback.moment.get();
         let (along, time) = panel.geometry.with(|geometry| (geometry.along(moment), geometry.time));
         let Some(scroller) = scroller.get() else { return };
         request_animation_frame(move || reveal(&scroller, along, time));
@@ -272,7 +258,7 @@ fn Picture(panel: Panel) -> impl IntoView {
         <div class="spacetime-scroll" role="group" aria-label=say::LABEL node_ref=scroller>
             <svg class="spacetime-svg" role="none"
                 width=move || size(|(x, _)| x) height=move || size(|(_, y)| y)
-                on:click=move |event| panel.choose(&key_of(event.target()))
+                on:click=move |event| panel.choose(&key_of(&event))
                 on:keydown=move |event| panel.on_key(&event)>
                 <g>{move || back()}</g>
                 <path class="now" aria-hidden="true" d=move || now()></path>
@@ -368,26 +354,5 @@ fn reveal(place: &HtmlElement, along: f64, time: Time) {
                 panel.set_scroll_top(to.round() as i32);
             }
         }
-    }
-}
-
-/// The key of the thing around an event's target.
-fn key_of(target: Option<EventTarget>) -> Option<String> {
-    let element: Element = target?.dyn_into().ok()?;
-    element.closest("g[data-key]").ok()??.get_attribute("data-key")
-}
-
-fn focus(key: &str) {
-    let found = document().query_selector(&format!(".spacetime-svg [data-key=\"{key}\"]")).ok().flatten();
-    if let Some(element) = found.and_then(|found| found.dyn_into::<SvgElement>().ok()) {
-        // What can't have the focus leaves it where it is.
-        let _ = element.focus();
-    }
-}
-
-fn blur(target: Option<EventTarget>) {
-    if let Some(element) = target.and_then(|target| target.dyn_into::<SvgElement>().ok()) {
-        // Without the focus the arrow keys play again.
-        let _ = element.blur();
     }
 }

@@ -10,6 +10,7 @@ use super::geometry::{At, Geometry, Time};
 use crate::drawing::sentence::seconds;
 use crate::drawing::stage::element::number;
 use crate::playback::player::BeatKind;
+use crate::playback::run::lab::event_at;
 
 /// Idle time from here on is said in the diagram, as on the stage.
 const SAID_IDLE_MS: i64 = 1_000;
@@ -79,10 +80,7 @@ impl Thing {
     pub(super) fn label(&self, run: &Run) -> String {
         match &self.what {
             What::Message(line) => run.end().names().resolve(words::line_words(line)),
-            What::Event(mark) => {
-                let event = usize::try_from(mark.event.0).ok().and_then(|place| run.event(place));
-                event.map(|event| words::story(event).to_string()).unwrap_or_default()
-            }
+            What::Event(mark) => event_at(run, mark.event).map(|it| words::story(it).to_string()).unwrap_or_default(),
         }
     }
 

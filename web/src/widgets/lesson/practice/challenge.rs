@@ -10,7 +10,7 @@ use super::attempt::Attempt;
 use super::proof::{Goals, goal_of};
 use crate::platform::content::{ChallengeText, GoalText};
 use crate::platform::course::SceneId;
-use crate::platform::exercise::{ChallengeResult, report_challenge};
+use crate::platform::exercise::{self, ChallengeResult, ExerciseResult};
 use crate::platform::progress::Progress;
 use crate::platform::words::practice as words;
 use crate::playback::run::lab::Lab;
@@ -146,8 +146,8 @@ fn result(
         let has_news = reached.get() || count > 0 && nearly.get() && !was_shown.get();
         match was {
             Some(was) if was == has_news => {}
-            _ if has_news => lab.set_outcome(said),
-            Some(_) => lab.clear_outcome(),
+            _ if has_news => lab.outcome.set(Some(said)),
+            Some(_) => lab.outcome.set(None),
             None => {}
         }
         has_news
@@ -186,7 +186,8 @@ fn record_results(
                 ways.solve(&id, &names, way);
             }
             let solved = !shown && ways.progress.is_solved(ways.scene, &id);
-            report_challenge(ChallengeResult { solved, shown, moves: if shown { 0 } else { lab.acts_done() }, par });
+            let moves = if shown { 0 } else { lab.acts_done() };
+            exercise::report(ExerciseResult::Challenge(ChallengeResult { solved, shown, moves, par }));
         });
     });
 }

@@ -18,7 +18,7 @@ use self::challenge::Challenge;
 use self::myths::Myths;
 use self::proof::Stage;
 use super::prose::{blocks, spans};
-use crate::platform::content::{Content, PartHead, PartKind, PracticeText};
+use crate::platform::content::{Content, PartHead, PartKind, PracticeText, fetch_error};
 use crate::platform::course::SceneId;
 use crate::platform::late::{Late, chunk};
 use crate::platform::progress::Progress;
@@ -44,13 +44,7 @@ fn Part(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead) -> impl 
     let part = move || match content.practice(scene) {
         Some(Ok(practice)) => view! { <Shown lab scene route head=head.clone() practice/> }.into_any(),
         None => view! { <p class="note" role="status">{notices::LOADING}</p> }.into_any(),
-        Some(Err(problem)) => view! {
-            <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
-            <button class="button" type="button" on:click=move |_| content.practice_again(scene)>
-                {notices::AGAIN}
-            </button>
-        }
-        .into_any(),
+        Some(Err(problem)) => fetch_error(content, PracticeText::file(scene.entry().slug), problem),
     };
     view! { {move || part()} }
 }
@@ -108,4 +102,9 @@ fn End(scene: SceneId, practice: Arc<PracticeText>) -> impl IntoView {
             <p class="note">{move || kept()}</p>
         </div>
     }
+}
+
+fn choice_row(label: &'static str, buttons: Vec<AnyView>) -> AnyView {
+    view! { <div class="deployment-choice" role="group" aria-label=label><span>{label}</span>{buttons}</div> }
+        .into_any()
 }

@@ -26,13 +26,8 @@ impl Stage {
 
     /// Puts the script on the stage where the learner takes over, with what can be done at hand.
     pub(super) fn hand_over(self, script: &str) {
-        self.stand(script);
-        self.lab.put_acts_at_hand();
-    }
-
-    /// Puts the script on the stage where it will play from.
-    pub(super) fn stand(self, script: &str) {
         self.branch.set(Some(self.lab.open(script, false)));
+        self.lab.has_acts_at_hand.set(true);
     }
 
     /// Plays the script to its end.
@@ -45,7 +40,7 @@ impl Stage {
     pub(super) fn show(self, script: &str, outcome: Callback<Sight, AnyView>) {
         self.play(script);
         let said = move |()| self.end().map(|end| outcome.run(end));
-        self.lab.set_outcome(Callback::new(said));
+        self.lab.outcome.set(Some(Callback::new(said)));
     }
 
     /// Whether it, or a fork of it, is what is shown.
@@ -64,7 +59,7 @@ impl Stage {
     fn reached_before(self, goal: &Goal) -> Memo<Vec<bool>> {
         let goal = goal.clone();
         let acts = Memo::new(move |_| {
-            let (begun, now) = (self.begun()?, self.lab.playback.moment().get().0);
+            let (begun, now) = (self.begun()?, self.lab.playback.moment.get().0);
             let done = self.lab.run().executed().iter().map(|executed| executed.to).collect::<Vec<_>>();
             Some([begun].into_iter().chain(done.into_iter().filter(|to| (begun..now).contains(to))).collect())
         });
@@ -89,8 +84,7 @@ impl Stage {
 
     /// What it has come to, once all of it was shown.
     pub(super) fn end(self) -> Option<Sight> {
-        let is_over = self.lab.playback.moment().get() >= self.lab.playback.end().get();
-        self.sights().filter(|_| is_over).map(|(_, now)| now)
+        self.sights().filter(|_| self.lab.playback.is_at_end()).map(|(_, now)| now)
     }
 }
 

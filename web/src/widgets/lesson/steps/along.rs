@@ -8,6 +8,7 @@ use leptos::prelude::*;
 
 use super::reading::Stretch;
 use super::{Step, Steps};
+use crate::platform::dom::{bounds_of, window_height};
 use crate::platform::events::use_window_event;
 use crate::platform::links::href;
 use crate::playback::player::Moment;
@@ -42,13 +43,13 @@ impl Steps {
     fn open_what_is_played(self) {
         let playback = self.lab.playback;
         Effect::new(move |_| {
-            let (moment, step) = (playback.moment().get(), self.current.get_untracked());
+            let (moment, step) = (playback.moment.get(), self.current.get_untracked());
             let Step::Beat(beat) = step else { return };
             // The reader has gone to another step, for which the stage is not ready yet.
             if self.opened.get_untracked() != step {
                 return;
             }
-            if !playback.playing().get_untracked() || self.lab.left_lesson_at().is_some() {
+            if !playback.playing.get_untracked() || self.lab.left_lesson_at().is_some() {
                 return;
             }
             let holds = |beat: usize| self.border(beat) <= moment && moment <= self.border(beat + 1);
@@ -64,7 +65,7 @@ impl Steps {
     fn read_by_scrolling(self) {
         let played_at_ms = StoredValue::new(0.0);
         let scrolled = move |down: bool, now_ms: f64| {
-            if self.lab.playback.playing().get_untracked() {
+            if self.lab.playback.playing.get_untracked() {
                 played_at_ms.set_value(now_ms);
             } else if down && now_ms - played_at_ms.get_value() > STANDS_MS && next_is_read() {
                 played_at_ms.set_value(now_ms);
@@ -80,8 +81,6 @@ impl Steps {
 
 /// Whether the next sentences have come up to where one reads.
 fn next_is_read() -> bool {
-    let next = document().query_selector(".beat.open .piece.to-come:not([hidden])").ok().flatten();
-    let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
-    let covered = covered_px();
-    next.is_some_and(|next| next.get_bounding_client_rect().top() < covered + (height - covered) * READ_AT)
+    let (next, covered) = (bounds_of(".beat.open .piece.to-come:not([hidden])"), covered_px());
+    next.is_some_and(|next| next.top() < covered + (window_height() - covered) * READ_AT)
 }

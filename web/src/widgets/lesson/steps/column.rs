@@ -8,10 +8,12 @@ use leptos::prelude::*;
 
 use super::program::Program;
 use super::{Step, Steps};
+use crate::platform::focus::focus_soon;
 use crate::platform::late::{Late, chunk, prerendered};
 use crate::platform::links::{Frame, href, is_reachable};
 use crate::platform::progress::Progress;
 use crate::platform::route::Route;
+use crate::platform::signals::on_change;
 use crate::platform::words::scene as words;
 use crate::widgets::lesson::open_batch::open_batch;
 use crate::widgets::lesson::practice::practice;
@@ -189,14 +191,8 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     });
     let is_to_come = move || !is_there.get();
     // Who pressed "Continue" is led back to it.
-    Effect::new(move |was: Option<bool>| {
-        let controls = ".beat-controls *";
-        let led = || document().active_element().is_some_and(|element| element.matches(controls).unwrap_or_default());
-        if is_there.get() && was == Some(false) && led() {
-            request_animation_frame(|| crate::platform::focus::focus("#ask-text"));
-        }
-        is_there.get()
-    });
+    let is_led = || document().active_element().is_some_and(|element| element.matches(".beat-controls *") == Ok(true));
+    on_change(move || is_there.get(), move |_| _ = is_led().then(|| focus_soon("#ask-text")));
     // One answer replaces another when a presentation ends.
     let saved = Memo::new(move |_| steps.answer(index));
     let answer = move || match saved.get().is_none() {
@@ -251,7 +247,7 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
     let progress = Progress::use_context();
     if index + 1 == steps.main_count() {
         Effect::new(move |_| {
-            let is_read = move || steps.asks(index) || steps.lab.playback.moment().get() >= steps.border(index + 1);
+            let is_read = move || steps.asks(index) || steps.lab.playback.moment.get() >= steps.border(index + 1);
             if !asking.get() && is_read() {
                 progress.finish(steps.scene);
             }
@@ -259,7 +255,7 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
     }
     let (before, after) = steps.beside(Step::Beat(index));
     // While a question is there, the first thing to press is its own button.
-    let playing = steps.lab.playback.playing();
+    let playing = steps.lab.playback.playing;
     let leads_on = Memo::new(move |_| !asking.get() || !playing.get() && !steps.is_at_question(index));
     // The way to the next step leads through what is still to be read of this one.
     let go_on = move |event: MouseEvent| {

@@ -4,17 +4,14 @@ use leptos::prelude::*;
 
 use super::{Step, Steps};
 use crate::platform::content::{LanguageText, LineText};
-use crate::platform::events::use_window_event;
 use crate::platform::storage::Keep;
 use crate::platform::words::program as words;
+use crate::widgets::scroll::track_two_columns;
 
 /// What the chosen language is kept as.
 const KEPT_AS: &str = "language";
 /// Until one is chosen.
 const AT_FIRST: &str = "Java";
-
-/// Where the picture has a side of its own, as in the style sheet.
-const WIDE: &str = "(min-width: 68.01rem)";
 
 impl Steps {
     pub(super) fn program_of(self, beat: usize) -> Option<usize> {
@@ -23,12 +20,7 @@ impl Steps {
 
     /// Moves the open step's program out of the prose and into the returned view, while the window is wide.
     pub(crate) fn program_beside_picture(self) -> ViewFn {
-        let measure = move || {
-            let is_wide = || window().match_media(WIDE).ok().flatten().is_some_and(|query| query.matches());
-            self.is_program_beside.set(cfg!(feature = "csr") && is_wide());
-        };
-        measure();
-        use_window_event(leptos::ev::resize, move |_| measure());
+        track_two_columns(self.is_program_beside);
         let program = Memo::new(move |_| match self.opened.get() {
             Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
             _ => None,

@@ -24,11 +24,6 @@ impl Steps {
         self.route_of(self.current.get())
     }
 
-    /// How many beats everybody reads: the first ones.
-    pub(crate) fn counted(self) -> usize {
-        self.main_count()
-    }
-
     /// The open beat, once its last piece is being read.
     pub(crate) fn beat_at_last_piece(self) -> Option<usize> {
         let Step::Beat(beat) = self.opened.get() else { return None };
@@ -62,11 +57,6 @@ impl Steps {
             Step::Beat(beat) => self.border(beat),
             Step::Part(_) => self.summary_moment(),
         }
-    }
-
-    /// Where the beat begins in the lesson's run; past the last one, the run's end.
-    pub(crate) fn begins(self, beat: usize) -> Moment {
-        self.border(beat)
     }
 
     /// How many questions these beats ask, how many of them are answered, and how many correctly.

@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 
 use super::{Step, Steps};
 use crate::platform::content::{Inline, PartKind};
+use crate::platform::dom::find;
 use crate::platform::events::use_window_event;
 use crate::platform::late::chunk;
 use crate::platform::links::navigate;
@@ -105,7 +106,7 @@ impl Steps {
         let step = self.opened.get();
         match step {
             Step::Hook if !is_armed.get_value() => {
-                document().query_selector(OPENER_BUTTON).ok()??.unchecked_into::<web_sys::HtmlElement>().click();
+                find(OPENER_BUTTON)?.unchecked_into::<web_sys::HtmlElement>().click();
             }
             Step::Beat(beat) if self.read_on(beat) => {}
             Step::Beat(beat) if self.is_asking(beat) => {
@@ -114,7 +115,7 @@ impl Steps {
                     return Some(present::words::PRESS_AGAIN);
                 }
                 // The presenter may have entered the room's guess.
-                self.judge(beat, self.lab.playback.candidate().get());
+                self.judge(beat, self.lab.playback.candidate.get());
             }
             _ if self.beside(step).1.is_none() => return Some(present::words::SCENE_END),
             _ => self.navigate_to(self.beside(step).1),

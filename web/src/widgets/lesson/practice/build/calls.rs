@@ -8,7 +8,8 @@ use kafka_lab::world::Decision;
 use leptos::prelude::*;
 
 use super::state::Workshop;
-use super::{with_code, words};
+use super::words;
+use crate::drawing::sentence::with_code;
 
 #[component]
 pub(super) fn Calls(shop: Workshop) -> impl IntoView {

@@ -13,20 +13,16 @@ use leptos::prelude::*;
 
 use self::calls::Calls;
 use self::state::Workshop;
-use crate::drawing::sentence::unbroken;
+use crate::drawing::sentence::{unbroken, with_code};
 use crate::platform::content::BuildText;
 use crate::platform::course::SceneId;
-use crate::platform::events::use_window_event;
 use crate::platform::late::chunk;
 use crate::platform::route::Route;
 use crate::playback::run::lab::Lab;
 use crate::widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
 use crate::widgets::lesson::prose::{spans, still};
-use crate::widgets::scroll::make_room;
+use crate::widgets::scroll::{make_room, track_two_columns};
 use crate::widgets::shortcut::Shortcuts;
-
-/// Where the style sheets put the stage beside the prose.
-const TWO_COLUMNS: &str = "(min-width: 68.01rem)";
 
 chunk! { workshop:
 pub(super) fn build(lab: Lab, scene: SceneId, route: Signal<Route>, text: BuildText) -> AnyView {
@@ -43,18 +39,13 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
         shop.show_demo(true);
     }
     make_room();
-    let has_two_columns = || window().match_media(TWO_COLUMNS).ok().flatten().is_some_and(|query| query.matches());
-    let resized = Trigger::new();
-    use_window_event(leptos::ev::resize, move |_| resized.notify());
-    let is_wide = Memo::new(move |_| {
-        resized.track();
-        has_two_columns()
-    });
+    let is_wide = RwSignal::new(false);
+    track_two_columns(is_wide);
     // The lab forgets its outcome when it opens another script.
     let outcome = Callback::new(move |()| verdict::above_stage(shop, is_wide.get()));
     Effect::new(move |_| {
         let _ = lab.branch();
-        lab.set_outcome(outcome);
+        lab.outcome.set(Some(outcome));
     });
     let diagnostic = |error: CodeError| Diagnostic {
         line: error.position.map(|(line, _)| line),
@@ -168,13 +159,4 @@ fn Actions(shop: Workshop) -> impl IntoView {
         </div>
         <ol class="workshop-hints" aria-live="polite">{move || hints()}</ol>
     }
-}
-
-/// A sentence from the core, in which backticks mark code.
-fn with_code(sentence: &str) -> AnyView {
-    let pieces = sentence.split('`').enumerate().map(|(index, piece)| match index % 2 {
-        0 => unbroken(piece),
-        _ => view! { <code>{piece.to_owned()}</code> }.into_any(),
-    });
-    pieces.collect_view().into_any()
 }

@@ -14,6 +14,7 @@ use leptos::prelude::*;
 use crate::platform::animation::wants_motion;
 use crate::platform::content::{BuildText, PracticeText};
 use crate::platform::course::SceneId;
+use crate::platform::exercise::{self, ExerciseResult};
 use crate::platform::parts::{BUILD_STEP, Store};
 use crate::platform::progress::Progress;
 use crate::platform::slices::Slices;
@@ -75,7 +76,7 @@ impl Workshop {
             shown: RwSignal::new(None),
             scene,
             progress: Progress::use_context(),
-            slices: Slices::new(),
+            slices: Slices::default(),
             typing_pause: StoredValue::new_local(None),
         }
     }
@@ -194,7 +195,7 @@ impl Workshop {
             Verdict::Passed(_) => {
                 self.store.update(self.part, |saved| saved.pass(self.source.get_untracked(), |it| self.is_start(it)));
                 self.progress.solve(self.scene, BUILD_STEP);
-                crate::platform::exercise::report_part(self.part.name());
+                exercise::report(ExerciseResult::Part { function: self.part.name().to_owned() });
                 self.show_demo(false);
                 look_at(".workshop-actions", ".workshop .workshop-pass");
             }
@@ -225,7 +226,7 @@ impl Workshop {
 
     /// The index of the latest call at the moment that is shown.
     pub(super) fn call_index(self) -> Option<usize> {
-        let (now, calls) = (self.lab.playback.moment().get().0, self.calls.read());
+        let (now, calls) = (self.lab.playback.moment.get().0, self.calls.read());
         let selected = self.selected_call.get().filter(|call| call.moment == now);
         let selected = selected.and_then(|selected| calls.iter().position(|call| Arc::ptr_eq(call, &selected)));
         selected.or_else(|| calls.partition_point(|call| call.moment <= now).checked_sub(1))

@@ -10,7 +10,8 @@ use leptos::prelude::*;
 
 use super::calls::{answer, caller, inputs, new_answer, recorded_answer};
 use super::state::Workshop;
-use super::{with_code, words};
+use super::words;
+use crate::drawing::sentence::with_code;
 use crate::platform::links::{Frame, href};
 use crate::platform::parts;
 use crate::platform::route::Route;
@@ -80,7 +81,7 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
         (refutation.start, refutation.run.next_boundary(refutation.harm_moment), refutation.decision.clone());
     let stop = blamed.as_ref().map_or(harm, |call| call.moment);
     let playback = shop.lab.playback;
-    let phase = Memo::new(move |_| playback.moment().get().0.cmp(&stop));
+    let phase = Memo::new(move |_| playback.moment.get().0.cmp(&stop));
     let is_there = move || phase.get().is_eq();
     let button = blamed.clone().map(|call| {
         // What follows a call without a usable answer isn't the learner's doing.

@@ -9,11 +9,11 @@ use gloo_timers::callback::Timeout;
 use kafka_lab::words::{counted, duration};
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
-use send_wrapper::SendWrapper;
 
 use self::picture::picture;
 use self::plan::{AWAY, Amount, CONSUMERS, Outcome, PARTITIONS, PAUSE, Plan, RATE, WORK};
 use crate::playback::run::lab::Lab;
+use crate::widgets::controls::toggle_button;
 use crate::widgets::scroll::look_at;
 
 /// The form, and under it what came of the deployment that was tried last.
@@ -38,11 +38,14 @@ pub(crate) fn Deployment(lab: Lab) -> impl IntoView {
             set_stage();
             look_at(".deployment [type=submit]", ".deployment-ways");
         });
-        SendWrapper::new(begin).take().forget();
+        begin.forget();
     };
     let is_one_by_one = move || !plan.get().together;
-    let choice = move |label, options, is_second: fn(&Plan) -> bool, set: fn(&mut Plan, bool)| {
-        view! { <Choice plan label options is_second set/> }
+    let choice = move |label, names: [&str; 2], get: fn(&Plan) -> bool, set: fn(&mut Plan, bool)| {
+        let button = |(name, own)| {
+            toggle_button("button", name, move || plan.with(get) == own, move || set(&mut plan.write(), own))
+        };
+        super::choice_row(label, names.into_iter().zip([false, true]).map(button).collect())
     };
     view! {
         <div class="deployment">
@@ -98,32 +101,6 @@ fn Number(plan: RwSignal<Plan>, amount: Amount, get: fn(&Plan) -> u32, set: fn(&
                 <span class="note" role="alert">{between} {least} {and} {counted(u64::from(most))} "."</span>
             </Show>
         </label>
-    }
-}
-
-/// One of two.
-#[component]
-fn Choice(
-    plan: RwSignal<Plan>,
-    label: &'static str,
-    options: [&'static str; 2],
-    is_second: fn(&Plan) -> bool,
-    set: fn(&mut Plan, bool),
-) -> impl IntoView {
-    let buttons = [(options[0], false), (options[1], true)].map(|(name, second)| {
-        let is_chosen = move || plan.with(is_second) == second;
-        view! {
-            <button class="button" type="button" aria-pressed=move || is_chosen().to_string()
-                on:click=move |_| plan.update(|plan| set(plan, second))>
-                {name}
-            </button>
-        }
-    });
-    view! {
-        <div class="deployment-choice" role="group" aria-label=label>
-            <span>{label}</span>
-            {buttons.into_iter().collect_view()}
-        </div>
     }
 }
 

@@ -5,14 +5,15 @@ mod attack;
 #[path = "../../../../../content/pipeline.rs"]
 mod words;
 
-use gloo_timers::callback::Timeout;
-use kafka_lab::pipeline::{Found, PipelineSearch, Promise};
+use kafka_lab::pipeline::{Found, Promise};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
-use send_wrapper::SendWrapper;
 
 use self::attack::{Answer, Attack};
+use crate::platform::slices::Slices;
+use crate::platform::work::in_memory;
 use crate::playback::run::lab::Lab;
+use crate::widgets::controls::choice_button;
 
 /// So many states are looked at before the page may draw again.
 const STATES_AT_ONCE: usize = 40;
@@ -20,31 +21,24 @@ const STATES_AT_ONCE: usize = 40;
 /// The most failures that a run can be given. With three, the answer takes minutes.
 const FAULTS_MOST: u8 = 2;
 
-/// What is known so far, and which search may add to it. Whoever reads on while it searches finds it here again.
-#[derive(Clone, Default)]
+/// What is known so far, and the search that adds to it. Whoever reads on while it searches finds it here again.
+#[derive(Clone, Copy, Default)]
 struct Answers {
-    rows: ArcRwSignal<Vec<Answer>>,
-    /// The number of the search that was begun last. An older one stops.
-    latest: ArcRwSignal<u32>,
+    rows: RwSignal<Vec<Answer>>,
+    slices: Slices,
 }
 
 /// Plays the run that breaks a promise.
 type Watch = Callback<(Attack, Found)>;
 
-thread_local!(static ANSWERS: Answers = Answers::default());
-
 #[component]
 pub(crate) fn Pipeline(lab: Lab) -> impl IntoView {
     let faults = RwSignal::new(1);
-    let answers = ANSWERS.with(Answers::clone);
-    let known = answers.rows.clone();
-    let is_searching = Signal::derive(move || known.with(|rows| rows.iter().any(|row| !row.is_complete)));
-    let rows = answers.rows.clone();
+    let answers @ Answers { rows, .. } = in_memory();
+    let is_searching = Signal::derive(move || rows.read().iter().any(|row| !row.is_complete));
     let search = move |_| {
-        answers.rows.set(Attack::ALL.map(Answer::to).to_vec());
-        answers.latest.update(|latest| *latest += 1);
+        answers.search(faults.get_untracked());
         crate::widgets::scroll::look_at(".beat.open .pipeline > .primary", ".pipeline-attacks");
-        answers.clone().go_on(answers.latest.get_untracked(), 0, Attack::ALL[0].search(faults.get_untracked()));
     };
     // Here, not in a row: rows are drawn anew while the search goes on.
     let told = RwSignal::new((String::new(), String::new()));
@@ -52,23 +46,12 @@ pub(crate) fn Pipeline(lab: Lab) -> impl IntoView {
     let watch = Callback::new(move |(attack, found): (Attack, Found)| {
         told.set((format!("{}: {}", attack.name(), attack::broken(found.promise)), attack::causes(attack, &found)));
         lab.open(&found.script.to_string(), true);
-        lab.set_outcome(outcome);
+        lab.outcome.set(Some(outcome));
     });
-    let choices = (1..=FAULTS_MOST).map(|count| {
-        let is_chosen = move || faults.get() == count;
-        view! {
-            <button class="button" type="button" aria-pressed=move || is_chosen().to_string()
-                on:click=move |_| faults.set(count)>
-                {count}
-            </button>
-        }
-    });
+    let choices = (1..=FAULTS_MOST).map(|count| choice_button("button", count, faults, count));
     view! {
         <div class="pipeline">
-            <div class="deployment-choice" role="group" aria-label=words::FAULTS>
-                <span>{words::FAULTS}</span>
-                {choices.collect_view()}
-            </div>
+            {super::choice_row(words::FAULTS, choices.collect())}
             <button class="button primary" type="button" on:click=search>
                 {move || if is_searching.get() { words::SEARCHING } else { words::SEARCH }}
             </button>
@@ -82,26 +65,16 @@ pub(crate) fn Pipeline(lab: Lab) -> impl IntoView {
 }
 
 impl Answers {
-    /// Looks at some more states, shows what is known, and lets the page breathe.
-    fn go_on(self, number: u32, row: usize, mut search: PipelineSearch) {
-        let slice = Timeout::new(0, move || {
-            if self.latest.get_untracked() != number {
-                return;
-            }
+    /// Searches each pipeline in turn.
+    fn search(self, faults: u8) {
+        self.rows.set(Attack::ALL.map(Answer::to).to_vec());
+        let mut searches = Attack::ALL.into_iter().map(move |attack| attack.search(faults)).enumerate().peekable();
+        self.slices.run(move || {
+            let Some((row, search)) = searches.peek_mut() else { return false };
             let has_more = search.work(STATES_AT_ONCE);
-            self.rows.update(|rows| {
-                if let Some(answer) = rows.get_mut(row) {
-                    answer.learn(&search, !has_more);
-                }
-            });
-            if has_more {
-                self.go_on(number, row, search);
-            } else if let Some(next) = Attack::ALL.get(row + 1) {
-                let faults = search.most_faults();
-                self.go_on(number, row + 1, next.search(faults));
-            }
+            self.rows.write()[*row].learn(search, !has_more);
+            has_more || searches.next().is_some()
         });
-        SendWrapper::new(slice).take().forget();
     }
 }
 
@@ -129,7 +102,7 @@ fn matrix(watch: Watch, rows: &[Answer]) -> Option<AnyView> {
 
 /// What the run has come to, once it was shown to its end.
 fn verdict(lab: Lab, said: &str, causes: &str) -> Option<AnyView> {
-    let is_over = lab.playback.moment().get() >= lab.playback.end().get();
+    let is_over = lab.playback.is_at_end();
     let (said, causes) = (said.to_owned(), causes.to_owned());
     is_over.then(|| view! { <p class="outcome-first broken">{said}</p><p>{causes}</p> }.into_any())
 }
