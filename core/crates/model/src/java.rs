@@ -1,5 +1,7 @@
 //! Java's hash maps, where a choice or the bytes of a real Kafka depend on how they are walked.
 
+use crate::pairs::sort_by_key;
+
 /// The items as a `HashMap` walks its keys, or a `HashSet` its elements, given the `hashCode` of each. The table grows
 /// when it is three quarters full. Items that share a place stay in the order in which they come.
 pub fn in_order_of_java<T>(mut items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
@@ -7,7 +9,7 @@ pub fn in_order_of_java<T>(mut items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T
     while usize::try_from(places).is_ok_and(|places| items.len() * 4 > places * 3) {
         places *= 2;
     }
-    items.sort_by_key(|item| place(hash(item), places));
+    sort_by_key(&mut items, |item| place(hash(item), places));
     items
 }
 

@@ -2,6 +2,7 @@
 //! and each of those is 3 KiB of the page's wasm.
 
 use litemap::LiteMap;
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Of two pairs with one key the later one stays.
@@ -24,6 +25,32 @@ pub fn insertion_sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) 
     }
 }
 
+/// A stable sort for lists of any length. It sorts their indices, so all item types share one copy of the algorithm.
+pub(crate) fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    let swaps = sorting_swaps(items.len(), &|left, right| compare(&items[left], &items[right]));
+    for (index, other) in swaps.into_iter().enumerate() {
+        items.swap(index, other);
+    }
+}
+
+/// Like [`sort_by`].
+pub(crate) fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
+    sort_by(items, |left, right| key(left).cmp(&key(right)));
+}
+
+/// For each index in turn, the index to swap it with.
+fn sorting_swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut sources: Vec<usize> = (0..length).collect();
+    sources.sort_by(|left, right| compare(*left, *right));
+    for index in 0..length {
+        // An earlier swap has moved this item.
+        while sources[index] < index {
+            sources[index] = sources[sources[index]];
+        }
+    }
+    sources
+}
+
 /// Like [`map_of`], for the ordered collections of the standard library.
 pub trait InOrder: Iterator + Sized {
     fn in_order<C: Ordered<Self::Item>>(self) -> C {
@@ -42,6 +69,19 @@ impl<T: Ord> Ordered<T> for BTreeSet<T> {}
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn every_short_list_is_sorted_as_by_the_standard_library() {
+        for length in 0..=5 {
+            for digits in 0..5_u32.pow(length) {
+                let mut items: Vec<_> = (0..length).map(|index| (digits / 5_u32.pow(index) % 5, index)).collect();
+                let mut expected = items.clone();
+                expected.sort_by_key(|(key, _)| *key);
+                super::sort_by_key(&mut items, |(key, _)| *key);
+                assert_eq!(items, expected);
+            }
+        }
+    }
+
     #[test]
     fn equal_keys_keep_their_order() {
         let mut items = [(2, 'a'), (1, 'b'), (2, 'c'), (0, 'd'), (1, 'e')];

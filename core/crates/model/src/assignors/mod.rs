@@ -8,7 +8,7 @@ mod round_robin;
 mod sticky;
 mod uniform;
 
-use crate::pairs::InOrder;
+use crate::pairs::{InOrder, sort_by_key};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Partition `index` of the topic that is number `topic` by name.
@@ -126,7 +126,7 @@ impl Group {
     /// Static members first, by their instance ids, then the others by their own.
     fn members_by_instance(&self) -> Vec<usize> {
         let mut all: Vec<usize> = (0..self.members.len()).collect();
-        all.sort_by_key(|at| {
+        sort_by_key(&mut all, |at| {
             let member = &self.members[*at];
             (member.instance.is_none(), member.instance.as_deref().unwrap_or(&member.id))
         });

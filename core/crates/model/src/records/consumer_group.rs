@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use super::topic_hash::metadata_hash;
 use super::wire::{Unread, Wire};
 use crate::java::{hash_of_uuid, in_order_of_java};
+use crate::pairs::InOrder;
 
 /// What a topic is called in records, by its name.
 pub type TopicIds = BTreeMap<String, [u8; 16]>;
@@ -310,7 +311,7 @@ impl CurrentAssignment {
                 };
                 Some(named(topic, partitions, ids).zip(epochs).collect::<Vec<_>>())
             })?;
-            Some(by_topic.into_iter().flatten().collect::<Owned>())
+            Some(by_topic.into_iter().flatten().in_order::<Owned>())
         };
         Some(CurrentAssignment { epoch, previous, state, assigned: owned()?, revoking: owned()? })
     }

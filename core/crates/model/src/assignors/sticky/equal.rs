@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use super::racks::Racks;
 use super::{Claims, without};
 use crate::assignors::{Assignment, DoesNotAddUp, Group, Partition};
+use crate::pairs::{sort_by, sort_by_key};
 
 struct Dealing<'a> {
     racks: Racks<'a>,
@@ -47,7 +48,7 @@ pub(super) fn assign(group: &Group, claims: Claims) -> Result<Assignment, DoesNo
         dealing.keep(member, claimed);
     }
     let mut kept: Vec<Partition> = dealing.of.iter().flatten().copied().collect();
-    kept.sort_unstable();
+    sort_by(&mut kept, Ord::cmp);
     let mut left = without(group.partitions(), &kept);
     dealing.racks.rarest_first(&mut left);
     if dealing.racks.matter {
@@ -65,7 +66,7 @@ impl Dealing<'_> {
             claimed.into_iter().partition(|partition| self.racks.are_apart(member, *partition));
         self.released.extend(apart.into_iter().map(|partition| (partition, member)));
         had.retain(|partition| !self.disputed.contains(partition));
-        had.sort_by_key(|partition| (partition.index, partition.topic));
+        sort_by_key(&mut had, |partition| (partition.index, partition.topic));
         if had.len() < self.least {
             self.below.push(member);
         } else if had.len() >= self.most && self.larger_now < self.larger {
@@ -124,7 +125,7 @@ impl Dealing<'_> {
 
     /// Members below the least get one each, again and again; then some get one more.
     fn give_in_turn(&mut self, partitions: &[Partition]) -> Result<(), DoesNotAddUp> {
-        self.below.sort_unstable();
+        sort_by(&mut self.below, Ord::cmp);
         let mut turn = 0;
         for partition in partitions {
             let is_below = !self.below.is_empty();

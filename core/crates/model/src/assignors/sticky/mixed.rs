@@ -1,6 +1,6 @@
 //! Members read different topics: partitions are moved, one by one, as long as that makes the members more equal.
 
-use crate::pairs::InOrder;
+use crate::pairs::{InOrder, sort_by_key};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::racks::Racks;
@@ -37,9 +37,9 @@ pub(super) fn assign(group: &Group, claims: Vec<Vec<Partition>>) -> Vec<Vec<Part
     };
     let lets_go = balancing.drop_what_is_not_read();
     let mut all = balancing.by_readers();
-    let kept: BTreeSet<Partition> = balancing.of.iter().flatten().copied().collect();
+    let kept: BTreeSet<Partition> = balancing.of.iter().flatten().copied().in_order();
     let mut in_order: Vec<Partition> = kept.iter().copied().collect();
-    in_order.sort_by_key(|partition| (balancing.readers[partition.topic].len(), *partition));
+    sort_by_key(&mut in_order, |partition| (balancing.readers[partition.topic].len(), *partition));
     let mut new = without(all.iter().copied(), &in_order);
     balancing.order = (0..balancing.of.len()).map(|at| (balancing.of[at].len(), at)).in_order();
     let begins = balancing.order.last().is_some_and(|(most, _)| *most == 0);
@@ -96,7 +96,7 @@ impl Balancing<'_> {
     /// Partitions of the topics with the fewest readers first.
     fn by_readers(&self) -> Vec<Partition> {
         let mut topics: Vec<usize> = (0..self.readers.len()).collect();
-        topics.sort_by_key(|topic| (self.readers[*topic].len(), *topic));
+        sort_by_key(&mut topics, |topic| (self.readers[*topic].len(), *topic));
         topics.into_iter().flat_map(|topic| self.group.partitions_of(topic)).collect()
     }
 

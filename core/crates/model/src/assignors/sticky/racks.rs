@@ -1,6 +1,6 @@
 //! Who is near which partition, if that can matter.
 
-use crate::pairs::InOrder;
+use crate::pairs::{InOrder, sort_by_key};
 use std::collections::BTreeSet;
 
 use crate::assignors::{Group, Partition, racks_matter};
@@ -41,7 +41,7 @@ impl<'a> Racks<'a> {
         if !self.are_known {
             return;
         }
-        partitions.sort_by_key(|partition| {
+        sort_by_key(partitions, |partition| {
             let racks = self.group.racks_of(*partition);
             let is_near = |rack: &&String| racks.is_some_and(|racks| racks.contains(*rack));
             self.group.members.iter().filter_map(|member| member.rack.as_ref()).filter(is_near).count()

@@ -1,6 +1,6 @@
 //! All members read the same topics: `UniformHomogeneousAssignmentBuilder`.
 
-use crate::pairs::InOrder;
+use crate::pairs::{InOrder, sort_by};
 use std::collections::BTreeSet;
 
 use crate::assignors::{DoesNotAddUp, Group, Partition};
@@ -17,7 +17,7 @@ pub(super) fn assign(group: &Group) -> Result<Vec<Vec<Partition>>, DoesNotAddUp>
     for (at, member) in group.members.iter().enumerate() {
         let mut has: Vec<Partition> =
             member.owned.iter().filter(|partition| first.topics.contains(&partition.topic)).copied().collect();
-        has.sort_unstable();
+        sort_by(&mut has, Ord::cmp);
         let mut may_have = least + usize::from(extra > 0);
         free.extend(has.drain(may_have.min(has.len())..));
         let mut takes_extra = extra > 0;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::assignors::{Group, Partition};
+use crate::pairs::{sort_by, sort_by_key};
 
 /// After so many rounds over all topics it is taken as it is.
 const ROUNDS_MOST: usize = 16;
@@ -57,7 +58,7 @@ impl Target<'_> {
     /// By partitions a reader, then those with the fewest readers.
     fn fullest_first(&self, mut topics: Vec<usize>) -> Vec<usize> {
         let size = |topic: usize| (self.group.topics[topic].racks.len(), self.readers[topic].len());
-        topics.sort_by(|one, other| {
+        sort_by(&mut topics, |one, other| {
             let ((partitions, readers), (others, other_readers)) = (size(*one), size(*other));
             let fuller = (others * readers).cmp(&(partitions * other_readers));
             fuller.then(readers.cmp(&other_readers)).then(one.cmp(other))
@@ -131,7 +132,7 @@ struct Line {
 impl Line {
     fn of(readers: &[usize], counts: &[usize]) -> Line {
         let mut members = readers.to_vec();
-        members.sort_by_key(|at| (counts[*at], *at));
+        sort_by_key(&mut members, |at| (counts[*at], *at));
         let (end, count) = (members.len(), |at: Option<&usize>| at.map_or(0, |at| counts[*at]));
         let (fewest, most) = (count(members.first()), count(members.last()));
         Line {

@@ -10,6 +10,7 @@ use super::producer_entry::ProducerEntry;
 use super::producer_expiry::{Expiry, expiry};
 use super::producer_state::{LoggedBatch, ProducerState};
 use crate::ids::Offset;
+use crate::pairs::InOrder;
 
 impl ProducerState {
     /// Writes a snapshot, unless nothing has come since the last one.
@@ -19,7 +20,7 @@ impl ProducerState {
                 let batches = entry.batches.back().copied().into_iter().collect();
                 ProducerEntry { batches, ..entry.clone() }
             };
-            let producers = self.producers.iter().map(|(id, entry)| (*id, only_last(entry))).collect();
+            let producers = self.producers.iter().map(|(id, entry)| (*id, only_last(entry))).in_order();
             self.snapshots.insert(self.map_end, producers);
             self.snapshot_end = self.map_end;
         }

@@ -141,7 +141,7 @@ fn group_topics(joined: &Joined) -> impl Iterator<Item = TopicName> {
 fn assign(joined: &Joined, topics: &GroupTopics) -> BTreeMap<String, String> {
     let said: Vec<Subscription> =
         joined.members.iter().map(|(_, _, metadata)| Subscription::read(metadata).unwrap_or_default()).collect();
-    let names: BTreeSet<TopicName> = said.iter().flat_map(|said| said.topics.iter().copied()).collect();
+    let names: BTreeSet<TopicName> = said.iter().flat_map(|said| said.topics.iter().copied()).in_order();
     let names: Vec<TopicName> = names.into_iter().filter(|name| topics.contains_key(name)).collect();
     let number = |name: TopicName| names.iter().position(|other| *other == name);
     let partition = |at: &PartitionId| Some(Partition { topic: number(at.topic)?, index: at.index.into() });
