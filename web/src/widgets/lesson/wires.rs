@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use crate::drawing::stage::element::number;
 use crate::platform::words::wires as words;
 use crate::playback::player::words::programs;
 
@@ -38,7 +39,7 @@ pub(crate) fn Wires(button: String) -> impl IntoView {
                 </button>
             </div>
             <p class="hook-outcome" role="status">{move || told()}</p>
-            <svg class="wires" viewBox=format!("0 0 {WIDTH} {HEIGHT}") aria-hidden="true">
+            <svg class="wires" viewBox=format!("0 0 {} {}", number(WIDTH), number(HEIGHT)) aria-hidden="true">
                 {move || picture(writers.get(), readers.get(), has_log.get())}
             </svg>
         </section>
@@ -65,7 +66,9 @@ fn Count(label: &'static str, count: RwSignal<u8>) -> impl IntoView {
 
 fn picture(writers: u8, readers: u8, has_log: bool) -> AnyView {
     let [left, right] = [writers, readers].map(places);
-    let wire = |from: (f64, f64), to: (f64, f64)| view! { <line x1=from.0 y1=from.1 x2=to.0 y2=to.1/> };
+    let wire = |from: (f64, f64), to: (f64, f64)| {
+        view! { <line x1=number(from.0) y1=number(from.1) x2=number(to.0) y2=number(to.1)/> }
+    };
     let middle = HEIGHT / 2.0;
     let wires: Vec<_> = if has_log {
         let written = left.iter().map(|y| wire((WRITERS_X, *y), (LOG.0, middle)));
@@ -80,20 +83,21 @@ fn picture(writers: u8, readers: u8, has_log: bool) -> AnyView {
     let bodies = |x: f64, places: &[f64], names: [&'static str; 9]| {
         let body = |(y, name): (&f64, &'static str)| {
             view! {
-                <rect x=x y=y - 22.0 width=BODY_WIDTH height="44" rx="5"/>
-                <text x=x + BODY_WIDTH / 2.0 y=*y>{name}</text>
+                <rect x=number(x) y=number(y - 22.0) width=number(BODY_WIDTH) height="44" rx="5"/>
+                <text x=number(x + BODY_WIDTH / 2.0) y=number(*y)>{name}</text>
             }
         };
         places.iter().zip(names).map(body).collect_view()
     };
     let log = has_log.then(|| {
         let cells = [12.0, 43.0, 74.0, 105.0].map(|x| {
-            view! { <rect class="wires-record" x=LOG.0 + x y=middle - 4.0 width="27" height="34" rx="2"/> }
+            let (x, y) = (number(LOG.0 + x), number(middle - 4.0));
+            view! { <rect class="wires-record" x=x y=y width="27" height="34" rx="2"/> }
         });
         view! {
             <g class="wires-log">
-                <rect x=LOG.0 y=middle - 42.0 width=LOG.1 - LOG.0 height="84" rx="5"/>
-                <text x=WIDTH / 2.0 y=middle - 23.0>{programs::LOG}</text>
+                <rect x=number(LOG.0) y=number(middle - 42.0) width=number(LOG.1 - LOG.0) height="84" rx="5"/>
+                <text x=number(WIDTH / 2.0) y=number(middle - 23.0)>{programs::LOG}</text>
                 {cells.into_iter().collect_view()}
             </g>
         }

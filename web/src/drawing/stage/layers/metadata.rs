@@ -81,7 +81,7 @@ fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
 fn readers(view: &MetadataView, shown: &[MetadataCell], left: f64, top: f64) -> Vec<Shape> {
     let first = shown.first().map_or(Offset::ZERO, |record| record.offset);
     let mut shapes = Vec::new();
-    for (row, is_broker) in [(1.0, true), (2.0, false)] {
+    for (row, is_broker) in [(1, true), (2, false)] {
         let of_kind = |end: &Endpoint| matches!(end, Endpoint::Broker(_)) == is_broker;
         let mut free_from = left - 6.0;
         for (place, record) in (0_u8..).zip(shown) {
@@ -98,7 +98,7 @@ fn readers(view: &MetadataView, shown: &[MetadataCell], left: f64, top: f64) -> 
                 (false, _) => short.clone(),
             };
             let key = format!("metadata-readers/{row}/{}", here.join("."));
-            let at = point(left + f64::from(place) * PITCH + WIDTH, top + row * LINE_PX);
+            let at = point(left + f64::from(place) * PITCH + WIDTH, top + f64::from(row) * LINE_PX);
             let has_room = at.x - text::width_px(&words, TextStyle::Small) >= free_from;
             let words = if has_room { words } else { short };
             free_from = at.x + 4.0;
