@@ -4,6 +4,7 @@
 //! depend on the core either, so an edit never rebuilds it.
 
 use std::error::Error;
+use std::mem::ManuallyDrop;
 
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -25,5 +26,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             _ => _ = bindgen.input_path(&argument),
         }
     }
-    Ok(bindgen.generate(out_dir.ok_or("usage: kafka-lab-bindgen --out-dir=FOLDER WASM")?)?)
+    let out_dir = out_dir.ok_or("usage: kafka-lab-bindgen --out-dir=FOLDER WASM")?;
+    // Exiting frees the module's millions of allocations faster than dropping it does.
+    Ok(ManuallyDrop::new(bindgen.generate_output()?).emit(out_dir)?)
 }
