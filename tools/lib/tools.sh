@@ -3,7 +3,8 @@
 # installed when we are one, and named with its command when we are not.
 # shellcheck shell=bash disable=SC2154
 
-binaryen_version=132
+# On both conda-forge and npm.
+binaryen_version=121
 esbuild_version=0.28.2
 # The last that Node 20 runs.
 lighthouse_version=12.8.2
@@ -95,19 +96,22 @@ need_npm_tool() {
   export PATH="$home/node_modules/.bin:$PATH"
 }
 
-# want_prebuilt PROGRAM VERSION — if micromamba is installed, puts conda-forge's build at the head of PATH.
+# want_prebuilt PROGRAM VERSION [PACKAGE] — if micromamba is installed, puts conda-forge's build at the head of PATH.
 want_prebuilt() {
   local home=$cache/conda-$1-$2
   if [[ " $("$1" --version 2>/dev/null | head -1) " == *" $2 "* ]]; then return; fi
   if [[ ! -x $home/bin/$1 ]]; then
     command -v micromamba >/dev/null || return 0
     say "looking for a prebuilt $1 $2 (half a minute)"
-    micromamba create --yes --prefix "$home" --override-channels -c conda-forge "$1=$2" >/dev/null 2>&1 || return 0
+    micromamba create --yes --prefix "$home" --override-channels -c conda-forge "${3:-$1}=$2" >/dev/null 2>&1 ||
+      return 0
   fi
   export PATH="$home/bin:$PATH"
 }
 
+# npm's build runs in Node, and takes about three times as long as the native one.
 need_wasm_opt() {
+  want_prebuilt wasm-opt "$binaryen_version" binaryen
   need_npm_tool wasm-opt "$binaryen_version" "binaryen@$binaryen_version.0.0" \
     "makes the wasm small (half a minute, once)"
 }
