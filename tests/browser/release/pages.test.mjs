@@ -15,31 +15,52 @@ after(() => nested.close());
 
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
-  "": 700,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 825])),
-  "09": 1260,
-  author: 1460,
-  checker: 1350,
-  conformance: 840,
-  glossary: 860,
-  incidents: 1000,
-  review: 860,
-  sandbox: 1180,
+  "": 659,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 775])),
+  "09": 1179,
+  author: 1373,
+  checker: 1314,
+  conformance: 783,
+  glossary: 779,
+  incidents: 907,
+  review: 774,
+  sandbox: 1087,
   // Includes the worker.
-  segments: 2720,
-  teachers: 800,
-  tracer: 1360,
+  segments: 2564,
+  teachers: 737,
+  tracer: 1335,
 };
+
+/** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
+const LESSON_START_LIMIT_KIB = 722;
 
 const MAX_REQUESTS = 35;
 
-const downloadedBytes = (page, site) => [...new Set(page.diary.requests)]
+const downloadedBytes = (addresses, site) => [...new Set(addresses)]
   .map((address) => join(SITE, address.split("#")[0].slice(site.address.length)))
   .map((path) => (statSync(path).isDirectory() ? join(path, "index.html") : path))
   .reduce((sum, path) => sum + statSync(existsSync(`${path}.br`) ? `${path}.br` : path).size, 0);
 
+/** Runs in the page. Notes which downloads have finished when the app starts to respond. */
+function recordStartDownloads() {
+  new MutationObserver(() => {
+    window.startDownloads ??= [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
+  }).observe(document, { attributeFilter: ["data-app"], subtree: true });
+}
+
+async function checkLessonStart(t, page, site) {
+  const addresses = await page.evaluate(() => window.startDownloads);
+  assert.ok(addresses.some((address) => address.includes("/pack_")), addresses.join("\n"));
+  const size = Math.ceil(downloadedBytes(addresses, site) / 1024);
+  t.diagnostic(`${size} of ${LESSON_START_LIMIT_KIB} KiB before it responds`);
+  assert.ok(size <= LESSON_START_LIMIT_KIB, `${size} KiB before it responds:\n${addresses.join("\n")}`);
+}
+
 async function visit(t, site, folder) {
-  const page = await lab.open(site.address + (folder && `${folder}/`));
+  const page = await lab.open("about:blank", { waitForApp: false });
+  await page.addInitScript(recordStartDownloads);
+  await page.goto(site.address + (folder && `${folder}/`));
+  await appRuns(page);
   const isLesson = SCENES.includes(folder) && folder !== "09";
   if (isLesson) await page.locator(".beats").first().waitFor();
   if (folder === "segments") await page.locator(".segments-tape svg").waitFor();
@@ -50,13 +71,14 @@ async function visit(t, site, folder) {
   // Only the canvas needs a character that the main font files lack (tools/fonts.py): the "$" of its prices.
   assert.ok(extraFonts.length <= (folder === "09" ? 1 : 0), `extra fonts: ${extraFonts}`);
   const limit = LIMITS_KIB[folder.split("/")[0]];
-  const size = Math.ceil(downloadedBytes(page, site) / 1024);
+  const size = Math.ceil(downloadedBytes(requests, site) / 1024);
   t.diagnostic(`/${folder}: ${size} of ${limit} KiB, ${requests.length} requests`);
   assert.ok(requests.length <= MAX_REQUESTS, requests.join("\n"));
   assert.ok(size <= limit, `${size} KiB:\n${requests.join("\n")}`);
   const heading = await page.locator("h1").first().innerText();
 
   if (isLesson) {
+    await checkLessonStart(t, page, site);
     const routes = await stepRoutes(page);
     await goToStep(page, routes[0]);
     await page.locator(".drawer").waitFor();

@@ -4,7 +4,7 @@
 //!    wasms of their own (chunks); a script, the loader, fetches a chunk when a function of it is first called;
 //! 2. **bind** (`wasm-bindgen`): the glue between the rest, the main wasm, and JavaScript;
 //! 3. **pack** (`packs`, `link`): the split modules become a few downloads;
-//! 4. **shrink** (`wasm-opt`): each wasm by itself;
+//! 4. **shrink** (`wasm-opt`, `compact`): each wasm by itself;
 //! 5. **name**: glue and loader import each other, so no piece can carry the hash of its own content alone. All carry
 //!    one hash, made of all pieces.
 
@@ -15,6 +15,7 @@ use wasm_split_cli_support::SplitWasm;
 use xxhash_rust::xxh3::Xxh3;
 
 use crate::Problem;
+use crate::compact::{Compacted, compact};
 use crate::files::{self, Site};
 use crate::link::{link, payload_bytes};
 use crate::minify::{Language, minified};
@@ -48,12 +49,14 @@ pub(crate) fn bundle(site: &mut Site, raw: &Path) -> Result<Bundle, Problem> {
     packs.iter().zip(&paths).try_for_each(|(pack, path)| write_linked(pack, path))?;
     shrink_all(&main, &paths)?;
     let packs_of = |chunk| (0..packs.len()).filter(|&index| packs[index].is_for(chunk)).collect();
+    let Compacted { wasm, renamed_imports } = read_compacted(&main)?;
+    let glue = files::text(&workshop.join(format!("{NAME}.js")))?;
     let pieces = Pieces {
-        glue: files::text(&workshop.join(format!("{NAME}.js")))?,
+        glue: renamed_imports.iter().try_fold(glue, |glue, (old, new)| renamed(&glue, old, new))?,
         loader: files::text(&workshop.join(format!("{LOADER}.js")))?,
-        wasm: files::bytes(&main)?,
+        wasm,
         chunks: chunks.into_iter().zip((0..).map(packs_of)).collect(),
-        packs: paths.iter().map(|path| files::bytes(path)).collect::<Result<_, _>>()?,
+        packs: paths.iter().map(|path| read_compacted(path).map(|pack| pack.wasm)).collect::<Result<_, _>>()?,
     };
     let hash = pieces.hash();
     let bundle = Bundle {
@@ -111,6 +114,15 @@ fn write_linked(pack: &Pack, path: &Path) -> Result<(), Problem> {
         advice: "web/site/src/link.rs must support everything that the splitter emits",
     })?;
     std::fs::write(path, wasm).map_err(|error| Problem::Io(path.to_owned(), error))
+}
+
+fn read_compacted(path: &Path) -> Result<Compacted, Problem> {
+    compact(&files::bytes(path)?).map_err(|error| Problem::Wasm {
+        doing: "compacting",
+        file: path.to_owned(),
+        said: format!("{error:?}"),
+        advice: "web/site/src/compact.rs must support everything that wasm-opt emits",
+    })
 }
 
 fn pack_name(index: usize, hash: &str) -> String {

@@ -25,12 +25,14 @@
 //! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny.
 
 mod bundle;
+mod compact;
 mod embed;
 mod files;
 mod link;
 mod minify;
 mod packs;
 mod page;
+mod similarity;
 mod styles;
 mod wasm_opt;
 

@@ -10,7 +10,9 @@ const REQUEST_COST_BYTES: usize = 16_000;
 /// A chunk with more packs than this has them merged at any cost, so that a page stays within 35 requests.
 const MAX_PACKS_PER_CHUNK: usize = 16;
 /// Chunks that count towards the load budget, and how many times more their unneeded bytes weigh.
-const FIRST_SCREEN: ([&str; 3], usize) = (["front", "lesson", "ideas"], 100);
+const FIRST_SCREEN: ([&str; 3], usize) = (["front", "lesson", "ideas"], 2_000);
+/// The first chunk is only ever loaded after the second, so it may share the second's packs at no cost.
+const LOADED_AFTER: (&str, &str) = ("ideas", "lesson");
 
 #[derive(Debug)]
 pub(crate) struct Pack {
@@ -46,6 +48,10 @@ pub(crate) fn chunk_set(chunks: &[String], matches: impl Fn(&str) -> bool) -> u1
 /// Merges the cheapest pair of packs until no merge is worthwhile.
 pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
     let first_screen = chunk_set(chunks, |name| FIRST_SCREEN.0.contains(&name));
+    let [later, earlier] = [LOADED_AFTER.0, LOADED_AFTER.1].map(|chunk| chunk_set(chunks, |name| name == chunk));
+    for pack in pending.iter_mut().filter(|pack| pack.chunks & earlier != 0) {
+        pack.chunks |= later;
+    }
     let mut packs: BTreeMap<usize, Pack> = BTreeMap::new();
     let mut candidates = BTreeSet::new();
     for id in 0.. {
@@ -107,6 +113,12 @@ mod tests {
     fn a_first_screen_tolerates_less_unneeded_code() {
         assert_eq!(merged(&[("a b", 10), ("a", 10_000)]), ["a b 10010"]);
         assert_eq!(merged(&[("a front", 10), ("a", 10_000)]), ["a 10000", "a front 10"]);
+    }
+
+    #[test]
+    fn a_chunk_that_loads_after_a_lesson_does_not_divide_its_packs() {
+        let packs = merged(&[("lesson", 500), ("ideas lesson", 300), ("ideas", 200)]);
+        assert_eq!(packs, ["ideas 200", "ideas lesson 800"]);
     }
 
     #[test]

@@ -19,6 +19,9 @@ const SMALL: &[&str] = &[
     "--reorder-functions-by-name",
 ];
 
+/// Inlines the stubs through which a pack calls other modules. The main wasm has none, and would only grow.
+const INLINE_STUBS: &[&str] = &["--always-inline-max-function-size=10"];
+
 /// For the worker, which LLVM has already optimised for speed.
 pub(crate) const FAST: &[&str] = &["-O1"];
 
@@ -40,9 +43,9 @@ const WASM_OPT: &[&str] = &[
 pub(crate) fn shrink_all(main: &Path, chunks: &[PathBuf]) -> Result<(), Problem> {
     let queue: Vec<&Path> = [main].into_iter().chain(chunks.iter().map(PathBuf::as_path)).collect();
     let next = AtomicUsize::new(0);
-    let work = || {
-        std::iter::from_fn(|| queue.get(next.fetch_add(1, Ordering::Relaxed))).try_for_each(|wasm| shrink(wasm, SMALL))
-    };
+    let pack_goal = [SMALL, INLINE_STUBS].concat();
+    let shrink_one = |wasm: &&Path| shrink(wasm, if *wasm == main { SMALL } else { &pack_goal });
+    let work = || std::iter::from_fn(|| queue.get(next.fetch_add(1, Ordering::Relaxed))).try_for_each(shrink_one);
     std::thread::scope(|scope| {
         let other = scope.spawn(work);
         work().and(other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
