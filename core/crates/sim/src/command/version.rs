@@ -27,6 +27,12 @@ pub const CLUSTER_DEFAULTS: [(&str, &str); 7] = [
     ("transaction.state.log.replication.factor", "3"),
 ];
 
+impl super::ClusterSettings {
+    pub(crate) fn limits_fetch_bytes(&self) -> bool {
+        self.script_version >= VERSION_WITHOUT_DEFAULT_TOPIC
+    }
+}
+
 impl Scenario {
     /// The version that the script is printed in, and that added lines are read in: the one that its cluster was
     /// declared in if that is 3 or later, and otherwise 1.

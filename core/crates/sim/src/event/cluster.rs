@@ -2,7 +2,7 @@
 
 use super::{EventKind, Refusal, Subject};
 use crate::command::{ElectionType, Link};
-use crate::ids::{BrokerId, ControllerId, Endpoint, MessageKind, Rack, TopicName, TransactionalId};
+use crate::ids::{BrokerId, ControllerId, Endpoint, GroupId, MessageKind, Offset, Rack, TopicName, TransactionalId};
 use crate::state::TopicId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,6 +80,13 @@ pub enum ClusterEvent {
         topic: TopicName,
         kind: ElectionType,
     },
+    /// [`EventKind::OffsetCommitted`] for a commit that no simulated consumer made.
+    #[doc(hidden)]
+    GroupOffsetCommitted {
+        broker: BrokerId,
+        group: GroupId,
+        offset: Offset,
+    },
 }
 
 impl ClusterEvent {
@@ -97,7 +104,10 @@ impl ClusterEvent {
             Self::InternalTopicMissing { .. } => vec![Subject::Cluster],
             Self::CoordinatorBelowMinIsr { broker, .. } => vec![Subject::Waiting(broker)],
             Self::TransactionalIdExpired { id, .. } => vec![Subject::Transaction(id)],
-            Self::StatementStarted { .. } | Self::ElectionNotNeeded { .. } => Vec::new(),
+            Self::GroupOffsetCommitted { group: GroupId::Named(group), .. } => vec![Subject::Group(group)],
+            Self::GroupOffsetCommitted { .. } | Self::StatementStarted { .. } | Self::ElectionNotNeeded { .. } => {
+                Vec::new()
+            }
         }
     }
 

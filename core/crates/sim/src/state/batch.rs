@@ -1,6 +1,6 @@
 //! A batch in a world: Kafka's batch, and the names of the records in it.
 
-use crate::bytes::{Record, RecordBatch};
+use crate::bytes::{Bytes, HEADER_BYTES, Record, RecordBatch};
 use crate::ids::{LeaderEpoch, Offset, RecordId, Tick};
 
 /// Immutable once it is in a log; shared by every replica, every snapshot and every message that carries it.
@@ -27,6 +27,23 @@ impl StoredBatch {
     #[must_use]
     pub fn next_offset(&self) -> Offset {
         self.batch.next_offset()
+    }
+
+    pub(crate) fn size_bytes(&self, compressed: Option<&Bytes>) -> u64 {
+        compressed.map_or_else(|| self.batch.encoded_len(), |records| HEADER_BYTES + records.len()) as u64
+    }
+
+    /// Estimated from constants, so that it is the same on every machine.
+    pub(crate) fn memory_bytes(&self, compressed: Option<&Bytes>) -> u64 {
+        const BATCH: usize = 500;
+        const RECORD: usize = 280;
+        const HEADER: usize = 64;
+        let len = |bytes: &Option<Bytes>| bytes.as_ref().map_or(0, Bytes::len);
+        let records = self.batch.records.iter().map(|record| {
+            let headers = record.headers.iter().map(|header| HEADER + header.key.len() + len(&header.value));
+            RECORD + len(&record.key) + len(&record.value) + headers.sum::<usize>()
+        });
+        (BATCH + records.sum::<usize>() + compressed.map_or(0, Bytes::len)) as u64
     }
 
     /// Which record stands there.

@@ -11,6 +11,8 @@ pub(crate) struct ClusterConfig {
     pub log_defaults: Option<LogSettings>,
     /// The internal topics that the script has enabled, whether or not they exist yet.
     pub internal_topics: Vec<InternalTopic>,
+    /// Whether followers and simulated consumers fetch with Kafka's default byte limits.
+    pub limits_fetch_bytes: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -53,7 +55,13 @@ impl ClusterConfig {
             reported_missing: false,
         };
         let internal_topics = [offsets, transactions].into_iter().filter(|topic| topic.partitions > 0).collect();
-        ClusterConfig { broker, topic_defaults, log_defaults, internal_topics }
+        ClusterConfig {
+            broker,
+            topic_defaults,
+            log_defaults,
+            internal_topics,
+            limits_fetch_bytes: settings.limits_fetch_bytes(),
+        }
     }
 
     pub(crate) fn internal_topic(&self, name: TopicName) -> Option<&InternalTopic> {

@@ -3,6 +3,7 @@
 use super::batch::StoredBatch;
 use super::compaction::CleanedLog;
 use super::segments::Segments;
+use crate::bytes::Bytes;
 use crate::ids::Offset;
 use rpds::RedBlackTreeMapSync as Shared;
 use std::sync::Arc;
@@ -17,6 +18,10 @@ pub struct ReplicaLog {
     pub segments: Segments,
     /// The gap to leave before the next batch.
     pub(crate) skipped_offsets: i64,
+    /// The records of compressed batches as their producers sent them, by last offset.
+    pub(crate) compressed: Shared<Offset, Bytes>,
+    /// An estimate of the memory that the batches take.
+    pub(crate) memory_bytes: u64,
 }
 
 impl ReplicaLog {
@@ -61,7 +66,7 @@ impl ReplicaLog {
         }
         self.log_start = to;
         while let Some(last) = self.batches.first().map(|(last, _)| *last).filter(|last| *last < to) {
-            self.batches.remove_mut(&last);
+            self.remove(last);
         }
     }
 
@@ -77,32 +82,59 @@ impl ReplicaLog {
     /// Nothing at `end` or above is left; a batch that reaches there goes whole.
     pub(crate) fn truncate(&mut self, end: Offset) {
         while let Some(last) = self.batches.last().map(|(last, _)| *last).filter(|last| *last >= end) {
-            self.batches.remove_mut(&last);
+            self.remove(last);
         }
-        let batches = &self.batches;
-        self.segments.cut(end, |base| batches.range(base..).map(|(_, batch)| batch.as_ref()).collect());
+        let mut segments = std::mem::take(&mut self.segments);
+        segments.cut(end, self);
+        self.segments = segments;
     }
 
     /// What was cleaned takes the place of the segments that it was made of.
     pub(crate) fn replace(&mut self, cleaned: &CleanedLog) {
         let end = self.segments.iter().nth(cleaned.replaced).map_or_else(|| self.log_end(), |segment| segment.base);
-        let replaced: Vec<Offset> = self.batches.range(..end).map(|(last, _)| *last).collect();
-        replaced.iter().for_each(|last| _ = self.batches.remove_mut(last));
+        let before = self.clone();
+        before.batches.range(..end).for_each(|(last, _)| self.remove(*last));
         for batch in cleaned.segments.iter().flat_map(|segment| &segment.batches) {
-            self.batches.insert_mut(batch.last_offset(), Arc::clone(batch));
+            self.insert(batch, before.compressed_records(batch).cloned());
         }
-        self.segments.replace(cleaned);
+        self.segments.replace(cleaned, &before);
+    }
+
+    /// `None` unless this log has the batch, and it is still as its producer compressed it.
+    pub(crate) fn compressed_records(&self, batch: &StoredBatch) -> Option<&Bytes> {
+        let is_same = |own: &Arc<StoredBatch>| std::ptr::eq(&**own, batch) || **own == *batch;
+        let last = batch.last_offset();
+        self.compressed.get(&last).filter(|_| self.batches.get(&last).is_some_and(is_same))
+    }
+
+    /// The size of one of its batches, on disk and on the wire.
+    pub(crate) fn size_bytes(&self, batch: &StoredBatch) -> u64 {
+        batch.size_bytes(self.compressed_records(batch))
+    }
+
+    pub(crate) fn push(&mut self, batch: &Arc<StoredBatch>, compressed: Option<Bytes>) {
+        self.skipped_offsets = 0;
+        self.segments.write(batch, batch.size_bytes(compressed.as_ref()));
+        self.insert(batch, compressed);
+    }
+
+    fn insert(&mut self, batch: &Arc<StoredBatch>, compressed: Option<Bytes>) {
+        self.memory_bytes += batch.memory_bytes(compressed.as_ref());
+        self.batches.insert_mut(batch.last_offset(), Arc::clone(batch));
+        if let Some(compressed) = compressed {
+            self.compressed.insert_mut(batch.last_offset(), compressed);
+        }
+    }
+
+    fn remove(&mut self, last: Offset) {
+        self.memory_bytes -= self.batches.get(&last).map_or(0, |batch| batch.memory_bytes(self.compressed.get(&last)));
+        self.batches.remove_mut(&last);
+        self.compressed.remove_mut(&last);
     }
 
     /// Accounts for records that aren't stored.
     pub(crate) fn skip(&mut self, records: u64, bytes: u64) {
         self.skipped_offsets = self.skipped_offsets.saturating_add_unsigned(records);
         self.segments.active.size_bytes += bytes;
-    }
-
-    pub(crate) fn push(&mut self, batch: Arc<StoredBatch>) {
-        self.skipped_offsets = 0;
-        self.segments.write(&batch);
-        self.batches.insert_mut(batch.last_offset(), batch);
     }
 }

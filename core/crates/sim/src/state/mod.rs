@@ -18,6 +18,7 @@ mod parted;
 mod partition;
 mod premise;
 mod producer;
+mod request_context;
 mod segments;
 mod topic;
 mod transaction;
@@ -53,6 +54,9 @@ pub use producer::{
     Again, BlockedOn, BlockedSend, BlockingCall, Call, Destination, Producer, SendCall, Sticky, Traffic,
 };
 pub(crate) use producer::{Application, BatchDeque, DrainedBatch, RecordAccumulator, max_batch_bytes, retry_at};
+pub(crate) use request_context::{FetchParams, RequestContext};
+#[doc(hidden)]
+pub use request_context::{IsolationLevel, OffsetAndMetadata};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
 pub use transaction::{

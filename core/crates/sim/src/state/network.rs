@@ -1,7 +1,7 @@
 //! The network, and what is on the way.
 
-use super::TopicId;
 use super::message::Message;
+use super::{RequestContext, TopicId};
 use crate::command::Link;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick, TopicName};
 use litemap::LiteMap;
@@ -27,12 +27,13 @@ pub struct Network {
     pub(crate) unanswered: LiteMap<MessageId, UnansweredRequest>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct UnansweredRequest {
     /// Tells a client's connection from earlier ones on which the broker still has work.
     pub connection: u32,
     /// The broker is working on it.
     pub is_read: bool,
+    pub context: Arc<RequestContext>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -42,4 +43,6 @@ pub struct OnTheWay {
     pub due: Tick,
     /// For a metadata response: the sender's ids for topics that it has seen deleted.
     pub(crate) topic_ids: Vec<(TopicName, TopicId)>,
+    /// For a client's request.
+    pub(crate) context: Option<Arc<RequestContext>>,
 }

@@ -25,7 +25,7 @@ pub struct PartitionState {
     pub places: LiteMap<ConsumerIndex, Place>,
     pub committed: LiteMap<GroupId, Offset>,
     pub committed_at: LiteMap<GroupId, Tick>,
-    /// The leader epoch that each group last committed, after the offset that it goes with.
+    /// Without `__consumer_offsets`: each group's last committed offset and leader epoch.
     pub(crate) committed_epochs: LiteMap<GroupId, (Offset, Option<LeaderEpoch>)>,
     pub deleted_below: Offset,
     pub ledger: Ledger,

@@ -1,5 +1,6 @@
 //! The files of a replica's log, as far as their age and size matter.
 
+use super::ReplicaLog;
 use super::batch::StoredBatch;
 use super::compaction::CleanedLog;
 use crate::ids::Offset;
@@ -27,8 +28,7 @@ impl Segment {
         Segment { base, ..Segment::default() }
     }
 
-    fn write(&mut self, batch: &StoredBatch) {
-        let bytes = u64::try_from(batch.batch.encoded_len()).unwrap_or(u64::MAX);
+    fn write(&mut self, batch: &StoredBatch, bytes: u64) {
         let latest_ms = batch.batch.max_timestamp_ms;
         if self.unindexed_bytes > SegmentConfig::default().index_interval_bytes.into() {
             (self.index_entries, self.unindexed_bytes) = (self.index_entries + 1, 0);
@@ -79,8 +79,8 @@ impl Segments {
         ActiveSegment { base, size_bytes, first_timestamp_ms, index_full }
     }
 
-    pub(crate) fn write(&mut self, batch: &StoredBatch) {
-        self.active.write(batch);
+    pub(crate) fn write(&mut self, batch: &StoredBatch, bytes: u64) {
+        self.active.write(batch, bytes);
     }
 
     /// A new file begins.
@@ -102,10 +102,10 @@ impl Segments {
     }
 
     /// Cleaned files take the place of those that they were made of. The active one is never among them.
-    pub(crate) fn replace(&mut self, cleaned: &CleanedLog) {
+    pub(crate) fn replace(&mut self, cleaned: &CleanedLog, log: &ReplicaLog) {
         let of = |(base, batches): (Offset, &[Arc<StoredBatch>])| {
             let mut segment = Segment::empty(base);
-            batches.iter().for_each(|batch| segment.write(batch));
+            batches.iter().for_each(|batch| segment.write(batch, log.size_bytes(batch)));
             segment
         };
         let written = cleaned.segments.iter().map(|segment| of((segment.base, &segment.batches)));
@@ -113,8 +113,8 @@ impl Segments {
         closed.splice(..cleaned.replaced.min(closed.len()), written);
     }
 
-    /// The log ends at `end` now, with these batches in the file that it ends in.
-    pub(crate) fn cut<'a>(&mut self, end: Offset, batches_from: impl FnOnce(Offset) -> Vec<&'a StoredBatch>) {
+    /// The log ends at `end` now.
+    pub(crate) fn cut(&mut self, end: Offset, log: &ReplicaLog) {
         while self.active.base > end
             && let Some(last) = Arc::make_mut(&mut self.closed).pop()
         {
@@ -122,6 +122,6 @@ impl Segments {
         }
         let base = self.active.base.min(end);
         self.active = Segment::empty(base);
-        batches_from(base).into_iter().for_each(|batch| self.active.write(batch));
+        log.batches_from(base).for_each(|batch| self.active.write(batch, log.size_bytes(batch)));
     }
 }

@@ -3,7 +3,6 @@
 //!
 //! Nothing is decided here. Each function calls one handler, and reads the outcome from its events.
 
-use super::broker::fetch_request::FetchAsked;
 use super::{Acting, Body, Broker, ErrorCode, Fetched, Recording, Replica, StoredBatch, World};
 use crate::command::{Acks, Command, Script};
 use crate::event::EventKind;
@@ -13,7 +12,7 @@ use crate::ids::{
 };
 use crate::rules::roll::Roll;
 use crate::rules::truncation::TruncationPoint;
-use crate::state::{InTransaction, Produced, TxnOffsets};
+use crate::state::{InTransaction, Message, RequestContext, TxnOffsets};
 use crate::transactions::{TransactionAnswer, TransactionRequest, TxnMarker};
 use std::sync::Arc;
 
@@ -86,6 +85,13 @@ impl Harness {
         MessageId { kind, from, to: BROKER.into(), count: self.requests }
     }
 
+    /// Hands a request to the broker as if it had just been read from a connection.
+    fn submit(&mut self, id: MessageId, partition: PartitionId, body: Body, context: RequestContext) {
+        let (message, context) = (Message { id, partition, body, routine: false }, Arc::new(context));
+        self.world.network.begin_request(id, &context);
+        self.act(|acting| acting.on(partition, |acting| acting.handle_request(BROKER, &message, &context)));
+    }
+
     /// The reply to a request, once everything that takes no time has happened.
     fn reply_to(&mut self, request: MessageId) -> Option<&Body> {
         self.wait_until(self.world.tick);
@@ -114,11 +120,10 @@ impl Harness {
         transaction: Option<InTransaction>,
     ) -> Option<Result<Appended, ErrorCode>> {
         let (request, batch) = (self.next_request(MessageKind::Produce, CLIENT), Arc::new(batch));
-        let produced =
-            Produced { request, batch, acks: Acks::Leader, timeout_ms: u32::MAX, transaction, offsets: None };
+        let body = Body::Produce { batch, acks: Acks::Leader, timeout_ms: u32::MAX };
+        self.submit(request, partition, body, RequestContext { transaction, ..RequestContext::default() });
         self.act(|acting| {
             acting.on(partition, |acting| {
-                acting.produce(BROKER, &produced);
                 let held = acting.view().leading(BROKER).and_then(|(_, leading)| leading.held.last()?.asked);
                 if let Some(asked) = held.filter(|_| !acting.world.runs_by_itself()) {
                     acting.coordinator_answered(BROKER, asked.request, Ok(None));
@@ -134,7 +139,9 @@ impl Harness {
     /// `TxnOffsetCommit`.
     pub fn commit_offsets(&mut self, transaction: InTransaction, said: TxnOffsets) -> Option<Result<(), ErrorCode>> {
         let request = self.next_request(MessageKind::TxnOffsetCommit, CLIENT);
-        self.act(|acting| acting.commit_txn_offsets(BROKER, request, transaction, &Arc::new(said)));
+        let context = self.world.commit_context(said.consumer, &said.offsets);
+        let body = Body::TxnOffsetCommit { id: transaction.id, said: Arc::new(said) };
+        self.submit(request, PartitionId::FIRST, body, RequestContext { transaction: Some(transaction), ..context });
         let Body::TxnOffsetCommitResponse { answer, .. } = self.reply_to(request)? else { return None };
         Some(*answer)
     }
@@ -143,8 +150,8 @@ impl Harness {
     pub fn fetch(&mut self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Fetched> {
         let request = self.next_request(MessageKind::Fetch, consumer.into());
         let (offset, most_records) = (Offset::ZERO, u32::MAX);
-        let asked = FetchAsked { offset, leader_epoch: None, last_fetched: None, broker_epoch: -1, most_records };
-        self.act(|acting| acting.on(partition, |acting| acting.fetch(BROKER, request, asked)));
+        let body = Body::Fetch { offset, leader_epoch: None, last_fetched: None, broker_epoch: -1, most_records };
+        self.submit(request, partition, body, self.world.fetch_context(consumer));
         let Body::FetchResponse { answer, .. } = self.reply_to(request)? else { return None };
         answer.clone().ok()
     }

@@ -14,6 +14,7 @@ mod broker;
 mod compat;
 mod consumer;
 mod controller;
+mod coordinator;
 mod due;
 mod equality;
 mod faults;
@@ -44,8 +45,8 @@ pub use crate::state::{
     Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, TopicId, Waiting, Wants, Written,
 };
 pub use broker::cleaning::CLEANING_MS;
-pub use consumer::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use consumer::readers::Turn;
+pub use coordinator::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
@@ -119,6 +120,8 @@ struct History {
     next_event: u32,
     /// An estimate of the memory that all events so far take, or that a live world's records take.
     recorded_bytes: u64,
+    /// See [`World::freed_bytes`].
+    freed_bytes: u64,
     /// See [`World::without_causes`].
     skips_causes: bool,
     /// See [`World::live`].

@@ -1,11 +1,14 @@
 //! Borrowed views of one partition, and of each broker, controller and consumer in it.
 
 use super::{History, World};
+use crate::bytes::{Bytes, Compression};
 use crate::event::Subject;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, MessageKind, Offset, PartitionId, RecordId,
 };
-use crate::state::{Asking, Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Replica};
+use crate::state::{
+    Asking, Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Replica, StoredBatch,
+};
 use std::ops::Deref;
 
 /// One partition of a world, from [`World::partition`].
@@ -112,6 +115,22 @@ impl<'a> PartitionView<'a> {
     pub fn max_message_bytes(self, broker: BrokerId) -> u32 {
         let of_topic = self.state.known.get(&broker.into()).and_then(|known| known.max_message_bytes);
         of_topic.unwrap_or(self.world.topic.config.broker.message_max_bytes)
+    }
+
+    /// The compressed form of a batch, from the request or the replica that it comes from. The released
+    /// [`StoredBatch`] has no room for it.
+    pub(super) fn compressed_records(self, batch: &StoredBatch) -> Option<&'a Bytes> {
+        if batch.batch.attributes.compression() == Ok(Compression::None) {
+            return None;
+        }
+        self.state.replicas.values().find_map(|replica| replica.log.compressed_records(batch)).or_else(|| {
+            let mut in_requests = self.world.network.unanswered.values().flat_map(|it| &it.context.compressed);
+            in_requests.find(|(first, _)| batch.names.first() == Some(first)).map(|(_, records)| records)
+        })
+    }
+
+    pub(super) fn batch_size_bytes(self, batch: &StoredBatch) -> u64 {
+        batch.size_bytes(self.compressed_records(batch))
     }
 
     /// The event that last changed this, if any did.

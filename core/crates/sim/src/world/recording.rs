@@ -1,7 +1,9 @@
 //! What is kept of a run, and how much of it may be.
 
 use super::{Acting, Body, World};
-use crate::event::{Event, EventKind, RoutineEvent};
+use crate::event::{ClusterEvent, Event, EventKind, RoutineEvent};
+use crate::ids::PartitionId;
+use crate::state::PartitionState;
 use std::sync::Arc;
 
 /// The fewest events between two snapshots. Large clusters and long runs have more.
@@ -53,9 +55,46 @@ impl World {
 
     /// Whether a recording of everything that has happened would be past [`HISTORY_MIB_MAX`].
     pub(crate) fn is_history_too_large(&self) -> bool {
+        self.memory_bytes() >= HISTORY_MIB_MAX << 20
+    }
+
+    /// An estimate of the memory that a recording of this world takes, or that a live world takes by itself.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn memory_bytes(&self) -> u64 {
         // Each partition has an entry for every broker and consumer, and snapshots keep a few copies of it.
         let entries = self.partitions.size() * (4 + 3 * self.brokers.len() + self.consumers.len());
-        self.history.recorded_bytes + entries as u64 * 1_200 >= HISTORY_MIB_MAX << 20
+        let producers = self.producers.values().filter(|_| self.history.is_live);
+        let buffered: u64 = producers.map(|producer| producer.accumulator.used_bytes()).sum();
+        self.history.recorded_bytes + entries as u64 * 1_200 + buffered
+    }
+
+    /// How much memory a live world's logs have released so far. An earlier copy of the world may still hold it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn freed_bytes(&self) -> u64 {
+        self.history.freed_bytes
+    }
+
+    /// In a live world: the memory of the logs that this event can change, if there are any.
+    pub(super) fn affected_log_bytes(&self, partition: PartitionId, event: &EventKind) -> Option<u64> {
+        // Replicas share their batches.
+        let bytes = |state: &PartitionState| state.replicas.values().map(|it| it.log.memory_bytes).max().unwrap_or(0);
+        match event {
+            _ if !self.history.is_live => None,
+            EventKind::BatchAppended { .. }
+            | EventKind::BatchCopied { .. }
+            | EventKind::SegmentsDeleted { .. }
+            | EventKind::LogStartMoved { .. }
+            | EventKind::LogTruncated { .. }
+            | EventKind::LogCleaned { .. }
+            | EventKind::ReplicaDeleted { .. }
+            | EventKind::Cluster(ClusterEvent::LogDeleted { .. }) => Some(bytes(self.partition(partition).state)),
+            EventKind::Crashed { .. }
+            | EventKind::DiskWiped { .. }
+            | EventKind::Cluster(ClusterEvent::BrokerRemoved { .. }) => Some(self.partitions.values().map(bytes).sum()),
+            _ => None,
+        }
     }
 }
 
@@ -83,13 +122,11 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
     u64::try_from(EVENT + payload).unwrap_or(u64::MAX)
 }
 
-/// The memory that an event leaves in use after it is discarded: in logs, ledgers and a run's summary.
+/// The memory that an event leaves in use after it is discarded: in ledgers and a run's summary.
 pub(super) fn retained_bytes(event: &EventKind) -> u64 {
-    let text = |text: &Option<String>| text.as_ref().map_or(0, String::len);
     let bytes = match event {
-        EventKind::RecordAccumulated { record, .. } => 400 + text(&record.key) + text(&record.value),
-        EventKind::BatchAppended { batch, .. } => 300 + batch.names.len() * 200,
-        EventKind::BatchCopied { batch, .. } => 100 + batch.names.len() * 40,
+        EventKind::RecordAccumulated { record, .. } => 400 + record.key.as_ref().map_or(0, String::len),
+        EventKind::LogCleaned { cleaned, .. } => cleaned.gone.len() * 40,
         EventKind::RecordsRead { records, .. } => records.len() * 150,
         EventKind::SendFailed { records, .. } => records.len() * 400,
         _ => 0,

@@ -4,6 +4,7 @@ use super::{Acting, Body, ErrorCode, OnTheWay, PartitionView, TopicId, World};
 use crate::command::Polls;
 use crate::event::{ClusterEvent, EventKind};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, MessageKind, TopicName};
+use crate::state::RequestContext;
 
 impl World {
     /// The ids that a metadata response carries. Topics that have never been deleted are left out.
@@ -19,12 +20,20 @@ impl World {
 
 impl PartitionView<'_> {
     /// The id in a client's metadata.
-    fn topic_id_at(self, client: Endpoint) -> TopicId {
+    pub(super) fn topic_id_at(self, client: Endpoint) -> TopicId {
         self.state.client_topic_ids.get(&client).copied().unwrap_or(self.state.topic_id)
     }
 
     /// Refuses a request whose sender means another topic of this name than its receiver has.
     pub(super) fn check_topic_id(self, request: MessageId) -> Result<(), ErrorCode> {
+        self.check_topic_id_in(request, || self.world.request_context(request))
+    }
+
+    pub(super) fn check_topic_id_in<'a>(
+        self,
+        request: MessageId,
+        context: impl FnOnce() -> &'a RequestContext,
+    ) -> Result<(), ErrorCode> {
         let Some(receiver) = self.state.known.get(&request.to) else { return Ok(()) };
         if receiver.topic_id.max(self.state.topic_id) == TopicId::FIRST {
             return Ok(());
@@ -33,7 +42,7 @@ impl PartitionView<'_> {
             // A broker forgets its requests along with its replica, so one that it still awaits has its current id.
             Endpoint::Broker(_) if !self.state.awaits(request) => None,
             Endpoint::Broker(_) => self.state.known.get(&request.from).map(|known| known.topic_id),
-            client => Some(self.topic_id_at(client)),
+            _ => Some(context().topic_ids.get(&self.id).copied().unwrap_or(TopicId::FIRST)),
         };
         let is_same = receiver.partition.is_known() && sender == Some(receiver.topic_id);
         if is_same { Ok(()) } else { Err(ErrorCode::UnknownTopicId) }

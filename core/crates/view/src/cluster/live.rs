@@ -18,6 +18,8 @@ use std::sync::{Arc, OnceLock};
 
 /// A multiple of [`TREND_INTERVAL_MS`].
 const CHECKPOINT_MS: i64 = 1_000;
+/// How much of the memory that retention has freed may stay in use by checkpoints.
+const PINNED_BYTES_MAX: u64 = 128 << 20;
 
 /// A scenario and a clock. The clock can run past the end of the scenario, which then grows.
 #[derive(Clone, Debug)]
@@ -172,6 +174,8 @@ impl LiveCluster {
         // Each checkpoint ends up with its own copy of every partition, so large clusters get fewer.
         let sparseness = 1 + self.world().partitions().len() as u64 / 256;
         self.checkpoints.retain(|state| is_kept(number(state), current, last, sparseness));
+        let freed_bytes = self.world().freed_bytes();
+        self.checkpoints.retain(|state| state.run.world().freed_bytes().abs_diff(freed_bytes) <= PINNED_BYTES_MAX);
     }
 }
 

@@ -282,6 +282,9 @@ impl Consumers {
                 }
                 self.set_commit(event, self.group_of(*consumer), Some(*offset), Cause::CommitRewound);
             }
+            EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, offset, .. }) => {
+                self.set_commit(event, *group, Some(*offset), Cause::CommitRewound);
+            }
             EventKind::OffsetLoaded { group, committed, .. } => {
                 self.set_commit(event, *group, committed.map(|(offset, _)| offset), Cause::CommitRewound);
             }

@@ -21,6 +21,9 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
             let leader = if kind == ElectionType::Preferred { "its preferred" } else { "a" };
             Sentence::new().say(format!("every partition of {topic} already has {leader} leader."))
         }
+        ClusterEvent::GroupOffsetCommitted { broker, group, offset } => {
+            about(broker).say(format!(" saves offset {offset} for group {group}."))
+        }
         ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
         ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
         ClusterEvent::LogDirFailed { broker } => about(broker)

@@ -10,8 +10,6 @@ pub(crate) struct CommitManager {
     pub pending: Vec<PendingCommit>,
     /// After a retriable failure, the next auto-commit is at this time instead of a whole interval later.
     pub auto_commit_retry_at: Option<Tick>,
-    /// The offsets of the last request, whose leader epochs the coordinator reads here. They outlive the process.
-    last_sent: Arc<[CommitOffset]>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -102,7 +100,7 @@ impl CommitManager {
 
     /// The entry for this offset in a recent request.
     pub(crate) fn sent(&self, partition: PartitionId, offset: Offset) -> Option<&CommitOffset> {
-        let requests = self.pending.iter().map(|commit| &commit.offsets).chain([&self.last_sent]);
+        let requests = self.pending.iter().map(|commit| &commit.offsets);
         requests.filter_map(|offsets| find(offsets, partition)).find(|sent| sent.offset == offset)
     }
 
@@ -120,7 +118,6 @@ impl CommitManager {
         let mut unsent = self.pending.iter_mut().filter(|commit| commit.in_flight().is_none());
         let Some(commit) = unsent.find(|commit| commit.covers(partition)) else { return false };
         commit.state = CommitState::InFlight(request);
-        self.last_sent = Arc::clone(&commit.offsets);
         true
     }
 

@@ -61,6 +61,10 @@ pub(crate) struct RecordAccumulator {
 }
 
 impl RecordAccumulator {
+    pub(crate) fn used_bytes(&self) -> u64 {
+        self.settings.buffer_memory_bytes.saturating_sub(self.pool.available_bytes)
+    }
+
     pub(crate) fn new(settings: ProducerSettings) -> Self {
         RecordAccumulator {
             settings,

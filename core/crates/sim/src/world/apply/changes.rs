@@ -2,7 +2,8 @@
 
 use crate::command::Link;
 use crate::ids::MessageId;
-use crate::state::Network;
+use crate::state::{Network, RequestContext, UnansweredRequest};
+use std::sync::Arc;
 
 impl Network {
     pub(in crate::world) fn set(&mut self, latency_ms: u32, jitter_ms: u32) {
@@ -20,6 +21,11 @@ impl Network {
 
     pub(in crate::world) fn release(&mut self, link: Link) {
         self.held.remove(&link);
+    }
+
+    /// A broker starts on a request that didn't travel as a message.
+    pub(in crate::world) fn begin_request(&mut self, id: MessageId, context: &Arc<RequestContext>) {
+        self.unanswered.insert(id, UnansweredRequest { connection: 0, is_read: true, context: Arc::clone(context) });
     }
 
     /// The message is no longer on its way.

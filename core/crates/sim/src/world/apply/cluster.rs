@@ -1,7 +1,7 @@
 //! Applies the events of cluster operations.
 
 use crate::event::ClusterEvent;
-use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, RecordId, TopicName};
+use crate::ids::{BrokerId, ControllerId, GroupId, Offset, PartitionId, Rack, RecordId, TopicName};
 use crate::state::{Asking, Broker, DiskSpace, Image, Known, Process, Replica, Role, TopicId};
 use crate::world::{Premise, World};
 use std::sync::Arc;
@@ -36,6 +36,9 @@ impl World {
                 });
             }
             ClusterEvent::StatementStarted { .. } | ClusterEvent::ElectionNotNeeded { .. } => {}
+            ClusterEvent::GroupOffsetCommitted { group, offset, .. } => {
+                self.store_committed_offset(partition, group, offset)
+            }
             ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {
@@ -49,6 +52,15 @@ impl World {
             ClusterEvent::TransactionalIdExpired { broker, id, .. } => {
                 self.at_broker(broker, |at| _ = at.transactions.remove(&id));
             }
+        }
+    }
+
+    pub(super) fn store_committed_offset(&mut self, partition: PartitionId, group: GroupId, offset: Offset) {
+        let time = self.has_offsets_topic().then_some(self.tick);
+        let state = self.partition_mut(partition);
+        state.committed.insert(group, offset);
+        if let Some(time) = time {
+            state.committed_at.insert(group, time);
         }
     }
 

@@ -167,11 +167,6 @@ impl World {
         self.at_consumer(id, |at| (at.auto_committed, at.commits.auto_commit_retry_at) = (now, None));
     }
 
-    pub(super) fn store_committed_epoch(&mut self, partition: PartitionId, id: ConsumerIndex, offset: Offset) {
-        let (group, epoch) = (self.group_of(id), self.commit_epoch(id, partition, offset));
-        self.partition_mut(partition).committed_epochs.insert(group, (offset, epoch));
-    }
-
     /// Does nothing if the consumer exists.
     fn create_consumer(&mut self, partition: PartitionId, id: ConsumerIndex, settings: ConsumerSettings) {
         if !self.consumers.contains_key(&id) {

@@ -1,5 +1,6 @@
 //! How machines begin, end and change: the part of `apply` that is about brokers and controllers as processes.
 
+use crate::bytes::Bytes;
 use crate::command::ClusterSettings;
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId, Rack, Tick};
 use crate::pairs::map_of;
@@ -10,10 +11,9 @@ use crate::rules::producer_state::ProducerState;
 use crate::rules::quorum_voter::{QuorumClock, QuorumVoter};
 use crate::rules::replica::Follower;
 use crate::state::{
-    Asking, Broker, Compaction, Controller, Disk, Duties, Following, Known, Leading, Process, Replica, ReplicaLog,
-    Role, Session, Topic,
+    Asking, Broker, ClusterConfig, Compaction, Controller, Disk, DiskSpace, Duties, Following, Image, Known, Leading,
+    MetadataRecord, Process, Replica, ReplicaLog, Role, Session, Topic, Written, bootstrap,
 };
-use crate::state::{ClusterConfig, DiskSpace, Image, MetadataRecord, Written, bootstrap};
 use crate::world::{MARK_CHECKPOINT_INTERVAL_MS, Premise, StoredBatch, World};
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync as Shared;
@@ -383,9 +383,9 @@ impl Replica {
     }
 
     /// A batch at the end of the log; its epoch begins there if it is a new one.
-    pub(in crate::world) fn write(&mut self, batch: &Arc<StoredBatch>) {
+    pub(in crate::world) fn write(&mut self, batch: &Arc<StoredBatch>, compressed: Option<Bytes>) {
         self.epochs.assign(batch.leader_epoch(), batch.base_offset());
-        self.log.push(Arc::clone(batch));
+        self.log.push(batch, compressed);
         self.note_producer(batch);
     }
 

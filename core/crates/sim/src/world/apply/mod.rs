@@ -55,7 +55,14 @@ impl World {
         } else if self.history.is_live {
             self.history.recorded_bytes += super::recording::retained_bytes(&event.kind);
         }
+        let log_bytes = self.affected_log_bytes(partition, &event.kind);
         self.apply_kind(partition, &event.kind);
+        if let Some(before) = log_bytes
+            && let Some(after) = self.affected_log_bytes(partition, &event.kind)
+        {
+            self.history.recorded_bytes = (self.history.recorded_bytes + after).saturating_sub(before);
+            self.history.freed_bytes += before.saturating_sub(after);
+        }
         self.note_readers(partition, &event.kind);
     }
 
@@ -108,7 +115,8 @@ impl World {
 
             // Logs, marks and what a leader keeps.
             EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch } => {
-                self.at_replica(partition, *broker, |at| at.write(batch));
+                let compressed = self.partition(partition).compressed_records(batch).cloned();
+                self.at_replica(partition, *broker, |at| at.write(batch, compressed));
                 self.note_doomed_records(partition, *broker, &batch.names);
             }
             EventKind::HighWatermarkAdvanced { broker, to, .. } => {
@@ -169,13 +177,7 @@ impl World {
                 self.at_leader(partition, *broker, |at| at.waiting.retain(|waiting| waiting.request != request));
             }
             EventKind::OffsetCommitted { consumer, offset, .. } => {
-                let group = self.group_of(*consumer);
-                self.store_committed_epoch(partition, *consumer, *offset);
-                self.partition_mut(partition).committed.insert(group, *offset);
-                if self.has_offsets_topic() {
-                    let now = self.tick;
-                    self.partition_mut(partition).committed_at.insert(group, now);
-                }
+                self.store_committed_offset(partition, self.group_of(*consumer), *offset);
             }
             EventKind::OffsetExpired { group, .. } => {
                 self.partition_mut(partition).committed.remove(group);

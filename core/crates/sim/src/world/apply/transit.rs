@@ -2,7 +2,7 @@
 //! `apply` calls.
 
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex, Tick};
-use crate::state::{Asked, Asking, OnTheWay, Transacting};
+use crate::state::{Asked, Asking, OnTheWay, RequestContext, Transacting};
 use crate::world::{Body, Message, World};
 use std::sync::Arc;
 
@@ -20,9 +20,12 @@ impl World {
         let id = message.id;
         let sent = self.tick;
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
-        self.track_connection(partition, message);
+        let context = self.context_for(message).map(Arc::new);
+        if let Some(context) = &context {
+            self.track_connection(partition, message, Arc::clone(context));
+        }
         let topic_ids = self.topic_ids_in(id);
-        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids });
+        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids, context });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
         if let Endpoint::Consumer(consumer) = id.from
             && id.kind != MessageKind::Metadata
@@ -33,6 +36,9 @@ impl World {
             Some(request) => world.no_longer_waits(partition, request),
             None => world.remember_request(partition, id, body, asked),
         });
+        if let Some(request) = message.body.request() {
+            self.network.unanswered.remove(&request);
+        }
     }
 
     /// Takes each part of a message where it belongs.
@@ -97,10 +103,8 @@ impl World {
             Endpoint::Broker(broker) => {
                 // A commit waits where its record is, and its answer is about the partition that was read.
                 let waits_there = request.kind == MessageKind::OffsetCommit || request.kind.is_of_group();
-                let partition = match request.from {
-                    Endpoint::Consumer(consumer) if waits_there => self.group_partition(consumer).unwrap_or(partition),
-                    _ => partition,
-                };
+                let group = waits_there.then(|| self.request_context(request).group).flatten();
+                let partition = group.and_then(|group| self.partition_of_group(group)).unwrap_or(partition);
                 self.at_broker(broker, |at| at.answered.retain(|part| part.request != request));
                 self.at_leader(partition, broker, |at| at.waiting.retain(|waiting| waiting.request != request));
             }
@@ -117,6 +121,9 @@ impl World {
         if let Some(request) = self.network.unanswered.get_mut(&message.id) {
             request.is_read = true;
         }
+        if message.id.kind == MessageKind::OffsetCommit && !self.has_offsets_topic() {
+            self.store_committed_epochs(message.id);
+        }
         if let (MessageKind::MetadataResponse, Endpoint::Producer(producer)) = (message.id.kind, message.id.to) {
             self.update_topics(producer, message);
         }
@@ -130,6 +137,13 @@ impl World {
                 world.forget_request(partition, request, Asking::Idle, false);
             }
         });
+    }
+
+    fn store_committed_epochs(&mut self, request: MessageId) {
+        let RequestContext { group: Some(group), offsets, .. } = self.request_context(request).clone() else { return };
+        for (partition, commit) in offsets {
+            self.partition_mut(partition).committed_epochs.insert(group, (commit.offset, commit.leader_epoch));
+        }
     }
 
     pub(in crate::world) fn give_up(&mut self, partition: PartitionId, request: MessageId, retry_at: Tick) {

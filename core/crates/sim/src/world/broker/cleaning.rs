@@ -262,7 +262,7 @@ impl SegmentStore for LogStore<'_> {
                 Arc::new(StoredBatch { batch: anew, names })
             }
         };
-        let size_bytes = left.batch.encoded_len() as u64;
+        let size_bytes = self.log.size_bytes(&left);
         self.cleaned.iter_mut().next_back().into_iter().for_each(|segment| segment.batches.push(Arc::clone(&left)));
         Ok(size_bytes)
     }

@@ -3,7 +3,6 @@
 //! What it decides is in the rules, [`Partition`] first of all: a handler asks it what comes of the request, and tells
 //! the difference as events.
 
-use super::fetch_request::FetchAsked;
 use super::transaction_leader::First;
 use crate::command::Acks;
 use crate::event::EventKind;
@@ -11,83 +10,23 @@ use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset
 use crate::pairs::map_of;
 use crate::rules::acknowledge::Answer;
 use crate::rules::fencing::{Fencing, check_leader_epoch};
-use crate::rules::fetch_answer::{FetchAnswer, FetchRequest, FetchedLog, Reader, fetch_answer};
 use crate::rules::high_watermark::Advance;
 use crate::rules::isr::BrokerFacts;
-use crate::rules::last_stable_offset::AbortedTxn;
 use crate::rules::partition::Partition;
-use crate::rules::partition_fetch::{FetchOutcome, FollowerFetch};
 use crate::rules::producer_append::Verdict;
-use crate::state::Produced;
+use crate::state::{Message, Produced, RequestContext};
 use crate::transactions::MarkerError;
 use crate::world::producer::producers::refusal_of;
 use crate::world::{
-    Acting, Body, Broker, BrokerView, ErrorCode, FETCH_WAIT_MS, Fetched, Leading, Part, PartitionState, PartitionView,
-    Role, World,
+    Acting, Body, Broker, BrokerView, ErrorCode, Leading, Part, PartitionState, PartitionView, Role, StoredBatch,
+    Waiting, Wants, World,
 };
-use crate::world::{StoredBatch, Waiting, Wants};
 use std::sync::Arc;
-
-/// What a fetch comes to, before it is told to anybody.
-enum Judged {
-    Refused(ErrorCode),
-    /// The logs part there.
-    Diverging(LeaderEpoch, Offset),
-    /// With what was aborted of them, for a reader of committed records.
-    Records(Vec<Arc<StoredBatch>>, Vec<AbortedTxn>),
-    NothingYet,
-}
 
 impl World {
     /// What a broker's own clock shows.
     pub(in crate::world) fn now_at(&self, broker: &Broker) -> i64 {
         self.tick.0.saturating_add(broker.clock_ahead_ms)
-    }
-
-    /// What a fetch comes to, and what is read.
-    fn judge_fetch(&self, leader: BrokerView<'_>, leading: &Leading, from: Endpoint, asked: FetchAsked) -> Judged {
-        let reader = match from {
-            Endpoint::Broker(follower) => Reader::Follower {
-                is_replica: leading.followers.contains_key(&follower),
-                broker_epoch: asked.broker_epoch,
-                alive_epoch: leader
-                    .node
-                    .image
-                    .brokers
-                    .get(&follower)
-                    .filter(|known| !known.fenced)
-                    .map(|known| known.epoch),
-            },
-            Endpoint::Consumer(consumer) if self.reads_committed(consumer) => Reader::ReadCommitted,
-            _ => Reader::ReadUncommitted,
-        };
-        let FetchAsked { offset, leader_epoch, last_fetched, most_records, .. } = asked;
-        let log = FetchedLog {
-            leader_epoch: leading.epoch,
-            epochs: leader.epochs.entries(),
-            log_start: leader.log.log_start,
-            last_stable_offset: leader.last_stable_offset(),
-            high_watermark: leader.high_watermark,
-            log_end: leader.log.log_end(),
-        };
-        match fetch_answer(log, FetchRequest { offset, leader_epoch, last_fetched, reader }) {
-            FetchAnswer::Refused(fencing) => Judged::Refused(error_of(fencing)),
-            FetchAnswer::NotAReplica if leader_epoch.is_some() => Judged::Refused(ErrorCode::UnknownLeaderEpoch),
-            FetchAnswer::NotAReplica | FetchAnswer::StaleBrokerEpoch => Judged::Refused(ErrorCode::NotLeaderOrFollower),
-            FetchAnswer::Diverging { epoch, end } => Judged::Diverging(epoch, end),
-            FetchAnswer::OutOfRange => Judged::Refused(ErrorCode::OffsetOutOfRange),
-            FetchAnswer::NothingYet => Judged::NothingYet,
-            FetchAnswer::Records { from, end } => match leader.log.read(from, end, most_records) {
-                // The mark is inside a batch, and batches are read whole.
-                batches if batches.is_empty() => Judged::NothingYet,
-                batches => {
-                    // Kafka lists them up to its next index entry, which in a short log is the log end
-                    // (`LocalLog.addAbortedTransactions`).
-                    let aborted = (reader == Reader::ReadCommitted).then(|| leader.aborted(from, log.log_end));
-                    Judged::Records(batches, aborted.unwrap_or_default())
-                }
-            },
-        }
     }
 }
 
@@ -100,20 +39,10 @@ pub(in crate::world) fn error_of(fencing: Fencing) -> ErrorCode {
 }
 
 impl Acting<'_> {
-    /// A produce request: append, maybe commit, answer now or later.
-    pub(in crate::world) fn produce(&mut self, id: BrokerId, produced: &Produced) {
-        match self.ask_first(id, produced) {
-            First::Append => self.append_and_answer(id, produced, false),
-            First::Waits => {}
-            First::Refuse(error) if produced.acks == Acks::None => self.close_after_error(id, produced, error),
-            First::Refuse(error) => self.answer_produce(id, produced.request, produced.acks, Err(error)),
-        }
-    }
-
     /// `is_guarded`: the transaction's coordinator has agreed, and no marker has arrived since it was asked.
     pub(in crate::world) fn append_and_answer(&mut self, id: BrokerId, produced: &Produced, is_guarded: bool) {
         let Produced { request, acks, timeout_ms, .. } = *produced;
-        let checked = produced.offsets.as_deref().map_or(Ok(()), |said| self.check_txn_commit(id, said));
+        let checked = produced.offsets.as_deref().map_or(Ok(()), |said| self.check_txn_commit(id, request, said));
         match checked.and_then(|()| self.take_guarded_batch(id, &produced.batch, acks, is_guarded)) {
             Err(error) if acks == Acks::None => self.close_after_error(id, produced, error),
             Err(error) => self.answer_produce(id, request, acks, Err(error)),
@@ -130,29 +59,41 @@ impl Acting<'_> {
         }
     }
 
-    /// The same with a batch for each of several partitions. It is answered once there is something to say of all.
-    pub(in crate::world) fn produce_parts(&mut self, id: BrokerId, request: MessageId, parts: &[Part]) {
+    /// `Produce`. It is answered once every partition has a result.
+    pub(super) fn handle_produce(&mut self, id: BrokerId, message: &Message, context: &RequestContext) {
+        let request = message.id;
         let (mut answers, mut waits, mut written, mut is_held) = (Vec::new(), Vec::new(), Vec::new(), false);
-        for Part { partition, body } in parts {
-            let Some(produced) = self.world.produced(request, body) else { continue };
-            let Produced { batch, acks, timeout_ms, .. } = &produced;
-            let taken = match self.on(*partition, |acting| acting.ask_first(id, &produced)) {
-                First::Append => self.on(*partition, |acting| acting.take_batch(id, batch, *acks)),
+        for (partition, body) in message.parts() {
+            let Body::Produce { batch, acks, timeout_ms } = body else { continue };
+            let produced = Produced {
+                request,
+                batch: Arc::clone(batch),
+                acks: *acks,
+                timeout_ms: *timeout_ms,
+                transaction: context.transaction,
+                offsets: None,
+            };
+            let first = match self.world.partition(partition).check_topic_id_in(request, || context) {
+                Ok(()) => self.on(partition, |acting| acting.ask_first(id, &produced)),
+                Err(error) => First::Refuse(error),
+            };
+            let taken = match first {
+                First::Append => self.on(partition, |acting| acting.take_batch(id, batch, *acks)),
                 First::Refuse(error) => Err(error),
                 First::Waits => {
                     is_held = true;
                     continue;
                 }
             };
-            written.extend(taken.is_ok().then_some(*partition));
+            written.extend(taken.is_ok().then_some(partition));
             match taken {
                 Ok((_, Answer::Never)) => {}
                 Ok((base, Answer::WaitFor(mark))) => {
-                    waits.push((*partition, Wants::HighWatermark { base, mark }, i64::from(*timeout_ms)));
+                    waits.push((partition, Wants::HighWatermark { base, mark }, i64::from(*timeout_ms)));
                 }
-                Ok((base, Answer::Now | Answer::Committed)) => answers.push((*partition, Ok(base))),
-                Err(error) if *acks != Acks::None => answers.push((*partition, Err(error))),
-                Err(error) => self.on(*partition, |acting| acting.close_after_error(id, &produced, error)),
+                Ok((base, Answer::Now | Answer::Committed)) => answers.push((partition, Ok(base))),
+                Err(error) if *acks != Acks::None => answers.push((partition, Err(error))),
+                Err(error) => self.on(partition, |acting| acting.close_after_error(id, &produced, error)),
             }
         }
         if waits.is_empty() && !is_held {
@@ -203,7 +144,7 @@ impl Acting<'_> {
         };
         // A client's batch. What coordinators write, markers included, isn't checked.
         let is_checked = !self.partition.topic.is_internal() && !sent.batch.attributes.is_control();
-        if is_checked && sent.batch.encoded_len() > self.view().max_message_bytes(id) as usize {
+        if is_checked && self.view().batch_size_bytes(sent) > self.view().max_message_bytes(id).into() {
             return Err(ErrorCode::MessageTooLarge);
         }
         let is_compacted = leader.known.log.is_some_and(|settings| settings.cleanup.compacts());
@@ -225,44 +166,6 @@ impl Acting<'_> {
         self.emit_then(EventKind::BatchAppended { broker: id, batch });
         self.settle(id, &before, &after);
         Ok((base, self.acknowledgement(id, acks, last, admitted.is_some())?))
-    }
-
-    /// A fetch, of a follower or a consumer.
-    pub(in crate::world) fn fetch(&mut self, id: BrokerId, request: MessageId, asked: FetchAsked) {
-        match self.take_fetch(id, request, asked) {
-            (answer, true) => self.answer_fetch(id, request, answer),
-            (_, false) => self.park(id, request, asked.wants(), FETCH_WAIT_MS),
-        }
-    }
-
-    /// What a fetch gets, and whether that is anything yet.
-    ///
-    /// What is read and the mark that is told are those from before the fetch was counted
-    /// (`Partition.fetchRecords` reads first): a follower learns of the mark that its own fetch moved one fetch late.
-    pub(super) fn take_fetch(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        asked: FetchAsked,
-    ) -> (Result<Fetched, ErrorCode>, bool) {
-        if let Err(error) = self.view().check_topic_id(request) {
-            return (Err(error), true);
-        }
-        let Some((leader, leading)) = self.view().leading(id) else {
-            return (Err(self.view().refusal(id, asked.leader_epoch)), true);
-        };
-        let judged = self.world.judge_fetch(leader, leading, request.from, asked);
-        let answer = told(leader, &judged);
-        if let (Endpoint::Broker(follower), Judged::Records(..) | Judged::NothingYet) = (request.from, &judged) {
-            let before = self.view().partition_at(leader, leading);
-            let mut after = before.clone();
-            let (broker_epoch, leader_epoch) = (asked.broker_epoch, leading.epoch);
-            let fetch = FollowerFetch { follower, broker_epoch, leader_epoch, offset: asked.offset };
-            if matches!(after.fetch(fetch, self.world.now_at(leader.node)), FetchOutcome::Read { .. }) {
-                self.settle(id, &before, &after);
-            }
-        }
-        (answer, !matches!(judged, Judged::NothingYet))
     }
 
     /// Tells as events how a leader's view of its partition has changed, and serves who waited for it.
@@ -300,42 +203,12 @@ impl Acting<'_> {
         self.emit(EventKind::RequestParked { broker, waiting: Waiting { request, wants, until } });
     }
 
-    /// Followers' fetches that wait for records, after an append.
-    pub(in crate::world) fn serve_waiting_fetches(&mut self, id: BrokerId) {
-        self.serve_waiting(id, |from| matches!(from, Endpoint::Broker(_)));
-    }
-
-    /// Consumers' fetches that wait for records, after the mark has moved. A follower's fetch stays where it is:
-    /// news of the mark alone does not answer it.
-    pub(super) fn serve_waiting_consumers(&mut self, id: BrokerId) {
-        self.serve_waiting(id, |from| matches!(from, Endpoint::Consumer(_)));
-    }
-
-    /// Whoever waits since another epoch is refused, whatever else there is for it (`DelayedFetch`, case E).
-    fn serve_waiting(&mut self, id: BrokerId, whose: impl Fn(Endpoint) -> bool) {
-        let Some((leader, leading)) = self.view().leading(id) else { return };
-        let mut ready = Vec::new();
-        for waiting in &leading.waiting {
-            let Some(judged) = self.world.read_again(leader, leading, waiting) else { continue };
-            let is_served = !matches!(judged, Judged::NothingYet) && whose(waiting.request.from);
-            if is_served || matches!(judged, Judged::Refused(_)) {
-                ready.push((waiting.request, told(leader, &judged)));
-            }
-        }
-        for (request, answer) in ready {
-            self.answer_fetch(id, request, answer);
-        }
-    }
-
     /// A waiting request's time is up: an empty answer, or an error.
     pub(in crate::world) fn wait_over(&mut self, id: BrokerId, request: MessageId) {
-        let Some((leader, leading)) = self.view().leading(id) else { return };
+        let Some((_, leading)) = self.view().leading(id) else { return };
         let Some(waiting) = leading.waiting.iter().find(|waiting| waiting.request == request) else { return };
-        match self.world.read_again(leader, leading, waiting) {
-            Some(judged) => {
-                let answer = told(leader, &judged);
-                self.answer_fetch(id, request, answer);
-            }
+        match self.view().read_delayed(id, request) {
+            Some(read) => self.complete_fetch(id, request, read.result),
             None => {
                 if waiting.wants == Wants::Coordinator {
                     self.emit(EventKind::BatchReleased { broker: id, request });
@@ -353,7 +226,7 @@ impl Acting<'_> {
         for waiting in leading.waiting.clone() {
             match waiting.wants {
                 Wants::Records { leader_epoch, .. } => {
-                    self.answer_fetch(id, waiting.request, Err(self.view().refusal(id, leader_epoch)));
+                    self.complete_fetch(id, waiting.request, Err(self.view().refusal(id, leader_epoch)));
                 }
                 Wants::HighWatermark { .. } | Wants::Coordinator => {
                     self.answer_produce(id, waiting.request, Acks::All, Err(ErrorCode::NotLeaderOrFollower));
@@ -374,7 +247,7 @@ impl Acting<'_> {
             return;
         }
         if request.kind == MessageKind::OffsetCommit {
-            return self.offsets_written(id, request, answer);
+            return self.complete_offset_commit(id, request, answer);
         }
         if request.kind.is_of_group() {
             return self.group_written(id, request, answer.map(|_| ()));
@@ -407,68 +280,6 @@ impl Acting<'_> {
         let part = |(partition, answer)| (Part { partition, body: Body::ProduceResponse { request, answer } }, false);
         self.send_parts(Endpoint::Broker(id), request.from, answers.into_iter().map(part).collect());
     }
-
-    /// Of a request that has other parts, all are answered with what there is.
-    fn answer_fetch(&mut self, id: BrokerId, request: MessageId, answer: Result<Fetched, ErrorCode>) {
-        let current = self.partition;
-        let mut answers = Vec::new();
-        for partition in self.view().waits_elsewhere(id, request) {
-            let answer = self.on(partition, |acting| acting.view().told_again(id, request));
-            answers.extend(answer.map(|answer| (partition, answer)));
-        }
-        answers.insert(answers.partition_point(|(other, _)| *other < current), (current, answer));
-        self.send_fetch_answers(id, request, answers);
-    }
-
-    pub(super) fn send_fetch_answers(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        answers: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
-    ) {
-        let mut parts = Vec::with_capacity(answers.len());
-        for (partition, answer) in answers {
-            let is_routine = |acting: &mut Acting<'_>| {
-                answer.as_ref().is_ok_and(|fetched| acting.brings_nothing_new(request.from, fetched))
-            };
-            let routine = self.on(partition, is_routine);
-            parts.push((Part { partition, body: Body::FetchResponse { request, answer } }, routine));
-        }
-        self.send_parts(Endpoint::Broker(id), request.from, parts);
-    }
-
-    fn brings_nothing_new(&self, to: Endpoint, fetched: &Fetched) -> bool {
-        let news_of_the_mark = match to {
-            Endpoint::Broker(id) => {
-                self.view().broker(id).is_some_and(|broker| broker.high_watermark < fetched.high_watermark)
-            }
-            _ => false,
-        };
-        fetched.batches.is_empty() && fetched.diverging.is_none() && !news_of_the_mark
-    }
-}
-
-impl World {
-    /// Reads for a fetch that waits. None for a produce.
-    fn read_again(&self, leader: BrokerView<'_>, leading: &Leading, waiting: &Waiting) -> Option<Judged> {
-        let Wants::Records { offset, most_records, leader_epoch, last_fetched } = waiting.wants else { return None };
-        // Its broker epoch was checked when it came.
-        let broker_epoch = i64::MAX;
-        let asked = FetchAsked { offset, leader_epoch, last_fetched, broker_epoch, most_records };
-        Some(self.judge_fetch(leader, leading, waiting.request.from, asked))
-    }
-}
-
-/// What the reader is told, with the marks as they are.
-fn told(leader: BrokerView<'_>, judged: &Judged) -> Result<Fetched, ErrorCode> {
-    let (batches, aborted, diverging) = match judged {
-        Judged::Refused(error) => return Err(*error),
-        Judged::Diverging(epoch, end) => (Vec::new(), Vec::new(), Some((*epoch, *end))),
-        Judged::Records(batches, aborted) => (batches.clone(), aborted.clone(), None),
-        Judged::NothingYet => (Vec::new(), Vec::new(), None),
-    };
-    let (high_watermark, log_start) = (leader.high_watermark, leader.log.log_start);
-    Ok(Fetched { batches, high_watermark, log_start, diverging, aborted })
 }
 
 impl<'a> PartitionView<'a> {
@@ -523,6 +334,19 @@ impl<'a> PartitionView<'a> {
         [(leader.id, leader.log.log_end())].into_iter().chain(ends).collect()
     }
 
+    /// The broker, if it leads in the epoch that a request names (`Partition.localLogWithEpochOrThrow`).
+    pub(in crate::world) fn leader_in_epoch(
+        &self,
+        id: BrokerId,
+        epoch: Option<LeaderEpoch>,
+    ) -> Result<(BrokerView<'a>, &'a Leading), ErrorCode> {
+        let (leader, leading) = self.leading(id).ok_or_else(|| self.refusal(id, epoch))?;
+        match check_leader_epoch(epoch, leading.epoch) {
+            Fencing::Pass => Ok((leader, leading)),
+            fencing => Err(error_of(fencing)),
+        }
+    }
+
     /// What a request gets that only a leader answers, at a broker that leads no more or never did. The epochs are
     /// compared first (`Partition.getLocalLog`); a broker without a replica knows of none.
     pub(in crate::world) fn refusal(&self, id: BrokerId, known: Option<LeaderEpoch>) -> ErrorCode {
@@ -534,22 +358,8 @@ impl<'a> PartitionView<'a> {
         }
     }
 
-    /// The response to a fetch that is valid but finds no records.
-    pub(super) fn empty_response(&self, id: BrokerId, from: Endpoint, asked: FetchAsked) -> Option<Fetched> {
-        let (leader, leading) = self.leading(id)?;
-        let judged = self.world.judge_fetch(leader, leading, from, asked);
-        told(leader, &judged).ok().filter(|_| matches!(judged, Judged::NothingYet))
-    }
-
-    /// What a waiting fetch would get now.
-    fn told_again(&self, id: BrokerId, request: MessageId) -> Option<Result<Fetched, ErrorCode>> {
-        let (leader, leading) = self.leading(id)?;
-        let waiting = leading.waiting.iter().find(|waiting| waiting.request == request)?;
-        Some(told(leader, &self.world.read_again(leader, leading, waiting)?))
-    }
-
     /// The other partitions in which a request waits at a broker.
-    fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
+    pub(super) fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
         let waits = |other: &PartitionState| match other.replicas.get(&id).map(|replica| &replica.role) {
             Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
             _ => false,

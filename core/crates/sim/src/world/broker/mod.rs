@@ -1,15 +1,16 @@
 //! What a broker does as leader and follower, for its logs, and to keep its session.
 
+mod apis;
 pub(super) mod cleaning;
 mod commit;
 mod disk;
 mod epoch_end;
-pub(super) mod fetch_request;
+mod fetch;
 pub(super) mod follower;
 mod leader;
-mod multi_fetch;
+pub(super) mod list_offsets;
+mod read;
 mod retention;
 mod roles;
 mod session;
-mod transaction_expiry;
 pub(super) mod transaction_leader;

@@ -37,7 +37,8 @@ impl World {
             let verdict = judge_segment(oldest, log_bytes, World::retention(replica, settings, at_ms));
             verdict.deletes().then_some(Tick(at_ms - broker.clock_ahead_ms))
         };
-        let too_old_ms = oldest.largest_timestamp_ms.map(|newest| newest.saturating_add(settings.retention_ms) + 1);
+        let too_old_ms =
+            oldest.largest_timestamp_ms.map(|newest| newest.saturating_add(settings.retention_ms).saturating_add(1));
         let at = goes_at(now_ms).or_else(|| goes_at(too_old_ms?.max(now_ms)))?;
         Some(broker.next_look_at_log(settings, at.max(self.tick)))
     }
@@ -60,7 +61,7 @@ impl Acting<'_> {
         let Some(broker) = self.view().broker(id) else { return };
         let Some(settings) = broker.known.log else { return };
         let next = NextBatch {
-            size_bytes: u64::try_from(batch.batch.encoded_len()).unwrap_or(u64::MAX),
+            size_bytes: self.view().batch_size_bytes(batch),
             last: batch.last_offset(),
             max_timestamp_ms: batch.batch.max_timestamp_ms,
         };

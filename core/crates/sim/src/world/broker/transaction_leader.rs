@@ -5,8 +5,7 @@ use crate::bytes::{ControlRecord, Record, RecordBatch};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, Offset, ProducerId, ProducerIndex, RecordId, Tick, TopicName,
-    TransactionalId,
+    BrokerId, Endpoint, MessageId, Offset, ProducerId, ProducerIndex, RecordId, Tick, TopicName, TransactionalId,
 };
 use crate::rules::acknowledge::Answer;
 use crate::rules::end_txn_marker::{MarkerVerdict, check_marker};
@@ -15,8 +14,8 @@ use crate::rules::producer_append::Origin;
 use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
 use crate::state::{CoordinatedTransaction, HeldBatch, InTransaction, Produced};
 use crate::transactions::{
-    BeforeAppend, MarkerError, TransactionAnswer, TransactionError, TransactionRequest, TransactionSupport,
-    TransactionVersion, TxnMarker, before_append, told_to_producer,
+    BeforeAppend, MarkerError, TransactionAnswer, TransactionError, TransactionRequest, TransactionVersion, TxnMarker,
+    before_append, told_to_producer,
 };
 use crate::world::{Acting, Body, ErrorCode, Replica, Role, StoredBatch, Wants, World};
 use std::sync::Arc;
@@ -122,11 +121,6 @@ impl StoredBatch {
 }
 
 impl World {
-    #[doc(hidden)]
-    pub fn reads_committed(&self, id: ConsumerIndex) -> bool {
-        self.consumers.get(&id).is_some_and(|consumer| consumer.settings.reads_committed)
-    }
-
     /// The transactional id whose coordinator has asked for a marker, while it waits for it.
     fn transaction_of_marker(&self, request: MessageId) -> Option<TransactionalId> {
         let Endpoint::Broker(coordinator) = request.from else { return None };
@@ -134,34 +128,11 @@ impl World {
         let known = self.transactions_of(coordinator)?;
         known.iter().find(|(_, known)| waits(known)).map(|(id, _)| *id)
     }
-
-    /// Clients are of the same version as their cluster.
-    pub(in crate::world) fn in_transaction(&self, id: TransactionalId) -> InTransaction {
-        let version = if self.topic.transaction_version.supports_epoch_bump() { 12 } else { 11 };
-        InTransaction { id, support: TransactionSupport::of_produce(version) }
-    }
-
-    /// What a `Produce` request asks of a leader.
-    pub(in crate::world) fn produced(&self, request: MessageId, body: &Body) -> Option<Produced> {
-        let Body::Produce { batch, acks, timeout_ms } = body else { return None };
-        let id = match request.from {
-            Endpoint::Producer(producer) => {
-                self.producer_settings(producer).and_then(|settings| settings.transactional_id)
-            }
-            _ => None,
-        };
-        let transaction = id.map(|id| self.in_transaction(id));
-        let (batch, acks, timeout_ms) = (Arc::clone(batch), *acks, *timeout_ms);
-        Some(Produced { request, batch, acks, timeout_ms, transaction, offsets: None })
-    }
 }
 
 impl Acting<'_> {
     /// Whether a transactional batch may be appended to this partition, or the coordinator is asked first.
     pub(in crate::world) fn ask_first(&mut self, at: BrokerId, produced: &Produced) -> First {
-        if let Err(error) = self.view().check_topic_id(produced.request) {
-            return First::Refuse(error);
-        }
         let verifies = self.world.topic.transaction_checks.verifies_partitions;
         let transaction = produced.transaction.filter(|is| verifies || is.support.adds_partition());
         let (Some(InTransaction { id, support }), Some((leader, _))) = (transaction, self.view().leading(at)) else {
@@ -276,7 +247,7 @@ impl Acting<'_> {
         answer: Result<(), MarkerError>,
     ) {
         if answer.is_ok() && self.partition.topic == TopicName::OFFSETS {
-            self.offsets_count(at);
+            self.complete_txn_offsets(at);
         }
         let Some(id) = self.world.transaction_of_marker(request) else { return };
         self.send(at.into(), request.from, Body::WriteTxnMarkersResponse { request, id, answer }, false);

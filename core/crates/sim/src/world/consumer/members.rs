@@ -7,8 +7,7 @@ use crate::groups::member::{Act, Member, MemberTurn};
 use crate::groups::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, PartitionId, Tick};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::state::TopicId;
-use crate::state::{Consumer, GroupMembership};
+use crate::state::{Consumer, GroupMembership, TopicId};
 use crate::world::{Acting, Body, PartitionView, Violation, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -30,6 +29,12 @@ impl World {
 
     pub(in crate::world) fn membership(&self, id: ConsumerIndex) -> Option<&GroupMembership> {
         self.consumers.get(&id)?.membership.as_deref()
+    }
+
+    /// The partition of `__consumer_offsets` that has a consumer's offsets, if there is such a topic.
+    #[doc(hidden)]
+    pub fn group_partition(&self, id: ConsumerIndex) -> Option<PartitionId> {
+        self.partition_of_group(self.group_of(id))
     }
 
     /// `FindCoordinator`, without a message.

@@ -2,11 +2,10 @@
 
 mod api;
 mod commits;
-mod coordinator;
 mod fetcher;
 mod members;
-pub(super) mod offsets;
 mod poll;
 mod positions;
 pub(super) mod readers;
 mod responses;
+mod stand_ins;

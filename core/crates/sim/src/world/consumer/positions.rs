@@ -5,9 +5,9 @@
 use crate::command::{ConsumerSettings, Link, OffsetReset};
 use crate::event::{ConsumerEvent, EventKind};
 use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, Offset, PartitionId};
-use crate::rules::latest_offset::{Asker, LatestOffset, LeaderLog, latest_offset};
+use crate::rules::list_offsets::Asked;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
-use crate::state::{Consumer, FetchState, ResetCause};
+use crate::state::{Consumer, FetchState, IsolationLevel, ResetCause};
 use crate::world::{Acting, ErrorCode, NoOffset, PartitionView, Process, World};
 use std::collections::BTreeSet;
 
@@ -36,8 +36,8 @@ impl PartitionView<'_> {
 
     /// The leader epoch that goes with `offset`, if that is the committed offset.
     pub(in crate::world) fn committed_epoch(&self, id: ConsumerIndex, offset: Offset) -> Option<LeaderEpoch> {
-        let (stored, epoch) = *self.state.committed_epochs.get(&self.world.group_of(id))?;
-        epoch.filter(|_| stored == offset && self.committed(id) == Some(offset))
+        self.committed(id).filter(|committed| *committed == offset)?;
+        self.world.committed_leader_epoch(self.world.group_of(id), self.id, offset)
     }
 
     fn initial_position(&self, consumer: &Consumer) -> Lookup {
@@ -62,22 +62,15 @@ impl PartitionView<'_> {
         if is_cut || leader.node.process != Process::Up {
             return None;
         }
-        let log = LeaderLog {
-            log_end: leader.log.log_end(),
-            high_watermark: leader.high_watermark,
-            last_stable_offset: leader.last_stable_offset(),
-            epoch_start: leading.epoch_start,
-        };
-        let asker = if settings.reads_committed { Asker::ReadCommitted } else { Asker::ReadUncommitted };
-        match (settings.auto_offset_reset, latest_offset(asker, log)) {
-            (OffsetReset::Earliest, _) => Some(leader.log.log_start),
-            (OffsetReset::None, _) | (_, LatestOffset::NotAvailable) => None,
-            (OffsetReset::Latest, LatestOffset::At(latest)) => Some(latest),
-            (OffsetReset::ByDuration(ms), LatestOffset::At(latest)) => {
-                let since_ms = self.world.tick.0.saturating_sub_unsigned(ms);
-                let mut records = leader.log.batches().flat_map(|batch| &batch.batch.records);
-                let first = records.find(|at| at.timestamp_ms >= since_ms && at.offset >= leader.log.log_start);
-                Some(first.map_or(latest, |record| record.offset.min(latest)))
+        let isolation_level = IsolationLevel::of(settings.reads_committed);
+        let list = |spec| Some(leader.list_offset(leading, spec, isolation_level).ok()??.offset);
+        match settings.auto_offset_reset {
+            OffsetReset::None => None,
+            OffsetReset::Earliest => list(Asked::Earliest),
+            OffsetReset::Latest => list(Asked::Latest),
+            OffsetReset::ByDuration(ms) => {
+                let latest = list(Asked::Latest)?;
+                Some(list(Asked::AtOrAfter(self.world.tick.0.saturating_sub_unsigned(ms))).unwrap_or(latest))
             }
         }
     }
@@ -89,6 +82,19 @@ impl World {
         let waiting = &consumer.subscription.initializing;
         let is_stable = !waiting.is_empty() && !self.any_unstable(consumer.id, waiting);
         is_stable.then_some(waiting).into_iter().flatten().copied()
+    }
+
+    /// Whether an open transaction may still change the offset at which this consumer begins in a partition. It may
+    /// until its marker is replicated, and while there is no coordinator to ask.
+    #[doc(hidden)]
+    pub fn is_unstable(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
+        let group = self.group_of(id);
+        let home = self.partition_of_group(group).filter(|_| self.has_transactions());
+        home.is_some_and(|home| {
+            self.leader_of(home).is_none_or(|(_, log)| {
+                log.first_unstable.is_some() && self.offsets_in(log, log.high_watermark).is_unstable(group, partition)
+            })
+        })
     }
 
     /// One unstable offset holds up all partitions in an `OffsetFetch`, because the whole request is retried.

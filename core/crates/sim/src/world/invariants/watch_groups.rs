@@ -47,7 +47,9 @@ impl GroupsWatched {
             EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
                 self.committed.retain(|(_, partition), _| partition.topic != *topic);
             }
-            EventKind::OffsetExpired { group, .. } => {
+            // An external client can commit any offset.
+            EventKind::OffsetExpired { group, .. }
+            | EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, .. }) => {
                 self.committed.remove(&(*group, partition));
             }
             // A new coordinator may find more than anybody was told of, and lose that again.

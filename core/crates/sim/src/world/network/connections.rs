@@ -6,8 +6,8 @@
 use crate::command::{Acks, Link};
 use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
-use crate::state::{Produced, UnansweredRequest};
-use crate::world::{Acting, Body, ErrorCode, Message, World};
+use crate::state::{Produced, RequestContext, UnansweredRequest};
+use crate::world::{Acting, ErrorCode, Message, World};
 use std::sync::Arc;
 
 /// A client has at most one open connection of each kind to a broker.
@@ -33,20 +33,20 @@ impl World {
     #[must_use]
     pub fn queued_behind(&self, request: MessageId) -> Option<MessageId> {
         let own_channel = channel(request)?;
-        let blocking =
-            UnansweredRequest { is_read: true, ..*self.network.unanswered.get(&request).filter(|it| !it.is_read)? };
-        let mut others = self.network.unanswered.iter();
-        others.find(|(id, other)| **other == blocking && channel(**id) == Some(own_channel)).map(|(id, _)| *id)
+        let connection = self.network.unanswered.get(&request).filter(|it| !it.is_read)?.connection;
+        let read = self.network.unanswered.iter().filter(|(_, other)| other.is_read && other.connection == connection);
+        read.map(|(id, _)| *id).find(|id| channel(*id) == Some(own_channel))
     }
 
-    /// Puts a request on its connection, or lets the broker read on after a response.
-    pub(in crate::world) fn track_connection(&mut self, partition: PartitionId, message: &Message) {
-        if let Some(request) = message.body.request() {
-            self.network.unanswered.remove(&request);
-            return;
-        }
+    /// Puts a client's request on its connection.
+    pub(in crate::world) fn track_connection(
+        &mut self,
+        partition: PartitionId,
+        message: &Message,
+        context: Arc<RequestContext>,
+    ) {
         let Some(own_channel) = channel(message.id) else { return };
-        if matches!(message.parts().next(), Some((_, Body::Produce { acks: Acks::None, .. }))) {
+        if context.acks == Some(Acks::None) {
             return;
         }
         let earlier = || self.network.unanswered.iter().filter(|(id, _)| channel(**id) == Some(own_channel));
@@ -55,7 +55,7 @@ impl World {
             let is_open = requests.any(|(id, _)| self.partition(partition).awaited_in(*id).is_some());
             if is_open { newest } else { newest + 1 }
         });
-        self.network.unanswered.insert(message.id, UnansweredRequest { connection, is_read: false });
+        self.network.unanswered.insert(message.id, UnansweredRequest { connection, is_read: false, context });
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, ProducerIndex};
-use crate::world::broker::fetch_request::FetchAsked;
+use crate::state::RequestContext;
 use crate::world::network::who_leads::LeaderTold;
 use crate::world::{Acting, Body, ErrorCode, Message, Part, Process};
 use std::sync::Arc;
@@ -37,8 +37,12 @@ impl Acting<'_> {
         if in_vain {
             return;
         }
-        if let Some(travel) = travel {
-            self.learn_topic_ids(&travel);
+        if let Some(travel) = &travel {
+            self.learn_topic_ids(travel);
+        }
+        if let (Endpoint::Broker(broker), None) = (id.to, request) {
+            let context = travel.as_ref().and_then(|travel| travel.context.as_deref());
+            return self.handle_request(broker, &message, context.unwrap_or_else(|| RequestContext::empty()));
         }
         if let Endpoint::Consumer(consumer) = id.to
             && id.kind != MessageKind::MetadataResponse
@@ -67,7 +71,7 @@ impl Acting<'_> {
 
     fn arrived(&mut self, id: MessageId, body: &Body) {
         match id.to {
-            Endpoint::Broker(broker) => self.arrived_at_broker(broker, id, body),
+            Endpoint::Broker(broker) => self.handle_broker_response(broker, body),
             Endpoint::Controller(controller) => self.arrived_at_controller(controller, id, body),
             Endpoint::Producer(producer) => self.arrived_at_producer(producer, body),
             Endpoint::Consumer(_) => {
@@ -80,21 +84,8 @@ impl Acting<'_> {
 
     /// A message about several partitions. Most of them are as several messages that arrive at once.
     fn parts_arrived(&mut self, id: MessageId, parts: &[Part]) {
-        match (id.kind, id.to) {
-            (MessageKind::Produce, Endpoint::Broker(broker)) => self.produce_parts(broker, id, parts),
-            (MessageKind::Fetch, Endpoint::Broker(broker)) => self.fetch_parts(broker, id, parts),
-            (MessageKind::OffsetCommit, Endpoint::Broker(broker)) if self.world.has_offsets_topic() => {
-                let offset = |part: &Part| match part.body {
-                    Body::OffsetCommit { offset, .. } => Some((part.partition, offset)),
-                    _ => None,
-                };
-                let who = parts.iter().find_map(|part| match &part.body {
-                    Body::OffsetCommit { who, .. } => who.as_deref(),
-                    _ => None,
-                });
-                self.commit_offsets(broker, id, who, &parts.iter().filter_map(offset).collect::<Vec<_>>());
-            }
-            (MessageKind::MetadataResponse, _) => {
+        match id.kind {
+            MessageKind::MetadataResponse => {
                 let told = parts.iter().filter_map(|part| match part.body {
                     Body::MetadataResponse { leader, leader_epoch, .. } => Some((part.partition, leader, leader_epoch)),
                     _ => None,
@@ -103,9 +94,6 @@ impl Acting<'_> {
                 if let Some(request) = parts.first().and_then(|part| part.body.request()) {
                     self.leaders_told(request, &told);
                 }
-            }
-            (MessageKind::OffsetForLeaderEpoch, Endpoint::Broker(broker)) => {
-                self.offsets_for_leader_epochs(broker, id, parts)
             }
             _ => parts.iter().for_each(|part| self.on(part.partition, |acting| acting.arrived(id, &part.body))),
         }
@@ -131,42 +119,12 @@ impl Acting<'_> {
         }
     }
 
-    fn arrived_at_broker(&mut self, broker: BrokerId, id: MessageId, body: &Body) {
+    fn handle_broker_response(&mut self, broker: BrokerId, body: &Body) {
         match body {
-            Body::Produce { .. } => {
-                if let Some(produced) = self.world.produced(id, body) {
-                    self.produce(broker, &produced);
-                }
-            }
-            Body::Fetch { .. } => {
-                if let Some(asked) = FetchAsked::of(body) {
-                    self.fetch(broker, id, asked);
-                }
-            }
-            Body::OffsetCommit { offset, who } => match id.from {
-                Endpoint::Consumer(consumer) if self.world.group_partition(consumer).is_some() => {
-                    self.commit_offsets(broker, id, who.as_deref(), &[(self.partition, *offset)]);
-                }
-                _ => self.offset_commit(broker, id, *offset),
-            },
-            Body::OffsetForLeaderEpoch { leader_epoch, asked } => {
-                self.offset_for_leader_epoch(broker, id, *leader_epoch, *asked);
-            }
-            Body::Group { group, said } => self.group_asked(broker, id, *group, said),
-            Body::Transaction { id: transactional_id, said } => {
-                self.transaction_asked(broker, id, *transactional_id, said);
-            }
             Body::TransactionResponse { request, answer } => self.coordinator_answered(broker, *request, *answer),
-            Body::WriteTxnMarkers { marker, coordinator_epoch, .. } => {
-                self.marker_asked(broker, id, *marker, *coordinator_epoch);
-            }
             Body::WriteTxnMarkersResponse { request, id, answer } => {
                 self.marker_answered(broker, *request, *id, *answer);
             }
-            Body::TxnOffsetCommit { id: transactional_id, said } => {
-                self.commit_txn_offsets(broker, id, self.world.in_transaction(*transactional_id), said);
-            }
-            Body::Metadata => self.metadata_for_client(broker, id),
             Body::FetchResponse { request, answer } => self.fetched_by_follower(broker, *request, answer),
             Body::OffsetForLeaderEpochResponse { request, answer } => {
                 self.epoch_end_told(broker, *request, *answer);

@@ -2,6 +2,7 @@
 
 mod connections;
 mod delivery;
+mod request_context;
 mod requests;
 mod sending;
 pub(super) mod who_leads;

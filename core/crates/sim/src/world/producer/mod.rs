@@ -7,4 +7,3 @@ pub(super) mod producers;
 mod send;
 mod sender;
 mod transaction_manager;
-mod transactions;

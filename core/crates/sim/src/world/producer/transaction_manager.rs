@@ -58,6 +58,15 @@ impl World {
         })
     }
 
+    /// Whether the coordinator of a producer's transactional id has its hands full with it.
+    fn transaction_is_busy(&self, id: ProducerIndex) -> bool {
+        let id = self.producer_settings(id).and_then(|settings| settings.transactional_id);
+        let home = id.and_then(|id| self.partition_of_transaction(id));
+        let coordinator = home.and_then(|home| self.coordinator(home));
+        let known = coordinator.zip(id).and_then(|(at, id)| self.coordinated_transaction(at, id));
+        known.is_some_and(|known| known.transaction.is_busy())
+    }
+
     /// When the producer next sends a request to a coordinator.
     pub(in crate::world) fn transaction_request_due(&self, producer: &Producer) -> Option<Tick> {
         let manager = producer.transacting.as_ref()?;

@@ -1,7 +1,7 @@
 //! Custom rules at leaders and followers.
 
 use crate::command::Acks;
-use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Offset};
+use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset};
 use crate::rules::acknowledge::LateAnswer;
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::producer_append::{Origin, Verdict, check_batch};
@@ -52,10 +52,10 @@ impl PartitionView<'_> {
         request: MessageId,
         last: Offset,
     ) -> Option<LateAnswer> {
-        let (Endpoint::Producer(producer), true) = (request.from, self.is_custom(Part::HandleWrite)) else {
+        if !self.is_custom(Part::HandleWrite) {
             return None;
-        };
-        self.custom_reply(id, self.world.producers.get(&producer)?.settings.acks, last)
+        }
+        self.custom_reply(id, self.world.request_context(request).acks?, last)
     }
 
     /// Replaces the checks of a batch's epoch and sequence. Those of its transaction remain Kafka's.

@@ -5,24 +5,19 @@
 //! offsets of its own partition. Who coordinates is looked up without a message.
 
 use crate::bytes::{Record, RecordBatch};
-use crate::command::{Acks, Polls};
+use crate::command::Acks;
 use crate::event::EventKind;
-use crate::groups::{Coordinated, GroupTurn, Who};
-use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, Names, Offset, PartitionId, ProducerIndex,
-    RecordId, Tick, TopicName,
-};
+use crate::groups::{Coordinated, GroupTurn};
+use crate::ids::{BrokerId, GroupId, GroupIndex, Names, Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName};
 use crate::pairs::{InOrder, insertion_sort_by_key};
 use crate::random::{Purpose, draw};
 use crate::records::OffsetCommit;
-use crate::rules::acknowledge::Answer;
 use crate::rules::offset_expiry::{OffsetOwner, offset_expires_after};
 use crate::rules::producer_state::Content;
 use crate::rules::regular_check::next_check;
-use crate::rules::storage::{AfterCommit, after_commit};
-use crate::state::{InTransaction, Produced, TopicId, TxnOffsets};
+use crate::state::TopicId;
 use crate::transactions::{CommittedOffset, GroupOffsets};
-use crate::world::{Acting, Body, Broker, ErrorCode, Part, PartitionView, Process, Replica, StoredBatch, World};
+use crate::world::{Acting, Broker, PartitionView, Process, Replica, StoredBatch, World};
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -30,20 +25,11 @@ use std::sync::Arc;
 /// `offsets.commit.timeout.ms`: so long a commit waits for the other replicas.
 pub const OFFSETS_COMMIT_TIMEOUT_MS: i64 = 5_000;
 
-/// `max.poll.interval.ms`: a member that has not polled for so long is taken out of its group.
-const MAX_POLL_INTERVAL_MS: i64 = 300_000;
-
 /// Whose records a coordinator writes: no producer has this number.
 const COORDINATOR: ProducerIndex = ProducerIndex(0);
 
 impl World {
-    /// The partition of `__consumer_offsets` that has a consumer's offsets, if there is such a topic.
-    #[doc(hidden)]
-    pub fn group_partition(&self, id: ConsumerIndex) -> Option<PartitionId> {
-        self.partition_of_group(self.group_of(id))
-    }
-
-    /// The same of a group.
+    /// The partition of `__consumer_offsets` that has a group's offsets, if there is such a topic.
     pub(in crate::world) fn partition_of_group(&self, group: GroupId) -> Option<PartitionId> {
         self.home_in(TopicName::OFFSETS, &group)
     }
@@ -55,16 +41,6 @@ impl World {
     /// Whom a consumer sends its commits to; none while nobody leads.
     pub(in crate::world) fn coordinator(&self, partition: PartitionId) -> Option<BrokerId> {
         self.leader_of(partition).map(|(id, _)| id)
-    }
-
-    /// The batch with a record for each partition.
-    fn offset_records(&self, consumer: ConsumerIndex, offsets: &[(PartitionId, Offset)]) -> StoredBatch {
-        self.written(offsets.iter().map(|(partition, offset)| {
-            let commit = self.offset_commit(self.group_of(consumer), *partition, *offset);
-            let epoch = self.commit_epoch(consumer, *partition, *offset);
-            let commit = OffsetCommit { leader_epoch: epoch.map_or(-1, |epoch| epoch.0), ..commit };
-            (commit.key(), Some(commit.value()))
-        }))
     }
 
     /// The batch that says that these offsets are gone, and these groups.
@@ -95,7 +71,7 @@ impl World {
         groups.map(|(group, coordinated)| (*group, Arc::clone(coordinated))).collect()
     }
 
-    fn offset_commit(&self, group: GroupId, partition: PartitionId, offset: Offset) -> OffsetCommit {
+    pub(super) fn offset_commit(&self, group: GroupId, partition: PartitionId, offset: Offset) -> OffsetCommit {
         OffsetCommit {
             group: self.names.resolve(group),
             topic: partition.topic.to_string(),
@@ -120,7 +96,7 @@ impl World {
     }
 
     /// Whether a commit in the log is for an earlier topic with this name.
-    fn is_for_deleted_topic(&self, partition: PartitionId, commit: &OffsetCommit) -> bool {
+    pub(super) fn is_for_deleted_topic(&self, partition: PartitionId, commit: &OffsetCommit) -> bool {
         let state = self.partition(partition).state;
         state.is_deleted || state.topic_id != TopicId::FIRST && commit.topic_id != Some(self.topic_id(partition.topic))
     }
@@ -135,44 +111,6 @@ impl World {
 }
 
 impl Acting<'_> {
-    /// A commit has come to the coordinator: it writes a record a partition, and answers once they are committed.
-    pub(in crate::world) fn commit_offsets(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        who: Option<&Who>,
-        offsets: &[(PartitionId, Offset)],
-    ) {
-        let Endpoint::Consumer(consumer) = request.from else { return };
-        let group = self.world.group_of(consumer);
-        let Some(partition) = self.world.partition_of_group(group) else { return };
-        let offsets: &Vec<_> =
-            &offsets.iter().copied().filter(|(of, _)| !self.world.partition(*of).is_deleted()).collect();
-        if offsets.is_empty() {
-            return self.offsets_written(id, request, Err(ErrorCode::UnknownTopicId));
-        }
-        if let (Some(who), GroupId::Named(group)) = (who, group) {
-            for (committed, _) in offsets {
-                if let Err(error) = self.check_commit(id, group, who, *committed) {
-                    return self.offsets_written(id, request, Err(error));
-                }
-            }
-        }
-        let batch = Arc::new(self.world.offset_records(consumer, offsets));
-        self.on(partition, |acting| match acting.take_batch(id, &batch, Acks::All) {
-            Ok((base, Answer::WaitFor(mark))) => {
-                let wants = crate::world::Wants::HighWatermark { base, mark };
-                acting.park(id, request, wants, OFFSETS_COMMIT_TIMEOUT_MS);
-                acting.serve_waiting_fetches(id);
-            }
-            Ok((base, _)) => {
-                acting.offsets_written(id, request, Ok(base));
-                acting.serve_waiting_fetches(id);
-            }
-            Err(error) => acting.offsets_written(id, request, Err(error)),
-        });
-    }
-
     /// Writes a tombstone for each offset that has expired, and for each group of which nothing is left. Both are
     /// forgotten.
     pub(in crate::world) fn expire_offsets(&mut self, id: BrokerId) {
@@ -229,31 +167,6 @@ impl Acting<'_> {
             }
         }
     }
-
-    /// The records at `base` are committed, or won't be.
-    pub(in crate::world) fn offsets_written(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        written: Result<Offset, ErrorCode>,
-    ) {
-        let Endpoint::Consumer(consumer) = request.from else { return };
-        let offsets: Vec<(PartitionId, Offset)> = match written {
-            Ok(base) => self.view().offsets_at(id, base),
-            Err(_) => Vec::new(),
-        };
-        let mut parts = Vec::new();
-        for (partition, offset) in offsets {
-            self.on(partition, |acting| acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset }));
-            parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Ok(offset) } }, false));
-        }
-        if parts.is_empty() {
-            let error = written.err().unwrap_or(ErrorCode::UnknownTopicId);
-            let partition = self.view().awaited_in(request).unwrap_or(PartitionId::FIRST);
-            parts.push((Part { partition, body: Body::OffsetCommitResponse { request, answer: Err(error) } }, false));
-        }
-        self.send_parts(Endpoint::Broker(id), request.from, parts);
-    }
 }
 
 /// The group with this `group.id`. A consumer without one is a group of its own.
@@ -263,7 +176,7 @@ fn group_called(names: &Names, name: &str) -> Option<GroupId> {
 
 impl World {
     /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
-    fn offsets_in(&self, replica: &Replica, markers_end: Offset) -> GroupOffsets {
+    pub(in crate::world) fn offsets_in(&self, replica: &Replica, markers_end: Offset) -> GroupOffsets {
         self.replay_commits(replica, markers_end, |partition, commit| !self.is_for_deleted_topic(partition, commit))
     }
 
@@ -303,19 +216,6 @@ impl World {
         }
         offsets
     }
-
-    /// Whether an open transaction may still change the offset at which this consumer begins in a partition. It may
-    /// until its marker is replicated, and while there is no coordinator to ask.
-    #[doc(hidden)]
-    pub fn is_unstable(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
-        let group = self.group_of(id);
-        let home = self.partition_of_group(group).filter(|_| self.has_transactions());
-        home.is_some_and(|home| {
-            self.leader_of(home).is_none_or(|(_, log)| {
-                log.first_unstable.is_some() && self.offsets_in(log, log.high_watermark).is_unstable(group, partition)
-            })
-        })
-    }
 }
 
 impl Acting<'_> {
@@ -345,54 +245,6 @@ impl Acting<'_> {
                 }
             }
         });
-    }
-}
-
-impl Acting<'_> {
-    /// `TxnOffsetCommit`: the offsets are written like any other batch of the transaction, and count once it commits.
-    pub(in crate::world) fn commit_txn_offsets(
-        &mut self,
-        id: BrokerId,
-        request: MessageId,
-        transaction: InTransaction,
-        said: &Arc<TxnOffsets>,
-    ) {
-        let Some(home) = self.world.group_partition(said.consumer) else { return };
-        let mut batch = self.world.offset_records(said.consumer, &said.offsets);
-        batch.batch.attributes = batch.batch.attributes.with_transactional();
-        (batch.batch.producer_id, batch.batch.producer_epoch) = (said.producer.id, said.producer.epoch);
-        let produced = Produced {
-            request,
-            batch: Arc::new(batch),
-            acks: Acks::All,
-            timeout_ms: u32::try_from(OFFSETS_COMMIT_TIMEOUT_MS).unwrap_or(u32::MAX),
-            transaction: Some(transaction),
-            offsets: Some(Arc::clone(said)),
-        };
-        self.on(home, |acting| acting.produce(id, &produced));
-    }
-
-    /// A transaction with offsets in this partition has committed: its offsets are its group's now.
-    pub(in crate::world) fn offsets_count(&mut self, id: BrokerId) {
-        let (home, in_log) = (self.partition, self.view().offsets_in_log(id));
-        for consumer in self.world.consumers.keys().copied().collect::<Vec<_>>() {
-            let group = self.world.group_of(consumer);
-            if self.world.partition_of_group(group) != Some(home) {
-                continue;
-            }
-            self.on_each(|acting| {
-                let is = in_log.committed(group, acting.partition).map(|is| is.offset);
-                let was = acting.view().state.committed.get(&group).copied();
-                if let Some(offset) = is.filter(|_| is != was) {
-                    // The log only names the group. The offset is told as that of the member who has the partition.
-                    let world = &*acting.world;
-                    let owns =
-                        |id: &ConsumerIndex| world.group_of(*id) == group && world.may_commit(*id, acting.partition);
-                    let consumer = world.consumers.keys().copied().find(owns).unwrap_or(consumer);
-                    acting.emit(EventKind::OffsetCommitted { broker: id, consumer, offset });
-                }
-            });
-        }
     }
 }
 
@@ -430,32 +282,15 @@ impl World {
     /// When a coordinator looks and finds that an offset has expired. Only one that runs looks.
     fn offset_expires(&self, group: GroupId, committed: Tick) -> Option<(Tick, BrokerId)> {
         let retention_ms = i64::from(self.topic.config.broker.offsets_retention_minutes) * 60_000;
-        let expires = offset_expires_after(self.owner(group, committed)?, committed, retention_ms)?;
+        let owner = match group {
+            GroupId::Named(group) => self.owner_of_group(group, committed),
+            GroupId::Alone(consumer) => self.implied_membership(consumer, committed),
+        };
+        let expires = offset_expires_after(owner?, committed, retention_ms)?;
         let home = self.partition_of_group(group)?;
         let coordinator = self.coordinator(home)?;
         let broker = self.brokers.get(&coordinator).filter(|broker| broker.process == Process::Up)?;
         Some((self.next_look(broker, home, expires.max(self.tick)), coordinator))
-    }
-
-    /// A consumer that is a group of its own is taken to have left it when it has not polled for
-    /// `max.poll.interval.ms`; a poll that returned nothing is not counted.
-    fn owner(&self, group: GroupId, committed: Tick) -> Option<OffsetOwner> {
-        let id = match group {
-            GroupId::Alone(id) => id,
-            GroupId::Named(group) => return self.owner_of_group(group, committed),
-        };
-        let consumer = self.consumers.get(&id)?;
-        let polls = consumer.settings.polls == Polls::InALoop
-            && consumer.stopped.is_none()
-            && consumer.process() == Process::Up;
-        Some(match (consumer.settings.assigned, polls) {
-            (true, _) => OffsetOwner::Assigned,
-            (false, true) => OffsetOwner::Group,
-            (false, false) => {
-                let polled = consumer.busy_until.max(committed);
-                OffsetOwner::EmptyGroup { since: polled.plus_ms(MAX_POLL_INTERVAL_MS) }
-            }
-        })
     }
 
     fn owner_of_group(&self, group: GroupIndex, committed: Tick) -> Option<OffsetOwner> {
@@ -465,46 +300,9 @@ impl World {
     }
 }
 
-impl Acting<'_> {
-    /// A group's commit. `__consumer_offsets` is not a log of its own in this world.
-    pub(in crate::world) fn offset_commit(&mut self, id: BrokerId, request: MessageId, offset: Offset) {
-        let Endpoint::Consumer(consumer) = request.from else { return };
-        self.emit_then(EventKind::OffsetCommitted { broker: id, consumer, offset });
-        self.maybe_delete(id, offset);
-        let body = Body::OffsetCommitResponse { request, answer: Ok(offset) };
-        self.send(Endpoint::Broker(id), request.from, body, false);
-    }
-
-    /// A queue forgets what was acknowledged; a log does not.
-    fn maybe_delete(&mut self, id: BrokerId, committed: Offset) {
-        let Some((leader, _)) = self.view().leading(id) else { return };
-        let from = leader.log.log_start;
-        match after_commit(self.world.topic.storage, committed, from, leader.high_watermark) {
-            AfterCommit::Stay => {}
-            AfterCommit::Delete { below } => {
-                self.emit(EventKind::LogStartMoved { broker: id, from, to: below });
-            }
-        }
-    }
-}
-
 impl PartitionView<'_> {
     /// What groups have committed, as the log of this partition has it.
-    fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
+    pub(super) fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
         self.broker(id).map(|broker| self.world.offsets_in(broker.replica, broker.log.log_end())).unwrap_or_default()
-    }
-
-    /// What the batch at this place of this partition says.
-    fn offsets_at(&self, id: BrokerId, base: Offset) -> Vec<(PartitionId, Offset)> {
-        let batch = self.broker(id).and_then(|broker| broker.replica.log.batches_from(base).next());
-        let records = batch.into_iter().flat_map(|batch| &batch.batch.records);
-        let commits = records.filter_map(|record| OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?));
-        let offset = |commit: OffsetCommit| {
-            let topic = TopicName::read(&commit.topic)?;
-            let index = u16::try_from(commit.partition).ok()?;
-            let partition = PartitionId { topic, index };
-            (!self.world.is_for_deleted_topic(partition, &commit)).then_some((partition, Offset(commit.offset)))
-        };
-        commits.filter_map(offset).collect()
     }
 }

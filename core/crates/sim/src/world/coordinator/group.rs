@@ -227,8 +227,14 @@ impl Acting<'_> {
 
     /// The same for offsets in a transaction. Offsets without a generation create their group if it doesn't exist
     /// (Kafka: `OffsetMetadataManager.validateTransactionalOffsetCommit`).
-    pub(in crate::world) fn check_txn_commit(&mut self, id: BrokerId, said: &TxnOffsets) -> Result<(), ErrorCode> {
-        let (Some(who), GroupId::Named(group)) = (said.who.as_deref(), self.world.group_of(said.consumer)) else {
+    pub(in crate::world) fn check_txn_commit(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        said: &TxnOffsets,
+    ) -> Result<(), ErrorCode> {
+        let group = self.world.request_context(request).group;
+        let (Some(who), Some(GroupId::Named(group))) = (said.who.as_deref(), group) else {
             return Ok(());
         };
         if !self.world.coordinates(id, group) {

@@ -5,7 +5,7 @@
 
 use crate::command::Acks;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerIndex, Tick, TopicName, TransactionalId};
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, Tick, TopicName, TransactionalId};
 use crate::rules::acknowledge::Answer;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::rules::regular_check::next_check;
@@ -34,17 +34,12 @@ impl World {
         self.brokers.get(&at).map(|broker| &broker.transactions)
     }
 
-    fn coordinated_transaction(&self, at: BrokerId, id: TransactionalId) -> Option<&CoordinatedTransaction> {
+    pub(in crate::world) fn coordinated_transaction(
+        &self,
+        at: BrokerId,
+        id: TransactionalId,
+    ) -> Option<&CoordinatedTransaction> {
         self.transactions_of(at)?.get(&id).map(Arc::as_ref)
-    }
-
-    /// Whether the coordinator of a producer's transactional id has its hands full with it.
-    pub(in crate::world) fn transaction_is_busy(&self, id: ProducerIndex) -> bool {
-        let id = self.producer_settings(id).and_then(|settings| settings.transactional_id);
-        let home = id.and_then(|id| self.partition_of_transaction(id));
-        let coordinator = home.and_then(|home| self.coordinator(home));
-        let known = coordinator.zip(id).and_then(|(at, id)| self.coordinated_transaction(at, id));
-        known.is_some_and(|known| known.transaction.is_busy())
     }
 
     fn desk(&self) -> TransactionCoordinator {

@@ -1,0 +1,71 @@
+//! The fields of a client's request that the released [`Body`](super::Body) has no room for.
+
+use super::{InTransaction, TopicId};
+use crate::bytes::Bytes;
+use crate::command::Acks;
+use crate::ids::{GroupId, LeaderEpoch, Offset, PartitionId, RecordId};
+use litemap::LiteMap;
+use std::sync::LazyLock;
+
+/// Travels with a request, and stays at the broker until it responds. A request only sets the fields of its API.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct RequestContext {
+    /// A partition without an entry has [`TopicId::FIRST`].
+    pub topic_ids: LiteMap<PartitionId, TopicId>,
+    pub acks: Option<Acks>,
+    pub transaction: Option<InTransaction>,
+    /// The compressed records of each batch that has any, by the batch's first record.
+    pub compressed: Vec<(RecordId, Bytes)>,
+    pub fetch: FetchParams,
+    pub group: Option<GroupId>,
+    pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
+}
+
+impl RequestContext {
+    pub(crate) fn empty() -> &'static RequestContext {
+        static EMPTY: LazyLock<RequestContext> = LazyLock::new(RequestContext::default);
+        &EMPTY
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub enum IsolationLevel {
+    #[default]
+    ReadUncommitted,
+    ReadCommitted,
+}
+
+impl IsolationLevel {
+    pub(crate) fn of(reads_committed: bool) -> Self {
+        if reads_committed { Self::ReadCommitted } else { Self::ReadUncommitted }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub struct OffsetAndMetadata {
+    pub offset: Offset,
+    pub leader_epoch: Option<LeaderEpoch>,
+    pub metadata: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct FetchParams {
+    pub isolation_level: IsolationLevel,
+    pub max_wait_ms: i64,
+    pub min_bytes: u64,
+    /// `None` if only the number of records is limited, as it is before script version 4.
+    pub max_bytes: Option<u64>,
+    /// The limit of each partition that isn't in `partitions`.
+    pub partition_max_bytes: Option<u64>,
+    /// Partitions with their own limits, in the order in which they share `max_bytes`.
+    pub partitions: Vec<(PartitionId, u64)>,
+}
+
+impl FetchParams {
+    pub(crate) fn max_bytes_of(&self, partition: PartitionId) -> Option<u64> {
+        let own = self.partitions.iter().find(|(id, _)| *id == partition);
+        own.map(|(_, bytes)| *bytes).or(self.partition_max_bytes)
+    }
+}
