@@ -25,6 +25,8 @@ use Origin::{Class, Lab, Setting};
 const TIMES: &[(&str, i64, Origin)] = &[
     ("world/REQUEST_TIMEOUT_MS", 30_000, Setting("broker/replica.socket.timeout.ms", 1)),
     ("world/FETCH_WAIT_MS", 500, Setting("broker/replica.fetch.wait.max.ms", 1)),
+    ("world/TIMESTAMP_AFTER_MAX_MS", 3_600_000, Setting("topic/message.timestamp.after.max.ms", 1)),
+    ("world/GROUP_HEARTBEAT_INTERVAL_MS", 5_000, Setting("broker/group.consumer.heartbeat.interval.ms", 1)),
     ("world/FETCH_BACKOFF_MS", 1_000, Setting("broker/replica.fetch.backoff.ms", 1)),
     ("world/METADATA_MAX_AGE_MS", 300_000, Setting("producer/metadata.max.age.ms", 1)),
     ("world/CONTROLLER_SOCKET_TIMEOUT_MS", 30_000, Setting("broker/controller.socket.timeout.ms", 1)),
@@ -111,6 +113,7 @@ const DUE: &[(&str, &str)] = &[
     ("QuorumTime", "KafkaRaftClient"),
     ("QuorumFetch", "KafkaRaftClient"),
     ("TimeOut", "NetworkClient"),
+    ("Connection", "SocketServer"),
 ];
 
 /// A refusal, Kafka's name for it, and the class that gives it.
@@ -247,5 +250,13 @@ fn every_refusal_has_its_line_and_kafkas_name() {
     // What a client finds out by itself has no number, and the name of its class.
     for (name, error, _) in REFUSALS.iter().filter(|(_, error, _)| !error.ends_with("Exception")) {
         assert!(errors.lines().any(|line| line.split(',').next() == Some(error)), "{name}: {error}");
+    }
+}
+
+#[test]
+fn the_client_api_has_kafkas_error_codes() {
+    let errors = std::fs::read_to_string(folder("names").join("errors.csv")).expect("Kafka's errors");
+    for error in kafka_lab_sim::client::Errors::ALL {
+        assert!(errors.lines().any(|line| line == format!("{},{}", error.name(), error.code())), "{error:?}");
     }
 }

@@ -3,6 +3,7 @@
 //! A rule takes a file and gives its complaints; `tests.rs` shows each one a file that it must complain about.
 
 mod client_code;
+mod client_state;
 mod core_is_pure;
 mod dead_files;
 mod docs;
@@ -62,6 +63,11 @@ fn nothing_names_a_place_on_somebody_s_machine() {
 #[test]
 fn the_core_knows_no_browser_no_clock_no_thread_and_no_file() {
     expect_clean("what the core must not know", core_is_pure::check);
+}
+
+#[test]
+fn no_broker_reads_a_simulated_clients_state() {
+    expect_clean("client state in a broker or coordinator", client_state::check);
 }
 
 #[test]

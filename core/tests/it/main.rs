@@ -6,6 +6,7 @@ mod attack_command;
 mod audit;
 mod audit_report;
 mod batches;
+mod client;
 mod cluster_frames;
 mod compaction;
 mod compressed;

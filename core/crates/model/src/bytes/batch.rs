@@ -134,14 +134,23 @@ impl RecordBatch {
         if compression == Compression::None || self.records.is_empty() {
             return Ok(plain);
         }
-        let mut out = Vec::with_capacity(plain.len());
+        let mut records = Vec::new();
+        codec::pack(compression, plain.get(HEADER_BYTES..).unwrap_or_default(), &mut records);
+        Ok(self.encode_with_records(&records))
+    }
+
+    /// The batch's header, followed by records that are already compressed as its attributes say.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn encode_with_records(&self, records: &[u8]) -> Vec<u8> {
+        let mut out = Vec::with_capacity(HEADER_BYTES + records.len());
         BatchHeader { attributes: self.attributes, ..self.header(0, 0) }.encode(&mut out);
-        codec::pack(compression, plain.get(HEADER_BYTES..).unwrap_or_default(), &mut out);
+        out.extend_from_slice(records);
         let length = length_field(out.len());
         patch(&mut out, LOG_OVERHEAD_BYTES - size_of::<i32>(), length.to_be_bytes());
         let crc = crc32c::crc32c(out.get(CRC_COVERS_FROM..).unwrap_or_default());
         patch(&mut out, CRC_AT, crc.to_be_bytes());
-        Ok(out)
+        out
     }
 
     /// How many bytes [`RecordBatch::encode`] gives.

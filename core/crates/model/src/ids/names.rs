@@ -4,13 +4,16 @@
 //! marker, the kind's letter and the number. So text can be built without a table, and passed through
 //! [`Names::resolve`] once. The marker keeps keys and values from being mistaken for ids.
 
-use super::{ConsumerIndex, GroupIndex, ProducerIndex, TransactionalId};
+use super::{ConsumerIndex, GroupIndex, ProducerIndex, TopicName, TransactionalId};
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// The indexes of named ids, which all have three digits.
 pub const NAMED: RangeInclusive<u8> = 151..=249;
+
+/// The indexes that the engine binds to external clients' names, and reuses. Consumers have none.
+pub const DYNAMIC: RangeInclusive<u8> = 101..=150;
 
 /// Starts a placeholder.
 pub const MARKER: char = '\u{2063}';
@@ -25,16 +28,25 @@ pub enum NameKind {
     TransactionalId,
     ClientId,
     InstanceId,
+    /// A topic whose name is too long for a [`TopicName`]. Its handle is its placeholder.
+    Topic,
 }
 
 impl NameKind {
     pub const WORDS: &[&str] =
-        &["producer", "consumer", "group.id", "transactional.id", "client.id", "group.instance.id"];
+        &["producer", "consumer", "group.id", "transactional.id", "client.id", "group.instance.id", "topic"];
 
     #[must_use]
     pub fn read(word: &str) -> Option<NameKind> {
-        let all =
-            [Self::Producer, Self::Consumer, Self::Group, Self::TransactionalId, Self::ClientId, Self::InstanceId];
+        let all = [
+            Self::Producer,
+            Self::Consumer,
+            Self::Group,
+            Self::TransactionalId,
+            Self::ClientId,
+            Self::InstanceId,
+            Self::Topic,
+        ];
         all.into_iter().find(|kind| kind.word() == word)
     }
 
@@ -52,6 +64,7 @@ impl NameKind {
             NameKind::TransactionalId => 'x',
             NameKind::ClientId => 'l',
             NameKind::InstanceId => 'i',
+            NameKind::Topic => 't',
         }
     }
 
@@ -62,7 +75,7 @@ impl NameKind {
     }
 
     pub(super) fn write(self, index: u8, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if NAMED.contains(&index) {
+        if NAMED.contains(&index) || self != NameKind::Consumer && DYNAMIC.contains(&index) {
             write!(f, "{MARKER}")?;
         }
         write!(f, "{}{index}", self.letter())
@@ -114,6 +127,21 @@ impl Names {
         self.iter().find(|(id, other)| id.kind == kind && *other == name).map(|(id, _)| id)
     }
 
+    /// The index whose resolved text is exactly `name`. So `g1` has one, but `g01` doesn't unless it is in the table.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn index_of(&self, kind: NameKind, name: &str) -> Option<u8> {
+        let numbered = || kind.number(name).filter(|index| self.resolve(NameId { kind, index: *index }) == name);
+        self.find(kind, name).map(|id| id.index).or_else(numbered)
+    }
+
+    /// Gives an id another name, and moves it to the end of the table.
+    #[doc(hidden)]
+    pub fn rebind(&mut self, id: NameId, name: &str) {
+        Arc::make_mut(self.0.get_or_insert_default()).retain(|(other, _)| *other != id);
+        self.insert(id, name);
+    }
+
     fn index(&self, kind: NameKind, text: &str) -> Option<u8> {
         self.find(kind, text).map(|id| id.index).or_else(|| kind.number(text))
     }
@@ -149,6 +177,13 @@ impl Names {
 
     /// Replaces the placeholders in a text with their names.
     pub fn resolve_in(&self, text: &mut String) {
+        for (_, name) in self.iter().filter(|(id, _)| id.kind == NameKind::Topic) {
+            if text.len() >= TopicName::INLINE_MAX
+                && let Some(handle) = TopicName::handle(name)
+            {
+                *text = text.replace(handle.as_str(), name);
+            }
+        }
         let mut end = if self.is_empty() { 0 } else { text.len() };
         while let Some(start) = text.get(..end).and_then(|before| before.rfind(MARKER)) {
             let range = start..start + MARKER.len_utf8() + "p151".len();

@@ -3,8 +3,9 @@
 use std::cmp::Ordering;
 use std::fmt;
 use tinystr::{TinyAsciiStr, tinystr};
+use twox_hash::XxHash3_64;
 
-/// A topic's name. Kafka allows 249 characters, a world 32.
+/// A topic's name. Kafka allows 249 characters; beyond 32, this is a handle for an entry in a world's names.
 ///
 /// A world compares names hundreds of times in a step, so they are plain bytes, padded with zeros. A `TinyAsciiStr` is
 /// compared one letter at a time.
@@ -21,6 +22,8 @@ impl TopicName {
     /// Where transactions' coordinators keep what they have decided.
     pub const TRANSACTIONS: TopicName = TopicName::of(tinystr!(32, "__transaction_state"));
 
+    pub(super) const INLINE_MAX: usize = 32;
+
     const fn of(name: TinyAsciiStr<32>) -> TopicName {
         TopicName(*name.all_bytes())
     }
@@ -34,9 +37,19 @@ impl TopicName {
     /// Letters, digits, `.`, `_` and `-`, as Kafka has it (`Topic.validate`).
     #[must_use]
     pub fn read(text: &str) -> Option<TopicName> {
-        let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
         let is_name = !["", ".", ".."].contains(&text) && text.bytes().all(is_legal);
         TinyAsciiStr::try_from_str(text).ok().filter(|_| is_name).map(TopicName::of)
+    }
+
+    /// Accepts every name that Kafka does. A long one becomes its start and its hash, which `Names::resolve` expands.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn handle(name: &str) -> Option<TopicName> {
+        if name.len() <= Self::INLINE_MAX {
+            return TopicName::read(name);
+        }
+        let start = name.get(..14).filter(|_| name.len() <= 249 && name.bytes().all(is_legal))?;
+        TopicName::read(&format!("{start}..{:016x}", XxHash3_64::oneshot(name.as_bytes())))
     }
 
     #[must_use]
@@ -44,6 +57,10 @@ impl TopicName {
         let letters = self.0.split(|byte| *byte == 0).next().unwrap_or_default();
         str::from_utf8(letters).unwrap_or_default()
     }
+}
+
+fn is_legal(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || b"._-".contains(&byte)
 }
 
 /// The order of the texts, eight letters at a time.

@@ -40,9 +40,12 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
     Ok(match word {
         "deliver" if let Some((kind, link)) = oldest_message(rest) => Statement::DeliverOldest { kind, link },
         "drop" if let Some((kind, link)) = oldest_message(rest) => Statement::DropOldest { kind, link },
+        "node-ids" => Statement::NodeIds(rest.fits(NODE_IDS, |text| text.parse().ok())?),
         _ => scoped_command(word, rest, version)?,
     })
 }
+
+const NODE_IDS: Expected = Expected::Rule("up to 12 different ids from 0 to 2147483647, such as 1001,1002,1003");
 
 const NEEDS_VERSION_4: Expected = Expected::Rule("`version 4` at the top of the script, which this line needs");
 
@@ -106,7 +109,10 @@ fn partition(rest: &mut Arguments, topic: Option<TopicName>) -> Read<Option<Part
 /// As in `orders-0`; a number alone is a partition of the first topic.
 #[doc(hidden)]
 pub fn read_partition(text: &str) -> Option<PartitionId> {
-    partition_in(TopicName::FIRST, text)
+    match text.rsplit_once('-') {
+        Some((name, index)) => partition_in(TopicName::handle(name)?, index),
+        None => partition_in(TopicName::FIRST, text),
+    }
 }
 
 /// A number alone is a partition of this topic.

@@ -42,6 +42,9 @@ impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Statement::Command(command) => command.fmt(f),
+            Statement::NodeIds(ids) => write!(f, "node-ids {ids}"),
+            // The parser rejects this line, so a script never loses a request unnoticed.
+            Statement::External(_) => f.write_str(self.word()),
             Statement::InPartition { index, command } => write!(f, "{command} partition={index}"),
             Statement::DeliverOldest { kind, link } | Statement::DropOldest { kind, link } => {
                 write!(f, "{} {}.{link}", self.word(), kind.word())

@@ -66,6 +66,7 @@ macro_rules! commands {
             pub fn word(&self) -> &'static str {
                 match self {
                     Statement::Command(command) | Statement::InPartition { command, .. } => command.word(),
+                    Statement::External(_) => "external-client",
                     $($($statement => $word,)?)+
                 }
             }
@@ -388,5 +389,10 @@ commands! {
     Mark => "mark" in Time {
         example: "mark name",
         summary: "names this point in the script",
+    }
+    [Statement::NodeIds(_)] => "node-ids" in Cluster {
+        example: "node-ids 1001,1002,1003",
+        summary: "sets the ids by which external clients know brokers 1, 2, 3…",
+        details: "Needs version 4. Later brokers count on from the last id. Scripts and pictures keep their numbers.",
     }
 }

@@ -1,6 +1,7 @@
 //! Events and refusals of cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
 use super::{EventKind, Refusal, Subject};
+use crate::client::{ConnectionError, NodeIds};
 use crate::command::{ElectionType, Link};
 use crate::ids::{BrokerId, ControllerId, Endpoint, GroupId, MessageKind, Offset, Rack, TopicName, TransactionalId};
 use crate::state::TopicId;
@@ -80,6 +81,8 @@ pub enum ClusterEvent {
         topic: TopicName,
         kind: ElectionType,
     },
+    #[doc(hidden)]
+    NodeIdsSet(NodeIds),
     /// [`EventKind::OffsetCommitted`] for a commit that no simulated consumer made.
     #[doc(hidden)]
     GroupOffsetCommitted {
@@ -101,7 +104,7 @@ impl ClusterEvent {
             Self::TopicIdLearned { client, .. } => vec![Subject::Leader(client)],
             Self::TopicDeleted { .. } => vec![Subject::MetadataCommit, Subject::Partition],
             Self::LogDeleted { broker } => vec![Subject::Log(broker), Subject::Role(broker), Subject::Disk(broker)],
-            Self::InternalTopicMissing { .. } => vec![Subject::Cluster],
+            Self::InternalTopicMissing { .. } | Self::NodeIdsSet(_) => vec![Subject::Cluster],
             Self::CoordinatorBelowMinIsr { broker, .. } => vec![Subject::Waiting(broker)],
             Self::TransactionalIdExpired { id, .. } => vec![Subject::Transaction(id)],
             Self::GroupOffsetCommitted { group: GroupId::Named(group), .. } => vec![Subject::Group(group)],
@@ -161,6 +164,11 @@ pub enum ClusterRefusal {
         topic: TopicName,
         count: usize,
     },
+    #[doc(hidden)]
+    Connection(ConnectionError),
+    /// A broker keeps its `node.id` while an external client is connected.
+    #[doc(hidden)]
+    NodeIdInUse(BrokerId),
     /// The link has no message of this kind.
     #[doc(hidden)]
     NothingInFlight {

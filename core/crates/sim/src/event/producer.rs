@@ -1,6 +1,7 @@
 //! Events of a producer's application and connections.
 
 use super::Subject;
+use crate::client::{ConnectionEvent, ConnectionEventKind};
 use crate::ids::{BrokerId, ProducerIndex, RecordId};
 use crate::state::{BlockedSend, BlockingCall, Call, ErrorCode, StoredBatch, Traffic};
 use std::sync::Arc;
@@ -35,6 +36,9 @@ pub enum ProducerEvent {
         records: Vec<RecordId>,
         error: ErrorCode,
     },
+    /// The index is that of an external client, which may consume as well.
+    #[doc(hidden)]
+    External(ConnectionEvent),
 }
 
 impl ProducerEvent {
@@ -53,6 +57,13 @@ impl ProducerEvent {
     }
 
     pub(super) fn is_bookkeeping(&self) -> bool {
+        if let ProducerEvent::External(event) = self {
+            use ConnectionEventKind::{ClosedByClient, NameBound, RequestCompleted, RequestValidated};
+            return matches!(
+                event.kind,
+                ClosedByClient | NameBound { .. } | RequestCompleted { .. } | RequestValidated(..)
+            );
+        }
         matches!(self, ProducerEvent::CallQueued(_) | ProducerEvent::CallDequeued | ProducerEvent::TrafficDue)
     }
 }

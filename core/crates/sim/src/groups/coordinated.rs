@@ -16,9 +16,9 @@ use std::collections::{BTreeMap, BTreeSet};
 pub type GroupTopics = BTreeMap<TopicName, u16>;
 
 /// `group.consumer.assignors`.
-const ASSIGNORS: &[&str] = &["uniform", "range"];
+pub(crate) const ASSIGNORS: &[&str] = &["uniform", "range"];
 
-const CLASSIC: GroupSettings = GroupSettings { initial_delay_ms: 3_000, session_least_ms: 6_000 };
+pub(crate) const CLASSIC: GroupSettings = GroupSettings { initial_delay_ms: 3_000, session_least_ms: 6_000 };
 const CONSUMER: ConsumerGroupSettings = ConsumerGroupSettings { session_ms: 45_000, assignment_interval_ms: 1_000 };
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -193,7 +193,7 @@ impl Coordinated {
         let is_empty = self.state() == GroupPhase::Empty;
         match (&mut self.group, said) {
             (EitherGroup::Classic(group), GroupRequest::Consumer(beat))
-                if !is_empty && beat.epoch == 0 && beat.check(ASSIGNORS).is_ok() =>
+                if !is_empty && beat.epoch == 0 && beat.check(ASSIGNORS).is_ok() && group.can_upgrade() =>
             {
                 let moved = group.move_out();
                 let answers = self.answers();
@@ -314,6 +314,15 @@ impl Coordinated {
             EitherGroup::Classic(group) => group.session(member),
             EitherGroup::Consumer(group) => group.session(member),
         }
+    }
+
+    pub(crate) fn as_classic(&self) -> Option<&ClassicGroup> {
+        if let EitherGroup::Classic(group) = &self.group { Some(group) } else { None }
+    }
+
+    /// Whether this member may fetch the group's offsets. A classic group doesn't check.
+    pub(crate) fn check_offset_fetch(&self, member: Option<&str>, epoch: i32) -> Result<(), ConsumerGroupError> {
+        if let EitherGroup::Consumer(group) = &self.group { group.check_fetch(member, epoch) } else { Ok(()) }
     }
 
     /// Whether this member may commit for this partition now.

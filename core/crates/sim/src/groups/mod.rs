@@ -8,12 +8,16 @@ mod lane;
 pub mod member;
 mod migration;
 mod news;
+mod payload;
 mod record;
 mod said;
 
+pub(crate) use coordinated::{ASSIGNORS, CLASSIC};
 pub use coordinated::{CommitError, Coordinated, GroupPhase, GroupTopics, GroupTurn};
 pub use lane::{Lane, Span};
 pub use migration::ClassicSide;
+pub(crate) use payload::Payload;
 pub use record::GroupRecord;
+pub(crate) use record::topic_handle;
 pub(crate) use said::listed;
 pub use said::{GroupAnswer, GroupRequest, Subscription, Who};

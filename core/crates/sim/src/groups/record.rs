@@ -1,5 +1,6 @@
 //! What a coordinator writes of a group of either protocol.
 
+use crate::ids::TopicName;
 use crate::records::{About, ConsumerGroupRecord, GroupMetadata, TopicIds};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -14,6 +15,14 @@ impl GroupRecord {
     #[must_use]
     pub fn is_awaited(&self) -> bool {
         !matches!(self, GroupRecord::Classic(Some(group)) if group.generation == 0)
+    }
+
+    /// Converts the topics that a member subscribes to, between their names in the log and their handles.
+    pub(crate) fn map_topics(mut self, convert: &dyn Fn(&str) -> String) -> Self {
+        if let GroupRecord::Consumer(ConsumerGroupRecord::Member { is, .. }) = &mut self {
+            is.topics.iter_mut().for_each(|topic| *topic = convert(topic));
+        }
+        self
     }
 
     /// Key and value.
@@ -38,4 +47,9 @@ impl GroupRecord {
         let (group, about) = About::read_key(key)?;
         Some((group, GroupRecord::Consumer(ConsumerGroupRecord::read(about, value, ids)?)))
     }
+}
+
+/// A member may subscribe to an invalid name, which then matches no topic.
+pub(crate) fn topic_handle(name: &str) -> String {
+    TopicName::handle(name).map_or_else(|| name.to_owned(), |handle| handle.to_string())
 }

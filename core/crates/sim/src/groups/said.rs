@@ -2,9 +2,9 @@
 
 use super::classic::{Answer, GroupError, Identity, JoinRequest};
 use super::consumer::{ConsumerGroupError, Heartbeat, Reply};
+use super::payload::{opaque_bytes, read_assignment};
 use crate::command::read_partition;
 use crate::ids::{PartitionId, TopicName};
-use crate::records::{Unread, Wire};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -96,6 +96,9 @@ impl fmt::Display for Subscription {
 impl Subscription {
     #[must_use]
     pub fn read(text: &str) -> Option<Subscription> {
+        if let Some(bytes) = opaque_bytes(text) {
+            return Subscription::from_bytes(&bytes);
+        }
         let (before, owned) = text.split_once(" :")?;
         let mut words = before.split(' ');
         let generation = words.next()?.parse().ok()?;
@@ -103,68 +106,12 @@ impl Subscription {
     }
 }
 
-impl Subscription {
-    /// `ConsumerProtocolSubscription`, version 3.
-    #[must_use]
-    pub fn to_bytes(&self) -> Vec<u8> {
-        let mut bytes = Wire::default();
-        bytes.short(PROTOCOL_VERSION).list(&self.topics, |bytes, topic| {
-            bytes.text(topic.as_str());
-        });
-        // No user data, and no rack.
-        write_partitions(bytes.int(-1), &self.owned).int(self.generation).short(-1);
-        bytes.0
-    }
-
-    #[must_use]
-    pub fn from_bytes(bytes: &[u8]) -> Option<Subscription> {
-        let mut bytes = Unread(bytes);
-        bytes.short()?;
-        let topics = bytes.list(|bytes| TopicName::read(&bytes.text()?))?;
-        bytes.int()?;
-        let owned = read_partitions(&mut bytes)?;
-        Some(Subscription { topics, owned, generation: bytes.int()? })
-    }
-}
-
-/// Of subscriptions and assignments.
-const PROTOCOL_VERSION: i16 = 3;
-
-/// `ConsumerProtocolAssignment`.
-pub(super) fn partitions_to_bytes(partitions: &[PartitionId]) -> Vec<u8> {
-    let mut bytes = Wire::default();
-    write_partitions(bytes.short(PROTOCOL_VERSION), partitions).int(-1);
-    bytes.0
-}
-
-pub(super) fn partitions_from_bytes(bytes: &[u8]) -> Option<Vec<PartitionId>> {
-    let mut bytes = Unread(bytes);
-    bytes.short()?;
-    read_partitions(&mut bytes)
-}
-
-/// By topic.
-fn write_partitions<'a>(bytes: &'a mut Wire, partitions: &[PartitionId]) -> &'a mut Wire {
-    let by_topic: Vec<&[PartitionId]> = partitions.chunk_by(|one, next| one.topic == next.topic).collect();
-    bytes.list(&by_topic, |bytes, of_topic| {
-        bytes.text(of_topic.first().map_or("", |first| first.topic.as_str()));
-        bytes.list(of_topic, |bytes, partition| {
-            bytes.int(partition.index.into());
-        });
-    })
-}
-
-fn read_partitions(bytes: &mut Unread) -> Option<Vec<PartitionId>> {
-    let by_topic = bytes.list(|bytes| {
-        let topic = TopicName::read(&bytes.text()?)?;
-        bytes.list(|bytes| Some(PartitionId { topic, index: u16::try_from(bytes.int()?).ok()? }))
-    })?;
-    Some(by_topic.into_iter().flatten().collect())
-}
-
 /// As in `t1-0 t1-1`.
 pub(super) fn partitions(text: &str) -> Vec<PartitionId> {
-    text.split(' ').filter_map(read_partition).collect()
+    match opaque_bytes(text) {
+        Some(bytes) => read_assignment(&bytes).unwrap_or_default().0,
+        None => text.split(' ').filter_map(read_partition).collect(),
+    }
 }
 
 /// The same the other way.

@@ -10,6 +10,7 @@ pub use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 pub use crate::command::words::HELP;
 pub use examples::example;
 
+use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
 use crate::command::{Command, Link, Problem, VERSION};
 use crate::ids::{MessageKind, Names};
@@ -35,6 +36,9 @@ pub enum Statement {
         kind: MessageKind,
         link: Link,
     },
+    NodeIds(NodeIds),
+    /// An input from outside the simulation. It has no text form.
+    External(ExternalInput),
 }
 
 impl Statement {
@@ -49,7 +53,10 @@ impl Statement {
     pub fn unscoped(&self) -> Option<&Command> {
         match self {
             Statement::Command(command) | Statement::InPartition { command, .. } => Some(command.unscoped()),
-            Statement::DeliverOldest { .. } | Statement::DropOldest { .. } => None,
+            Statement::DeliverOldest { .. }
+            | Statement::DropOldest { .. }
+            | Statement::NodeIds(_)
+            | Statement::External(_) => None,
         }
     }
 

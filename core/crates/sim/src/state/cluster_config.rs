@@ -1,6 +1,7 @@
 //! The cluster-wide configuration, and the settings that it gives to new topics.
 
 use super::MetadataRecord;
+use crate::client::NodeIds;
 use crate::command::{BrokerConfig, CleanupPolicy, ClusterSettings, LogSettings, TopicSettings};
 use crate::ids::TopicName;
 
@@ -13,6 +14,7 @@ pub(crate) struct ClusterConfig {
     pub internal_topics: Vec<InternalTopic>,
     /// Whether followers and simulated consumers fetch with Kafka's default byte limits.
     pub limits_fetch_bytes: bool,
+    pub node_ids: NodeIds,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -60,6 +62,7 @@ impl ClusterConfig {
             topic_defaults,
             log_defaults,
             internal_topics,
+            node_ids: NodeIds::default(),
             limits_fetch_bytes: settings.limits_fetch_bytes(),
         }
     }

@@ -2,6 +2,7 @@
 
 use super::message::Message;
 use super::{RequestContext, TopicId};
+use crate::client::Connections;
 use crate::command::Link;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick, TopicName};
 use litemap::LiteMap;
@@ -25,6 +26,7 @@ pub struct Network {
     pub counts: LiteMap<(MessageKind, Endpoint, Endpoint), u32>,
     /// Client requests that a broker has yet to respond to.
     pub(crate) unanswered: LiteMap<MessageId, UnansweredRequest>,
+    pub(crate) external: Connections,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -35,8 +35,11 @@ impl Segment {
         }
         self.unindexed_bytes += bytes;
         self.size_bytes += bytes;
-        self.first_timestamp_ms.get_or_insert(latest_ms);
-        self.largest_timestamp_ms = self.largest_timestamp_ms.max(Some(latest_ms));
+        // −1 means that the records have no timestamps, not that they are old.
+        if latest_ms >= 0 {
+            self.first_timestamp_ms.get_or_insert(latest_ms);
+            self.largest_timestamp_ms = self.largest_timestamp_ms.max(Some(latest_ms));
+        }
     }
 }
 

@@ -101,6 +101,13 @@ impl LiveRun {
         }
     }
 
+    /// Removes the lines that have been played, including the part of a wait that has passed.
+    pub(crate) fn take_played(&mut self, scenario: &mut Scenario, on_discard: &mut dyn FnMut(&Event)) -> Vec<Line> {
+        self.insert(scenario, &[]);
+        self.play_to(scenario, self.now, on_discard);
+        scenario.lines.drain(..std::mem::take(&mut self.line)).collect()
+    }
+
     /// Keeps events and their causes, starting with the wait that contains `from`. That wait must not have begun.
     pub fn arm_recording(&mut self, scenario: &Scenario, from: Tick) {
         self.mode = Mode::Armed(from);
@@ -143,6 +150,7 @@ impl LiveRun {
         }
         let Some(ms) = scenario.lines[self.line].statement.wait_ms() else {
             self.run.execute(scenario.lines[self.line].clone());
+            self.now = self.now.max(self.world().tick);
             self.line += 1;
             return;
         };

@@ -3,7 +3,7 @@
 
 use super::{TransactionMetadata, TransactionState, TransactionVersion};
 use crate::bytes::varint::{read_uvarint, write_uvarint};
-use crate::ids::{PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, Tick, TopicName};
+use crate::ids::{Names, PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, Tick, TopicName};
 use crate::records::{Unread, Wire};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,10 +41,14 @@ impl TransactionMetadata {
 
     #[must_use]
     pub fn value(&self) -> Vec<u8> {
+        self.value_with(&Names::default())
+    }
+
+    pub(crate) fn value_with(&self, names: &Names) -> Vec<u8> {
         let mut value = Wire::default();
         value.short(VALUE_VERSION).long(self.producer.id.0).short(self.producer.epoch.0).int(self.timeout_ms);
         value.0.extend((0_u8..).zip(STATES).find(|(_, state)| *state == self.state).map(|(number, _)| number));
-        self.write_partitions(&mut value);
+        self.write_partitions(&mut value, names);
         value.long(self.updated.0).long(self.started.map_or(-1, |started| started.0));
         let tagged = [
             (PREVIOUS_PRODUCER, self.previous_producer.0.to_be_bytes().to_vec(), self.previous_producer.0 >= 0),
@@ -66,7 +70,7 @@ impl TransactionMetadata {
     }
 
     /// Before the first transaction there is no list at all.
-    fn write_partitions(&self, value: &mut Wire) {
+    fn write_partitions(&self, value: &mut Wire, names: &Names) {
         if self.state == TransactionState::Empty {
             return write_uvarint(&mut value.0, 0);
         }
@@ -74,8 +78,7 @@ impl TransactionMetadata {
         self.partitions.iter().for_each(|partition| topics.entry(partition.topic).or_default().push(partition.index));
         write_length(value, topics.len() + 1);
         for (topic, partitions) in topics {
-            write_length(value, topic.as_str().len() + 1);
-            value.0.extend(topic.as_str().bytes());
+            value.compact_text(Some(&names.resolve(topic)));
             write_length(value, partitions.len() + 1);
             partitions.iter().for_each(|index| _ = value.int((*index).into()));
             write_length(value, 0);
@@ -120,7 +123,7 @@ fn read_partitions(value: &mut Unread<'_>) -> Option<BTreeSet<PartitionId>> {
     let mut partitions = BTreeSet::new();
     for _ in 1..length(value)?.max(1) {
         let name_length = length(value)?.checked_sub(1)?;
-        let topic = TopicName::read(std::str::from_utf8(next(value, name_length)?).ok()?)?;
+        let topic = TopicName::handle(std::str::from_utf8(next(value, name_length)?).ok()?)?;
         for _ in 1..length(value)?.max(1) {
             partitions.insert(PartitionId { topic, index: u16::try_from(value.int()?).ok()? });
         }

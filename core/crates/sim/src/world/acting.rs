@@ -1,6 +1,7 @@
 //! Commands carried out.
 
 use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World};
+use crate::client::CloseReason;
 use crate::command::{Command, ConsumerSettings};
 use crate::event::{EventKind, Refusal};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
@@ -182,6 +183,7 @@ impl Acting<'_> {
                 self.emit(EventKind::FencingSet(*fences));
             }
             Command::Disconnect { link } => {
+                self.close_connections(CloseReason::Reset, &|it| [*link, link.back()].contains(&it.link()));
                 self.view().requests_on(*link).into_iter().for_each(|request| self.connection_lost(request));
             }
             Command::Cut { link, both_ways } => self.cut(*link, *both_ways),

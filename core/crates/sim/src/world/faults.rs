@@ -1,6 +1,7 @@
 //! What goes wrong, and how it ends: processes that die, stand still or stop, disks, clocks, links.
 
 use super::{Acting, Process, World};
+use crate::client::CloseReason;
 use crate::command::Link;
 use crate::event::{ClusterEvent, EventKind, Refusal};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
@@ -76,6 +77,7 @@ impl Acting<'_> {
         for message in messages {
             self.on(message.partition, |acting| acting.emit(EventKind::MessageDropped { message }));
         }
+        self.close_connections(CloseReason::BrokerDown, &|it| it.link().to == at);
         for request in self.view().requests_to(at) {
             self.connection_lost(request);
         }

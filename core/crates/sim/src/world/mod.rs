@@ -17,6 +17,7 @@ mod controller;
 mod coordinator;
 mod due;
 mod equality;
+mod external;
 mod faults;
 #[doc(hidden)]
 pub mod harness;
@@ -47,6 +48,8 @@ pub use crate::state::{
 pub use broker::cleaning::CLEANING_MS;
 pub use consumer::readers::Turn;
 pub use coordinator::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
+#[doc(hidden)]
+pub use external::RequestHandler;
 pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
@@ -166,6 +169,7 @@ impl World {
                 on_the_way: LiteMap::new(),
                 counts: LiteMap::new(),
                 unanswered: LiteMap::new(),
+                external: crate::client::Connections::default(),
             },
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),

@@ -2,7 +2,7 @@
 
 use super::{Leading, PartitionView, Replica, Role, World};
 use crate::command::ProducerSettings;
-use crate::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId, ProducerIndex, TopicName};
 use crate::rules::partition_for_group::partition_for_group;
 use crate::state::{PartitionState, Place};
 use std::fmt::Display;
@@ -44,9 +44,13 @@ impl World {
 
     /// The partition of an internal topic that keeps this group or transactional id, if there is such a topic.
     pub(super) fn home_in(&self, topic: TopicName, name: &dyn Display) -> Option<PartitionId> {
+        self.partition_for(topic, || self.names.resolve(name))
+    }
+
+    pub(super) fn partition_for(&self, topic: TopicName, name: impl FnOnce() -> String) -> Option<PartitionId> {
         let index = match self.partitions_of(topic).next_back()?.index {
             0 => 0,
-            last => partition_for_group(&self.names.resolve(name), u32::from(last) + 1)?,
+            last => partition_for_group(&name(), u32::from(last) + 1)?,
         };
         Some(PartitionId { topic, index: u16::try_from(index).ok()? })
     }
@@ -82,6 +86,11 @@ impl World {
             Role::Leader(leading) => Some(leading),
             Role::Follower(_) | Role::None => None,
         }
+    }
+
+    /// Whether a request waits at this partition's leader.
+    pub(super) fn is_delayed(&self, id: BrokerId, partition: PartitionId, request: MessageId) -> bool {
+        self.leads(id, partition).is_some_and(|leading| leading.waiting.iter().any(|it| it.request == request))
     }
 
     /// How many replicas of a partition must be in sync, as far as a broker knows.

@@ -12,6 +12,8 @@ impl World {
     pub fn execute(&mut self, statement: &Statement, recording: &mut Recording) {
         let resolved = match *statement {
             Statement::Command(ref command) => return self.perform(command, recording),
+            Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
+            Statement::External(ref input) => return self.handle_external_input(input, recording),
             Statement::InPartition { index, ref command } => self.infer_topic(command, Some(index)).map(|topic| {
                 Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) }
             }),

@@ -6,6 +6,7 @@ mod aging;
 mod captions;
 mod causes;
 mod cluster;
+mod connections;
 mod consumer;
 mod differences;
 mod folding;

@@ -24,6 +24,7 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
         ClusterEvent::GroupOffsetCommitted { broker, group, offset } => {
             about(broker).say(format!(" saves offset {offset} for group {group}."))
         }
+        ClusterEvent::NodeIdsSet(ids) => Sentence::new().say(format!("external clients see the node ids {ids}.")),
         ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
         ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
         ClusterEvent::LogDirFailed { broker } => about(broker)
@@ -105,6 +106,8 @@ pub(super) fn refused(refusal: ClusterRefusal) -> String {
             format!("broker {id}'s disk is already full; `free-disk {id}` makes room")
         }
         ClusterRefusal::DiskNotFull(id) => format!("broker {id}'s disk isn't full; `fill-disk {id}` fills it"),
+        ClusterRefusal::Connection(error) => error.to_string(),
+        ClusterRefusal::NodeIdInUse(id) => format!("broker {id} can't change its node id while clients are connected"),
         ClusterRefusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
         ClusterRefusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),
         ClusterRefusal::AmbiguousPartition { topic, count } => {

@@ -143,6 +143,7 @@ fn describe(producer: ProducerIndex, event: &ProducerEvent) -> Option<Sentence> 
                 .say(" The producer keeps trying, so the call may still take effect.")
         }
         ProducerEvent::Closing => who.say(" calls close(), which waits for its remaining records."),
+        ProducerEvent::External(event) => super::connections::sentence(who, event)?,
         ProducerEvent::Closed => who.say(" closes."),
         ProducerEvent::TrafficSet(None) => who.say(" stops its traffic."),
         ProducerEvent::TrafficSet(Some(traffic)) => who

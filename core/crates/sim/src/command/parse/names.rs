@@ -5,7 +5,7 @@ use crate::command::{Command, Link};
 use crate::ids::names::NAMED;
 use crate::ids::{
     ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, MessageKind, NameId, NameKind, Names, ProducerIndex,
-    TransactionalId,
+    TopicName, TransactionalId,
 };
 
 /// The names that a line can use.
@@ -85,6 +85,9 @@ fn is_valid(kind: NameKind, text: &str) -> bool {
     let is_made_of = |symbols: &str, max_length: usize| {
         (1..=max_length).contains(&text.len()) && text.chars().all(|c| c.is_ascii_alphanumeric() || symbols.contains(c))
     };
+    if kind == NameKind::Topic {
+        return TopicName::read(text).is_none() && TopicName::handle(text).is_some();
+    }
     if !is_client(kind) {
         return is_made_of("._-:/@", 249);
     }
@@ -136,6 +139,26 @@ pub(crate) fn group(rest: &mut Arguments) -> Read<Option<GroupIndex>> {
 
 pub(crate) fn transactional_id(rest: &mut Arguments) -> Read<Option<TransactionalId>> {
     Ok(name_option(rest, "transactional.id", NameKind::TransactionalId)?.map(|id| TransactionalId(id.index)))
+}
+
+/// Declares the long topic names in a line, and replaces each with its handle.
+pub(super) fn shorten_topics(verb: &str, rest: &mut Arguments) -> Read<()> {
+    for index in 0..rest.tokens.len() {
+        let token = &rest.tokens[index];
+        let name = match token.name.as_deref() {
+            None if matches!(verb, "topic" | "delete-topic") => &token.text,
+            Some("topic") => &token.text,
+            Some("partition") => token.text.rsplit_once('-').map_or("", |(topic, _)| topic),
+            _ => continue,
+        };
+        if let Some(handle) = TopicName::handle(name).filter(|handle| handle.as_str() != name) {
+            let declared = rest.names.declare(NameKind::Topic, name, None);
+            declared.map_err(|expected| rest.wrong(token, expected))?;
+            let length = name.len();
+            rest.tokens[index].text.replace_range(..length, handle.as_str());
+        }
+    }
+    Ok(())
 }
 
 /// The `name` command.

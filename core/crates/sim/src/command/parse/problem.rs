@@ -187,9 +187,9 @@ impl fmt::Display for Expected {
                 let words: Vec<&str> = MessageKind::ALL.iter().map(|kind| kind.word()).collect();
                 write!(f, "a kind of message: {}", words.join(", "))
             }
-            Expected::TopicName => {
-                f.write_str("a topic name: up to 32 letters, digits, `.`, `_` and `-`, such as orders")
-            }
+            Expected::TopicName => f.write_str(
+                "a topic name: up to 249 letters, digits, `.`, `_` and `-` (32 before version 4), such as orders",
+            ),
             Expected::RackList => {
                 f.write_str("one rack per broker, comma-separated, up to 8 letters each, such as a,b,a")
             }

@@ -153,6 +153,9 @@ impl Parser {
     fn statement(&self, verb: &str, rest: &mut Arguments) -> Read<Statement> {
         version::reject_removed_options(self.version, verb, rest)?;
         version::add_defaults(self.version, verb, rest);
+        if self.version >= VERSION_WITHOUT_DEFAULT_TOPIC {
+            super::names::shorten_topics(verb, rest)?;
+        }
         let group_options = GroupOptions::of(rest);
         let mut statement = statement(verb, rest, self.version)?;
         if statement.as_command().is_none() && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {

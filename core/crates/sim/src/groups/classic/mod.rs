@@ -12,14 +12,15 @@ mod record;
 mod requests;
 mod syncing;
 
+use super::payload::OPAQUE_PREFIX;
+use super::said::{listed, partitions};
+use crate::ids::Tick;
+use crate::records::GroupMetadata;
+use member::Member;
 use std::collections::BTreeMap;
 
 pub use member::{JoinRequest, MemberProtocol};
 pub use requests::{CommitRequest, Identity, SyncRequest};
-
-use crate::ids::Tick;
-use crate::records::GroupMetadata;
-use member::Member;
 
 /// The caller's number for a request.
 pub type Request = u64;
@@ -91,6 +92,9 @@ impl Answer {
     pub fn label(&self) -> String {
         match self {
             Answer::Joined(joined) => format!("generation {}", joined.generation),
+            Answer::Synced { protocol, assignment } if assignment.starts_with(OPAQUE_PREFIX) => {
+                Answer::Synced { protocol: protocol.clone(), assignment: listed(partitions(assignment)) }.label()
+            }
             Answer::Synced { assignment, .. } if assignment.is_empty() => "no partitions".to_owned(),
             Answer::Synced { assignment, .. } => match assignment.split(' ').count() {
                 1 => "1 partition".to_owned(),
@@ -185,6 +189,11 @@ impl ClassicGroup {
     #[must_use]
     pub fn generation(&self) -> i32 {
         self.generation
+    }
+
+    /// Its protocol type, and the protocol of this generation.
+    pub(crate) fn protocol(&self) -> (&str, Option<&str>) {
+        (&self.protocol_type, self.protocol.as_deref())
     }
 
     /// Ids of those who have joined, or wait to.

@@ -3,13 +3,26 @@
 
 use super::member::Member;
 use super::{ClassicGroup, GroupError, GroupSettings, GroupState};
+use crate::groups::Subscription;
 use crate::groups::migration::{ClassicSide, Moved, MovedMember};
+use crate::groups::payload::{opaque_bytes, read_assignment};
 use crate::ids::Tick;
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
 use crate::rules::partition_for_group::java_hash;
 
 impl ClassicGroup {
+    /// Whether its members are consumers whose assignments have no user data (`validateOnlineUpgrade`).
+    pub(crate) fn can_upgrade(&self) -> bool {
+        self.members.values().all(|member| {
+            let metadata = member.protocols.first().and_then(|protocol| opaque_bytes(&protocol.metadata));
+            let assignment = opaque_bytes(&member.assignment).filter(|bytes| !bytes.is_empty());
+            self.protocol_type == "consumer"
+                && metadata.is_none_or(|bytes| Subscription::from_bytes(&bytes).is_some())
+                && assignment.is_none_or(|bytes| matches!(read_assignment(&bytes), Some((_, 0))))
+        })
+    }
+
     /// Whoever waits for the others has to join again, in the new protocol's way.
     pub(in crate::groups) fn move_out(&mut self) -> Moved {
         let waits = |member: &mut Member| [member.joins.take(), member.syncs.take()];

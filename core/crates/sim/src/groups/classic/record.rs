@@ -3,8 +3,8 @@
 
 use super::member::Member;
 use super::{ClassicGroup, GroupSettings, GroupState, MemberProtocol};
-use crate::groups::said::{Subscription, listed, partitions, partitions_from_bytes, partitions_to_bytes};
-use crate::ids::Tick;
+use crate::groups::Payload;
+use crate::ids::{Names, Tick};
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
 use crate::records::{GroupMember, GroupMetadata};
@@ -27,15 +27,14 @@ impl ClassicGroup {
     pub(super) fn write(&mut self) {
         let member = |(id, member): (&String, &Member)| {
             let said = member.protocols.iter().find(|said| Some(&said.name) == self.protocol.as_ref());
-            let said = said.and_then(|said| Subscription::read(&said.metadata)).unwrap_or_default();
             GroupMember {
                 id: id.clone(),
                 instance: member.instance.clone(),
                 client: member.client.clone(),
                 rebalance_ms: i32::try_from(member.rebalance_ms).unwrap_or(i32::MAX),
                 session_ms: i32::try_from(member.session_ms).unwrap_or(i32::MAX),
-                subscription: said.to_bytes(),
-                assignment: partitions_to_bytes(&partitions(&member.assignment)),
+                subscription: Payload::Metadata.to_bytes(said.map_or("", |said| &said.metadata), &Names::default()),
+                assignment: Payload::Assignment.to_bytes(&member.assignment, &Names::default()),
             }
         };
         let members = in_order_of_java(self.members.iter().collect(), |(id, _)| java_hash(id));
@@ -55,7 +54,7 @@ impl ClassicGroup {
     #[must_use]
     pub fn of_record(record: &GroupMetadata, settings: GroupSettings, now: Tick) -> Self {
         let member = |member: &GroupMember| {
-            let said = Subscription::from_bytes(&member.subscription).unwrap_or_default().to_string();
+            let said = Payload::Metadata.to_text(&member.subscription);
             let name = record.protocol.clone().unwrap_or_default();
             let session_ms = i64::from(member.session_ms);
             let is = Member {
@@ -64,7 +63,7 @@ impl ClassicGroup {
                 session_ms,
                 rebalance_ms: member.rebalance_ms.into(),
                 protocols: vec![MemberProtocol { name, metadata: said }],
-                assignment: listed(partitions_from_bytes(&member.assignment).unwrap_or_default()),
+                assignment: Payload::Assignment.to_text(&member.assignment),
                 joins: None,
                 syncs: None,
                 has_synced: true,

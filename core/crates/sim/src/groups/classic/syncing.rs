@@ -1,8 +1,8 @@
 //! The leader's assignment, and those who wait for their part of it.
 
-use std::collections::BTreeMap;
-
 use super::{Answer, ClassicGroup, GroupError, GroupState, Request};
+use crate::groups::payload::OPAQUE_PREFIX;
+use std::collections::BTreeMap;
 
 impl ClassicGroup {
     /// Waits for the leader's assignment. If this is the leader, all get theirs.
@@ -14,7 +14,9 @@ impl ClassicGroup {
             return;
         }
         for (id, member) in &mut self.members {
-            member.assignment = assignments.get(id).cloned().unwrap_or_default();
+            let is_opaque = member.protocols.iter().any(|protocol| protocol.metadata.starts_with(OPAQUE_PREFIX));
+            let empty = if is_opaque { OPAQUE_PREFIX } else { "" };
+            member.assignment = assignments.get(id).map_or(empty, String::as_str).to_owned();
         }
         self.write();
         self.is_now(GroupState::Stable);

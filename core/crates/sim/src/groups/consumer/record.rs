@@ -3,19 +3,18 @@
 //!
 //! What a regular expression stands for is not written: members of a world name their topics.
 
-use crate::pairs::InOrder;
-use std::collections::BTreeSet;
-
 use super::member::Progress;
 use super::{ConsumerGroup, ConsumerGroupSettings, ConsumerMember, TopicPartition};
 use crate::groups::classic::MemberProtocol;
-use crate::groups::{ClassicSide, Subscription};
-use crate::ids::Tick;
+use crate::groups::{ClassicSide, Payload};
+use crate::ids::{Names, Tick};
 use crate::java::in_order_of_java;
+use crate::pairs::InOrder;
 use crate::records::{
     About, ClassicMember, ConsumerGroupRecord, CurrentAssignment, Metadata, Subscriber, TopicIds, TopicSizes,
 };
 use crate::rules::partition_for_group::java_hash;
+use std::collections::BTreeSet;
 
 impl ConsumerGroup {
     /// The records since this was last asked, in the order in which they are written.
@@ -186,9 +185,9 @@ impl ConsumerMember {
 
 /// What a member of the classic protocol says under one of its protocols, as it is written.
 fn to_bytes(said: &MemberProtocol) -> Vec<u8> {
-    Subscription::read(&said.metadata).unwrap_or_default().to_bytes()
+    Payload::Metadata.to_bytes(&said.metadata, &Names::default())
 }
 
 fn of_bytes(name: String, bytes: &[u8]) -> MemberProtocol {
-    MemberProtocol { name, metadata: Subscription::from_bytes(bytes).unwrap_or_default().to_string() }
+    MemberProtocol { name, metadata: Payload::Metadata.to_text(bytes) }
 }

@@ -39,6 +39,7 @@ impl World {
             ClusterEvent::GroupOffsetCommitted { group, offset, .. } => {
                 self.store_committed_offset(partition, group, offset)
             }
+            ClusterEvent::NodeIdsSet(ids) => Arc::make_mut(&mut self.topic.config).node_ids = ids,
             ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {

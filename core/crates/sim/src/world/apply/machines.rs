@@ -30,7 +30,7 @@ impl World {
         self.topic.config = Arc::new(ClusterConfig::new(settings));
         for id in (1..=settings.brokers).map(BrokerId) {
             let mut broker = Broker::new(id, settings.rack_of(id), image.clone());
-            broker.start(Tick::ZERO, lag_max_ms, true);
+            broker.start(self.tick, lag_max_ms, true);
             self.brokers.insert(id, broker);
         }
         let voters: Vec<ControllerId> = (1..=settings.controllers).map(ControllerId).collect();
@@ -63,7 +63,7 @@ impl World {
     /// Everybody knows of the partition, and every replica takes up its part.
     fn begin_partition(&mut self, partition: PartitionId, known: &Known) {
         let mut state = self.new_partition(known);
-        state.replicas.iter_mut().for_each(|(id, replica)| replica.begin(*id, &known.partition));
+        state.replicas.iter_mut().for_each(|(id, replica)| replica.begin(*id, &known.partition, self.tick));
         *self.partition_mut(partition) = state;
     }
 
@@ -359,13 +359,13 @@ impl Broker {
 
 impl Replica {
     /// Takes up its part in a partition that was just created.
-    fn begin(&mut self, id: BrokerId, partition: &Registration) {
+    fn begin(&mut self, id: BrokerId, partition: &Registration, now: Tick) {
         let Some(leader) = partition.leader.filter(|_| partition.replicas.contains(&id)) else { return };
         let epoch = partition.leader_epoch;
         if id == leader {
             let in_sync: BrokerSet = partition.isr.iter().copied().collect();
             let others = in_sync.without(leader).iter();
-            let known = Follower::default().at_new_epoch(true, false, Offset::ZERO, 0);
+            let known = Follower::default().at_new_epoch(true, false, Offset::ZERO, now.0);
             self.lead(&Leading {
                 epoch,
                 partition_epoch: partition.partition_epoch,

@@ -3,6 +3,7 @@
 mod changes;
 mod client_metadata;
 mod cluster;
+mod connections;
 mod consumer;
 mod consumer_requests;
 mod machines;

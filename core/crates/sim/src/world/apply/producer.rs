@@ -53,6 +53,9 @@ impl World {
             EventKind::SendWillBeRetried { producer, again, .. } => {
                 self.at_accumulator(*producer, |it| it.reenqueue(partition, again));
             }
+            EventKind::Producer { producer, event } if let ProducerEvent::External(event) = &**event => {
+                self.apply_to_connection(*producer, event)
+            }
             EventKind::Producer { producer, event } => {
                 self.at_producer(*producer, |it| it.apply(partition, event, now));
                 if matches!(**event, ProducerEvent::Closed) {
@@ -144,7 +147,9 @@ impl Producer {
             }
             ProducerEvent::TrafficDue => self.application_mut().queue_traffic(now),
             ProducerEvent::BatchSplit(parts) => Arc::make_mut(&mut self.accumulator).reenqueue_split(partition, parts),
-            ProducerEvent::ProducerIdUnavailable | ProducerEvent::RejectedSilently { .. } => {}
+            ProducerEvent::ProducerIdUnavailable
+            | ProducerEvent::RejectedSilently { .. }
+            | ProducerEvent::External(_) => {}
         }
     }
 

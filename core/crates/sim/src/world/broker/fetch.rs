@@ -84,7 +84,7 @@ impl Acting<'_> {
     /// Consumers' fetches that wait for records, after the mark has moved. A follower's fetch stays where it is:
     /// news of the mark alone does not answer it.
     pub(super) fn serve_waiting_consumers(&mut self, id: BrokerId) {
-        self.complete_delayed_fetches(id, |from| matches!(from, Endpoint::Consumer(_)));
+        self.complete_delayed_fetches(id, |from| !matches!(from, Endpoint::Broker(_)));
     }
 
     /// A fetch from an earlier leader epoch fails, whoever sent it (`DelayedFetch`, case E).

@@ -5,8 +5,8 @@ use crate::command::Acks;
 use crate::event::EventKind;
 use crate::groups::classic::GroupError;
 use crate::groups::consumer::ConsumerGroupError;
-use crate::groups::{CommitError, Coordinated, GroupAnswer, GroupRecord, GroupRequest, GroupTurn, Who};
-use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, MessageId, Offset, PartitionId, Tick, TopicName};
+use crate::groups::{CommitError, Coordinated, GroupAnswer, GroupRecord, GroupRequest, GroupTurn, Who, topic_handle};
+use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, MessageId, NameKind, Offset, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::TopicIds;
 use crate::rules::acknowledge::{Admission, Answer, may_append};
@@ -68,13 +68,16 @@ impl Acting<'_> {
     /// A broker leads this partition from now on, and takes over its groups.
     pub(in crate::world) fn load_groups(&mut self, id: BrokerId) {
         let known = self.view().coordinated_groups(id);
+        self.load_groups_where(id, &|group| !known.contains(&group));
+    }
+
+    pub(in crate::world) fn load_groups_where(&mut self, id: BrokerId, is_new: &dyn Fn(GroupIndex) -> bool) {
         if self.partition.topic == TopicName::OFFSETS {
-            self.load_offsets(id, &known);
+            self.load_offsets(id, is_new);
         }
-        for (group, records) in self.view().groups_in_log(id) {
+        for (group, records) in self.view().groups_in_log(id).into_iter().filter(|(group, _)| is_new(*group)) {
             let (topics, ids, now) = (self.world.topics_known_to(id), self.world.topic_ids(), self.world.tick);
-            let coordinated = Coordinated::of_records(records, &topics, &ids, now);
-            if let Some(coordinated) = coordinated.filter(|_| !known.contains(&group)) {
+            if let Some(coordinated) = Coordinated::of_records(records, &topics, &ids, now) {
                 self.group_is(id, group, coordinated);
             }
         }
@@ -154,7 +157,8 @@ impl Acting<'_> {
             });
         }
         let (name, ids) = (self.world.names.resolve(group), self.world.topic_ids());
-        let batch = Arc::new(self.world.written(records.iter().map(|record| record.to_bytes(&name, &ids))));
+        let records = records.into_iter().map(|record| record.map_topics(&|topic| self.world.names.resolve(topic)));
+        let batch = Arc::new(self.world.written(records.map(|record| record.to_bytes(&name, &ids))));
         self.on(home, |acting| {
             let taken = acting.take_batch(id, &batch, Acks::All);
             for (request, _) in held {
@@ -286,8 +290,8 @@ impl PartitionView<'_> {
         for record in broker.log.batches().flat_map(|batch| &batch.batch.records) {
             let read = record.key.as_deref().and_then(|key| GroupRecord::read(key, record.value.as_deref(), &ids));
             let Some((name, read)) = read else { continue };
-            if let Some(group) = self.world.names.group(&name) {
-                groups.entry(group).or_default().push(read);
+            if let Some(group) = self.world.names.index_of(NameKind::Group, &name) {
+                groups.entry(GroupIndex(group)).or_default().push(read.map_topics(&topic_handle));
             }
         }
         groups

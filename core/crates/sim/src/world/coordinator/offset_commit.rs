@@ -184,7 +184,7 @@ impl PartitionView<'_> {
         let records = batch.into_iter().flat_map(|batch| &batch.batch.records);
         let commits = records.filter_map(|record| OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?));
         let offset = |commit: OffsetCommit| {
-            let topic = TopicName::read(&commit.topic)?;
+            let topic = TopicName::handle(&commit.topic)?;
             let index = u16::try_from(commit.partition).ok()?;
             let partition = PartitionId { topic, index };
             (!self.world.is_for_deleted_topic(partition, &commit)).then_some((partition, Offset(commit.offset)))

@@ -8,7 +8,10 @@ use crate::bytes::{Record, RecordBatch};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::groups::{Coordinated, GroupTurn};
-use crate::ids::{BrokerId, GroupId, GroupIndex, Names, Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName};
+use crate::ids::{
+    BrokerId, ConsumerIndex, GroupId, GroupIndex, NameKind, Names, Offset, PartitionId, ProducerIndex, RecordId, Tick,
+    TopicName,
+};
 use crate::pairs::{InOrder, insertion_sort_by_key};
 use crate::random::{Purpose, draw};
 use crate::records::OffsetCommit;
@@ -74,7 +77,7 @@ impl World {
     pub(super) fn offset_commit(&self, group: GroupId, partition: PartitionId, offset: Offset) -> OffsetCommit {
         OffsetCommit {
             group: self.names.resolve(group),
-            topic: partition.topic.to_string(),
+            topic: self.names.resolve(partition.topic),
             partition: partition.index.into(),
             offset: offset.0,
             leader_epoch: -1,
@@ -96,15 +99,22 @@ impl World {
     }
 
     /// Whether a commit in the log is for an earlier topic with this name.
-    pub(super) fn is_for_deleted_topic(&self, partition: PartitionId, commit: &OffsetCommit) -> bool {
+    pub(in crate::world) fn is_for_deleted_topic(&self, partition: PartitionId, commit: &OffsetCommit) -> bool {
         let state = self.partition(partition).state;
         state.is_deleted || state.topic_id != TopicId::FIRST && commit.topic_id != Some(self.topic_id(partition.topic))
     }
 
     /// Kafka draws it when the topic is created.
     pub(in crate::world) fn topic_id(&self, topic: TopicName) -> [u8; 16] {
-        let entity = topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
-        let deletions = u64::from(self.partition(PartitionId { topic, index: 0 }).state.topic_id.0);
+        self.topic_uuid(topic, self.partition(PartitionId { topic, index: 0 }).state.topic_id)
+    }
+
+    pub(in crate::world) fn topic_uuid(&self, topic: TopicName, id: TopicId) -> [u8; 16] {
+        // With 31, names such as `Aa` and `BB` collide, but links to runs before version 4 depend on their ids.
+        let multiplier = if self.infers_topics { 0x100_0000_01b3 } else { 31 };
+        let entity =
+            topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(multiplier).wrapping_add(byte.into()));
+        let deletions = u64::from(id.0);
         let half = |count: u64| draw(self.seed, entity, Purpose::TopicId, 2 * deletions + count, u64::MAX);
         ((u128::from(half(0)) << 64) | u128::from(half(1))).to_be_bytes()
     }
@@ -154,7 +164,10 @@ impl Acting<'_> {
             let world = &*self.world;
             let Some((leader, _)) = world.partition(home).leading(id) else { continue };
             let end = leader.log.log_end();
-            let (all, current) = (world.replay_commits(&leader, end, |_, _| true), world.offsets_in(&leader, end));
+            let (all, current) = (
+                replay_commits(&mut leader.log.batches(), end, &|name| group_called(&world.names, name), &|_, _| true),
+                world.offsets_in(&leader, end),
+            );
             let keys = world.partitions_of(topic).flat_map(|of| all.groups(of).map(move |group| (group, of)));
             let stale: Vec<_> = keys.filter(|(group, of)| current.committed(*group, *of).is_none()).collect();
             if !stale.is_empty() {
@@ -171,57 +184,25 @@ impl Acting<'_> {
 
 /// The group with this `group.id`. A consumer without one is a group of its own.
 fn group_called(names: &Names, name: &str) -> Option<GroupId> {
-    names.group(name).map(GroupId::Named).or_else(|| names.consumer(name).map(GroupId::Alone))
+    let named = names.index_of(NameKind::Group, name).map(|index| GroupId::Named(GroupIndex(index)));
+    named.or_else(|| Some(GroupId::Alone(ConsumerIndex(names.index_of(NameKind::Consumer, name)?))))
 }
 
 impl World {
-    /// The same of any replica. A marker at `markers_end` or later doesn't count yet.
+    /// The offsets in a replica's log. A marker at `markers_end` or later doesn't count yet.
     pub(in crate::world) fn offsets_in(&self, replica: &Replica, markers_end: Offset) -> GroupOffsets {
-        self.replay_commits(replica, markers_end, |partition, commit| !self.is_for_deleted_topic(partition, commit))
-    }
-
-    fn replay_commits(
-        &self,
-        replica: &Replica,
-        markers_end: Offset,
-        counts: impl Fn(PartitionId, &OffsetCommit) -> bool,
-    ) -> GroupOffsets {
-        let mut offsets = GroupOffsets::default();
-        for batch in replica.log.batches() {
-            let producer = batch.batch.producer_id;
-            if let Some(Content::Marker { aborts, .. }) = batch.logged().map(|logged| logged.content) {
-                if batch.base_offset() < markers_end {
-                    offsets.end_transaction(producer, aborts);
-                }
-                continue;
-            }
-            let producer = batch.batch.attributes.is_transactional().then_some(producer);
-            for record in &batch.batch.records {
-                let of = record.key.as_deref().and_then(|key| {
-                    let (group, topic, index) = OffsetCommit::read_key(key)?;
-                    let partition = PartitionId { topic: TopicName::read(&topic)?, index: u16::try_from(index).ok()? };
-                    Some((group_called(&self.names, &group)?, partition, key))
-                });
-                let Some((group, partition, key)) = of else { continue };
-                match record.value.as_deref().and_then(|value| OffsetCommit::read(key, value)) {
-                    Some(commit) if !counts(partition, &commit) => {}
-                    Some(commit) => {
-                        let (offset, time) = (Offset(commit.offset), Tick(commit.committed_ms));
-                        let commit = CommittedOffset { offset, written_at: record.offset, time };
-                        offsets.commit(producer, group, partition, commit);
-                    }
-                    None => offsets.forget(group, partition),
-                }
-            }
-        }
-        offsets
+        replay_commits(
+            &mut replica.log.batches(),
+            markers_end,
+            &|name| group_called(&self.names, name),
+            &|partition, commit| !self.is_for_deleted_topic(partition, commit),
+        )
     }
 }
 
 impl Acting<'_> {
-    /// A broker coordinates the groups of this partition, but for those that it `knows` already. From now
-    /// on its log says what they have committed.
-    pub(in crate::world) fn load_offsets(&mut self, id: BrokerId, knows: &[GroupIndex]) {
+    /// Loads the offsets of this partition's groups that are new to their coordinator.
+    pub(in crate::world) fn load_offsets(&mut self, id: BrokerId, is_new: &dyn Fn(GroupIndex) -> bool) {
         let (home, in_log) = (self.partition, self.view().offsets_in_log(id));
         self.on_each(|acting| {
             let partition = acting.partition;
@@ -233,8 +214,7 @@ impl Acting<'_> {
                 GroupId::Named(group) => Some(group),
                 GroupId::Alone(_) => None,
             });
-            let groups: BTreeSet<GroupIndex> =
-                committed.chain(loaded).filter(|group| !knows.contains(group)).in_order();
+            let groups: BTreeSet<GroupIndex> = committed.chain(loaded).filter(|group| is_new(*group)).in_order();
             for group in groups {
                 let id_of = GroupId::Named(group);
                 let is = in_log.committed(id_of, partition).map(|is| (is.offset, is.time));
@@ -305,4 +285,42 @@ impl PartitionView<'_> {
     pub(super) fn offsets_in_log(&self, id: BrokerId) -> GroupOffsets {
         self.broker(id).map(|broker| self.world.offsets_in(broker.replica, broker.log.log_end())).unwrap_or_default()
     }
+}
+
+/// Replays the commits of the groups that `group_id` knows.
+pub(in crate::world) fn replay_commits(
+    batches: &mut dyn Iterator<Item = &Arc<StoredBatch>>,
+    markers_end: Offset,
+    group_id: &dyn Fn(&str) -> Option<GroupId>,
+    counts: &dyn Fn(PartitionId, &OffsetCommit) -> bool,
+) -> GroupOffsets {
+    let mut offsets = GroupOffsets::default();
+    for batch in batches {
+        let producer = batch.batch.producer_id;
+        if let Some(Content::Marker { aborts, .. }) = batch.logged().map(|logged| logged.content) {
+            if batch.base_offset() < markers_end {
+                offsets.end_transaction(producer, aborts);
+            }
+            continue;
+        }
+        let producer = batch.batch.attributes.is_transactional().then_some(producer);
+        for record in &batch.batch.records {
+            let of = record.key.as_deref().and_then(|key| {
+                let (group, topic, index) = OffsetCommit::read_key(key)?;
+                let partition = PartitionId { topic: TopicName::handle(&topic)?, index: u16::try_from(index).ok()? };
+                Some((group_id(&group)?, partition, key))
+            });
+            let Some((group, partition, key)) = of else { continue };
+            match record.value.as_deref().and_then(|value| OffsetCommit::read(key, value)) {
+                Some(commit) if !counts(partition, &commit) => {}
+                Some(commit) => {
+                    let (offset, time) = (Offset(commit.offset), Tick(commit.committed_ms));
+                    let commit = CommittedOffset { offset, written_at: record.offset, time };
+                    offsets.commit(producer, group, partition, commit);
+                }
+                None => offsets.forget(group, partition),
+            }
+        }
+    }
+    offsets
 }

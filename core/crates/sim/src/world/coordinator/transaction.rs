@@ -5,7 +5,7 @@
 
 use crate::command::Acks;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, Tick, TopicName, TransactionalId};
+use crate::ids::{BrokerId, Endpoint, MessageId, NameKind, Offset, PartitionId, Tick, TopicName, TransactionalId};
 use crate::rules::acknowledge::Answer;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::rules::regular_check::next_check;
@@ -175,7 +175,8 @@ impl Acting<'_> {
         let Some(home) = self.world.partition_of_transaction(id) else {
             return Wrote::No(TransactionError::NotCoordinator);
         };
-        let record = (TransactionMetadata::key(&self.world.names.resolve(id)), Some(metadata.value()));
+        let record =
+            (TransactionMetadata::key(&self.world.names.resolve(id)), Some(metadata.value_with(&self.world.names)));
         let batch = Arc::new(self.world.written([record].into_iter()));
         self.on(home, |acting| {
             let taken = acting.take_batch(at, &batch, Acks::All);
@@ -307,8 +308,8 @@ impl PartitionView<'_> {
         let batches = self.broker(at).into_iter().flat_map(|broker| broker.replica.log.batches());
         for record in batches.flat_map(|batch| &batch.batch.records) {
             let name = record.key.as_deref().and_then(TransactionMetadata::read_key);
-            let id = name.and_then(|name| self.world.names.transactional_id(&name));
-            let Some(id) = id else { continue };
+            let id = name.and_then(|name| self.world.names.index_of(NameKind::TransactionalId, &name));
+            let Some(id) = id.map(TransactionalId) else { continue };
             match record.value.as_deref().and_then(TransactionMetadata::read) {
                 Some(metadata) => known.insert(id, metadata),
                 None => known.remove(&id),

@@ -14,6 +14,7 @@ use super::{
     Acting, Asked, Asking, Body, Broker, Controller, Message, MetadataWants, PartitionView, Process,
     SESSION_TIMEOUT_MS, World,
 };
+use crate::client::ConnectionId;
 use crate::command::Schedule;
 use crate::event::{EventKind, Subject};
 use crate::groups::GroupAnswer;
@@ -119,6 +120,8 @@ pub(super) enum Due {
     QuorumFetch(ControllerId),
     /// No answer came in time.
     TimeOut(MessageId),
+    /// A message arrives on an external connection, or it closes.
+    Connection(ProducerIndex, ConnectionId),
 }
 
 /// The soonest of what was offered; of what is due at one tick, the least.
@@ -194,6 +197,9 @@ impl World {
     /// Messages, and the timers that don't belong to a partition.
     fn due_at_nodes(&self, soonest: &mut Soonest) {
         self.due_messages(soonest);
+        for (id, connection) in &self.network.external.open {
+            soonest.offer_if(self.next_step(connection).map(|(at, _)| at), Due::Connection(connection.client, *id));
+        }
         for producer in self.producers.values() {
             self.due_at_producer(producer, soonest);
         }
@@ -391,6 +397,11 @@ impl Acting<'_> {
             Due::Elect(controller) => self.elect_unasked(controller),
             Due::QuorumTime(controller) => self.quorum_time_over(controller),
             Due::QuorumFetch(controller) => self.fetch_of_voter(controller),
+            Due::Connection(client, id) => {
+                if let Some(handler) = self.world.external_handler(client.into()) {
+                    (handler.poll)(self, id);
+                }
+            }
             Due::TimeOut(request) => self.time_out(request),
         }
     }
@@ -440,6 +451,7 @@ impl PartitionView<'_> {
             Due::Transacting(producer)
             | Due::ProducerCall(producer)
             | Due::MaxBlock(producer)
+            | Due::Connection(producer, _)
             | Due::InitProducerId(producer) => Subject::Producer(producer),
             Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),
             Due::OffsetStable(consumer) => Subject::Position(consumer),

@@ -3,6 +3,7 @@
 //! A broker doesn't read a connection's next request until it has responded to the last one. A client closes a
 //! connection by giving up on its requests, so whatever it sends after that doesn't queue behind them.
 
+use crate::client::CloseReason;
 use crate::command::{Acks, Link};
 use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
@@ -72,6 +73,9 @@ impl Acting<'_> {
     /// its metadata (`KafkaApis.handleProduceRequest`, `DefaultMetadataUpdater.handleServerDisconnect`).
     pub(in crate::world) fn close_after_error(&mut self, broker: BrokerId, produced: &Produced, error: ErrorCode) {
         let MessageId { kind, from, to, .. } = produced.request;
+        if self.world.external_handler(from).is_some() {
+            return self.close_connections(CloseReason::ProduceFailed, &|it| it.is_handling(produced.request));
+        }
         let Endpoint::Producer(id) = from else { return };
         let trigger = self.trigger;
         self.emit_producer(

@@ -13,6 +13,9 @@ impl Acting<'_> {
     /// Sends a message. Its name is its place among those of its kind on its link. If it was said that the next of
     /// these is lost, this one is.
     pub(in crate::world) fn send(&mut self, from: Endpoint, to: Endpoint, body: Body, routine: bool) {
+        if let Some(handler) = self.world.external_handler(to) {
+            return (handler.respond)(self, body);
+        }
         let kind = kind_of(&body);
         let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0) + 1;
         let id = MessageId { kind, from, to, count };
@@ -41,7 +44,7 @@ impl Acting<'_> {
     }
 
     /// Latency and jitter; never before an earlier message of the same link, which is one TCP connection.
-    fn due(&self, link: Link, id: MessageId) -> Tick {
+    pub(in crate::world) fn due(&self, link: Link, id: MessageId) -> Tick {
         let network = &self.world.network;
         let latency_ms = network.links.get(&link).copied().unwrap_or(network.latency_ms);
         let jitter_ms = draw(

@@ -40,7 +40,9 @@ impl Acting<'_> {
         id: ProducerIndex,
         settings: ProducerSettings,
     ) -> Result<(), Refusal> {
-        if self.world.producers.get(&id).is_some_and(|existing| !existing.ended) {
+        if self.world.producers.get(&id).is_some_and(|existing| !existing.ended)
+            || self.world.external_handler(id.into()).is_some()
+        {
             return Err(Refusal::ProducerExists(id));
         }
         if settings.transactional_id.is_some() && !self.world.expects_topic(TopicName::TRANSACTIONS) {

@@ -1,0 +1,38 @@
+//! A record batch in a request or a response.
+
+use crate::bytes::{Bytes, Compression, HEADER_BYTES, Problem, RecordBatch};
+use crate::state::StoredBatch;
+use std::sync::Arc;
+
+/// Decoded before it enters the engine, which therefore needs no codecs.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Batch {
+    pub(crate) stored: Arc<StoredBatch>,
+    pub(crate) compressed: Option<Bytes>,
+}
+
+impl Batch {
+    /// # Errors
+    /// If the bytes aren't exactly one valid batch, or it is compressed and the build has no codecs.
+    pub fn decode(bytes: &[u8]) -> Result<Batch, Problem> {
+        // A copy, so that the log doesn't keep a whole receive buffer alive.
+        let bytes = Bytes::copy_from_slice(bytes);
+        let batch = RecordBatch::decode_shared(&bytes)?;
+        let compressed = (batch.attributes.compression() != Ok(Compression::None)).then(|| bytes.slice(HEADER_BYTES..));
+        Ok(Batch { stored: Arc::new(StoredBatch { batch, names: Vec::new() }), compressed })
+    }
+
+    #[must_use]
+    pub fn decoded(&self) -> &RecordBatch {
+        &self.stored.batch
+    }
+
+    /// Compressed records are the producer's own bytes. A batch that the cleaner has rewritten is uncompressed.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        match &self.compressed {
+            Some(records) => self.decoded().encode_with_records(records),
+            None => self.decoded().encode(),
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! External connections: their inputs, their events and their state.
+
+use super::{ApiKey, ApiResult, NodeId, Request, RequestHeader, Response};
+use crate::command::Link;
+use crate::ids::names::DYNAMIC;
+use crate::ids::{BrokerId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, Tick};
+use crate::state::RequestContext;
+use crate::world::RequestHandler;
+use litemap::LiteMap;
+use std::collections::VecDeque;
+use std::fmt;
+use std::ops::Range;
+use std::sync::Arc;
+
+pub const CONNECTIONS_PER_BROKER_MAX: usize = 1_000;
+/// How many requests and responses a connection's socket buffers hold.
+pub const QUEUED_MESSAGES_MAX: usize = 256;
+/// The longest string in Kafka's protocol and in a coordinator's records.
+pub(crate) const STRING_BYTES_MAX: usize = 32_767;
+/// Leaves room for the suffix of a member id.
+pub(crate) const CLIENT_ID_BYTES_MAX: usize = STRING_BYTES_MAX - 37;
+
+/// Never reused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ConnectionId(pub(crate) u64);
+
+impl ConnectionId {
+    /// In the event that completes a request whose connection has gone.
+    pub(crate) const CLOSED: ConnectionId = ConnectionId(u64::MAX);
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum ConnectionError {
+    UnknownNode(NodeId),
+    /// The broker is down, or still starting.
+    Refused(NodeId),
+    TooManyConnections(NodeId),
+    TooManyClients,
+    ClientIdTooLong,
+    QueueFull,
+    Closed,
+    /// The run has reached its memory limit, or a custom rule has failed.
+    RunStopped,
+}
+
+impl fmt::Display for ConnectionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::UnknownNode(id) => write!(f, "no broker has node.id {id}"),
+            Self::Refused(id) => write!(f, "node {id} is down or still starting"),
+            Self::TooManyConnections(id) => {
+                write!(f, "node {id} has {CONNECTIONS_PER_BROKER_MAX} connections, which is the limit; close one")
+            }
+            Self::TooManyClients => write!(
+                f,
+                "{} client ids are connected, which is the limit; close a client or share an id",
+                DYNAMIC.len()
+            ),
+            Self::ClientIdTooLong => write!(f, "a client id can have at most {CLIENT_ID_BYTES_MAX} bytes"),
+            Self::QueueFull => write!(f, "the connection holds {QUEUED_MESSAGES_MAX} messages; wait for a response"),
+            Self::Closed => f.write_str("the connection is closed"),
+            Self::RunStopped => f.write_str("the run has reached its memory limit, or a custom rule has failed"),
+        }
+    }
+}
+
+impl std::error::Error for ConnectionError {}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum CloseReason {
+    ByClient,
+    BrokerDown,
+    /// A `disconnect`, or a lost message.
+    Reset,
+    /// A produce with `acks=0` has failed.
+    ProduceFailed,
+}
+
+/// What a [`Gateway`](super::Gateway) adds to a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExternalInput {
+    pub(crate) input: Input,
+    pub(crate) handler: RequestHandler,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Input {
+    StartClock(Tick),
+    Connect { client_id: String, node: NodeId },
+    Send(ConnectionId, RequestHeader, Arc<Request>),
+    Close(ConnectionId),
+}
+
+/// A request from the moment it is sent until the broker responds.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Envelope {
+    pub header: RequestHeader,
+    pub request: Arc<Request>,
+    /// What the handlers know it by. Its count is unique among all external requests.
+    pub(crate) id: MessageId,
+    /// The numbers of its records.
+    pub(crate) records: Range<u32>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ResponseEnvelope {
+    pub api_key: ApiKey,
+    pub correlation_id: i32,
+    pub response: Arc<Response>,
+}
+
+/// What a broker keeps about a request that it has passed to a handler.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Validated {
+    /// For each partition in the request: its id, or why it wasn't passed on.
+    pub(crate) partitions: Vec<ApiResult<PartitionId>>,
+    pub(crate) context: Option<Arc<RequestContext>>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ConnectionEvent {
+    pub connection: ConnectionId,
+    pub broker: BrokerId,
+    pub kind: ConnectionEventKind,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ConnectionEventKind {
+    /// Whatever had this handle before is unloaded.
+    NameBound {
+        id: NameId,
+        name: String,
+    },
+    Opened(RequestHandler),
+    RequestSent {
+        envelope: Envelope,
+        due: Tick,
+    },
+    RequestRead(ApiKey),
+    RequestValidated(MessageId, Validated),
+    /// To a producer without a transactional id.
+    ProducerIdIssued(ProducerId),
+    /// There is no response with `acks=0`, or if the client has gone.
+    RequestCompleted {
+        id: MessageId,
+        response: Option<(Tick, ResponseEnvelope)>,
+    },
+    ResponseReceived(ResponseEnvelope),
+    /// A stream can't have gaps, so nothing gets through after this.
+    MessageLost {
+        kind: Option<MessageKind>,
+        link: Link,
+    },
+    /// The broker still reads what was sent before.
+    ClosedByClient,
+    Closed(CloseReason),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Connections {
+    pub open: LiteMap<ConnectionId, Arc<Connection>>,
+    /// Set by the first connection.
+    pub handler: Option<RequestHandler>,
+    pub next_connection: u64,
+    pub next_request: u32,
+    pub next_record: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Connection {
+    /// The released `Endpoint` has no variant for an external client, so each client id is a producer's index.
+    pub client: ProducerIndex,
+    pub broker: BrokerId,
+    /// Both queues have arrival times, but only their first message can arrive.
+    pub requests: VecDeque<(Tick, Envelope)>,
+    pub responses: VecDeque<(Tick, ResponseEnvelope)>,
+    /// The broker reads no further until it has completed this.
+    pub in_progress: Option<(Envelope, Vec<ApiResult<PartitionId>>)>,
+    pub is_closed_by_client: bool,
+    pub has_lost_message: bool,
+}
+
+impl Connection {
+    pub(crate) fn is_handling(&self, request: MessageId) -> bool {
+        self.in_progress.as_ref().is_some_and(|(envelope, _)| envelope.id == request)
+    }
+
+    pub(crate) fn link(&self) -> Link {
+        Link { from: self.client.into(), to: self.broker.into() }
+    }
+}

@@ -1,0 +1,124 @@
+//! Kafka's error codes, and conversions from the handlers' narrower errors.
+
+use crate::groups::classic::GroupError;
+use crate::groups::consumer::ConsumerGroupError;
+use crate::state::ErrorCode;
+use crate::transactions::TransactionError;
+
+macro_rules! errors {
+    ($($variant:ident = $code:literal, $name:literal;)+) => {
+        /// The members of Kafka's `Errors` that a broker here can return.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        #[non_exhaustive]
+        pub enum Errors {
+            $($variant = $code),+
+        }
+
+        impl Errors {
+            pub const ALL: &[Errors] = &[$(Errors::$variant),+];
+
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Errors::$variant => $name),+
+                }
+            }
+        }
+    };
+}
+
+errors! {
+    UnknownServerError = -1, "UNKNOWN_SERVER_ERROR";
+    OffsetOutOfRange = 1, "OFFSET_OUT_OF_RANGE";
+    UnknownTopicOrPartition = 3, "UNKNOWN_TOPIC_OR_PARTITION";
+    LeaderNotAvailable = 5, "LEADER_NOT_AVAILABLE";
+    NotLeaderOrFollower = 6, "NOT_LEADER_OR_FOLLOWER";
+    RequestTimedOut = 7, "REQUEST_TIMED_OUT";
+    MessageTooLarge = 10, "MESSAGE_TOO_LARGE";
+    OffsetMetadataTooLarge = 12, "OFFSET_METADATA_TOO_LARGE";
+    NetworkException = 13, "NETWORK_EXCEPTION";
+    CoordinatorLoadInProgress = 14, "COORDINATOR_LOAD_IN_PROGRESS";
+    CoordinatorNotAvailable = 15, "COORDINATOR_NOT_AVAILABLE";
+    NotCoordinator = 16, "NOT_COORDINATOR";
+    InvalidTopicException = 17, "INVALID_TOPIC_EXCEPTION";
+    RecordListTooLarge = 18, "RECORD_LIST_TOO_LARGE";
+    NotEnoughReplicas = 19, "NOT_ENOUGH_REPLICAS";
+    NotEnoughReplicasAfterAppend = 20, "NOT_ENOUGH_REPLICAS_AFTER_APPEND";
+    InvalidRequiredAcks = 21, "INVALID_REQUIRED_ACKS";
+    IllegalGeneration = 22, "ILLEGAL_GENERATION";
+    InconsistentGroupProtocol = 23, "INCONSISTENT_GROUP_PROTOCOL";
+    InvalidGroupId = 24, "INVALID_GROUP_ID";
+    UnknownMemberId = 25, "UNKNOWN_MEMBER_ID";
+    InvalidSessionTimeout = 26, "INVALID_SESSION_TIMEOUT";
+    RebalanceInProgress = 27, "REBALANCE_IN_PROGRESS";
+    InvalidTimestamp = 32, "INVALID_TIMESTAMP";
+    UnsupportedVersion = 35, "UNSUPPORTED_VERSION";
+    InvalidRequest = 42, "INVALID_REQUEST";
+    PolicyViolation = 44, "POLICY_VIOLATION";
+    OutOfOrderSequenceNumber = 45, "OUT_OF_ORDER_SEQUENCE_NUMBER";
+    InvalidProducerEpoch = 47, "INVALID_PRODUCER_EPOCH";
+    InvalidTxnState = 48, "INVALID_TXN_STATE";
+    InvalidProducerIdMapping = 49, "INVALID_PRODUCER_ID_MAPPING";
+    InvalidTransactionTimeout = 50, "INVALID_TRANSACTION_TIMEOUT";
+    ConcurrentTransactions = 51, "CONCURRENT_TRANSACTIONS";
+    TransactionalIdAuthorizationFailed = 53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
+    OperationNotAttempted = 55, "OPERATION_NOT_ATTEMPTED";
+    KafkaStorageError = 56, "KAFKA_STORAGE_ERROR";
+    NonEmptyGroup = 68, "NON_EMPTY_GROUP";
+    GroupIdNotFound = 69, "GROUP_ID_NOT_FOUND";
+    FencedLeaderEpoch = 74, "FENCED_LEADER_EPOCH";
+    UnknownLeaderEpoch = 75, "UNKNOWN_LEADER_EPOCH";
+    OffsetNotAvailable = 78, "OFFSET_NOT_AVAILABLE";
+    MemberIdRequired = 79, "MEMBER_ID_REQUIRED";
+    FencedInstanceId = 82, "FENCED_INSTANCE_ID";
+    InvalidRecord = 87, "INVALID_RECORD";
+    UnstableOffsetCommit = 88, "UNSTABLE_OFFSET_COMMIT";
+    ProducerFenced = 90, "PRODUCER_FENCED";
+    UnknownTopicId = 100, "UNKNOWN_TOPIC_ID";
+    FencedMemberEpoch = 110, "FENCED_MEMBER_EPOCH";
+    UnreleasedInstanceId = 111, "UNRELEASED_INSTANCE_ID";
+    UnsupportedAssignor = 112, "UNSUPPORTED_ASSIGNOR";
+    StaleMemberEpoch = 113, "STALE_MEMBER_EPOCH";
+    TransactionAbortable = 120, "TRANSACTION_ABORTABLE";
+    InvalidRegularExpression = 128, "INVALID_REGULAR_EXPRESSION";
+}
+
+impl Errors {
+    /// The number on the wire.
+    #[must_use]
+    pub fn code(self) -> i16 {
+        self as i16
+    }
+
+    pub(crate) fn with_message(self, message: &'static str) -> ApiError {
+        ApiError { error: self, message: Some(message) }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ApiError {
+    pub error: Errors,
+    /// Present where the code alone doesn't say what to change.
+    pub message: Option<&'static str>,
+}
+
+pub type ApiResult<T> = Result<T, ApiError>;
+
+impl From<Errors> for ApiError {
+    fn from(error: Errors) -> Self {
+        ApiError { error, message: None }
+    }
+}
+
+macro_rules! convert_by_name {
+    ($($source:ty),+) => {$(
+        impl From<$source> for ApiError {
+            fn from(source: $source) -> Self {
+                let same = Errors::ALL.iter().find(|error| error.name() == source.name());
+                same.copied().unwrap_or(Errors::UnknownServerError).into()
+            }
+        }
+    )+};
+}
+
+convert_by_name!(ErrorCode, GroupError, ConsumerGroupError, TransactionError);

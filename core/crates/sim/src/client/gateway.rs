@@ -1,0 +1,167 @@
+//! Runs a cluster for external clients. The caller supplies the time.
+
+use super::{
+    CloseReason, ConnectionError, ConnectionEventKind, ConnectionId, ExternalInput, Input, NodeId, Request,
+    RequestHeader, ResponseEnvelope,
+};
+use crate::command::{Command, Problem};
+use crate::event::{ClusterRefusal, Event, EventKind, ProducerEvent, Refusal};
+use crate::ids::Tick;
+use crate::scenario::{Line, Scenario, Statement};
+use crate::timeline::LiveRun;
+use crate::world::{RequestHandler, World};
+use std::sync::Arc;
+
+/// Something that has reached a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Output {
+    Response(ConnectionId, ResponseEnvelope),
+    Closed(ConnectionId, CloseReason),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ExecuteError {
+    /// Nothing was executed.
+    Parse(Problem),
+    /// The first refusal. The other lines were executed.
+    Refused(Refusal),
+    RunStopped,
+}
+
+/// Every call becomes a statement of a [`LiveRun`], so playing [`Gateway::take_inputs`] repeats the run.
+#[derive(Clone, Debug)]
+pub struct Gateway {
+    run: LiveRun,
+    /// Decides how later lines are parsed.
+    script: Scenario,
+    /// The inputs that haven't been taken, and the rest of the script.
+    inputs: Scenario,
+    inbox: Inbox,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Inbox {
+    outputs: Vec<Output>,
+    refusal: Option<Refusal>,
+}
+
+impl Inbox {
+    fn observe(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::Refused(refusal) => _ = self.refusal.get_or_insert(*refusal),
+            EventKind::Producer { event, .. } if let ProducerEvent::External(event) = &**event => match &event.kind {
+                ConnectionEventKind::ResponseReceived(it) => {
+                    self.outputs.push(Output::Response(event.connection, it.clone()))
+                }
+                ConnectionEventKind::Closed(reason) => self.outputs.push(Output::Closed(event.connection, *reason)),
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+}
+
+fn external(input: Input) -> Statement {
+    Statement::External(ExternalInput { input, handler: RequestHandler::new() })
+}
+
+impl Gateway {
+    /// Plays a script up to its first wait; the rest follows as time advances. For records with real timestamps,
+    /// `now` is the Unix time.
+    #[must_use]
+    pub fn start(script: &Scenario, now: Tick) -> Self {
+        // Names come first, so that a group has one handle even if an external client uses it before the script does.
+        let statements = script.statements().filter(|it| !it.counts_steps()).cloned();
+        let (names, rest): (Vec<_>, Vec<_>) =
+            statements.partition(|it| matches!(it.as_command(), Some(Command::Name { .. })));
+        let inputs = Scenario::of(script.seed, [vec![external(Input::StartClock(now))], names, rest].concat());
+        let mut gateway =
+            Gateway { run: LiveRun::new(script.seed), script: script.clone(), inputs, inbox: Inbox::default() };
+        gateway.advance_to(now);
+        gateway
+    }
+
+    #[must_use]
+    pub fn now(&self) -> Tick {
+        self.run.now()
+    }
+
+    #[must_use]
+    pub fn world(&self) -> &World {
+        self.run.world()
+    }
+
+    pub fn advance_to(&mut self, time: Tick) {
+        self.run.play_to(&mut self.inputs, time.max(self.run.now()), &mut |event| self.inbox.observe(event));
+    }
+
+    /// # Errors
+    /// If the broker isn't listening, or a limit is reached.
+    pub fn connect(&mut self, client_id: &str, node: NodeId) -> Result<ConnectionId, ConnectionError> {
+        let id = ConnectionId(self.world().network.external.next_connection);
+        self.submit(Input::Connect { client_id: client_id.to_owned(), node }).map(|()| id)
+    }
+
+    /// # Errors
+    /// If the connection is closed or full.
+    pub fn send(
+        &mut self,
+        connection: ConnectionId,
+        header: RequestHeader,
+        request: Request,
+    ) -> Result<(), ConnectionError> {
+        self.submit(Input::Send(connection, header, Arc::new(request)))
+    }
+
+    /// # Errors
+    /// If the connection is already closed.
+    pub fn close(&mut self, connection: ConnectionId) -> Result<(), ConnectionError> {
+        self.submit(Input::Close(connection))
+    }
+
+    /// Executes script lines now, including their waits. A link names an external client by its client id.
+    ///
+    /// # Errors
+    /// If a line is invalid or refused.
+    pub fn execute(&mut self, text: &str) -> Result<(), ExecuteError> {
+        let parsed = self.script.parse_insertion(self.world().names(), text);
+        if let Some(problem) = parsed.problems.into_iter().find(|problem| !problem.is_warning()) {
+            return Err(ExecuteError::Parse(problem));
+        }
+        let mut result = Ok(());
+        for Line { statement, .. } in parsed.scenario.lines {
+            match statement.wait_ms() {
+                Some(ms) => self.advance_to(self.now().plus_ms(ms.into())),
+                None => result = result.and(self.insert(statement)),
+            }
+        }
+        result
+    }
+
+    pub fn take_outputs(&mut self) -> Vec<Output> {
+        std::mem::take(&mut self.inbox.outputs)
+    }
+
+    /// The statements since the last call. They hold every produced batch, so a long run has to take them regularly.
+    pub fn take_inputs(&mut self) -> Vec<Statement> {
+        let lines = self.run.take_played(&mut self.inputs, &mut |event| self.inbox.observe(event));
+        lines.into_iter().map(|line| line.statement).collect()
+    }
+
+    fn submit(&mut self, input: Input) -> Result<(), ConnectionError> {
+        self.insert(external(input)).map_err(|error| match error {
+            ExecuteError::Refused(Refusal::Cluster(ClusterRefusal::Connection(error))) => error,
+            _ => ConnectionError::RunStopped,
+        })
+    }
+
+    fn insert(&mut self, statement: Statement) -> Result<(), ExecuteError> {
+        if self.run.is_cut() {
+            return Err(ExecuteError::RunStopped);
+        }
+        self.inbox.refusal = None;
+        self.run.insert(&mut self.inputs, &[statement]);
+        self.advance_to(self.now());
+        self.inbox.refusal.map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
+    }
+}

@@ -1,0 +1,20 @@
+//! The API for external clients, whose state the simulator doesn't have. `docs/client-api.md` is its manual.
+//!
+//! Requests and responses have the fields of Kafka's, without a wire format. `kafka-lab` doesn't re-export this module.
+
+mod batch;
+mod connection;
+mod error;
+mod gateway;
+mod node_ids;
+mod request;
+mod response;
+
+pub use crate::state::{IsolationLevel, OffsetAndMetadata};
+pub use batch::Batch;
+pub use connection::*;
+pub use error::{ApiError, ApiResult, Errors};
+pub use gateway::{ExecuteError, Gateway, Output};
+pub use node_ids::{NodeId, NodeIds};
+pub use request::*;
+pub use response::*;

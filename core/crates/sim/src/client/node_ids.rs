@@ -1,0 +1,58 @@
+//! Maps the engine's broker numbers to the `node.id`s that clients see.
+
+use crate::command::MAX_BROKERS;
+use crate::ids::BrokerId;
+use std::fmt;
+use std::str::FromStr;
+
+/// A broker's `node.id`, from 0 up.
+pub type NodeId = i32;
+
+/// Invariant: the ids are distinct.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct NodeIds {
+    ids: [NodeId; MAX_BROKERS as usize],
+    /// How many were given. The rest count on from the last of those.
+    explicit: u8,
+}
+
+impl NodeIds {
+    fn new(given: &[NodeId]) -> Option<Self> {
+        let mut ids = [0; MAX_BROKERS as usize];
+        ids.get_mut(..given.len())?.copy_from_slice(given);
+        for index in 0..ids.len() {
+            let is_free = |id: &NodeId| *id >= 0 && !ids[..index].contains(id);
+            ids[index] = match given.get(index) {
+                Some(id) => Some(*id).filter(is_free)?,
+                None => (*given.last()?..=NodeId::MAX).chain(0..).find(is_free)?,
+            };
+        }
+        Some(NodeIds { ids, explicit: u8::try_from(given.len()).ok()? })
+    }
+
+    pub(crate) fn of(&self, broker: BrokerId) -> NodeId {
+        self.ids.get(usize::from(broker.0).wrapping_sub(1)).copied().unwrap_or(broker.0.into())
+    }
+}
+
+impl Default for NodeIds {
+    fn default() -> Self {
+        NodeIds::new(&[1]).expect("1 is a valid id")
+    }
+}
+
+impl FromStr for NodeIds {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let given: Option<Vec<_>> = text.split(',').map(|id| id.parse().ok()).collect();
+        given.and_then(|given| NodeIds::new(&given)).ok_or(())
+    }
+}
+
+impl fmt::Display for NodeIds {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.ids[0])?;
+        self.ids[1..self.explicit.into()].iter().try_for_each(|id| write!(f, ",{id}"))
+    }
+}

@@ -1,0 +1,103 @@
+//! `Fetch`, `ListOffsets` and `OffsetForLeaderEpoch`.
+
+use super::dispatch::{Forward, HandlerReply};
+use crate::client::{
+    ApiError, Batch, Errors, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
+    TimestampAndOffset,
+};
+use crate::ids::{BrokerId, LeaderEpoch, Offset};
+use crate::rules::list_offsets::{Asked, TimedRecord, asked_by_timestamp};
+use crate::rules::offset_for_leader_epoch::LeaderAnswer;
+use crate::state::{Body, FetchParams, RequestContext, StoredBatch};
+use crate::world::World;
+use std::sync::Arc;
+
+/// The broker's `fetch.max.bytes`.
+const FETCH_MAX_BYTES: u64 = 57_671_680;
+
+impl World {
+    pub(super) fn validate_fetch(&self, broker: BrokerId, request: &FetchRequest) -> Forward {
+        let max_bytes = u64::try_from(request.max_bytes).unwrap_or(0).min(FETCH_MAX_BYTES);
+        let at_most_max = |bytes| u64::try_from(bytes).unwrap_or(0).min(max_bytes);
+        let fetch = FetchParams {
+            isolation_level: request.isolation_level,
+            max_wait_ms: request.max_wait_ms.into(),
+            min_bytes: at_most_max(request.min_bytes),
+            max_bytes: Some(max_bytes),
+            ..FetchParams::default()
+        };
+        let context = RequestContext { fetch, ..RequestContext::default() };
+        self.forward_partitions(broker, &request.partitions, context, |partition, fetch, context| {
+            context.fetch.partitions.push((partition, at_most_max(fetch.max_bytes)));
+            Ok(Body::Fetch {
+                offset: fetch.fetch_offset,
+                leader_epoch: fetch.current_leader_epoch,
+                last_fetched: fetch.last_fetched_epoch,
+                broker_epoch: -1,
+                most_records: u32::MAX,
+            })
+        })
+    }
+
+    pub(super) fn fetch_response(&self, reply: &HandlerReply) -> Response {
+        Response::Fetch(reply.by_partition(|partition, body| {
+            let Body::FetchResponse { answer, .. } = body else { return None };
+            let replica = self.replica(reply.broker, partition)?;
+            let batch = |stored: &Arc<StoredBatch>| Batch {
+                stored: Arc::clone(stored),
+                compressed: replica.log.compressed_records(stored).cloned(),
+            };
+            Some(answer.as_ref().map_err(|error| (*error).into()).map(|fetched| FetchedPartition {
+                high_watermark: fetched.high_watermark,
+                last_stable_offset: replica.last_stable_offset(),
+                log_start_offset: fetched.log_start,
+                diverging_epoch: fetched.diverging,
+                aborted_transactions: fetched.aborted.iter().map(|it| (it.producer, it.first_offset)).collect(),
+                batches: fetched.batches.iter().map(batch).collect(),
+            }))
+        }))
+    }
+
+    pub(super) fn list_offsets(&self, broker: BrokerId, request: &ListOffsetsRequest, version: i16) -> Response {
+        let unavailable = if version >= 5 { Errors::OffsetNotAvailable } else { Errors::LeaderNotAvailable };
+        let results = request.partitions.iter().map(|(name, query)| {
+            let (partition, _) = self.metadata_cache(broker).partition(name)?;
+            let (leader, leading) = self.partition(partition).leader_in_epoch(broker, query.current_leader_epoch)?;
+            let spec = match (query.timestamp_ms, version) {
+                (-2.., _) | (-3, 7..) => asked_by_timestamp(query.timestamp_ms),
+                // Without tiered storage, the whole log is local.
+                (-4, 8..) => Asked::Earliest,
+                (-5, 9..) | (-6, 11..) => return Ok(None),
+                _ => return Err(Errors::UnsupportedVersion.into()),
+            };
+            let found = leader.list_offset(leading, spec, request.isolation_level).map_err(|_| unavailable)?;
+            Ok(found.map(|TimedRecord { timestamp_ms, offset, epoch }| TimestampAndOffset {
+                timestamp_ms,
+                offset,
+                leader_epoch: epoch,
+            }))
+        });
+        Response::ListOffsets(results.collect())
+    }
+
+    pub(super) fn validate_offset_for_leader_epoch(
+        &self,
+        broker: BrokerId,
+        request: &OffsetForLeaderEpochRequest,
+    ) -> Forward {
+        self.forward_partitions(broker, &request.partitions, RequestContext::default(), |_, query, _| {
+            Ok(Body::OffsetForLeaderEpoch { leader_epoch: query.current_leader_epoch, asked: query.leader_epoch })
+        })
+    }
+}
+
+pub(super) fn epoch_end_response(reply: &HandlerReply) -> Response {
+    Response::OffsetForLeaderEpoch(reply.by_partition(|_, body| {
+        let Body::OffsetForLeaderEpochResponse { answer, .. } = *body else { return None };
+        Some(answer.map_err(ApiError::from).map(|answer| match answer {
+            LeaderAnswer::Ends { epoch, end } => (epoch, end),
+            LeaderAnswer::EndsAt(end) => (LeaderEpoch(-1), end),
+            LeaderAnswer::Undefined => (LeaderEpoch(-1), Offset(-1)),
+        }))
+    }))
+}

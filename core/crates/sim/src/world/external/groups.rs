@@ -1,0 +1,226 @@
+//! The requests of both group protocols (Kafka: `GroupCoordinatorService`).
+
+use super::connections::Channel;
+use super::dispatch::{Forward, HandlerReply};
+use crate::client::{
+    ApiResult, ConsumerGroupHeartbeatRequest, CoordinatorType, Envelope, Errors, Generation, JoinGroupRequest,
+    JoinedMember, MemberAssignment, MemberIdentity, MemberUpdate, Request, Response, STRING_BYTES_MAX,
+    SyncGroupRequest, TopicPartition, TopicRef,
+};
+use crate::groups::classic::{Answer, JoinRequest, Joined, MemberProtocol};
+use crate::groups::consumer::{Heartbeat, Reply};
+use crate::groups::{ASSIGNORS, CLASSIC, Coordinated, GroupAnswer, GroupRequest, Payload, Who, topic_handle};
+use crate::ids::{GroupIndex, TopicName};
+use crate::state::Body;
+use crate::world::{Acting, World};
+use std::sync::Arc;
+
+/// `group.consumer.heartbeat.interval.ms`.
+const GROUP_HEARTBEAT_INTERVAL_MS: i32 = 5_000;
+
+impl MemberIdentity {
+    pub(super) fn who(&self) -> Who {
+        Who {
+            member: self.member_id.clone(),
+            instance: self.group_instance_id.clone(),
+            generation: self.generation_or_epoch,
+        }
+    }
+}
+
+fn forward(group: GroupIndex, request: GroupRequest) -> Forward {
+    Forward::of(Body::Group { group, said: Arc::new(request) })
+}
+
+/// Before version 1, the coordinator chooses a new member's id.
+fn consumer_member_id(member: &MemberIdentity, envelope: &Envelope) -> String {
+    if member.member_id.is_empty() && member.generation_or_epoch == 0 && envelope.header.api_version == 0 {
+        format!("member-{}", envelope.id.count)
+    } else {
+        member.member_id.clone()
+    }
+}
+
+impl Acting<'_> {
+    pub(super) fn validate_join(
+        &mut self,
+        channel: Channel,
+        request: &JoinGroupRequest,
+        version: i16,
+    ) -> ApiResult<Forward> {
+        let JoinGroupRequest { member, protocol_type, protocols, .. } = request;
+        if !CLASSIC.allow_session_ms(request.session_timeout_ms.into()) {
+            return Err(Errors::InvalidSessionTimeout.into());
+        }
+        let names = protocols.iter().map(|(name, _)| name).chain([protocol_type, &member.member_id]);
+        if names.chain(&member.group_instance_id).any(|name| name.len() > STRING_BYTES_MAX) {
+            return Err(Errors::InvalidRequest.with_message("a string can have at most 32,767 bytes"));
+        }
+        let protocols = protocols
+            .iter()
+            .map(|(name, bytes)| MemberProtocol { name: name.clone(), metadata: Payload::Metadata.to_text(bytes) });
+        let rebalance_ms = if version == 0 { request.session_timeout_ms } else { request.rebalance_timeout_ms };
+        let join = GroupRequest::Join(JoinRequest {
+            member: member.member_id.clone(),
+            instance: member.group_instance_id.clone(),
+            client: self.world.names.resolve(channel.client),
+            session_ms: request.session_timeout_ms.into(),
+            // A rebalance that took no time could repeat forever within one tick.
+            rebalance_ms: rebalance_ms.max(1).into(),
+            protocol_type: protocol_type.clone(),
+            protocols: protocols.collect(),
+            comes_again: version >= 4,
+        });
+        if member.member_id.is_empty() {
+            Ok(forward(self.bind_group(channel, &member.group_id)?, join))
+        } else {
+            self.forward_from_member(channel, member, |_| join)
+        }
+    }
+
+    pub(super) fn validate_sync(&mut self, channel: Channel, request: &SyncGroupRequest) -> ApiResult<Forward> {
+        let member = &request.member;
+        let group = self.world.group_named(channel.broker, &member.group_id).and_then(Coordinated::as_classic);
+        // An unknown member or a stale generation is reported first.
+        if let Some(group) = group
+            && group.generation() == member.generation_or_epoch
+            && group.members().any(|id| id == member.member_id)
+        {
+            let (protocol_type, protocol_name) = group.protocol();
+            let differs = |sent: &Option<String>, actual| sent.is_some() && sent.as_deref() != actual;
+            if differs(&request.protocol_type, Some(protocol_type)) || differs(&request.protocol_name, protocol_name) {
+                return Err(Errors::InconsistentGroupProtocol.into());
+            }
+        }
+        let assignments =
+            request.assignments.iter().map(|(id, bytes)| (id.clone(), Payload::Assignment.to_text(bytes)));
+        self.forward_from_member(channel, member, |who| GroupRequest::Sync { who, assignments: assignments.collect() })
+    }
+
+    /// A classic request that doesn't create its group.
+    pub(super) fn forward_from_member(
+        &mut self,
+        channel: Channel,
+        member: &MemberIdentity,
+        request: impl FnOnce(Who) -> GroupRequest,
+    ) -> ApiResult<Forward> {
+        let group = self.bind_group(channel, &member.group_id)?;
+        self.world.coordinated(channel.broker, group).ok_or(Errors::UnknownMemberId)?;
+        Ok(forward(group, request(member.who())))
+    }
+
+    pub(super) fn validate_consumer_heartbeat(
+        &mut self,
+        channel: Channel,
+        request: &ConsumerGroupHeartbeatRequest,
+        envelope: &Envelope,
+    ) -> ApiResult<Forward> {
+        let (member, id) = (&request.member, consumer_member_id(&request.member, envelope));
+        for name in [&member.group_id, &id].into_iter().chain(&member.group_instance_id) {
+            super::handles::check_name(name, Errors::InvalidRequest)?;
+        }
+        if request.subscribed_topic_regex.as_ref().is_some_and(|regex| !regex.is_empty()) {
+            return Err(Errors::UnsupportedVersion.with_message("the lab doesn't match patterns; subscribe by name"));
+        }
+        let cache = self.world.metadata_cache(channel.broker);
+        let owned = |name| cache.partition(name).ok().map(|(id, _)| (id.topic.to_string(), id.index.into()));
+        let heartbeat = Heartbeat {
+            member: id,
+            client: self.world.names.resolve(channel.client),
+            epoch: member.generation_or_epoch,
+            instance: member.group_instance_id.clone(),
+            rebalance_ms: request.rebalance_timeout_ms.map(|ms| ms.max(1).into()),
+            assignor: request.server_assignor.clone(),
+            topics: request.subscribed_topic_names.as_ref().map(|all| all.iter().map(|it| topic_handle(it)).collect()),
+            expression: None,
+            owned: request.owned_partitions.as_ref().map(|all| all.iter().filter_map(owned).collect()),
+            classic: None,
+        };
+        heartbeat.check(ASSIGNORS)?;
+        let group = self.bind_group(channel, &member.group_id)?;
+        match self.world.coordinated(channel.broker, group).map(|it| it.as_classic()) {
+            None | Some(Some(_)) if heartbeat.epoch != 0 => Err(Errors::GroupIdNotFound.into()),
+            Some(Some(classic)) if !classic.can_upgrade() => {
+                Err(Errors::GroupIdNotFound.with_message("this classic group has a custom protocol or assignor"))
+            }
+            _ => Ok(forward(group, GroupRequest::Consumer(heartbeat))),
+        }
+    }
+}
+
+impl World {
+    pub(super) fn group_response(&self, reply: &HandlerReply, answer: &GroupAnswer) -> Response {
+        let request = &*reply.envelope.request;
+        match (answer, request) {
+            (GroupAnswer::Classic(Answer::Joined(joined)), _) => Response::JoinGroup {
+                member_id: joined.member.clone(),
+                result: Ok(self.generation(joined, reply.envelope.header.api_version)),
+            },
+            (GroupAnswer::Classic(Answer::Refused { error, member }), Request::JoinGroup(_)) => {
+                Response::JoinGroup { member_id: member.clone().unwrap_or_default(), result: Err((*error).into()) }
+            }
+            (GroupAnswer::Classic(Answer::Synced { protocol, assignment }), _) => {
+                let assignment = Payload::Assignment.to_bytes(assignment, &self.names);
+                Response::SyncGroup(Ok(MemberAssignment { protocol_name: protocol.clone(), assignment }))
+            }
+            (GroupAnswer::Classic(Answer::Refused { error, .. }) | GroupAnswer::Heard(Err(error)), _) => {
+                request.error_response((*error).into())
+            }
+            (GroupAnswer::Heard(Ok(())), Request::LeaveGroup(_)) => Response::LeaveGroup(Ok(())),
+            (GroupAnswer::Heard(Ok(())), _) => Response::Heartbeat(Ok(())),
+            (GroupAnswer::Consumer(result), Request::ConsumerGroupHeartbeat(sent)) => {
+                let update = result.as_ref().map(|update| self.member_update(reply, &sent.member, update));
+                Response::ConsumerGroupHeartbeat(update.map_err(|error| (*error).into()))
+            }
+            _ => request.error_response(self.coordinator_error(reply).into()),
+        }
+    }
+
+    /// The handler gives one answer for a lost leadership and for a failed write.
+    fn coordinator_error(&self, reply: &HandlerReply) -> Errors {
+        let member = match &*reply.envelope.request {
+            Request::JoinGroup(it) => &it.member,
+            Request::SyncGroup(it) => &it.member,
+            Request::Heartbeat(it) => &it.member,
+            Request::LeaveGroup(it) => &it.member,
+            Request::ConsumerGroupHeartbeat(it) => &it.member,
+            _ => return Errors::UnknownServerError,
+        };
+        let coordinator = self.metadata_cache(reply.broker).coordinator(CoordinatorType::Group, &member.group_id);
+        if coordinator == Some(self.node_id(reply.broker)) {
+            Errors::CoordinatorNotAvailable
+        } else {
+            Errors::NotCoordinator
+        }
+    }
+
+    fn generation(&self, joined: &Joined, version: i16) -> Generation {
+        // An older client can't be told to skip the assignment, so it mustn't learn that it leads (KIP-814).
+        let hides_leader = joined.skips_assignment && version < 9;
+        let members = joined.members.iter().filter(|_| !hides_leader).map(|(id, instance, metadata)| JoinedMember {
+            member_id: id.clone(),
+            group_instance_id: instance.clone(),
+            metadata: Payload::Metadata.to_bytes(metadata, &self.names),
+        });
+        Generation {
+            generation_id: joined.generation,
+            protocol_name: joined.protocol.clone(),
+            leader: if hides_leader { String::new() } else { joined.leader.clone() },
+            skip_assignment: joined.skips_assignment && !hides_leader,
+            members: members.collect(),
+        }
+    }
+
+    fn member_update(&self, reply: &HandlerReply, member: &MemberIdentity, update: &Reply) -> MemberUpdate {
+        let by_id = |(topic, index): &(String, u32)| {
+            let id = self.metadata_cache(reply.broker).topic_id(TopicName::read(topic)?)?;
+            Some(TopicPartition { topic: TopicRef::Id(id), partition: i32::try_from(*index).ok()? })
+        };
+        MemberUpdate {
+            member_id: consumer_member_id(member, reply.envelope),
+            member_epoch: update.epoch,
+            heartbeat_interval_ms: GROUP_HEARTBEAT_INTERVAL_MS,
+            assignment: update.assignment.as_ref().map(|all| all.iter().filter_map(by_id).collect()),
+        }
+    }
+}

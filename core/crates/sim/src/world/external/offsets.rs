@@ -1,0 +1,191 @@
+//! `OffsetCommit`, `TxnOffsetCommit` and `OffsetFetch`.
+
+use super::connections::Channel;
+use super::dispatch::{Forward, HandlerReply};
+use crate::client::{
+    ApiResult, Errors, MemberIdentity, OffsetCommitRequest, OffsetFetchRequest, Response, TopicPartition, TopicRef,
+    TxnOffsetCommitRequest,
+};
+use crate::groups::Who;
+use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, LeaderEpoch, PartitionId, TopicName};
+use crate::records::OffsetCommit;
+use crate::state::{Body, ErrorCode, InTransaction, OffsetAndMetadata, ReplicaLog, RequestContext, TxnOffsets};
+use crate::transactions::{CommittedOffset, GroupOffsets, TransactionSupport};
+use crate::world::coordinator::offsets::replay_commits;
+use crate::world::{Acting, World};
+use std::sync::Arc;
+
+/// `offset.metadata.max.bytes`, which Kafka compares with a length in UTF-16.
+const METADATA_LENGTH_MAX: usize = 4_096;
+
+/// Stands for the one group that a replay looks for, so that reading offsets takes no handle.
+const REQUESTED: GroupId = GroupId::Named(GroupIndex(0));
+
+impl Acting<'_> {
+    pub(super) fn validate_offset_commit(
+        &mut self,
+        channel: Channel,
+        request: &OffsetCommitRequest,
+        version: i16,
+    ) -> ApiResult<Forward> {
+        let group = self.bind_group(channel, &request.member.group_id)?;
+        let who = match self.world.coordinated(channel.broker, group) {
+            Some(_) => Some(Arc::new(request.member.who())),
+            None if request.member.generation_or_epoch < 0 => None,
+            None if version >= 9 => return Err(Errors::GroupIdNotFound.into()),
+            None => return Err(Errors::IllegalGeneration.into()),
+        };
+        Ok(self.world.forward_commit(channel.broker, group, request, who))
+    }
+
+    pub(super) fn validate_txn_offset_commit(
+        &mut self,
+        channel: Channel,
+        request: &TxnOffsetCommitRequest,
+        version: i16,
+    ) -> ApiResult<Forward> {
+        let TxnOffsetCommitRequest { transactional_id, producer, commit } = request;
+        let group = self.bind_group(channel, &commit.member.group_id)?;
+        let id = self.bind_transactional_id(channel, transactional_id)?;
+        if producer.id.0 < 0 {
+            return Err(Errors::InvalidProducerIdMapping.into());
+        }
+        let mut forward = self.world.forward_commit(channel.broker, group, commit, None);
+        if let Some(context) = forward.context.as_mut().filter(|context| !context.offsets.is_empty()) {
+            context.transaction =
+                Some(InTransaction { id, support: TransactionSupport::of_txn_offset_commit(version) });
+            let said = Arc::new(TxnOffsets {
+                producer: *producer,
+                // Only a simulated producer reads this.
+                consumer: ConsumerIndex(0),
+                who: Some(Arc::new(commit.member.who())),
+                offsets: context.offsets.iter().map(|(partition, it)| (*partition, it.offset)).collect(),
+            });
+            forward.parts = Forward::of(Body::TxnOffsetCommit { id, said }).parts;
+        }
+        Ok(forward)
+    }
+}
+
+/// A client never sees the errors of a coordinator's own write (`CoordinatorOperationExceptionHelper`).
+pub(super) fn commit_results(reply: &HandlerReply) -> Vec<ApiResult<()>> {
+    let error = match reply.body() {
+        Some(
+            Body::OffsetCommitResponse { answer: Err(error), .. }
+            | Body::TxnOffsetCommitResponse { answer: Err(error), .. },
+        ) => *error,
+        Some(Body::TxnOffsetCommitResponse { .. }) => return reply.for_all(Ok(())),
+        _ => return reply.by_partition(|_, _| Some(Ok(()))),
+    };
+    reply.for_all(Err(match error {
+        ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend | ErrorCode::RequestTimedOut => {
+            Errors::CoordinatorNotAvailable.into()
+        }
+        ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => Errors::NotCoordinator.into(),
+        ErrorCode::UnknownTopicId => Errors::UnknownTopicOrPartition.into(),
+        error => error.into(),
+    }))
+}
+
+impl World {
+    fn forward_commit(
+        &self,
+        broker: BrokerId,
+        group: GroupIndex,
+        request: &OffsetCommitRequest,
+        who: Option<Arc<Who>>,
+    ) -> Forward {
+        let context = RequestContext { group: Some(GroupId::Named(group)), ..RequestContext::default() };
+        self.forward_partitions(broker, &request.offsets, context, |partition, commit, context| {
+            if commit.metadata.encode_utf16().count() > METADATA_LENGTH_MAX {
+                return Err(Errors::OffsetMetadataTooLarge.into());
+            }
+            context.offsets.push((partition, commit.clone()));
+            Ok(Body::OffsetCommit { offset: commit.offset, who: who.clone() })
+        })
+    }
+
+    pub(super) fn offset_fetch(&self, broker: BrokerId, request: &OffsetFetchRequest, version: i16) -> Response {
+        let cache = self.metadata_cache(broker);
+        let groups = request.groups.iter().map(|(member, partitions)| {
+            let stored = self.stored_offsets(broker, member, request.require_stable)?;
+            let Some(partitions) = partitions else {
+                let committed =
+                    self.partitions.keys().filter(|id| stored.replicated.committed(REQUESTED, **id).is_some());
+                let all = committed.filter_map(|id| {
+                    let topic = if version >= 10 {
+                        TopicRef::Id(cache.topic_id(id.topic)?)
+                    } else {
+                        TopicRef::Name(self.names.resolve(id.topic))
+                    };
+                    Some((TopicPartition { topic, partition: id.index.into() }, stored.get(*id)))
+                });
+                return Ok(all.collect());
+            };
+            let get = |name| match cache.partition(name) {
+                Ok((id, _)) => stored.get(id),
+                Err(error) if error.error == Errors::UnknownTopicId => Err(error),
+                Err(_) => Ok(None),
+            };
+            Ok(partitions.iter().map(|name| (name.clone(), get(name))).collect())
+        });
+        Response::OffsetFetch(groups.collect())
+    }
+
+    fn stored_offsets(
+        &self,
+        broker: BrokerId,
+        member: &MemberIdentity,
+        require_stable: bool,
+    ) -> ApiResult<StoredOffsets<'_>> {
+        let home = self.coordinated_partition(broker, TopicName::OFFSETS, &member.group_id)?;
+        let (leader, leading) = self.partition(home).leader_in_epoch(broker, None)?;
+        if leader.high_watermark < leading.epoch_start {
+            return Err(Errors::CoordinatorLoadInProgress.into());
+        }
+        if let Some(group) = self.group_named(broker, &member.group_id) {
+            let id = Some(member.member_id.as_str()).filter(|id| !id.is_empty() || member.generation_or_epoch >= 0);
+            group.check_offset_fetch(id, member.generation_or_epoch)?;
+        }
+        let log = &leader.replica.log;
+        let replay = |end| {
+            replay_commits(
+                &mut log.batches().take_while(|batch| batch.base_offset() < end),
+                leader.high_watermark,
+                &|name| (name == member.group_id).then_some(REQUESTED),
+                &|partition, commit| !self.is_for_deleted_topic(partition, commit),
+            )
+        };
+        Ok(StoredOffsets {
+            log,
+            replicated: replay(leader.high_watermark),
+            latest: require_stable.then(|| replay(log.log_end())),
+        })
+    }
+}
+
+/// One group's offsets in its coordinator's log.
+struct StoredOffsets<'a> {
+    log: &'a ReplicaLog,
+    replicated: GroupOffsets,
+    /// Includes unreplicated commits. Only needed for `require_stable`.
+    latest: Option<GroupOffsets>,
+}
+
+impl StoredOffsets<'_> {
+    fn get(&self, partition: PartitionId) -> ApiResult<Option<OffsetAndMetadata>> {
+        let committed = self.replicated.committed(REQUESTED, partition);
+        if let Some(latest) = &self.latest
+            && (latest.is_unstable(REQUESTED, partition) || latest.committed(REQUESTED, partition) != committed)
+        {
+            return Err(Errors::UnstableOffsetCommit.into());
+        }
+        Ok(committed.and_then(|CommittedOffset { offset, written_at, .. }| {
+            let record =
+                self.log.batches_from(written_at).next()?.batch.records.iter().find(|it| it.offset == written_at)?;
+            let commit = OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?)?;
+            let leader_epoch = (commit.leader_epoch >= 0).then_some(LeaderEpoch(commit.leader_epoch));
+            Some(OffsetAndMetadata { offset, leader_epoch, metadata: commit.metadata })
+        }))
+    }
+}

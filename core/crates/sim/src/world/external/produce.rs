@@ -1,0 +1,111 @@
+//! `Produce`, with the checks that a simulated producer's batches can't fail (Kafka: `LogValidator`).
+
+use super::connections::Channel;
+use super::dispatch::{Forward, HandlerReply};
+use crate::bytes::{RecordBatch, TimestampType};
+use crate::client::{ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, Response};
+use crate::command::Acks;
+use crate::ids::{BrokerId, Offset, ProducerIndex, RecordId};
+use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
+use crate::state::{Body, InTransaction, RequestContext, StoredBatch};
+use crate::transactions::TransactionSupport;
+use crate::world::{Acting, PartitionView, World};
+use std::sync::Arc;
+
+/// `message.timestamp.after.max.ms`.
+const TIMESTAMP_AFTER_MAX_MS: i64 = 3_600_000;
+
+/// Records outlive their client's handle, so all external ones are numbered under this index.
+const EXTERNAL_PRODUCER: ProducerIndex = ProducerIndex(100);
+
+fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
+    let is_consecutive = batch.base_offset == Offset::ZERO
+        && usize::try_from(batch.last_offset_delta).is_ok_and(|last| last + 1 == batch.records.len())
+        && (0..).zip(&batch.records).all(|(offset, record)| record.offset.0 == offset);
+    let is_idempotent = batch.producer_id.0 >= 0 || batch.attributes.is_transactional();
+    let problem = if !is_consecutive {
+        "a batch needs at least one record, and consecutive offsets from 0"
+    } else if batch.attributes.is_control() {
+        "clients can't write control batches"
+    } else if is_idempotent && (batch.producer_id.0 < 0 || batch.producer_epoch.0 < 0 || batch.base_sequence < 0) {
+        "an idempotent or transactional batch needs a producer id, an epoch and a sequence"
+    } else {
+        return Ok(());
+    };
+    Err(Errors::InvalidRecord.with_message(problem))
+}
+
+impl PartitionView<'_> {
+    fn validate_append(self, broker: BrokerId, batch: &Batch) -> ApiResult<()> {
+        if self.id.topic.is_internal() {
+            return Err(Errors::InvalidTopicException.with_message("clients can't write to an internal topic"));
+        }
+        let (leader, _) = self.leader_in_epoch(broker, None)?;
+        validate_batch(batch.decoded())?;
+        let settings = leader.known.log.unwrap_or_default();
+        let limits = TopicLimits {
+            max_message_bytes: self.max_message_bytes(broker).into(),
+            segment_bytes: settings.segment_bytes,
+            compacted: settings.cleanup.compacts(),
+            log_append_time: false,
+            timestamp_after_max_ms: TIMESTAMP_AFTER_MAX_MS,
+        };
+        let records = batch.decoded().records.iter();
+        let records: Vec<_> =
+            records.map(|it| ArrivingRecord { timestamp_ms: it.timestamp_ms, has_key: it.key.is_some() }).collect();
+        let size_bytes = batch.stored.size_bytes(batch.compressed.as_ref());
+        match check_append(size_bytes, &records, limits, self.world.now_at(leader.node)) {
+            AppendCheck::TooFarInTheFuture => {
+                Err(Errors::InvalidTimestamp.with_message("a timestamp is more than an hour ahead of the broker"))
+            }
+            AppendCheck::LargerThanASegment => Err(Errors::RecordListTooLarge.into()),
+            // The handler checks these for every client.
+            AppendCheck::Fits | AppendCheck::MessageTooLarge | AppendCheck::NullKey => Ok(()),
+        }
+    }
+}
+
+impl Acting<'_> {
+    pub(super) fn validate_produce(
+        &mut self,
+        channel: Channel,
+        request: &ProduceRequest,
+        envelope: &Envelope,
+    ) -> ApiResult<Forward> {
+        let acks = match request.acks {
+            0 => Acks::None,
+            1 => Acks::Leader,
+            -1 => Acks::All,
+            _ => return Err(Errors::InvalidRequiredAcks.into()),
+        };
+        let mut context = RequestContext { acks: Some(acks), ..RequestContext::default() };
+        if request.partitions.iter().any(|(_, batch)| batch.decoded().attributes.is_transactional()) {
+            let name = request.transactional_id.as_deref().ok_or(Errors::TransactionalIdAuthorizationFailed)?;
+            let support = TransactionSupport::of_produce(envelope.header.api_version);
+            context.transaction = Some(InTransaction { id: self.bind_transactional_id(channel, name)?, support });
+        }
+        let timeout_ms = u32::try_from(request.timeout_ms).unwrap_or(0);
+        let mut ids = (1..)
+            .map(|index| RecordId { producer: EXTERNAL_PRODUCER, count: envelope.records.start.wrapping_add(index) });
+        Ok(self.world.forward_partitions(channel.broker, &request.partitions, context, |partition, sent, context| {
+            self.world.partition(partition).validate_append(channel.broker, sent)?;
+            let mut batch = sent.decoded().clone();
+            // The broker sets both, whatever the client wrote.
+            batch.attributes = batch.attributes.with_timestamp_type(TimestampType::CreateTime);
+            batch.max_timestamp_ms = batch.records.iter().map(|record| record.timestamp_ms).fold(-1, i64::max);
+            let names: Vec<_> = ids.by_ref().take(batch.records.len()).collect();
+            context.compressed.extend(names.first().copied().zip(sent.compressed.clone()));
+            Ok(Body::Produce { batch: Arc::new(StoredBatch { batch, names }), acks, timeout_ms })
+        }))
+    }
+}
+
+impl World {
+    pub(super) fn produce_response(&self, reply: &HandlerReply) -> Response {
+        Response::Produce(reply.by_partition(|partition, body| {
+            let Body::ProduceResponse { answer, .. } = *body else { return None };
+            let log_start_offset = self.replica(reply.broker, partition)?.log.log_start;
+            Some(answer.map(|base_offset| AppendInfo { base_offset, log_start_offset }).map_err(ApiError::from))
+        }))
+    }
+}

@@ -1,0 +1,128 @@
+//! Both group protocols, with external and simulated members.
+
+use super::*;
+
+/// Version 0 of a subscription or an assignment for one topic, with user data.
+fn consumer_protocol(topic: &str, partitions: Option<&[i32]>) -> Vec<u8> {
+    let mut bytes = [&[0, 0, 0, 0, 0, 1, 0, topic.len() as u8], topic.as_bytes()].concat();
+    if let Some(partitions) = partitions {
+        bytes.extend([partitions.len() as i32].iter().chain(partitions).flat_map(|it| it.to_be_bytes()));
+    }
+    [&bytes[..], b"\0\0\0\x02hi"].concat()
+}
+
+#[test]
+fn a_simulated_leader_assigns_to_an_external_member() {
+    let topic = "t".repeat(60);
+    let mut client = TestClient::new(&format!("topic {topic} partitions=2\nconsumer c1 group.id=mixed\nwait 6s"));
+    let (member, generation) = client.join(join(&non_member("mixed"), "consumer", &consumer_protocol(&topic, None)));
+    assert!(generation.leader.starts_with("c1"), "{generation:?}");
+    let (assignment, expected) = (client.sync(&member, Vec::new()), consumer_protocol(&topic, Some(&[0])));
+    // They differ in their version and user data.
+    assert_eq!(assignment[2..assignment.len() - 4], expected[2..expected.len() - 6]);
+}
+
+#[test]
+fn a_simulated_member_follows_an_external_leader_and_its_commit() {
+    let mut client = TestClient::new("topic orders");
+    let orders = partition("orders", 0);
+    client.succeed(Target::Leader(&orders), produce(&orders, &batch(&["a", "b", "c"])));
+    let subscription = consumer_protocol("orders", None);
+    let (member, _) = client.join(join(&non_member("mixed"), "consumer", &subscription));
+    assert_eq!(client.sync(&member, Vec::new()), b"");
+    client.succeed(Target::Group("mixed"), commit(&member, &orders, 1));
+
+    client.execute("consumer c1 group.id=mixed\nwait 1s");
+    let heartbeat = HeartbeatRequest { member: member.clone() };
+    assert_eq!(client.error_of(Target::Group("mixed"), heartbeat), Some(Errors::RebalanceInProgress));
+    let (member, generation) = client.join(join(&member, "consumer", &subscription));
+    client.sync(&member, vec![(generation.members[1].member_id.clone(), consumer_protocol("orders", Some(&[0])))]);
+    client.execute("wait 7s");
+    assert_eq!(client.gateway.world().consumers.values().map(|it| it.read).sum::<u64>(), 2);
+    assert_eq!(client.committed("mixed", &orders).unwrap().unwrap().offset, Offset(3));
+}
+
+#[test]
+fn any_metadata_is_reloaded_exactly() {
+    let empty_subscription = kafka_lab::groups::Subscription::default().to_bytes();
+    let with_suffix = [&empty_subscription[..], &[1]].concat();
+    for bytes in [Vec::new(), b"#00".into(), b"t1-0".into(), (0..=255).collect(), empty_subscription, with_suffix] {
+        let mut client = TestClient::new("");
+        let as_instance = |id: &str| MemberIdentity { group_instance_id: Some(id.into()), ..non_member("g") };
+        let (member, _) = client.join(join(&as_instance("away"), "custom", &bytes));
+        client.sync(&member, vec![(member.member_id.clone(), bytes.clone())]);
+        let coordinator = client.broker_of(Target::Group("g"));
+        client.execute(&format!("crash {coordinator}"));
+        assert_eq!(client.sync(&member, Vec::new()), bytes);
+        // A static member that doesn't rejoin is listed with the metadata from the log.
+        let (_, generation) = client.join(join(&as_instance("new"), "custom", b"other"));
+        assert_eq!(generation.members.iter().find(|it| it.member_id == member.member_id).unwrap().metadata, bytes);
+    }
+}
+
+#[test]
+fn a_consumer_protocol_member_keeps_its_assignment_across_a_failover() {
+    let (topic, group) = ("t".repeat(249), Target::Group("g"));
+    let mut client = TestClient::new(&format!("topic {topic}"));
+    let id = client.describe(&TopicRef::Name(topic.clone())).unwrap().id;
+    let by_id = TopicPartition { topic: TopicRef::Id(id), partition: 0 };
+    let joined = expect_variant!(ConsumerGroupHeartbeat, client.call(group, subscribe("g", &topic, 0))).unwrap();
+    assert_eq!(joined.assignment, Some(vec![by_id.clone()]));
+
+    let coordinator = client.broker_of(group);
+    client.execute(&format!("crash {coordinator}"));
+    let mut heartbeat = subscribe("g", &topic, joined.member_epoch);
+    heartbeat.owned_partitions.clone_from(&joined.assignment);
+    assert_eq!(expect_variant!(ConsumerGroupHeartbeat, client.call(group, heartbeat.clone())), Ok(joined));
+    client.succeed(group, commit(&heartbeat.member, &by_id, 4));
+    let all = OffsetFetchRequest { groups: vec![(heartbeat.member, None)], require_stable: false };
+    assert_eq!(expect_variant!(OffsetFetch, client.call(group, all)), [Ok(vec![(by_id, Ok(Some(position(4))))])]);
+    assert_eq!(client.error_of(group, subscribe("g", &topic, 99)), Some(Errors::FencedMemberEpoch));
+}
+
+#[test]
+fn invalid_requests_get_kafkas_errors() {
+    let (mut client, orders) = (TestClient::new("topic orders"), partition("orders", 0));
+    let (member, _) = client.join(join(&non_member("g"), "connect", b"x"));
+    client.sync(&member, Vec::new());
+    let stranger = MemberIdentity { group_id: "new".into(), ..member.clone() };
+    let stale = MemberIdentity { generation_or_epoch: 0, ..member.clone() };
+    let mut oversized = commit(&member, &orders, 1);
+    oversized.offsets[0].1.metadata = "m".repeat(4_097);
+    let by_pattern =
+        ConsumerGroupHeartbeatRequest { subscribed_topic_regex: Some("o.*".into()), ..subscribe("new", "orders", 0) };
+    let cases: [(_, Request, _); _] = [
+        ("", join(&non_member(""), "connect", b"").into(), Errors::InvalidGroupId),
+        (
+            "g",
+            JoinGroupRequest { session_timeout_ms: 5_999, ..join(&member, "connect", b"") }.into(),
+            Errors::InvalidSessionTimeout,
+        ),
+        ("g", join(&non_member("g"), "consumer", b"").into(), Errors::InconsistentGroupProtocol),
+        (
+            "g",
+            SyncGroupRequest { protocol_name: Some("sticky".into()), ..sync(&member, Vec::new()) }.into(),
+            Errors::InconsistentGroupProtocol,
+        ),
+        ("g", subscribe("g", "orders", 0).into(), Errors::GroupIdNotFound),
+        ("g", commit(&stale, &orders, 1).into(), Errors::IllegalGeneration),
+        ("g", commit(&non_member("g"), &orders, 1).into(), Errors::UnknownMemberId),
+        ("g", commit(&member, &partition("orders", 1), 1).into(), Errors::UnknownTopicOrPartition),
+        ("g", oversized.into(), Errors::OffsetMetadataTooLarge),
+        ("new", commit(&stranger, &orders, 1).into(), Errors::GroupIdNotFound),
+        ("new", HeartbeatRequest { member: stranger }.into(), Errors::UnknownMemberId),
+        ("new", by_pattern.into(), Errors::UnsupportedVersion),
+    ];
+    for (group, request, error) in cases {
+        assert_eq!(client.error_of(Target::Group(group), request.clone()), Some(error), "{request:?}");
+    }
+
+    let coordinator = client.broker_of(Target::Group("g"));
+    let commit_at = |client: &mut TestClient, broker: usize| {
+        client.call_node(TestClient::NODES[broker - 1], commit(&member, &orders, 1)).unwrap().first_error()
+    };
+    let (next, last) = (coordinator % 3 + 1, (coordinator + 1) % 3 + 1);
+    assert_eq!(commit_at(&mut client, next), Some(Errors::NotCoordinator.into()));
+    client.execute(&format!("crash {next}\ncrash {last}\nwait 12s"));
+    assert_eq!(commit_at(&mut client, coordinator), Some(Errors::CoordinatorNotAvailable.into()));
+}

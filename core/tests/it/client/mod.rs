@@ -1,0 +1,17 @@
+//! The API for external clients (`docs/client-api.md`), driven by a client that only sees responses.
+
+mod connections;
+mod failover;
+mod groups;
+mod names;
+mod random;
+mod records;
+mod requests;
+mod test_client;
+
+use kafka_lab::bytes::{Bytes, Compression, Header, Record, RecordBatch};
+use kafka_lab::ids::{LeaderEpoch, Offset, ProducerIdAndEpoch, Tick};
+use kafka_lab_sim::client::*;
+use kafka_lab_sim::scenario::Scenario;
+use requests::*;
+use test_client::{Target, TestClient, expect_variant};

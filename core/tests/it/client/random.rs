@@ -1,0 +1,163 @@
+//! Seeded random requests, valid or not, under faults. `LAB_CLIENT_SEEDS` sets the number of runs.
+
+use super::*;
+use kafka_lab::ids::{ProducerEpoch, ProducerId};
+use kafka_lab::random::{Purpose, draw};
+use std::collections::{BTreeMap, VecDeque};
+
+struct Generator {
+    seed: u64,
+    draws: u64,
+    /// Identities from responses, so that some requests get past validation.
+    producers: Vec<ProducerIdAndEpoch>,
+    members: Vec<(String, i32)>,
+}
+
+impl Generator {
+    fn pick<T: Clone>(&mut self, options: &[T]) -> T {
+        self.draws += 1;
+        options[draw(self.seed, 0, Purpose::Jitter, self.draws, options.len() as u64) as usize].clone()
+    }
+
+    fn request(&mut self) -> Request {
+        let at = partition(self.pick(&["orders", "orders", "orders", "missing"]), self.pick(&[0, 0, 1, 1, -1]));
+        let (long, int) =
+            (self.pick(&[0, 0, 1, -1, i64::MIN, i64::MAX]), self.pick(&[0, 0, 1, -1, i32::MIN, i32::MAX]));
+        let ms = self.pick(&[i32::MIN, 0, 300, 9_000]);
+        let extreme = ProducerIdAndEpoch { id: ProducerId(long), epoch: ProducerEpoch(i16::MAX) };
+        let producer = self.pick(&[self.producers[0], self.producers[0], self.producers[1], extreme]);
+        let (member_id, generation_or_epoch) =
+            self.pick(&[self.members[0].clone(), self.members[1].clone(), (String::new(), int)]);
+        let group_instance_id = self.pick(&[None, None, Some("static".to_owned())]);
+        let member = MemberIdentity { member_id, generation_or_epoch, group_instance_id, ..non_member("g") };
+        let (acks, flag) = (self.pick(&[-1, -1, 1, 0]), self.pick(&[true, false]));
+        let odd_time = RecordBatch::of_records(vec![Record::new(Offset(0), long, None, None)]);
+        let mut wide = FetchRequest { max_wait_ms: ms, min_bytes: int, ..fetch(&at, long) };
+        let epoch = Some(LeaderEpoch(int));
+        wide.partitions
+            .push((partition("orders", 3), FetchPartition { last_fetched_epoch: epoch, ..from_offset(0, int) }));
+        let subscription = kafka_lab::groups::Subscription::default().to_bytes();
+        let id = String::from("tx");
+        self.pick(&[
+            ProduceRequest { acks, timeout_ms: ms, ..produce(&at, &odd_time) }.into(),
+            ProduceRequest { acks, timeout_ms: ms, ..produce_in_txn(&at, &id, producer, int, "v") }.into(),
+            wide.into(),
+            list_offsets(&at, long).into(),
+            commit(&member, &at, long).into(),
+            fetch_offset("g", &at).into(),
+            JoinGroupRequest {
+                rebalance_timeout_ms: ms.max(300),
+                session_timeout_ms: 6_000,
+                ..join(&member, "consumer", &subscription)
+            }
+            .into(),
+            sync(&member, vec![(member.member_id.clone(), Vec::new())]).into(),
+            HeartbeatRequest { member: member.clone() }.into(),
+            LeaveGroupRequest { member: member.clone() }.into(),
+            subscribe("g", "orders", int).into(),
+            InitProducerIdRequest { transaction_timeout_ms: ms, ..init(Some(&id)) }.into(),
+            InitProducerIdRequest { producer, ..init(Some(&id)) }.into(),
+            AddPartitionsToTxnRequest { transactional_id: id.clone(), producer, partitions: vec![at.clone()] }.into(),
+            TxnOffsetCommitRequest { transactional_id: id.clone(), producer, commit: commit(&member, &at, long) }
+                .into(),
+            end_txn(&id, producer, flag).into(),
+        ])
+    }
+
+    fn learn(&mut self, response: &Response) {
+        match response {
+            Response::InitProducerId(Ok(producer)) | Response::EndTxn(Ok(producer)) => {
+                self.producers.insert(0, *producer)
+            }
+            Response::JoinGroup { member_id, result } if !member_id.is_empty() => {
+                self.members.insert(0, (member_id.clone(), result.as_ref().map_or(-1, |it| it.generation_id)));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Each open connection's node, and the responses that it is owed.
+type Pending = BTreeMap<ConnectionId, (NodeId, VecDeque<(i32, ApiKey)>)>;
+
+fn check_outputs(client: &mut TestClient, pending: &mut Pending, random: &mut Generator) {
+    for output in client.gateway.take_outputs() {
+        match output {
+            Output::Closed(id, _) => assert!(pending.remove(&id).is_some()),
+            Output::Response(id, it) => {
+                let owed = pending.get_mut(&id).and_then(|(_, owed)| owed.pop_front());
+                assert_eq!(owed, Some((it.correlation_id, it.api_key)), "seed {}", random.seed);
+                assert_ne!(it.response.first_error(), Some(Errors::UnknownServerError.into()), "seed {}", random.seed);
+                random.learn(&it.response);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_request_gets_one_response_in_order_and_the_run_replays() {
+    for seed in 0..std::env::var("LAB_CLIENT_SEEDS").map_or(6, |count| count.parse().unwrap()) {
+        let mut client = TestClient::new("network latency.ms=5 jitter.ms=9\ntopic orders partitions=4 retention.ms=1");
+        let mut random = Generator {
+            seed,
+            draws: 0,
+            producers: vec![ProducerIdAndEpoch::NONE; 2],
+            members: vec![(String::new(), -1); 2],
+        };
+        let mut pending = Pending::new();
+        for step in 0..300 {
+            let request = random.request();
+            let api_key = request.api_key();
+            client.versions = vec![(api_key, random.pick(&[*api_key.versions().start(), *api_key.versions().end()]))];
+            for node in TestClient::NODES {
+                if pending.values().all(|(other, _)| *other != node) {
+                    pending.extend(client.gateway.connect("app", node).map(|id| (id, (node, VecDeque::new()))));
+                }
+            }
+            for (id, (_, owed)) in &mut pending {
+                let sent = client.send(*id, request.clone()).ok();
+                let has_response = !matches!(request, Request::Produce(ProduceRequest { acks: 0, .. }));
+                owed.extend(sent.filter(|_| has_response).map(|correlation_id| (correlation_id, api_key)));
+            }
+            if step % 15 == 14 {
+                let fault = random.pick(&[
+                    "crash N",
+                    "stop N",
+                    "freeze N",
+                    "disconnect app-N",
+                    "delete-topic orders\ntopic orders partitions=4",
+                    REPAIR,
+                    REPAIR,
+                    REPAIR,
+                ]);
+                let result = client.gateway.execute(&fault.replace('N', random.pick(&["1", "2", "3"])));
+                assert!(matches!(result, Ok(()) | Err(ExecuteError::Refused(_))));
+            }
+            client.execute(random.pick(&["wait 3", "wait 60", "wait 900"]));
+            check_outputs(&mut client, &mut pending, &mut random);
+        }
+        for _ in 0..40 {
+            if pending.values().any(|(_, owed)| !owed.is_empty()) {
+                _ = client.gateway.execute(&format!("{REPAIR}\nwait 10s"));
+                check_outputs(&mut client, &mut pending, &mut random);
+            }
+        }
+        assert_eq!(pending.values().find_map(|(_, owed)| owed.front()), None, "seed {seed}");
+        client.replay();
+    }
+}
+
+const REPAIR: &str = "thaw 1\nthaw 2\nthaw 3\nstart 1\nstart 2\nstart 3";
+
+#[test]
+fn the_start_time_changes_nothing_but_the_clock() {
+    let start_clock = Gateway::start(&Scenario::default(), START).take_inputs().remove(0);
+    for seed in 0..10 {
+        let script = Scenario::parse(&kafka_lab::soak::soak(seed, 100).script.to_string()).scenario;
+        let shifted = Scenario::of(script.seed, [&start_clock].into_iter().chain(script.statements()).cloned());
+        let outline = |script: &Scenario, start: Tick| -> Vec<_> {
+            script.play().events().iter().map(|it| (it.tick.0 - start.0, std::mem::discriminant(&it.kind))).collect()
+        };
+        assert!(outline(&shifted, START)[1..] == outline(&script, Tick::ZERO), "seed {seed}");
+    }
+}
