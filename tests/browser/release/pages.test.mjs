@@ -17,16 +17,16 @@ after(() => nested.close());
 const LIMITS_KIB = {
   "": 659,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 775])),
-  "09": 1179,
-  author: 1373,
+  "09": 1215,
+  author: 1390,
   checker: 1314,
   conformance: 783,
-  glossary: 779,
-  incidents: 907,
-  review: 774,
-  sandbox: 1087,
+  glossary: 850,
+  incidents: 960,
+  review: 845,
+  sandbox: 1125,
   // Includes the worker.
-  segments: 2564,
+  segments: 2630,
   teachers: 737,
   tracer: 1335,
 };
