@@ -145,6 +145,7 @@ fn placeholder(expected: Expected) -> String {
         Expected::LinkName => "LINK",
         Expected::MessageName => "MESSAGE",
         Expected::Text => "TEXT",
+        Expected::Rule(_) => "VALUE",
         other => panic!("{other:?} needs a placeholder here and under \"Names\" in the guide"),
     };
     name.to_owned()
