@@ -8,7 +8,9 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 
 use super::{Exit, Streams};
-use crate::audit::{Audit, Client, Cluster, MAX_INPUT_BYTES, Options, Provider, Report, Severity, Source, Version};
+use crate::audit::{
+    Audit, CheckStatus, Client, Cluster, FixStep, MAX_INPUT_BYTES, Options, Provider, Report, Severity, Source, Version,
+};
 use crate::words::count;
 
 const EXIT_CODES: &str = "\
@@ -141,11 +143,15 @@ fn print_report(report: &Report, with_steps: bool, Streams { out, err }: &mut St
     for (number, risk) in (1..).zip(&report.findings) {
         writeln!(out, "\n{number}. {}\n   {}: {}", risk.title, risk.severity.label(), risk.consequence)?;
         risk.places().iter().try_for_each(|place| writeln!(out, "   - {place}"))?;
-        writeln!(out, "   Fix: {}\n   Cost: {}", risk.fix, risk.cost)?;
+        print_fix(out, &risk.abridged_fix())?;
+        writeln!(out, "   Cost: {}", risk.cost)?;
         if let Some(proof) = risk.proof.as_ref().filter(|_| with_steps) {
             writeln!(out, "   How it happens:")?;
             proof.steps.iter().try_for_each(|step| writeln!(out, "   - {step}"))?;
         }
+    }
+    for status in [CheckStatus::NotChecked, CheckStatus::Failed, CheckStatus::Passed, CheckStatus::NotApplicable] {
+        print_section(out, status.label(), &report.check_lines(status))?;
     }
     print_section(out, "Judged as", &report.context)?;
     print_section(out, "Assumptions", &report.assumptions)?;
@@ -158,6 +164,19 @@ fn print_report(report: &Report, with_steps: bool, Streams { out, err }: &mut St
     }
     out.flush()?;
     print_section(err, "Notes", &report.notes)
+}
+
+fn print_fix(out: &mut dyn Write, steps: &[FixStep]) -> io::Result<()> {
+    let bullet = if steps.len() > 1 { "\n   -" } else { "" };
+    write!(out, "   Fix:")?;
+    for step in steps {
+        write!(out, "{bullet} {step}")?;
+        let code = step.code.as_deref().unwrap_or_default();
+        let gap =
+            if code.contains('\n') || code.starts_with("- ") || step.location.is_none() { "\n       " } else { " " };
+        code.lines().try_for_each(|line| write!(out, "{gap}{line}"))?;
+    }
+    writeln!(out)
 }
 
 fn print_section(out: &mut dyn Write, heading: &str, lines: &[impl Display]) -> io::Result<()> {

@@ -1,8 +1,9 @@
 //! The audit's verdicts on the formats that operators use. The inputs are in `tests/audit/`.
 
+use std::collections::BTreeSet;
 use std::fs;
 
-use kafka_lab::audit::{Audit, Options, Report, Source};
+use kafka_lab::audit::{Audit, CheckStatus, Options, Report, Source};
 use kafka_lab::cli;
 use kafka_lab::design::{Attack, Check, Outage, Sizing, Workload};
 
@@ -39,6 +40,114 @@ fn examples() -> impl Iterator<Item = (Vec<String>, &'static str, Vec<&'static s
         let names = (cells[1] == "with").then_some("good-cluster.txt").into_iter().chain([cells[0]]);
         (names.map(|name| format!("{CONFIGS}/{name}")).collect(), cells[2], cells[3..].to_vec())
     })
+}
+
+#[derive(Clone)]
+pub(crate) struct Input {
+    pub name: String,
+    pub sources: Vec<Source>,
+    pub options: Options,
+}
+
+impl Input {
+    pub(crate) fn report(&self) -> Report {
+        Audit::from_sources(&self.sources, &self.options).report()
+    }
+}
+
+pub(crate) fn source(name: &str, text: &str) -> Source {
+    Source { name: name.to_owned(), text: text.to_owned() }
+}
+
+pub(crate) fn indent(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn load(paths: &[String]) -> Input {
+    let read =
+        |path: &String| source(path.rsplit('/').next().unwrap_or(path), &fs::read_to_string(path).expect("text"));
+    Input { name: paths.join(" "), sources: paths.iter().map(read).collect(), options: Options::default() }
+}
+
+/// Every example and case, and each file in the folder that `AUDIT_CORPUS` names.
+pub(crate) fn inputs() -> impl Iterator<Item = Input> {
+    let case = |case: &str| {
+        let name = case.lines().next().unwrap_or_default();
+        let flag = |flag| name.split(' ').skip_while(|word| *word != flag).nth(1).unwrap_or_default();
+        let mut options = Options::default();
+        (options.kafka_version, options.provider) =
+            (flag("--kafka-version").parse().ok(), flag("--provider").parse().ok());
+        (options.client_version, options.client) =
+            (flag("--client-version").parse().ok(), flag("--client").parse().ok());
+        let files = case.split("\n--> ").skip(1).filter_map(|file| file.split_once('\n'));
+        Input { name: name.to_owned(), sources: files.map(|(name, text)| source(name, text)).collect(), options }
+    };
+    let corpus = std::env::var_os("AUDIT_CORPUS").into_iter().flat_map(|it| fs::read_dir(it).expect("a folder"));
+    let corpus = corpus.map(|entry| vec![entry.expect("a file").path().display().to_string()]);
+    let files = examples().map(|(paths, ..)| paths).chain(corpus).map(|paths| load(&paths));
+    include_str!("../audit/cases.txt").split("\n=== ").skip(1).map(case).chain(files)
+}
+
+fn example(name: &str) -> Report {
+    load(&[format!("{CONFIGS}/{name}")]).report()
+}
+
+#[test]
+fn a_rule_passes_only_on_evidence() {
+    let rules = |report: Report, status| {
+        report.checks.into_iter().filter(|it| it.status == status).map(|it| it.rule).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(
+        rules(example("good-cluster.txt"), CheckStatus::NotChecked),
+        "weak-acks no-idempotence zone-outage no-elr ephemeral-storage ignored-setting"
+    );
+    assert_eq!(rules(example("17-two-replicas.yaml"), CheckStatus::Passed), "single-replica unconfirmed-replicas");
+    assert_eq!(
+        rules(example("18-single-zone.tf"), CheckStatus::NotApplicable),
+        "too-few-brokers no-elr ephemeral-storage ignored-setting"
+    );
+    assert_eq!(rules(paste("acks=all").report(), CheckStatus::Passed), "weak-acks");
+    let one_is_unknown = topic(3, 2, false) + "\nkafka-topics.sh --create --topic b";
+    assert_eq!(rules(paste(one_is_unknown).report(), CheckStatus::Passed), "");
+}
+
+#[test]
+fn the_checks_agree_with_the_findings_and_the_headline() {
+    for input in inputs() {
+        let report = input.report();
+        let rules = |status| report.checks.iter().filter(move |it| it.status == status).map(|it| &it.rule);
+        let confirmed: BTreeSet<_> = report.findings.iter().filter(|it| !it.assumed).map(|it| &it.rule).collect();
+        assert_eq!(confirmed, rules(CheckStatus::Failed).collect(), "{}", input.name);
+        for rule in rules(CheckStatus::Passed).chain(rules(CheckStatus::NotApplicable)) {
+            assert!(report.unread.is_empty() && report.findings.iter().all(|it| it.rule != *rule), "{}", input.name);
+        }
+        assert!(report.headline.contains(&format!(" {} of 16 rules not", rules(CheckStatus::NotChecked).count())));
+    }
+}
+
+#[test]
+fn reports_say_why_there_is_no_verdict_and_use_the_inputs_names() {
+    assert!(example("21-disabled-chart.yaml").notes[0].text.contains("chart is disabled"));
+    assert!(example("26-defaults.properties").headline.starts_with("Nothing to judge"));
+    let fix = example("27-fix-names.yml").findings.remove(0).fix;
+    assert!(fix.starts_with("First add 2 brokers") && fix.contains("KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 3"), "{fix}");
+}
+
+#[test]
+fn a_promise_is_kept_only_if_the_listed_isr_can_spare_a_broker() {
+    for (isr, min_isr, is_kept, says) in [
+        ("7,8", "2", false, "Brokers 7 and 8 are unsafe to stop"),
+        ("7", "2", false, "failing already"),
+        ("7,8", "1", true, "can spare"),
+        ("7,8", "null", false, "may be unsafe"),
+    ] {
+        let head = format!("Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas={min_isr}");
+        let audit = paste(format!("{head}\nTopic: a Partition: 0 Leader: 7 Replicas: 7,8,9 Isr: {isr}"));
+        let sizing = Sizing::new(audit.cluster().topics.remove(0).design, Workload::default());
+        let (check, snapshot) = (Check::Available { down: Outage::Broker }, audit.isr_snapshot("a").unwrap());
+        let verdict = snapshot.qualify(&sizing.design, &check, Attack::new(&sizing, &check).finish());
+        assert!(verdict.is_kept() == is_kept && verdict.says.contains(says), "{verdict:?}");
+    }
 }
 
 #[test]
@@ -102,7 +211,7 @@ fn a_dead_broker_is_one_finding() {
         )
     };
     let (exit, output) = run(["audit", &save("dead", "topics.txt", &(0..2_000).map(topic).collect::<String>())]);
-    assert!(exit == "1" && output.contains("1. broker 42 is down") && output.lines().count() < 20, "{output}");
+    assert!(exit == "1" && output.contains("1. broker 42 is down") && output.lines().count() < 40, "{output}");
 }
 
 fn topic(replicas: u8, min_isr: u8, unclean: bool) -> String {

@@ -4,6 +4,8 @@
 mod aging;
 mod attack_command;
 mod audit;
+mod audit_fixes;
+mod audit_invariance;
 mod audit_report;
 mod batches;
 mod client;

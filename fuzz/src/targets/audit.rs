@@ -1,6 +1,6 @@
 //! The audit's readers and rules. A zero byte separates two files.
 
-use kafka_lab::audit::{Audit, Options, Source};
+use kafka_lab::audit::{Audit, CheckStatus, Options, Source};
 use kafka_lab::design::{Design, Workload};
 
 use crate::within;
@@ -14,7 +14,8 @@ fn audit(extension: &str, input: &[u8]) {
     within(MAX_MEMORY_BYTES, || {
         let audit = Audit::from_sources(&sources, &Options::default());
         let report = audit.report();
-        assert!(!report.unread.is_empty() || !report.facts.is_empty() || !report.findings.is_empty());
+        assert!(report.unread.is_empty() || report.checks.iter().all(|check| check.status != CheckStatus::Passed));
+        assert!(report.findings.iter().all(|risk| report.checks.iter().any(|check| check.rule == risk.rule)));
         for mut topic in audit.cluster().topics.into_iter().take(3) {
             // This workload has no keys, which a compacted topic would need.
             (topic.design.producer.key, topic.design.topic.cleanup) = (None, Design::default().topic.cleanup);

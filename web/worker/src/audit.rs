@@ -54,6 +54,7 @@ fn summarise(audit: &Audit) -> AuditResult {
     report.excluded.clear();
     for risk in &mut report.findings {
         risk.evidence.clear();
+        risk.fix_steps = risk.abridged_fix();
         risk.topics.truncate(1);
     }
     let blamed: BTreeSet<&String> = report.findings.iter().flat_map(|risk| &risk.topics).collect();
@@ -61,7 +62,8 @@ fn summarise(audit: &Audit) -> AuditResult {
     let topics = topics.filter(|(index, topic)| *index < MAX_DESIGNS || blamed.contains(&topic.design.topic.name));
     let topics = topics.map(|(_, mut topic)| {
         topic.design.producer.key = None;
-        AuditedTopic { design: topic.design.to_string(), name: topic.design.topic.name, assumed: topic.assumed }
+        let isr = audit.isr_snapshot(&topic.design.topic.name);
+        AuditedTopic { isr, design: topic.design.to_string(), name: topic.design.topic.name, assumed: topic.assumed }
     });
     AuditResult { topics: topics.collect(), places, report }
 }

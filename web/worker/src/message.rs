@@ -1,6 +1,7 @@
 //! What the page and its worker say to each other. Both are built from this file.
 
 use kafka_lab::audit::{Options, Report};
+use kafka_lab::design::IsrSnapshot;
 use kafka_lab::inspect::{DataFolder, FolderGiven};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
@@ -121,4 +122,5 @@ pub(crate) struct AuditedTopic {
     /// As text, without a key.
     pub(crate) design: String,
     pub(crate) assumed: Vec<String>,
+    pub(crate) isr: Option<IsrSnapshot>,
 }

@@ -4,11 +4,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::assemble::Model;
-use crate::design::Verdict;
+use crate::design::{IsrSnapshot, Verdict};
+use crate::fix::{self, FixAction, FixStep, Plan};
 use crate::proof::Prover;
 use crate::rules::{self, Rule, Violation};
 use crate::subject::{JUDGED, Kind, Subject};
-use crate::{Basis, Cluster, Message, Options, Proof, Report, Risk, Severity, Source, listed};
+use crate::{Basis, Cluster, Message, Options, Proof, Report, Risk, Severity, Source, coverage, hazards, listed};
 
 /// A setting that breaks a promise. [`Audit::report`] adds its severity, location and fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,6 +98,13 @@ impl Audit {
         self.model.cluster()
     }
 
+    /// The listed ISRs of a topic, if any of its replicas is out of sync.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn isr_snapshot(&self, topic: &str) -> Option<IsrSnapshot> {
+        self.model.listings.get(topic)?.snapshot.clone()
+    }
+
     /// The findings that have been proved so far, worst first.
     #[must_use]
     pub fn findings(&self) -> Vec<Finding> {
@@ -122,6 +130,7 @@ impl Audit {
     pub fn report(&self) -> Report {
         let Model { subjects, files, notes, observed, environment, excluded, .. } = &self.model;
         let mut findings: Vec<Risk> = self.groups.iter().map(|it| self.risk(it)).chain(observed.clone()).collect();
+        findings.extend(hazards::findings(&self.model));
         findings.sort_by_key(|risk| Reverse(risk.severity));
         let mut facts = Vec::new();
         for subject in subjects {
@@ -131,16 +140,25 @@ impl Audit {
         let general = |text: String| Message { location: None, text };
         let (mut unread, mut notes) = notes.messages(files);
         notes.extend(self.unjudged().into_iter().map(general));
-        if unread.is_empty() && observed.is_empty() && facts.iter().all(|fact| fact.basis >= Basis::Assumed) {
-            unread.push(general(
-                "There is no replication or producer setting to judge. Add the output of kafka-topics.sh --describe."
-                    .to_owned(),
-            ));
+        if unread.is_empty() && subjects.is_empty() && files.is_empty() {
+            unread.push(general("There is no input. Add the output of kafka-topics.sh --describe.".to_owned()));
         }
+        let checks = coverage::checks(&self.model, &findings, unread.is_empty());
         let topics: BTreeSet<_> = subjects.iter().filter(|it| it.is_named()).map(|it| &it.label).collect();
         let (context, assumptions, excluded) = (environment.context.clone(), self.assumptions(), excluded.clone());
-        Report { version: 1, headline: String::new(), unread, findings, context, assumptions, notes, excluded, facts }
-            .with_headline(topics.len())
+        Report {
+            version: 1,
+            headline: String::new(),
+            unread,
+            findings,
+            context,
+            assumptions,
+            notes,
+            excluded,
+            facts,
+            checks,
+        }
+        .with_headline(topics.len())
     }
 
     fn assumptions(&self) -> Vec<String> {
@@ -158,23 +176,25 @@ impl Audit {
     fn risk(&self, Group { violation, severity, subjects, outcome }: &Group) -> Risk {
         let Violation { rule, is_assumed, setting } = violation;
         let subjects = || subjects.iter().map(|index| &self.model.subjects[*index]);
-        let guidance = rule.guidance(&self.model.environment);
+        let guidance = rule.guidance();
         let mut evidence = Vec::new();
         for subject in subjects() {
             let origins = rule.knobs().iter().filter_map(|knob| subject.origin(*knob));
             evidence.extend(origins.map(|origin| subject.evidence(origin, &self.model.files)));
         }
-        let names = distinct(subjects().filter_map(|it| Some(it.origin(rule.knobs()[0])?.name.as_str())));
-        let mut fix = guidance.fix.replace("{}", &listed(names));
+        let mut plan = Plan::new(&self.model);
+        subjects().for_each(|subject| plan.fix(*rule, subject));
+        let mut fix_steps = plan.finish();
         let mut title = format!("{setting} in {}", listed(distinct(subjects().map(|it| it.label.as_str()))));
         if *is_assumed {
             title.insert_str(0, "unconfirmed: ");
-            fix += match rule {
-                Rule::WritesRefused => " To confirm this finding, give the Kafka version.",
-                Rule::NoElr => " To confirm this finding, add the output of kafka-features.sh describe.",
-                Rule::WeakAcks | Rule::NoIdempotence => " To confirm this finding, add the producer's own settings.",
-                _ => " To confirm this finding, add the brokers' configuration.",
+            let how = match rule {
+                Rule::WritesRefused => "give the Kafka version",
+                Rule::NoElr => "add the output of kafka-features.sh describe",
+                Rule::WeakAcks | Rule::NoIdempotence => "audit the settings that the producer logs",
+                _ => "add the brokers' configuration",
             };
+            fix_steps.insert(0, FixStep::new(FixAction::Manual, format!("To confirm this finding, {how}.")));
         }
         let mut consequence = guidance.consequence.to_owned();
         if matches!(rule, Rule::SingleReplica | Rule::TooFewBrokers | Rule::WritesRefused | Rule::NoSpareReplica) {
@@ -188,7 +208,8 @@ impl Audit {
             topics: distinct(subjects().filter(|it| it.is_named()).map(|it| &it.label)).cloned().collect(),
             evidence,
             consequence,
-            fix,
+            fix: fix::paragraph(&fix_steps),
+            fix_steps,
             cost: guidance.cost.to_owned(),
             proof: outcome.as_ref().map(|(_, proof)| proof.clone()),
         }

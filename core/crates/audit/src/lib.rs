@@ -7,8 +7,11 @@
 //! Use it as `kafka_lab::audit`.
 
 mod assemble;
+mod coverage;
 mod facts;
 mod findings;
+mod fix;
+mod hazards;
 mod input;
 mod note;
 mod options;
@@ -16,9 +19,12 @@ mod platform;
 mod proof;
 mod report;
 mod rules;
+mod site;
 mod subject;
 
+pub use coverage::{CheckStatus, RuleCheck};
 pub use findings::{Audit, Finding};
+pub use fix::{FixAction, FixStep};
 use kafka_lab_design::design::{self, Design, Knob};
 use kafka_lab_model::{files, settings, text};
 use kafka_lab_sim::command;

@@ -63,6 +63,11 @@ impl Notes {
         self.unread.insert((place.into().unwrap_or(Place::NONE), says.into()));
     }
 
+    pub(super) fn forget(&mut self, sources: &BTreeSet<usize>) {
+        self.unread.retain(|(place, _)| !sources.contains(&place.source));
+        self.harmless.retain(|(place, _)| !sources.contains(&place.source));
+    }
+
     pub(super) fn has_unread(&self, source: usize) -> bool {
         let next = self.unread.range((Place { source, line: 0 }, String::new())..).next();
         next.is_some_and(|(place, _)| place.source == source)

@@ -24,7 +24,7 @@ impl Prover {
                 ("An acknowledged record survives any two failures.", Some(Check::Durable { failures: 2 }))
             }
             Rule::UncleanElections => ("An acknowledged record survives any three failures.", None),
-            Rule::NoSpareReplica => (
+            Rule::NoSpareReplica | Rule::TwoReplicas => (
                 "Records can be written and read while one broker is down.",
                 Some(Check::Available { down: Outage::Broker }),
             ),
@@ -74,6 +74,9 @@ fn isolate(rule: Rule, original: &Design) -> Design {
     (topic.partitions, topic.assignment) = (1, worst.cloned().into_iter().collect());
     topic.unclean_elections = rule == Rule::UncleanElections;
     producer.key = None;
+    if rule == Rule::TwoReplicas {
+        topic.min_in_sync = 2;
+    }
     if rule != Rule::WeakAcks {
         producer.acks = Acks::All;
     } else if topic.replication_factor == 1 {

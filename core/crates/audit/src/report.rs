@@ -6,6 +6,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use crate::words::count;
+use crate::{CheckStatus, FixStep, RuleCheck, coverage, fix};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -25,6 +26,9 @@ pub struct Report {
     pub excluded: Vec<String>,
     /// Every setting that was judged.
     pub facts: Vec<Evidence>,
+    /// How each rule ended.
+    #[serde(default)]
+    pub checks: Vec<RuleCheck>,
 }
 
 /// A finding, with its severity, location and fix.
@@ -40,7 +44,11 @@ pub struct Risk {
     pub topics: Vec<String>,
     pub evidence: Vec<Evidence>,
     pub consequence: String,
+    /// The steps as one paragraph.
     pub fix: String,
+    /// Applying all of them causes no new finding.
+    #[serde(default)]
+    pub fix_steps: Vec<FixStep>,
     pub cost: String,
     pub proof: Option<Proof>,
 }
@@ -117,6 +125,19 @@ impl Report {
         self.findings.iter().any(|risk| !risk.assumed && risk.severity >= threshold)
     }
 
+    /// A line for each reason why rules ended this way, with those rules.
+    #[must_use]
+    pub fn check_lines(&self, status: CheckStatus) -> Vec<String> {
+        let mut groups = Vec::<(&str, Vec<&str>)>::new();
+        for check in self.checks.iter().filter(|check| check.status == status) {
+            match groups.iter_mut().find(|(reason, _)| *reason == check.reason) {
+                Some((_, rules)) => rules.push(&check.rule),
+                None => groups.push((&check.reason, vec![&check.rule])),
+            }
+        }
+        groups.into_iter().map(|(reason, rules)| format!("{}: {reason}", rules.join(", "))).collect()
+    }
+
     pub(crate) fn with_headline(self, topics: usize) -> Report {
         let number = |severity| self.findings.iter().filter(|risk| risk.severity == severity).count();
         let kinds = [
@@ -128,13 +149,18 @@ impl Report {
         let kinds = if kinds.is_empty() { String::new() } else { format!(" ({})", kinds.join(", ")) };
         let scope = if topics == 0 { String::new() } else { count(topics, "topic") + ", " };
         let mut headline = format!("{scope}{}{kinds}.", count(self.findings.len(), "finding"));
+        let checks = |status| self.checks.iter().filter(|check| check.status == status).count();
+        let unchecked = format!("{} of {} rules not checked", checks(CheckStatus::NotChecked), self.checks.len());
         if !self.unread.is_empty() {
             let rest = if self.findings.is_empty() { String::new() } else { format!(" So far: {headline}") };
-            headline = format!("Incomplete: the verdict depends on something that wasn't read.{rest}");
-        } else if self.findings.iter().any(|risk| risk.assumed) {
-            headline += " Some settings aren't in the input, so they are unconfirmed.";
-        } else if topics == 0 {
-            headline += " The input names no topic, so only its settings were checked.";
+            headline = format!("Incomplete: the verdict depends on something that wasn't read.{rest} {unchecked}.");
+        } else if self.findings.is_empty()
+            && checks(CheckStatus::Passed) == 0
+            && self.facts.iter().all(|it| it.basis >= Basis::Assumed)
+        {
+            headline = format!("Nothing to judge: the input sets nothing that a rule depends on. {unchecked}.");
+        } else if checks(CheckStatus::NotChecked) > 0 {
+            headline += &format!(" {unchecked}: {}.", coverage::gaps(&self.checks).join(", "));
         }
         if !self.excluded.is_empty() {
             headline += &format!(" {} excluded.", count(self.excluded.len(), "topic"));
@@ -144,6 +170,12 @@ impl Report {
 }
 
 impl Risk {
+    /// The steps of the fix, cut short if there are very many.
+    #[must_use]
+    pub fn abridged_fix(&self) -> Vec<FixStep> {
+        fix::abridged(&self.fix_steps)
+    }
+
     /// A line for each of the first few places where it is set.
     #[must_use]
     pub fn places(&self) -> Vec<String> {
@@ -176,7 +208,7 @@ impl FromStr for Severity {
     }
 }
 
-fn write_location(f: &mut fmt::Formatter<'_>, location: Option<&Location>) -> fmt::Result {
+pub(crate) fn write_location(f: &mut fmt::Formatter<'_>, location: Option<&Location>) -> fmt::Result {
     location.map_or(Ok(()), |Location { file, line }| write!(f, "{file}, line {line}: "))
 }
 

@@ -3,6 +3,7 @@
 use crate::design::{Knob, Part};
 use crate::facts::Fact;
 use crate::note::Place;
+use crate::site::Site;
 use crate::{Basis, Evidence, Topic};
 
 /// The settings that a verdict depends on.
@@ -27,6 +28,10 @@ pub(crate) struct Subject {
     pub topic: Topic,
     /// A setting without an origin isn't judged.
     pub origins: Vec<Origin>,
+    /// A tool showed the topic, so it takes a command to change it.
+    pub is_running: bool,
+    /// The values that a producer needs for idempotence, besides `acks=all`.
+    pub idempotence_fixes: Vec<(Origin, &'static str)>,
 }
 
 #[derive(Clone, Debug)]
@@ -37,27 +42,44 @@ pub(crate) struct Origin {
     pub basis: Basis,
     pub place: Option<Place>,
     pub remark: Option<&'static str>,
+    /// Where the subject's own configuration sets it, or could.
+    pub sites: Vec<Site>,
+    /// The brokers' setting that it is inherited from.
+    pub broker_setting: Option<&'static str>,
 }
 
 impl Origin {
     pub(crate) fn new(knob: Knob, basis: Basis, place: Option<Place>) -> Origin {
-        Origin { knob, name: knob.name().to_owned(), basis, place, remark: None }
+        Origin {
+            knob,
+            name: knob.name().to_owned(),
+            basis,
+            place,
+            remark: None,
+            sites: Vec::new(),
+            broker_setting: None,
+        }
     }
 
     pub(crate) fn of(knob: Knob, fact: &Fact, is_valid: bool) -> Origin {
         let name = fact.name.clone().unwrap_or_else(|| knob.name().to_owned());
         let basis = if is_valid { fact.basis } else { Basis::Unknown };
-        Origin { knob, name, basis, place: Some(fact.place), remark: fact.remark }
+        let Fact { remark, broker_setting, .. } = *fact;
+        let sites = fact.site.as_deref().filter(|_| broker_setting.is_none()).cloned().into_iter().collect();
+        Origin { knob, name, basis, place: Some(fact.place), remark, sites, broker_setting }
     }
 }
 
 impl Subject {
+    pub(crate) fn new(kind: Kind, label: &str, topic: Topic, origins: Vec<Origin>) -> Subject {
+        Subject { kind, label: label.to_owned(), topic, origins, is_running: false, idempotence_fixes: Vec::new() }
+    }
+
     /// For a design whose sources aren't at hand.
     pub(crate) fn of_topic(topic: &Topic) -> Subject {
         let basis = |knob| if topic.guessed.contains(&knob) { Basis::Assumed } else { Basis::Stated };
         let origins = JUDGED.into_iter().chain([Knob::Zones, Knob::Elr]).map(|it| Origin::new(it, basis(it), None));
-        let label = topic.design.topic.name.clone();
-        Subject { kind: Kind::Topic, label, topic: topic.clone(), origins: origins.collect() }
+        Subject::new(Kind::Topic, &topic.design.topic.name, topic.clone(), origins.collect())
     }
 
     pub(crate) fn is_named(&self) -> bool {

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use kafka_lab::design::{Attack, Promise, SearchCache, Sizing, Verdict};
+use kafka_lab::design::{Attack, IsrSnapshot, Promise, SearchCache, Sizing, Verdict};
 use leptos::prelude::*;
 
 use crate::platform::slices::Slices;
@@ -24,10 +24,11 @@ pub(super) struct Attacking {
 }
 
 impl Attacking {
-    pub(super) fn begin(self, sizing: Arc<Sizing>, promises: Vec<Promise>) {
+    pub(super) fn begin(self, sizing: Arc<Sizing>, promises: Vec<Promise>, isr: Option<IsrSnapshot>) {
         self.target.set(Some(Arc::clone(&sizing)));
         self.verdicts.set(Vec::new());
         self.is_running.set(true);
+        let target = Arc::clone(&sizing);
         let mut attacks =
             promises.into_iter().map(move |promise| (Attack::new(&sizing, &promise.check), promise)).peekable();
         self.slices.run(move || {
@@ -37,6 +38,10 @@ impl Attacking {
             };
             self.states.set(attack.states());
             if let Some(verdict) = SEARCHED.with_borrow_mut(|searched| searched.work(attack)) {
+                let verdict = match &isr {
+                    Some(isr) => isr.qualify(&target.design, &promise.check, verdict),
+                    None => verdict,
+                };
                 self.verdicts.update(|verdicts| verdicts.push((promise.clone(), verdict)));
                 attacks.next();
             }

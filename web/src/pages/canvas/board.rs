@@ -1,8 +1,9 @@
 //! The state of the canvas: one design with its history, and what follows from it. Everything else only reads it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::design::{Design, Figure, Knob, Outcome, Part, Promise, Sizing, Verdict};
+use kafka_lab::design::{Design, Figure, IsrSnapshot, Knob, Outcome, Part, Promise, Sizing, Verdict};
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
@@ -47,7 +48,25 @@ pub(super) struct Board {
 
 /// Once a pasted topic has been on the canvas, any later design may contain its settings, so it is only kept here.
 #[derive(Clone, Copy, Default)]
-struct PastedDesign(RwSignal<Option<String>>);
+struct PastedDesign {
+    text: RwSignal<Option<String>>,
+    /// By topic, because Undo can lead to an earlier one.
+    isrs: RwSignal<BTreeMap<String, Option<IsrSnapshot>>>,
+}
+
+impl PastedDesign {
+    fn isr_of(self, design: &Design) -> Option<IsrSnapshot> {
+        self.isrs.read().get(&design.topic.name)?.clone().filter(|isr| isr.applies_to(design))
+    }
+
+    fn figures(self, sizing: &Sizing) -> Vec<Figure> {
+        let mut figures = sizing.figures();
+        if let Some(isr) = self.isr_of(&sizing.design) {
+            isr.qualify_figures(&sizing.design, &mut figures);
+        }
+        figures
+    }
+}
 
 /// Invariant: `now` is a place in `versions`.
 #[derive(Clone)]
@@ -67,7 +86,7 @@ impl Board {
         let pasted = if opened.slug == OWN { in_memory() } else { PastedDesign::default() };
         let name = stored_as(&opened, DESIGN);
         // If another tab has saved a different design, Undo leads to it.
-        let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.0.get_untracked()];
+        let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.text.get_untracked()];
         let kept =
             kept.into_iter().flatten().filter_map(|text| Design::parse(&text, &opened.brief.workload(false)).ok());
         let (linked, is_surprised) = opened.linked.clone().unzip();
@@ -92,7 +111,7 @@ impl Board {
             history,
             is_surprised,
             sizing,
-            figures: Memo::new(move |_| sizing.get().figures()),
+            figures: Memo::new(move |_| pasted.figures(&sizing.get())),
             promises: Memo::new(move |_| opened.read_value().brief.promises(is_surprised.get())),
             attacking,
             is_current: Memo::new(move |_| attacking.target.get() == Some(sizing.get())),
@@ -126,13 +145,24 @@ impl Board {
         }
     }
 
-    pub(super) fn change_to_pasted(self, design: Design) {
-        self.pasted.0.set(Some(design.to_string()));
+    /// The pasted ISRs of this design's topic, if any replica is out of sync.
+    pub(super) fn isr_of(self, design: &Design) -> Option<IsrSnapshot> {
+        self.pasted.isr_of(design)
+    }
+
+    pub(super) fn change_to_pasted(self, design: Design, isr: Option<IsrSnapshot>) {
+        // The same design may have been attacked with other ISRs.
+        if self.pasted.isrs.write().insert(design.topic.name.clone(), isr.clone()).flatten() != isr {
+            self.attacking.stop();
+            self.attacking.verdicts.set(Vec::new());
+            self.attacking.target.set(None);
+        }
+        self.pasted.text.set(Some(design.to_string()));
         self.change(design);
     }
 
     pub(super) fn is_pasted(self) -> bool {
-        self.pasted.0.read().is_some()
+        self.pasted.text.read().is_some()
     }
 
     /// Whether there is a version so many steps away: −1 is undo.
@@ -145,12 +175,14 @@ impl Board {
             self.attacking.stop();
             self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
             let design = self.sizing.get_untracked().design.to_string();
-            if untrack(|| self.is_pasted()) { self.pasted.0.set(Some(design)) } else { self.store(DESIGN, &design) }
+            if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.store(DESIGN, &design) }
         }
     }
 
     pub(super) fn attack(self) {
-        self.attacking.begin(self.sizing.get_untracked(), self.promises.get_untracked());
+        let sizing = self.sizing.get_untracked();
+        let isr = untrack(|| self.isr_of(&sizing.design));
+        self.attacking.begin(sizing, self.promises.get_untracked(), isr);
     }
 
     /// The same, and takes the reader to the promises.

@@ -80,12 +80,17 @@ fn Canvas(board: Board) -> impl IntoView {
             _ => {}
         }
     });
+    let isr_warning = move || {
+        let design = &board.sizing.get().design;
+        board.isr_of(design).map(|isr| view! { <p class="canvas-isr canvas-bad">{isr.warning(design)}</p> })
+    };
     view! {
         <div class="canvas" hidden=move || board.watched.with(Option::is_some)>
             <BriefColumn board/>
             <div class="canvas-work">
                 <section class="canvas-stage" aria-label=words::PICTURE>
                     <Tools board/>
+                    {move || isr_warning()}
                     <Picture board is_live=true/>
                 </section>
                 <Panels board/>

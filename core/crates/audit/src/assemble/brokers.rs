@@ -42,7 +42,7 @@ impl<'a> Brokers<'a> {
             (zones, place) = (('A'..='Z').take(count).map(String::from).collect(), Some(given));
         }
         let zones = zones.into_iter().take(BROKERS_MOST.into()).collect();
-        Brokers { ids: &facts.broker_ids, racks, zones, place, deployed: facts.deployed_brokers }
+        Brokers { ids: &facts.broker_ids, racks, zones, place, deployed: facts.deployed_brokers() }
     }
 
     pub(super) fn add(&self, Subject { topic, origins, .. }: &mut Subject) {

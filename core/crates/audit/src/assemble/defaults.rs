@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use super::Environment;
 use super::inventory::INTERNAL;
 use crate::design::{Design, Knob, Part};
-use crate::facts::{BrokerSettings, Fact, Facts, Level, Settings};
+use crate::facts::{BrokerSettings, CONTROLLER_REPLICAS, DEFAULT_REPLICAS, Fact, Facts, Level, Settings};
 use crate::note::{Notes, Place};
 use crate::platform::Platform;
 use crate::subject::JUDGED;
-use crate::{Options, Provider};
+use crate::{Basis, Options, Provider, Version};
 
 /// A broker's names for each knob. The first that is set counts, at whatever level.
 const SYNONYMS: [(Knob, &[&str]); 7] = [
@@ -52,15 +52,35 @@ pub(super) fn add_platform_defaults(facts: &mut Facts, environment: &Environment
         facts.has_broker_file |= has_file;
         let defaults = defaults(platform, facts.provider.map_or(Place::NONE, |(_, place)| place));
         let settings = defaults.map(|(name, fact)| (name, if is_known { fact } else { fact.assumed() })).collect();
-        facts.broker_settings.push(BrokerSettings { id: None, level: Level::Default, platform: None, settings });
+        facts.broker_settings.push(BrokerSettings {
+            is_controller: false,
+            id: None,
+            level: Level::Default,
+            platform: None,
+            settings,
+        });
     }
 }
 
 /// Under a topic's names, except for the settings of internal topics.
-pub(super) fn of_brokers(facts: &Facts, notes: &mut Notes) -> Settings {
-    let mut defaults = Settings::new();
+pub(super) fn of_brokers(facts: &Facts, environment: &Environment, notes: &mut Notes) -> Settings {
+    let mut defaults = Settings::default();
     for (knob, names) in SYNONYMS {
         defaults.extend(effective(facts, knob, names, notes).map(|fact| (knob.name(), fact)));
+    }
+    if let Some(fact) = effective(facts, Knob::ReplicationFactor, &[CONTROLLER_REPLICAS], notes) {
+        // In 4.3, a broker that doesn't set it leaves the choice to the controller (`AutoTopicCreationManager`).
+        let defers = environment.is_before(Version(4, 3)) == Some(false);
+        if defers
+            && facts
+                .broker_settings
+                .iter()
+                .filter_map(|it| it.settings.get(DEFAULT_REPLICAS))
+                .all(|it| it.basis != Basis::Stated)
+        {
+            defaults.insert(Knob::ReplicationFactor.name(), fact.clone());
+        }
+        defaults.insert(CONTROLLER_REPLICAS, fact);
     }
     for (_, replicas, min_isr) in INTERNAL {
         for (knob, name) in [(Knob::ReplicationFactor, replicas), (Knob::MinInSync, min_isr)] {
@@ -71,7 +91,7 @@ pub(super) fn of_brokers(facts: &Facts, notes: &mut Notes) -> Settings {
 }
 
 /// Where brokers disagree, the riskiest value is used.
-fn effective(facts: &Facts, knob: Knob, names: &[&str], notes: &mut Notes) -> Option<Fact> {
+fn effective(facts: &Facts, knob: Knob, names: &[&'static str], notes: &mut Notes) -> Option<Fact> {
     // For each broker, or for all: the rank of its strongest setting, and the values of that rank.
     let mut strongest: BTreeMap<Option<u32>, (Rank, Vec<Fact>)> = BTreeMap::new();
     for broker in &facts.broker_settings {
@@ -100,7 +120,7 @@ fn effective(facts: &Facts, knob: Knob, names: &[&str], notes: &mut Notes) -> Op
         let says = format!("The brokers disagree on {}. This value is the riskiest, so it is used.", names[0]);
         notes.at(riskiest.place, says);
     }
-    Some(riskiest.clone())
+    Some(Fact { broker_setting: Some(names[0]), ..riskiest.clone() })
 }
 
 fn in_topic_units(name: &str, fact: &Fact) -> Fact {

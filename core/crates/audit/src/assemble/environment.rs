@@ -14,6 +14,8 @@ pub(crate) struct Environment {
     pub provider: Option<Provider>,
     /// None unless the input deploys the whole cluster.
     pub broker_count: Option<usize>,
+    /// The number of brokers that the input shows.
+    pub min_brokers: usize,
     pub broker_ids: Vec<u32>,
     /// How much `default.replication.factor=1` matters, given how topics are created.
     pub default_replicas_severity: Severity,
@@ -48,12 +50,16 @@ impl Environment {
         let auto_create = facts.broker_settings.iter().filter_map(|it| it.settings.get("auto.create.topics.enable"));
         let stated = auto_create.map(|fact| !fact.value.eq_ignore_ascii_case("false")).max();
         let auto_creates = stated.unwrap_or(!matches!(provider, Some((Provider::Msk, _))));
-        let is_counted = facts.deployed_brokers > 0 && !facts.has_uncounted_brokers;
+        let is_counted = facts.deployed_brokers() > 0
+            && facts.pools.iter().all(|pool| pool.count.is_some())
+            && [&facts.controllers, &facts.zookeeper].iter().all(|quorum| quorum.named <= quorum.deployed);
+        let min_brokers = facts.deployed_brokers().max(facts.broker_ids.len());
         Environment {
             version: version.map(|(version, _)| version),
             older_than: facts.older_than.map(|(version, _)| version),
             provider: provider.map(|(provider, _)| provider),
-            broker_count: is_counted.then(|| facts.deployed_brokers.max(facts.broker_ids.len())),
+            broker_count: is_counted.then_some(min_brokers),
+            min_brokers,
             broker_ids: facts.broker_ids.iter().copied().collect(),
             default_replicas_severity: match (auto_creates, facts.topics.is_empty()) {
                 (true, _) => Severity::Critical,
@@ -63,6 +69,10 @@ impl Environment {
             context,
             assumptions: facts.assumptions.iter().map(|text| (*text).to_owned()).collect(),
         }
+    }
+
+    pub(crate) fn is_managed(&self) -> bool {
+        matches!(self.provider, Some(Provider::Msk | Provider::ConfluentCloud))
     }
 
     /// None if the input doesn't show it.
@@ -81,7 +91,7 @@ impl Environment {
             }
             None => (!facts.hints_at_no_elr && self.version != Some(Version(4, 0)), Basis::Assumed, None, None),
         };
-        (is_on, Origin { knob: Knob::Elr, name: ELR_FEATURE.to_owned(), basis, place, remark })
+        (is_on, Origin { name: ELR_FEATURE.to_owned(), remark, ..Origin::new(Knob::Elr, basis, place) })
     }
 }
 

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::design::{IsrSnapshot, Knob, PartitionIsr, stop_warning};
 use crate::facts::{Facts, Partition, TopicFacts};
+use crate::fix::{FixAction, FixStep};
+use crate::subject::Subject;
 use crate::words::count;
 use crate::{Basis, Evidence, Risk, Severity, listed};
 
@@ -46,7 +49,18 @@ impl State {
 /// Partitions with their topics' names.
 type ByState<'a> = BTreeMap<State, Vec<(&'a str, &'a Partition)>>;
 
+/// What is known about a topic whose partitions are listed.
+#[derive(Debug)]
+pub(crate) struct Listing {
+    pub shows_reassignments: bool,
+    pub snapshot: Option<IsrSnapshot>,
+}
+
+#[derive(Default)]
 pub(super) struct Health<'a> {
+    pub listings: BTreeMap<String, Listing>,
+    unsafe_to_stop: BTreeSet<u32>,
+    lacks_min_isr: bool,
     /// Brokers that are in sync for at least one partition that has a leader.
     alive: BTreeSet<u32>,
     problems: BTreeMap<Cause, ByState<'a>>,
@@ -62,11 +76,32 @@ impl<'a> Health<'a> {
         let mut alive = BTreeSet::new();
         led.for_each(|partition| alive.extend(&partition.isr));
         alive.retain(|id| facts.live_brokers.is_empty() || facts.live_brokers.contains(id));
-        Health { alive, problems: BTreeMap::new() }
+        Health { alive, ..Health::default() }
     }
 
-    /// Records a topic's problems, and returns them as sentences.
-    pub(super) fn add(&mut self, name: &'a str, topic: &'a TopicFacts, min_isr: u8) -> Vec<String> {
+    fn add_listing(&mut self, topic: &TopicFacts, subject: &mut Subject) {
+        let design = &subject.topic.design;
+        let state = |it: &Partition| PartitionIsr {
+            replicas: it.replicas.clone(),
+            isr: if it.has_leader { it.isr.clone() } else { Vec::new() },
+        };
+        let partitions: BTreeSet<_> = topic.partitions.values().map(state).collect();
+        self.unsafe_to_stop.extend(partitions.iter().flat_map(|it| it.unsafe_to_stop(design.topic.min_in_sync)));
+        let lacks_min_isr = subject.origin(Knob::MinInSync).is_none_or(|origin| origin.basis >= Basis::Assumed);
+        self.lacks_min_isr |= lacks_min_isr;
+        let snapshot = IsrSnapshot::new(design, partitions, lacks_min_isr);
+        let caveat =
+            snapshot.as_ref().map(|it| format!("The design has every replica in sync. {}", it.warning(design)));
+        subject.topic.assumed.extend(caveat);
+        self.listings.insert(subject.label.clone(), Listing { shows_reassignments: !topic.is_from_kcat, snapshot });
+    }
+
+    /// Records a topic's problems, and adds them to its subject as sentences.
+    pub(super) fn add(&mut self, name: &'a str, topic: &'a TopicFacts, subject: &mut Subject) {
+        if !topic.partitions.is_empty() {
+            self.add_listing(topic, subject);
+        }
+        let min_isr = subject.topic.design.topic.min_in_sync;
         let mut numbers = BTreeMap::<State, Vec<u32>>::new();
         for (number, partition) in &topic.partitions {
             let Some(state) = State::of(partition, min_isr) else { continue };
@@ -82,7 +117,7 @@ impl<'a> Health<'a> {
             [one] => format!("Partition {one} is {}.", state.description()),
             several => format!("Partitions {} are {}.", listed(several), state.description()),
         };
-        numbers.into_iter().map(sentence).collect()
+        subject.topic.health = numbers.into_iter().map(sentence).collect();
     }
 
     /// One finding for each cause, however many partitions it affects.
@@ -115,6 +150,10 @@ impl<'a> Health<'a> {
             Some(State::UnderReplicated) => (Severity::Warning, "Right now, records have fewer copies than intended."),
             _ => (Severity::Advice, "The audit judged the replicas as they were before the move."),
         };
+        let mut consequence = vec![consequence.to_owned()];
+        if cause != Cause::Reassignment {
+            consequence.extend(stop_warning(&self.unsafe_to_stop, self.lacks_min_isr));
+        }
         let evidence = states.iter().map(|(state, partitions)| {
             let subject = listed(partitions.iter().map(|(name, _)| name).collect::<BTreeSet<_>>());
             let (number, verb) =
@@ -130,8 +169,9 @@ impl<'a> Health<'a> {
             title,
             topics: all().map(|(name, _)| *name).collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect(),
             evidence: evidence.collect(),
-            consequence: consequence.to_owned(),
+            consequence: consequence.join(" "),
             fix: fix.to_owned(),
+            fix_steps: vec![FixStep::new(FixAction::Manual, fix)],
             cost: "Catching up takes disk and network bandwidth from the leaders.".to_owned(),
             proof: None,
         }

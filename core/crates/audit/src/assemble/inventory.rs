@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::groups::Groups;
-use crate::facts::{Fact, Facts, Settings, TopicFacts, same_values};
+use crate::facts::{CONTROLLER_REPLICAS, Fact, Facts, Settings, TopicFacts, same_values};
 use crate::note::{Notes, listed};
 use crate::subject::{JUDGED, Kind};
 
@@ -52,6 +52,13 @@ pub(super) fn list<'a>(
         notes.general(format!("Groups also read {}, which the input doesn't describe.", listed(only_read)));
     }
     entries.extend(facts.unnamed.iter().map(|(label, it)| (Kind::Unnamed, label.as_str(), created(it.clone()))));
+    if defaults.contains_key(CONTROLLER_REPLICAS) {
+        entries.push((
+            Kind::Unnamed,
+            "topics that Streams or an admin client creates without a factor",
+            Cow::default(),
+        ));
+    }
     let has_brokers = facts.has_broker_file || !facts.broker_ids.is_empty() || !facts.broker_settings.is_empty();
     let says_anything = has_brokers || !facts.producers.is_empty() || !facts.groups.is_empty() || facts.elr.is_some();
     if facts.has_broker_file || !defaults.is_empty() || (entries.is_empty() && says_anything) {
@@ -59,11 +66,14 @@ pub(super) fn list<'a>(
     }
     for (name, replicas, min_isr) in INTERNAL.into_iter().filter(|(name, ..)| !facts.topics.contains_key(*name)) {
         let Some(place) = defaults.get(replicas).or(defaults.get(min_isr)).map(|fact| fact.place) else { continue };
-        let setting = |name: &str, default| {
-            defaults.get(name).cloned().unwrap_or_else(|| Fact::new(default, place).assumed().named(name))
+        let setting = |name: &'static str, default| {
+            defaults.get(name).cloned().unwrap_or_else(|| Fact {
+                broker_setting: Some(name),
+                ..Fact::new(default, place).assumed().named(name)
+            })
         };
         let fixed = |value| Fact::default_of("fixed by Kafka", value, place);
-        let mut settings = Settings::from([("replication.factor", setting(replicas, "3"))]);
+        let mut settings = Settings::from_iter([("replication.factor", setting(replicas, "3"))]);
         if !min_isr.is_empty() {
             settings.insert("min.insync.replicas", setting(min_isr, "2"));
         }

@@ -4,19 +4,21 @@ mod brokers;
 mod defaults;
 mod environment;
 mod groups;
-mod hazards;
 mod health;
 mod inventory;
 mod producer;
 mod topic;
 
+use std::collections::{BTreeMap, BTreeSet};
+
 pub(crate) use environment::Environment;
 
 use crate::design::{Design, Knob, Part};
-use crate::facts::{Fact, Facts};
+use crate::facts::{BrokerSettings, Fact, Facts, Hazard, MIN_ISR, Pool};
 use crate::note::{Notes, listed};
 use crate::options::matches_glob;
 use crate::settings::SETTINGS;
+use crate::site::Site;
 use crate::subject::{JUDGED, Kind, Subject};
 use crate::words::count;
 use crate::{Basis, Cluster, MAX_TOPICS, Message, Note, Options, Provider, Risk, Source, Topic, input};
@@ -28,6 +30,12 @@ pub(crate) struct Model {
     pub environment: Environment,
     /// Findings that the input shows directly, without a rule or a run.
     pub observed: Vec<Risk>,
+    /// By topic.
+    pub listings: BTreeMap<String, health::Listing>,
+    pub hazards: BTreeSet<Hazard>,
+    pub nodes: Vec<BrokerSettings>,
+    pub pools: Vec<Pool>,
+    pub zone_edits: Vec<(Site, &'static str)>,
     pub excluded: Vec<String>,
     pub unproved: Vec<String>,
     pub notes: Notes,
@@ -45,8 +53,8 @@ impl Model {
         let mut model = Model { environment, notes, files, ..Model::default() };
         model.add_subjects(&facts, options);
         model.add_assumptions(&facts);
-        model.observed.extend(hazards::findings(&facts, &model.files));
-        model
+        let Facts { hazards, broker_settings: nodes, pools, zone_edits, .. } = facts;
+        Model { hazards, nodes, pools, zone_edits, ..model }
     }
 
     fn add_subjects(&mut self, facts: &Facts, options: &Options) {
@@ -63,7 +71,7 @@ impl Model {
         let written = producer::with_weakest(&blank, &producers, facts);
         let Model { subjects, environment, notes, excluded, .. } = self;
         let elr = (environment.provider != Some(Provider::ConfluentCloud)).then_some(elr);
-        let defaults = defaults::of_brokers(facts, notes);
+        let defaults = defaults::of_brokers(facts, environment, notes);
         let (brokers, groups) = (brokers::Brokers::new(facts, notes), groups::Groups::new(facts, notes));
         let (entries, mut health) = (inventory::list(facts, &groups, &defaults, notes), health::Health::new(facts));
         for (kind, label, of) in &entries {
@@ -81,11 +89,11 @@ impl Model {
                 topic.assumed.insert(0, format!("This example topic shows the settings of {label}."));
             }
             let origins = elr.iter().cloned().collect();
-            let mut subject = Subject { kind: *kind, label: (*label).to_owned(), topic, origins };
+            let mut subject = Subject::new(*kind, label, topic, origins);
             topic::add(&mut subject, of, &defaults, groups.highest_partition(label), notes);
             brokers.add(&mut subject);
             groups.add(&mut subject.topic);
-            subject.topic.health = health.add(label, of, subject.topic.design.topic.min_in_sync);
+            health.add(label, of, &mut subject);
             if *kind == Kind::Defaults && !facts.has_broker_file {
                 subject.origins.retain(|origin| origin.basis == Basis::Stated && JUDGED.contains(&origin.knob));
             }
@@ -100,6 +108,7 @@ impl Model {
         }
         subjects.extend(producers);
         self.observed = health.findings(&self.files);
+        self.listings = health.listings;
     }
 
     fn add_assumptions(&mut self, facts: &Facts) {
@@ -107,13 +116,19 @@ impl Model {
         if !has(Kind::Topic) && !facts.has_broker_file {
             return;
         }
-        let lacks_zones = self.subjects.iter().all(|subject| subject.origin(Knob::Zones).is_none());
+        let controller_lacks_min_isr = self.environment.is_before(crate::Version(4, 0)) != Some(true)
+            && facts.broker_settings.iter().any(|node| node.is_controller)
+            && !facts.broker_settings.iter().any(|node| node.is_controller && node.settings.contains_key(MIN_ISR));
         let lacks_state = facts.topics.values().all(|topic| topic.partitions.is_empty());
         let lacks_internal = !has(Kind::Internal) && !self.excluded.iter().any(|name| is_internal(name));
         let gaps = [
             (!has(Kind::Producer), producer::ASSUMED),
             (lacks_internal, "Kafka's internal topics aren't in the input, so they weren't checked."),
-            (lacks_zones, "The input doesn't show every broker's rack, so a zone outage wasn't checked."),
+            (
+                controller_lacks_min_isr,
+                "The brokers' min.insync.replicas is assumed to apply. Enabling eligible leader replicas makes the \
+                 controller's value the cluster's default, so set it on the controllers too.",
+            ),
             (lacks_state, "The input doesn't show the running cluster, which is assumed to match it."),
         ];
         self.environment.assumptions.extend(gaps.iter().filter(|(applies, _)| *applies).map(|it| it.1.to_owned()));

@@ -36,7 +36,7 @@ pub(super) fn subjects(blank: &Topic, facts: &Facts, options: &Options, model: &
         if model.environment.context.iter().all(|known| known.text != text) {
             model.environment.context.push(Message { location: of.place.locate(&model.files), text });
         }
-        let mut subject = Subject { kind: Kind::Producer, label: "a producer".to_owned(), topic, origins };
+        let mut subject = Subject::new(Kind::Producer, "a producer", topic, origins);
         read(&mut subject, of, client, version, &mut model.notes);
         subject
     };
@@ -61,7 +61,8 @@ pub(super) fn of_internal_topics() -> Producer {
 }
 
 fn read(subject: &mut Subject, of: &ProducerFacts, client: Client, version: Option<Version>, notes: &mut Notes) {
-    let (Subject { topic: Topic { design, .. }, origins, .. }, fact) = (subject, |it: Knob| of.settings.get(it.name()));
+    let Subject { topic: Topic { design, .. }, origins, idempotence_fixes, .. } = subject;
+    let fact = |knob: Knob| of.settings.get(knob.name());
     let is_transactional = of.settings.contains_key("transactional.id");
     let is_old_java = client == Client::Java && version.is_some_and(|version| version < SAFE_DEFAULTS);
     if client == Client::Java && matches!(version, Some(Version(3, 0 | 1))) && !is_transactional {
@@ -76,7 +77,10 @@ fn read(subject: &mut Subject, of: &ProducerFacts, client: Client, version: Opti
     for &knob in Part::Producer.knobs() {
         let stated = fact(knob).map(|it| Origin::of(knob, it, super::set(design, (Part::Producer, knob), it, notes)));
         if matches!(knob, Knob::Acks | Knob::Idempotence) {
-            origins.push(stated.unwrap_or(Origin { remark: Some(remark), ..Origin::new(knob, basis, Some(of.place)) }));
+            // Transactions need both, in every version.
+            let basis = if is_transactional { Basis::Default } else { basis };
+            let origin = stated.unwrap_or(Origin { remark: Some(remark), ..Origin::new(knob, basis, Some(of.place)) });
+            origins.push(Origin { sites: of.settings.site(knob.name()).cloned().into_iter().collect(), ..origin });
         }
     }
     let Design { producer, .. } = design;
@@ -94,6 +98,11 @@ fn read(subject: &mut Subject, of: &ProducerFacts, client: Client, version: Opti
     }
     let no_retries = of.settings.get("retries").filter(|retries| retries.value == "0");
     let too_many = fact(Knob::MaxInFlight).filter(|_| producer.max_in_flight > MAX_IN_FLIGHT);
+    let switch = origins.iter().find(|origin| origin.knob == Knob::Idempotence && !producer.idempotence);
+    idempotence_fixes.extend(switch.map(|origin| (origin.clone(), "true")));
+    idempotence_fixes.extend(too_many.map(|fact| (Origin::of(Knob::MaxInFlight, fact, true), "5")));
+    let retries = no_retries.map(|fact| Origin::of(Knob::Idempotence, &fact.clone().named("retries"), true));
+    idempotence_fixes.extend(retries.map(|origin| (origin, "2147483647")));
     let obstacle = too_many.or(fact(Knob::Acks).filter(|_| producer.acks != Acks::All)).or(no_retries);
     if let Some(obstacle) = obstacle.filter(|_| producer.idempotence) {
         producer.idempotence = false;

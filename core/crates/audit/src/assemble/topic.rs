@@ -1,10 +1,10 @@
 //! A topic's own knobs. What a cluster printed counts before the command that created it, and that before defaults.
 
 use crate::design::{Knob, PARTITIONS_MOST, Part};
-use crate::facts::{Fact, Settings, TopicFacts};
+use crate::facts::{CONTROLLER_REPLICAS, Fact, Settings, TopicFacts, same_values};
 use crate::note::{Notes, listed};
 use crate::platform::Platform;
-use crate::subject::{JUDGED, Origin, Subject};
+use crate::subject::{JUDGED, Kind, Origin, Subject};
 use crate::words::count;
 use crate::{Basis, Topic};
 
@@ -21,12 +21,13 @@ pub(super) fn add(
 ) {
     let is_left_out =
         |knob: &Knob| of.described.as_ref().is_some_and(|shown| !of.is_old && !shown.contains_key(knob.name()));
-    let heading = of.described.iter().flat_map(Settings::values).next().map(|fact| fact.place);
+    let heading = of.described.iter().flat_map(|it| it.values()).next().map(|fact| fact.place);
     let mut open = Vec::new();
     subject.topic.design.topic.replication_factor = USUAL_REPLICAS;
     for &knob in Part::Topic.knobs() {
         let own = own(of, knob.name(), notes);
-        let inherited = defaults.get(knob.name()).filter(|fact| fact.basis == Basis::Stated || !is_left_out(&knob));
+        let inherited =
+            inherited(subject.kind, knob, defaults).filter(|fact| fact.basis == Basis::Stated || !is_left_out(&knob));
         let origin = match own.or(inherited) {
             Some(fact) => {
                 Origin::of(knob, fact, super::set(&mut subject.topic.design, (Part::Topic, knob), fact, notes))
@@ -51,6 +52,7 @@ pub(super) fn add(
     {
         subject.set_origin(Origin::new(Knob::ReplicationFactor, Basis::Stated, Some(thinnest.place)));
     }
+    add_sites(subject, of);
     let topic = &mut subject.topic;
     if heading.is_some() && (1..topic.design.topic.partitions.into()).contains(&of.partitions.len()) {
         notes.unread(heading, "Some of this topic's partitions are missing. Provide the whole output.");
@@ -80,6 +82,22 @@ pub(super) fn add(
         topic.assumed.push("The topic is assumed not to override the brokers' settings.".to_owned());
     }
     topic.guessed.extend(open);
+}
+
+/// The controller fills in a factor that a request leaves out (Kafka: `ControllerServer`).
+fn inherited(kind: Kind, knob: Knob, defaults: &Settings) -> Option<&Fact> {
+    let is_requested = knob == Knob::ReplicationFactor && kind != Kind::Defaults;
+    defaults.get(CONTROLLER_REPLICAS).filter(|_| is_requested).or(defaults.get(knob.name()))
+}
+
+/// Declarations that differ from the first are subjects of their own.
+fn add_sites(subject: &mut Subject, of: &TopicFacts) {
+    subject.is_running = of.described.is_some() || of.configured.is_some() || !of.partitions.is_empty();
+    let Some(first) = &of.created else { return };
+    for origin in subject.origins.iter_mut().filter(|origin| origin.broker_setting.is_none()) {
+        let declarations = of.declared.iter().filter(|it| same_values(first, it)).chain([first]);
+        origin.sites = declarations.filter_map(|it| it.site(origin.knob.name())).cloned().collect();
+    }
 }
 
 fn own<'a>(of: &'a TopicFacts, name: &str, notes: &mut Notes) -> Option<&'a Fact> {

@@ -4,8 +4,12 @@ use std::collections::BTreeMap;
 
 use super::Reader;
 use super::names::{self, BROKER, LIBRDKAFKA, PRODUCER, TOPIC};
-use super::properties::{Property, extract, get, take};
-use crate::facts::{Fact, Settings, legal};
+use super::properties::{Property, extract, get, slot, take};
+use crate::facts::{Fact, Settings, legal, slots};
+use crate::site::Site;
+
+pub(super) const REPLICA_ENDINGS: [&str; 4] =
+    [".replication.factor", "topic.replicas", "topic.replication", "topics.replication"];
 
 impl Reader<'_> {
     /// Reads and removes the properties that describe an application's own topics.
@@ -15,23 +19,28 @@ impl Reader<'_> {
             name == "clusters" || (name == "connector.class" && fact.value.ends_with("MirrorSourceConnector"))
         });
         if let Some(place) = mirror.map(|(_, fact)| fact.place) {
-            let default = Fact::default_of("MirrorMaker's default", "2", place);
+            let default = Fact::default_of("MirrorMaker's default", "2", place)
+                .with_site(slot(&*properties, "replication.factor"));
             let replicas = take(properties, "replication.factor").unwrap_or(default);
             self.place = place;
-            self.unnamed_topics("mirrored topics".to_owned(), Settings::from([("replication.factor", replicas)]));
+            self.unnamed_topics("mirrored topics".to_owned(), Settings::from_iter([("replication.factor", replicas)]));
         } else if get(properties, "application.id").is_some() {
-            self.streams(properties);
+            let anchors: Vec<_> = properties.iter().filter(|(name, _)| name == "application.id").cloned().collect();
+            self.streams(properties, &|name| slot(&anchors, name));
         }
     }
 
     fn connect(&mut self, properties: &mut Vec<Property>) {
         for store in ["config", "offset", "status"] {
             let prefix = format!("{store}.storage.");
+            let anchors = || properties.iter().rev().filter(|(name, _)| name.starts_with(&prefix));
+            let slots = slots(names::TOPIC_FIXES, |name| slot(anchors(), &format!("{prefix}{name}")));
             let mut own = extract(properties, |name| name.strip_prefix(&prefix));
             let (name, replicas) = (take(&mut own, "topic"), take(&mut own, "replication.factor"));
             let Some(place) = name.as_ref().or(replicas.as_ref()).map(|fact| fact.place) else { continue };
             let replicas = replicas.unwrap_or_else(|| Fact::default_of("Connect's default", "3", place));
             let mut settings = self.topic_settings(&own);
+            settings.slots = slots;
             settings.insert("replication.factor", replicas.named(&format!("{prefix}replication.factor")));
             settings.insert("cleanup.policy", Fact::new("compact", place));
             self.place = place;
@@ -49,11 +58,14 @@ impl Reader<'_> {
         }
     }
 
-    pub(super) fn streams(&mut self, properties: &mut Vec<Property>) {
+    pub(super) fn streams(&mut self, properties: &mut Vec<Property>, slot: &dyn Fn(&str) -> Option<Site>) {
         let Some(place) = properties.first().map(|(_, fact)| fact.place) else { return };
         let id = take(properties, "application.id").map(|id| id.value).filter(|id| legal(id) == *id);
         let mut settings = self.topic_settings(&extract(properties, |name| name.strip_prefix("topic.")));
         settings.extend(take(properties, "replication.factor").map(|fact| ("replication.factor", fact)));
+        settings.slots = slots(names::TOPIC_FIXES, |name| {
+            if name == "replication.factor" { slot(name) } else { slot(&format!("topic.{name}")) }
+        });
         if !settings.contains_key("replication.factor") {
             self.facts.assumptions.insert("Streams is assumed to be 3.0 or later. Older ones default to one replica.");
         }
@@ -63,27 +75,51 @@ impl Reader<'_> {
     }
 
     pub(super) fn topic_settings(&mut self, properties: &[Property]) -> Settings {
-        let mut settings = Settings::new();
+        let mut settings = Settings::default();
         properties.iter().for_each(|(name, fact)| self.keep_fact(&mut settings, TOPIC, name, fact));
         settings
     }
 
     /// Reads and removes settings such as `errors.deadletterqueue.topic.replication.factor`.
     pub(super) fn component_topics(&mut self, properties: &mut Vec<Property>) {
-        const ENDINGS: [&str; 4] = [".replication.factor", "topic.replicas", "topic.replication", "topics.replication"];
-        const OWNERS: [&str; 7] = ["topic", "confluent", "control.center", "ksql", "streams", "binder", "storage"];
+        const OWNERS: [&str; 8] =
+            ["kafka", "topic", "confluent", "control.center", "ksql", "streams", "binder", "storage"];
         let is_component = |name: &str| {
-            ENDINGS.iter().any(|ending| name.ends_with(ending))
+            REPLICA_ENDINGS.iter().any(|ending| name.ends_with(ending))
                 && OWNERS.iter().any(|owner| name.contains(owner))
                 && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'.')
                 && (name.starts_with("topic.creation.") || !BROKER.iter().any(|known| name.ends_with(known)))
                 && names::resembled(name).is_none()
         };
-        for (name, fact) in extract(properties, |name| is_component(name).then_some(name)) {
-            let stem = name.rsplit_once(".replica").map_or(name.as_str(), |(stem, _)| stem);
+        self.keyed_topics(properties, &is_component);
+    }
+
+    /// Reads and removes the replication factors with these names, and any minimum ISR beside one.
+    pub(super) fn keyed_topics(&mut self, properties: &mut Vec<Property>, is_factor: &dyn Fn(&str) -> bool) {
+        let factors = extract(properties, |name| is_factor(name).then_some(name));
+        let stem = |name: &str| name.rsplit_once(".replica").map_or(name, |(stem, _)| stem).to_owned();
+        let mut minimums: BTreeMap<_, _> = factors.iter().map(|(name, _)| (stem(name), None)).collect();
+        properties.retain(|(name, fact)| {
+            let owner = [".min.insync.replicas", ".min.in.sync.replicas", ".min.isr"]
+                .iter()
+                .find_map(|it| name.strip_suffix(it));
+            let owner = owner.map(|owner| {
+                [".properties", ".configs", ".config"].iter().fold(owner, |owner, it| owner.trim_end_matches(it))
+            });
+            owner
+                .and_then(|owner| minimums.get_mut(owner))
+                .map(|minimum| *minimum = Some(fact.clone().named(name)))
+                .is_none()
+        });
+        for (name, fact) in factors {
+            let stem = stem(&name);
+            let minimum = minimums.get(&stem).cloned().flatten().map(|fact| ("min.insync.replicas", fact));
             let label = format!("the {} topics", stem.trim_end_matches(".topics").trim_end_matches(".topic"));
             self.place = fact.place;
-            self.unnamed_topics(label, Settings::from([("replication.factor", fact.named(&name))]));
+            self.unnamed_topics(
+                label,
+                minimum.into_iter().chain([("replication.factor", fact.named(&name))]).collect(),
+            );
         }
     }
 

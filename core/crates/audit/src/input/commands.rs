@@ -3,7 +3,8 @@
 use super::configs::Entity;
 use super::lines::Kind;
 use super::{IRRELEVANT, Reader, Within, broker_ids, names};
-use crate::facts::{ELR_FEATURE, Fact, Level, Settings};
+use crate::facts::{ELR_FEATURE, Fact, Level, Settings, legal, slots};
+use crate::site::{Site, Syntax};
 
 /// The options of `kafka-topics.sh --create` that take a value.
 const WITH_VALUE: [&str; 8] = [
@@ -104,7 +105,7 @@ impl Reader<'_> {
 
     fn create(&mut self, name: &str, words: &[&str]) -> Option<()> {
         let (mut settings, mut assignment, mut words) =
-            (Settings::new(), Vec::<Vec<u32>>::new(), words.iter().copied());
+            (Settings::default(), Vec::<Vec<u32>>::new(), words.iter().copied());
         while let Some(option) = words.next() {
             let value = if WITH_VALUE.contains(&option) { words.next()? } else { "" };
             match option {
@@ -123,6 +124,16 @@ impl Reader<'_> {
                 _ => {}
             }
         }
+        let topic = (legal(name) == name).then(|| name.to_owned());
+        let spelling = |name: &str| match name {
+            "replication.factor" => {
+                assignment.is_empty().then(|| Site::vacant("--replication-factor", Syntax::Flag, self.place))
+            }
+            _ => Some(Site::vacant(name, Syntax::After("--config"), self.place)),
+        };
+        settings.slots = slots(names::TOPIC_FIXES, |name| {
+            Some(Site { is_new: !settings.contains_key(name), topic: topic.clone(), ..spelling(name)? })
+        });
         self.facts.broker_ids.extend(assignment.iter().flatten());
         if let Some(fewest) = assignment.iter().map(Vec::len).min() {
             self.keep(&mut settings, names::TOPIC, ("replication.factor", &fewest.to_string()));

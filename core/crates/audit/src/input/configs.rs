@@ -60,7 +60,7 @@ impl Reader<'_> {
     pub(super) fn entry(&mut self, line: &str) -> Option<()> {
         let line = squeezed(line);
         let (setting, rest) = around(&line, "sensitive=")?;
-        let (setting, mut settings) = (setting.split_once('=')?, Settings::new());
+        let (setting, mut settings) = (setting.split_once('=')?, Settings::default());
         if around(rest, "sensitive=").is_some() {
             return None;
         }

@@ -62,6 +62,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn kcat_partition(&mut self, topic: &str, [number, leader, replicas, isr]: [&str; 4]) -> Option<()> {
+        self.facts.topic(topic)?.is_from_kcat = true;
         self.partition_line(topic, &format!("{number}leader:{leader}replicas:{replicas}isr:{isr}elr:"))
     }
 

@@ -11,6 +11,7 @@ mod lines;
 mod names;
 mod placeholders;
 mod properties;
+mod relevance;
 mod spring;
 mod structured;
 mod tables;
@@ -23,6 +24,7 @@ use crate::note::{Notes, Place};
 use crate::{Provider, Source, Version};
 use format::Format;
 use lines::{Kind, Line};
+pub(crate) use names::dotted;
 
 const IRRELEVANT: &str = "This output says nothing about a design, so it was skipped.";
 const DESCRIBE: &str = "Provide the output of kafka-topics.sh --describe instead.";
@@ -47,15 +49,16 @@ pub(super) fn facts(sources: &[Source], notes: &mut Notes) -> Facts {
         listing: kcat::Listing::default(),
         group: None,
         skipped: None,
+        spring_files: Vec::new(),
     };
     let (mut yaml, mut hcl, mut plain) = (Vec::new(), Vec::new(), Vec::new());
     for (index, source) in sources.iter().enumerate() {
         let start = Place { source: index, line: 1 };
         match format::detect(source) {
+            Format::Lines if sources.len() > 1 && relevance::configures_other_software(source) => {}
             Format::Lines => plain.push((start, source)),
             Format::Structured { is_hcl, text, listings } => {
                 reader.text("", &listings, start);
-                reader.used.remove(&index);
                 (if is_hcl { &mut hcl } else { &mut yaml }).push((start, text));
             }
             Format::Unsupported(name, instead) => reader.refuse(start, name, instead),
@@ -69,11 +72,8 @@ pub(super) fn facts(sources: &[Source], notes: &mut Notes) -> Facts {
             reader.text(&source.name, &source.text, start);
         }
     }
-    for (index, Source { name, .. }) in sources.iter().enumerate() {
-        if !reader.used.contains(&index) && !reader.notes.has_unread(index) {
-            reader.notes.unread(None, format!("{name} has no Kafka settings that the audit can read. {DESCRIBE}"));
-        }
-    }
+    reader.read_spring_files();
+    reader.report_unused_sources();
     facts
 }
 
@@ -93,6 +93,8 @@ struct Reader<'a> {
     sources: &'a [Source],
     /// The sources that have given a fact.
     used: BTreeSet<usize>,
+    /// These are read last, because a profile may be in another file than its base.
+    spring_files: Vec<Vec<properties::Property>>,
     listing: kcat::Listing,
     place: Place,
     within: Within,
@@ -179,12 +181,12 @@ impl Reader<'_> {
 
     /// Adds a topic that is created with these settings unless it exists. One with an unknown name is still judged.
     fn create_topic(&mut self, name: &Fact, mut settings: Settings) {
-        settings.retain(|name, fact| fact.value != "-1" || !["partitions", "replication.factor"].contains(name));
+        drop_requests_for_defaults(&mut settings);
         self.used.insert(name.place.source);
         match self.facts.topic(&name.value) {
             Some(topic) if topic.created.is_none() => topic.created = Some(settings),
             Some(topic) => topic.declared.push(settings),
-            None => self.unnamed_topics(format!("the topic on line {}", name.place.line), settings),
+            None => self.unnamed_topics("a topic whose name is unknown".to_owned(), settings),
         }
     }
 
@@ -197,7 +199,7 @@ impl Reader<'_> {
     }
 
     fn unnamed_topics(&mut self, label: String, mut settings: Settings) {
-        settings.retain(|name, fact| fact.value != "-1" || *name != "replication.factor");
+        drop_requests_for_defaults(&mut settings);
         self.mark_used();
         self.facts.unnamed.push((label, settings));
     }
@@ -230,6 +232,16 @@ impl Reader<'_> {
         let what = if first.line == last { "this line".to_owned() } else { format!("from here to line {last}") };
         let says = format!("Skipped {what}. Expected name=value, or a whole line from Kafka's tools.");
         if matters { self.notes.unread(first, says) } else { self.notes.at(first, says) }
+    }
+}
+
+/// A count of -1 asks for the cluster's default.
+fn drop_requests_for_defaults(settings: &mut Settings) {
+    for name in ["partitions", "replication.factor"] {
+        if settings.get(name).is_some_and(|fact| fact.value == "-1") {
+            let site = settings.remove(name).and_then(|fact| fact.site);
+            settings.slots.splice(0..0, site.map(|site| (name, (*site).clone())));
+        }
     }
 }
 

@@ -36,6 +36,20 @@ pub(super) const BROKER: Names = &[
     "share.coordinator.state.topic.replication.factor",
     "share.coordinator.state.topic.min.isr",
 ];
+/// The broker settings that a fix may add.
+pub(super) const BROKER_FIXES: Names = &[
+    "default.replication.factor",
+    "min.insync.replicas",
+    "unclean.leader.election.enable",
+    "offsets.topic.replication.factor",
+    "transaction.state.log.replication.factor",
+    "transaction.state.log.min.isr",
+    "share.coordinator.state.topic.replication.factor",
+    "share.coordinator.state.topic.min.isr",
+];
+/// The same for a topic, and for a producer.
+pub(super) const TOPIC_FIXES: Names = &["replication.factor", "min.insync.replicas", "unclean.leader.election.enable"];
+pub(super) const PRODUCER_FIXES: Names = &["acks", "enable.idempotence"];
 pub(super) const PRODUCER: Names = &[
     "acks",
     "enable.idempotence",
@@ -86,7 +100,7 @@ pub(super) fn is_librdkafka(name: &str) -> bool {
 }
 
 /// Lower-case words joined by dots, whether they were written as `aB`, `A_B`, `a-b` or `a[b]`.
-pub(super) fn dotted(text: &str) -> String {
+pub(crate) fn dotted(text: &str) -> String {
     let (mut result, mut previous) = (String::with_capacity(text.len()), ' ');
     for c in text.chars() {
         if c.is_alphanumeric() {
@@ -196,7 +210,7 @@ impl Reader<'_> {
                 _ => self.unread("Part of this list isn't name=value, so a setting may be missing. Was it cut off?"),
             }
         }
-        let mut settings = Settings::new();
+        let mut settings = Settings::default();
         for (name, value) in pairs {
             self.keep(&mut settings, names, (name, value.trim_matches(['[', ']'])));
         }

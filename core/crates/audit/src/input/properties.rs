@@ -7,11 +7,14 @@ use super::names::{self, BROKER, CONSUMER, LIBRDKAFKA, PRODUCER, TOPIC};
 use super::placeholders::{self, Syntax};
 use super::{CLIENT_SETTINGS, Reader, Within, file_name};
 use crate::Version;
-use crate::facts::{BrokerSettings, Fact, Level, ProducerFacts, Settings};
+use crate::facts::{
+    BrokerSettings, CONTROLLER_REPLICAS, DEFAULT_REPLICAS, Fact, Level, MIN_ISR, ProducerFacts, Settings, Slots, slots,
+};
 use crate::files::Properties;
 use crate::note::Place;
 use crate::platform::Platform;
 use crate::settings::Scope;
+use crate::site::{self, Site};
 
 pub(super) const NAMELESS_GROUP: &str = "consumers";
 /// What container images and applications put before Kafka's names, in this order.
@@ -38,6 +41,16 @@ pub(super) fn take(properties: &mut Vec<Property>, name: &str) -> Option<Fact> {
     properties.extract_if(.., |(other, _)| other == name).last().map(|(_, fact)| fact)
 }
 
+/// Where a setting would go among these, spelled as they are.
+pub(super) fn slot<'a>(properties: impl IntoIterator<Item = &'a Property>, name: &str) -> Option<Site> {
+    properties.into_iter().find_map(|(other, fact)| fact.site.as_ref()?.sibling(other, name))
+}
+
+/// Whether a title is the class of logged settings.
+fn is_logged(title: &str) -> bool {
+    title.ends_with("config") && !title.contains(['.', '-'])
+}
+
 /// The properties since the last heading.
 pub(super) struct File {
     /// Its name or heading, in lower case. For logged settings, it is their class, such as `producerconfig`.
@@ -59,6 +72,7 @@ fn without_prefixes(name: &str) -> &str {
 
 impl Reader<'_> {
     pub(super) fn property(&mut self, line: &str) -> Option<()> {
+        let is_item = line.starts_with("- ");
         let line = ["- ", "* ", "export ", "-e "].iter().find_map(|start| line.strip_prefix(start)).unwrap_or(line);
         let properties = Properties::decode(line.as_bytes()).ok()?;
         let (key, value) = properties.iter().next()?;
@@ -87,7 +101,7 @@ impl Reader<'_> {
             Within::Configs(Entity::Topic(topic)) if names::is_of(Scope::Topic, &name) => {
                 // Right below a topic's heading, it is an entry whose other columns were cut away.
                 let configured = self.facts.topics.get(topic).and_then(|topic| topic.configured.as_ref());
-                if configured.is_none_or(Settings::is_empty) {
+                if configured.is_none_or(|it| it.is_empty()) {
                     self.note("This line has no `sensitive=`, so it was read as a property, not as a topic setting.");
                 }
                 self.within = Within::Nothing;
@@ -95,7 +109,14 @@ impl Reader<'_> {
             Within::Irrelevant => self.within = Within::Nothing,
             _ => {}
         }
-        self.file.properties.push((full_name, Fact::new(value, self.place)));
+        let syntax = match line.strip_prefix(key)?.trim_start().starts_with(':') {
+            _ if is_logged(&self.file.title) => site::Syntax::Logged,
+            true if key.starts_with('"') => site::Syntax::Json,
+            true => site::Syntax::Yaml,
+            false if is_item => site::Syntax::VariableList,
+            false => site::Syntax::Properties,
+        };
+        self.file.properties.push((full_name, Fact::new(value, self.place).written(written, syntax)));
         Some(())
     }
 
@@ -138,7 +159,7 @@ impl Reader<'_> {
             self.refuse(fact.place, "Quarkus and SmallRye channels, which have their own defaults", CLIENT_SETTINGS);
         }
         if properties.iter().any(|(name, _)| name.starts_with("spring.")) {
-            return self.spring(&properties);
+            return if title.is_empty() { self.spring(&properties) } else { self.spring_files.push(properties) };
         }
         let syntax = if title.starts_with("application") { Syntax::Spring } else { Syntax::Any };
         for (_, fact) in &mut properties {
@@ -158,7 +179,7 @@ impl Reader<'_> {
             self.used.insert(place.source);
         }
         // Admin clients and Streams log a setting of this name too.
-        if title.ends_with("config") && !title.contains(['.', '-']) && title != "producerconfig" {
+        if is_logged(title) && title != "producerconfig" {
             take(&mut properties, "retries");
         }
         self.applications(&mut properties);
@@ -178,7 +199,13 @@ impl Reader<'_> {
                 ((is_client && name != "compression.type") || names::is_librdkafka_producer(name)).then_some(name)
             });
             let platform = if is_bitnami { Platform::SampleFile } else { Platform::Apache };
-            self.broker(properties, is_whole.then_some(platform), place);
+            let own = || {
+                properties
+                    .iter()
+                    .filter(|(name, _)| names::is_of(Scope::Broker, name) || BROKER.contains(&name.as_str()))
+            };
+            let slots = slots(names::BROKER_FIXES, |name| slot(own().chain(&properties), name));
+            self.broker(properties, slots, is_whole.then_some(platform), place);
             self.client("", client);
         } else {
             self.client(title, properties);
@@ -186,11 +213,17 @@ impl Reader<'_> {
     }
 
     /// Reads a node's configuration, and returns whether it is a broker. `platform` is None for an excerpt.
-    pub(super) fn broker(&mut self, mut properties: Vec<Property>, platform: Option<Platform>, place: Place) -> bool {
+    pub(super) fn broker(
+        &mut self,
+        mut properties: Vec<Property>,
+        slots: Slots,
+        platform: Option<Platform>,
+        place: Place,
+    ) -> bool {
         self.used.insert(place.source);
         let is_broker = get(&properties, "process.roles").is_none_or(|roles| roles.value != "controller");
         self.component_topics(&mut properties);
-        let mut settings = Settings::new();
+        let mut settings = Settings::default();
         for (name, fact) in &properties {
             let name = name.as_str();
             if name == "zookeeper.connect" {
@@ -212,10 +245,20 @@ impl Reader<'_> {
             }
         }
         let id = ["node.id", "broker.id"].iter().find_map(|name| settings.get(name)?.value.parse::<u32>().ok());
+        settings.slots = slots;
+        if !is_broker {
+            adapt_to_controller(&mut settings, platform, place);
+        }
         let (id, platform) = if is_broker { (id, platform.map(|platform| (platform, place))) } else { (None, None) };
         self.facts.broker_ids.extend(id);
         self.facts.has_broker_file = true;
-        self.facts.broker_settings.push(BrokerSettings { id, level: Level::File, platform, settings });
+        self.facts.broker_settings.push(BrokerSettings {
+            is_controller: !is_broker,
+            id,
+            level: Level::File,
+            platform,
+            settings,
+        });
         is_broker
     }
 
@@ -233,7 +276,7 @@ impl Reader<'_> {
             || has(&|it| it == "value.serializer" || names::is_only_of(Scope::Producer, it))
             || has(&names::is_librdkafka_producer);
         let compresses = produces || !has(&|name| names::is_only_of(Scope::Topic, name));
-        let [mut broker, mut topic, mut producer, mut consumer] = [const { Settings::new() }; 4];
+        let [mut broker, mut topic, mut producer, mut consumer] = <[Settings; 4]>::default();
         for (name, fact) in &properties {
             let name = LIBRDKAFKA.iter().find(|(alias, _)| alias == name).map_or(name.as_str(), |(_, name)| name);
             let (settings, names) = match name {
@@ -250,6 +293,9 @@ impl Reader<'_> {
             };
             self.keep_fact(settings, names, name, fact);
         }
+        let among = |names: names::Names| properties.iter().filter(move |(name, _)| names.contains(&name.as_str()));
+        broker.slots = slots(names::BROKER_FIXES, |name| slot(among(BROKER), name));
+        producer.slots = slots(names::PRODUCER_FIXES, |name| slot(among(PRODUCER).chain(&properties), name));
         self.facts.add_broker(None, Level::File, broker);
         self.loose_topic_settings(topic);
         let is_certain = produces || !producer.is_empty();
@@ -274,4 +320,14 @@ impl Reader<'_> {
             _ => self.unnamed_topics(LABEL.to_owned(), settings),
         }
     }
+}
+
+/// Keeps a dedicated controller's replication factor apart from the brokers'.
+fn adapt_to_controller(settings: &mut Settings, platform: Option<Platform>, place: Place) {
+    let site = settings.site(DEFAULT_REPLICAS).cloned();
+    let default = platform.map(|_| Fact::default_of("Kafka's default, on a dedicated controller", "1", place));
+    let name = site.as_ref().map_or(DEFAULT_REPLICAS, |site| &site.key);
+    let replicas = settings.remove(DEFAULT_REPLICAS).or(default).map(|fact| fact.named(name));
+    settings.extend(replicas.map(|fact| (CONTROLLER_REPLICAS, fact.with_site(site))));
+    settings.slots.retain(|(name, _)| *name == MIN_ISR);
 }

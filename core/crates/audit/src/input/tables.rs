@@ -69,7 +69,7 @@ impl Reader<'_> {
         self.mark_used();
         let Some(id) = row.cell("ID") else { return self.group_row(&row) };
         if !row.cell("ENDPOINT_TYPE").is_some_and(|kind| kind.eq_ignore_ascii_case("controller")) {
-            let mut settings = Settings::new();
+            let mut settings = Settings::default();
             self.keep(&mut settings, names::BROKER, ("broker.rack", row.cell("RACK").unwrap_or("null")));
             self.facts.add_broker(id.parse().ok(), Level::Broker, settings);
         }

@@ -9,6 +9,7 @@ mod brief;
 mod configuration;
 mod conflict;
 mod decision;
+mod isr;
 mod knob;
 mod model;
 mod model_answer;
@@ -27,6 +28,8 @@ pub use conflict::Conflict;
 #[doc(hidden)]
 pub use decision::answered_trade_offs;
 pub use decision::{DecisionRecord, TradeOff, trade_offs};
+#[doc(hidden)]
+pub use isr::{IsrSnapshot, PartitionIsr, stop_warning};
 pub use knob::{Difference, Knob, Part};
 pub use model::{
     BROKERS_MOST, Broker, BrokerSize, Cluster, Commit, Compression, Design, GROUPS_MOST, Group, PARTITIONS_MOST,

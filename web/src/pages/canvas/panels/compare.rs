@@ -66,7 +66,7 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
         Arc::new(Sizing::new(design.clone(), board.opened.read_value().brief.workload(board.is_surprised.get())))
     });
     let attacking = Attacking::default();
-    Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get()));
+    Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get(), board.isr_of(&theirs.get().design)));
     board.keep_attacking();
     let knobs = move || {
         let both = [board.sizing.get(), theirs.get()];

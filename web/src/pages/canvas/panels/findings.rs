@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::audit::{Message, Report, Risk, Severity};
+use kafka_lab::audit::{CheckStatus, FixStep, Message, Report, Risk, Severity};
 use kafka_lab::design::{Outcome, Verdict};
 use leptos::prelude::*;
 
@@ -50,9 +50,12 @@ fn report(pasting: Pasting, result: &Arc<AuditResult>) -> AnyView {
     let Report { unread, findings, context, assumptions, notes, .. } = &result.report;
     let texts = |messages: &[Message]| messages.iter().map(ToString::to_string).collect::<Vec<_>>();
     let findings = findings.iter().enumerate().map(|(index, risk)| finding(pasting, result, index, risk));
+    let checks = [CheckStatus::NotChecked, CheckStatus::Failed, CheckStatus::Passed, CheckStatus::NotApplicable]
+        .map(|it| section(it.label(), &result.report.check_lines(it), it == CheckStatus::NotChecked));
     view! {
         {section(words::NOT_READ, &texts(unread), true)}
         <ol class="canvas-findings">{findings.collect_view()}</ol>
+        {checks.into_iter().collect_view()}
         {section(words::JUDGED_AS, &texts(context), true)}
         {section(words::ASSUMED, assumptions, true)}
         {section(words::INPUT_NOTES, &texts(notes), false)}
@@ -86,12 +89,18 @@ fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) ->
             </p>
             <p>{risk.consequence.clone()}</p>
             <div class="audit-places">{places.collect_view()}</div>
-            <p><b>{words::FIX}</b>{risk.fix.clone()}</p>
+            <p><b>{words::FIX}</b></p>
+            <ol class="audit-fix">{risk.fix_steps.iter().map(fix_step).collect_view()}</ol>
             <p><b>{words::FIX_COST}</b>{risk.cost.clone()}</p>
             <p class="canvas-row" on:click:capture=select_topic>{watch}{show}</p>
         </li>
     }
     .into_any()
+}
+
+fn fix_step(step: &FixStep) -> AnyView {
+    let code = step.code.clone().map(|code| view! { <pre>{code}</pre> });
+    view! { <li>{step.to_string()}{code}</li> }.into_any()
 }
 
 fn topic_picker(pasting: Pasting, result: Arc<AuditResult>) -> AnyView {

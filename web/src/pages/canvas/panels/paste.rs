@@ -118,7 +118,7 @@ impl Pasting {
         let key = workload.keys.first().map_or("none", |key| &key.name);
         if let Ok(design) = Design::parse(&format!("{}\n[producer]\nkey={key}", topic.design), workload) {
             self.audit.shown.set(index);
-            self.board.change_to_pasted(design);
+            self.board.change_to_pasted(design, topic.isr.clone());
         }
     }
 

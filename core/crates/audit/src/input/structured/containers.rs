@@ -3,16 +3,19 @@
 use std::collections::BTreeMap;
 use std::slice;
 
-use super::find_source;
 use super::images::Image;
 use super::kubernetes::ConfigMaps;
+use super::storage::{Storage, ephemeral_kind};
 use super::tree::{Node, Value};
-use crate::facts::{Fact, Hazard, UNKNOWN};
+use super::{debezium, find_source};
+use crate::facts::{Fact, Hazard, Pool, Settings, UNKNOWN, legal, slots};
 use crate::input::names::{self, BROKER};
 use crate::input::placeholders::{Syntax, resolve};
 use crate::input::properties::{Property, get, take};
 use crate::input::{DESCRIBE, NOT_UNDERSTOOD, Reader, file_name};
 use crate::note::Place;
+use crate::platform::Platform;
+use crate::site::{self, Site};
 
 const COMPOSE_CONFIG: &str = "Provide the output of docker compose config instead.";
 
@@ -29,8 +32,16 @@ struct Container {
     mount: Option<Place>,
     /// The input has that file, which is read on its own.
     has_config_file: bool,
-    /// The path of each Kubernetes volume, and whether it is an `emptyDir`.
-    volumes: Vec<(Fact, bool)>,
+    /// The node's roles and log directories, if that file is in a ConfigMap.
+    from_config_file: Vec<Property>,
+    storage: Storage,
+    /// Where another variable would go.
+    section: Option<Site>,
+    /// A StatefulSet's `replicas`.
+    count_site: Option<Site>,
+    is_in_pod: bool,
+    /// It runs before a broker in the same pod.
+    prepares_broker: bool,
 }
 
 fn one_or_many(node: Option<&Node>) -> &[Node] {
@@ -43,8 +54,16 @@ pub(super) fn variables(node: Option<&Node>) -> Vec<Property> {
     let item = |item: &Node| {
         let name = item.get("name").unwrap_or(item).fact();
         match name.value.split_once('=') {
-            Some((key, value)) => (key.trim().to_owned(), Fact::new(value.trim_matches(['"', '\'', ' ']), name.place)),
-            None => (name.value, item.get("value").map_or_else(|| Fact::new(UNKNOWN, name.place), Node::fact)),
+            Some((key, value)) => (
+                key.trim().to_owned(),
+                Fact::new(value.trim_matches(['"', '\'', ' ']), name.place)
+                    .written(key.trim(), site::Syntax::VariableList),
+            ),
+            None => {
+                let fact = item.get("value").map_or_else(|| Fact::new(UNKNOWN, name.place), Node::fact);
+                let site = Site::existing(&name.value, site::Syntax::NameValue, item.place());
+                (name.value, fact.with_site(Some(site)))
+            }
         }
     };
     node.entries().iter().map(|(name, it)| (name.clone(), it.fact())).chain(node.items().iter().map(item)).collect()
@@ -53,6 +72,15 @@ pub(super) fn variables(node: Option<&Node>) -> Vec<Property> {
 fn is_config_path(path: &str) -> bool {
     const ENDS: [&str; 5] = ["server.properties", "kafka.properties", "/config", "/config/kraft", "/etc/kafka"];
     ENDS.iter().any(|end| path.trim_end_matches('/').ends_with(end))
+}
+
+fn deployment_settings(file: &Node) -> Vec<Property> {
+    let setting = |(index, line): (usize, &str)| {
+        let (name, value) = line.split_once('=').map(|(name, value)| (name.trim(), value.trim()))?;
+        let fact = || Fact::new(value, file.place().down(index)).written(name, site::Syntax::Properties);
+        ["process.roles", "log.dirs", "log.dir"].contains(&name).then(|| (name.to_owned(), fact()))
+    };
+    file.text().unwrap_or_default().lines().enumerate().filter_map(setting).collect()
 }
 
 impl Container {
@@ -69,7 +97,12 @@ impl Container {
             missing_variables: environment.filter(is_opaque).map(Node::place),
             mount: None,
             has_config_file: false,
-            volumes: Vec::new(),
+            from_config_file: Vec::new(),
+            storage: Storage::default(),
+            section: None,
+            count_site: None,
+            is_in_pod: false,
+            prepares_broker: false,
         }
     }
 
@@ -77,18 +110,42 @@ impl Container {
         self.command.iter().any(|part| programs.split(' ').any(|program| part.value.contains(program)))
     }
 
-    /// Where a log directory is on an `emptyDir`. Mounts can be nested, so the innermost one counts.
-    fn ephemeral_mount(&self, log_dirs: &str) -> Option<Place> {
-        log_dirs.split(',').find_map(|dir| {
-            let dir = format!("{}/", dir.trim());
-            let contains_dir = |path: &str| dir.starts_with(&format!("{}/", path.trim_end_matches('/')));
-            let mounts = self.volumes.iter().filter(|(path, _)| contains_dir(&path.value));
-            let (path, is_ephemeral) = mounts.max_by_key(|(path, _)| path.value.len())?;
-            is_ephemeral.then_some(path.place)
+    fn reference(&self) -> &str {
+        self.image.as_ref().map_or("", |image| &image.value)
+    }
+
+    /// The names of the shell scripts that it runs, apart from Kafka's tools and its image's own scripts.
+    fn scripts(&self) -> impl Iterator<Item = &str> {
+        const OWN: [&str; 4] =
+            ["/opt/bitnami/scripts/", "/opt/bitnami/kafka/bin/", "/opt/kafka/bin/", "/etc/confluent/"];
+        let is_tool =
+            |path: &str| ["kafka-", "connect-", "zookeeper-"].iter().any(|it| file_name(path).starts_with(it));
+        let words = self
+            .command
+            .iter()
+            .flat_map(|part| part.value.split(|c: char| c.is_whitespace() || "\"';&|()".contains(c)));
+        words
+            .filter(move |it| it.ends_with(".sh") && !is_tool(it) && !OWN.iter().any(|own| it.starts_with(own)))
+            .map(file_name)
+    }
+
+    /// `platform` is None if the input lacks part of the configuration.
+    fn log_dirs(&self, image: Image, platform: Option<Platform>, properties: &[Property]) -> Option<Fact> {
+        if self.runs("LOG_DIR log.dir") {
+            return None;
+        }
+        // The other images set `log.dirs` themselves, which takes precedence.
+        let singular =
+            get(properties, "log.dir").filter(|_| image == Image::Apache).or(get(&self.from_config_file, "log.dir"));
+        get(properties, "log.dirs").or(singular).cloned().or_else(|| {
+            let is_sample = platform? == Platform::SampleFile && image == Image::Apache;
+            let dir = if is_sample { "/tmp/kraft-combined-logs" } else { image.log_dir()? };
+            let section = self.section.as_ref().filter(|_| !is_sample && image != Image::Debezium);
+            Some(Fact::new(dir, self.place).with_site(section.map(|site| site.with_key(&image.variable("log.dirs")))))
         })
     }
 
-    fn is_broker(&self, reference: &str) -> bool {
+    fn is_broker(&self) -> bool {
         const MARKERS: [&str; 6] =
             ["process.roles", "listeners", "advertised.listeners", "advertised.host.name", "broker.id", "node.id"];
         let is_configured = self.variables.iter().any(|(name, fact)| {
@@ -96,9 +153,11 @@ impl Container {
             fact.value != "ignored"
                 && Image::Unknown.setting(name).is_some_and(|(it, _)| MARKERS.contains(&it.as_str()))
         });
+        let reference = self.reference();
         let name = file_name(reference).split([':', '@']).next().unwrap_or_default();
         let is_kafka = Image::parse(reference).0 != Image::Unknown || name == "kafka" || name == "fast-data-dev";
-        let starts_normally = self.command.is_empty() || self.runs("docker/run kafka/run.sh start-kafka");
+        let starts_normally =
+            self.command.iter().all(|part| part.value == "start") || self.runs("docker/run kafka/run.sh start-kafka");
         is_configured || self.runs("kafka-server-start") || (is_kafka && starts_normally)
     }
 }
@@ -113,18 +172,25 @@ impl Reader<'_> {
                 || !node.str("image").is_empty()
                 || ["build", "extends"].iter().any(|it| node.get(it).is_some())
         };
-        let services: Vec<&Node> =
-            root.get("services").unwrap_or(root).children().chain([root]).filter(is_service).collect();
+        let parent = root.get("services").unwrap_or(root);
+        let unnamed = parent.items().iter().chain([root]).map(|it| ("kafka", it));
+        let named = parent.entries().iter().map(|(name, it)| (name.as_str(), it));
+        let services: Vec<_> = named.chain(unnamed).filter(|(_, it)| is_service(it)).collect();
         if services.is_empty() {
             return false;
         }
-        for node in services.iter().filter_map(|service| service.get("extends")).chain(root.get("include")) {
+        for node in services.iter().filter_map(|(_, service)| service.get("extends")).chain(root.get("include")) {
             self.refuse(node.place(), "Compose's extends and include", COMPOSE_CONFIG);
         }
         let dotenv: BTreeMap<_, _> = self.env_file(".env").unwrap_or_default().into_iter().collect();
-        for service in services {
+        for (name, service) in services {
             let replicas = service.number_or("scale", 1).and_then(|scale| service.number_or("deploy.replicas", scale));
             let mut container = Container::new(service, replicas);
+            let syntax =
+                if service.list("environment").is_empty() { site::Syntax::Yaml } else { site::Syntax::VariableList };
+            container.section = service.section("environment", syntax);
+            container.storage =
+                Storage::of_service(name, service, &|it| resolve(it, Syntax::Shell, &|name| dotenv.get(name)));
             for file in one_or_many(service.get("env_file")).iter().rev() {
                 match self.env_file(file.text().unwrap_or(file.str("path"))) {
                     Some(variables) => _ = container.variables.splice(0..0, variables),
@@ -144,7 +210,7 @@ impl Reader<'_> {
             for fact in values.chain(&mut container.image).chain(&mut container.command) {
                 *fact = resolve(fact, Syntax::Shell, &|name| dotenv.get(name));
             }
-            self.container(container);
+            self.container(container, &ConfigMaps::new());
         }
         true
     }
@@ -155,19 +221,27 @@ impl Reader<'_> {
         Some(self.config(Some(&Node::new(Value::Text(text.to_owned()), start))).0)
     }
 
-    pub(super) fn workload(&mut self, spec: &Node, maps: &ConfigMaps<'_>) {
+    pub(super) fn workload(&mut self, kind: &str, spec: &Node, maps: &ConfigMaps<'_>) {
         let pod = spec.get("template.spec").or(spec.get("jobTemplate.spec.template.spec")).unwrap_or(spec);
         let data = |name: &str| maps.get(name).copied().flatten();
-        let mut mounted = pod.list("volumes").iter().filter_map(|volume| data(volume.str("configMap.name")));
-        let has_config_file = mounted.any(|data| data.entries().iter().any(|(name, _)| is_config_path(name)))
-            || find_source(self.sources, "server.properties").is_some();
-        // A claim template takes precedence over a volume of the same name.
-        let is_empty_dir = |name| {
-            pod.list("volumes").iter().any(|it| it.str("name") == name && it.get("emptyDir").is_some())
-                && spec.list("volumeClaimTemplates").iter().all(|claim| claim.str("metadata.name") != name)
-        };
-        for node in pod.list("containers").iter().chain(pod.list("initContainers")) {
-            let mut container = Container { has_config_file, ..Container::new(node, spec.number_or("replicas", 1)) };
+        let mounted = pod.list("volumes").iter().filter_map(|volume| data(volume.str("configMap.name")));
+        let config_file = mounted.flat_map(Node::entries).find(|(name, _)| is_config_path(name)).map(|(_, file)| file);
+        let has_config_file = config_file.is_some() || find_source(self.sources, "server.properties").is_some();
+        let has_broker = pod.list("containers").iter().any(|node| Container::new(node, None).is_broker());
+        let containers = pod.list("containers").iter().map(|node| (node, false));
+        for (node, prepares_broker) in
+            containers.chain(pod.list("initContainers").iter().map(|node| (node, has_broker)))
+        {
+            let mut container = Container {
+                has_config_file,
+                from_config_file: config_file.map(deployment_settings).unwrap_or_default(),
+                storage: Storage::of_pod(spec, pod, node),
+                section: node.section("env", site::Syntax::NameValue),
+                count_site: spec.site_of("replicas").filter(|_| kind == "StatefulSet"),
+                is_in_pod: true,
+                prepares_broker,
+                ..Container::new(node, spec.number_or("replicas", 1).filter(|_| kind != "DaemonSet"))
+            };
             for from in node.list("envFrom").iter().rev() {
                 let Some(data) = data(from.str("configMapRef.name")) else {
                     container.missing_variables = Some(from.place());
@@ -177,23 +251,33 @@ impl Reader<'_> {
                 let prefixed = |(name, fact)| (format!("{}{name}", from.str("prefix")), fact);
                 container.variables.splice(0..0, variables(Some(data)).into_iter().map(prefixed));
             }
-            let has_content =
-                |mount: &&Node| !is_empty_dir(mount.str("name").to_owned()) || pod.get("initContainers").is_some();
+            let has_content = |mount: &&Node| {
+                ephemeral_kind(spec, pod, mount.str("name")) != Some("emptyDir") || pod.get("initContainers").is_some()
+            };
             let mounts = node.list("volumeMounts").iter().filter(|mount| is_config_path(mount.str("mountPath")));
             container.mount = mounts.filter(has_content).map(Node::place).next();
-            let volume = |it: &Node| Some((it.get("mountPath")?.fact(), is_empty_dir(it.str("name").to_owned())));
-            container.volumes = node.list("volumeMounts").iter().filter_map(volume).collect();
-            self.container(container);
+            self.container(container, maps);
         }
     }
 
-    fn container(&mut self, mut container: Container) {
-        let reference = container.image.as_ref().map(|image| image.value.clone()).unwrap_or_default();
+    fn container(&mut self, mut container: Container, maps: &ConfigMaps<'_>) {
+        let reference = container.reference().to_owned();
         self.place = container.place;
         if file_name(&reference).split(':').next() == Some("redpanda") {
             return self.refuse(self.place, "Redpanda's settings", "Its replication isn't Kafka's, so leave it out.");
         }
-        let is_broker = container.is_broker(&reference);
+        if container.prepares_broker {
+            return self.script(&container.command);
+        }
+        if file_name(&reference).contains("zookeeper") || container.runs("zookeeper-server-start") {
+            let servers = &mut self.facts.zookeeper.deployed;
+            *servers = servers.saturating_add(container.replicas.unwrap_or(1));
+        }
+        let is_broker = container.is_broker();
+        if is_broker && Image::parse(&reference).0 == Image::Debezium {
+            debezium::rename_broker_variables(&mut container.variables);
+        }
+        self.debezium_worker(&mut container.variables, &reference, container.section.as_ref(), container.place);
         let uses_kafka =
             reference.contains("kafka") || container.variables.iter().any(|(name, _)| name.contains("KAFKA"));
         if container.missing_variables.is_some() && (is_broker || uses_kafka) {
@@ -205,7 +289,10 @@ impl Reader<'_> {
             return self.broker_container(container, &reference);
         }
         self.script(&container.command);
-        if Image::parse(&reference).0 != Image::Unknown && container.runs(".sh") && !container.runs("kafka-") {
+        let is_given = |name| {
+            find_source(self.sources, name).is_some() || maps.values().flatten().any(|it| it.child(name).is_some())
+        };
+        if Image::parse(&reference).0 != Image::Unknown && !container.scripts().all(is_given) {
             self.notes
                 .unread(container.place, format!("This container runs a script that may create topics. {DESCRIBE}"));
         }
@@ -215,7 +302,7 @@ impl Reader<'_> {
             let is_for_broker = Image::Unknown.setting(&variable).is_some_and(|(it, _)| BROKER.contains(&it.as_str()));
             let is_related = ["kafka", "connect.", "spring.", ".storage.topic"].iter().any(|word| name.contains(word));
             if is_for_broker && container.image.is_some() {
-                self.keep_fact(&mut BTreeMap::new(), &[], &name, &fact);
+                self.keep_fact(&mut Settings::default(), &[], &name, &fact);
             } else if is_related || names::is_sensitive(&name) || names::sets_sensitive(&fact.value) {
                 properties.push((name, fact));
             }
@@ -233,6 +320,7 @@ impl Reader<'_> {
         let mut platform = image.platform(!properties.is_empty()).filter(|_| container.missing_variables.is_none());
         if skips_script || container.mount.is_some() {
             platform = None;
+            properties.splice(0..0, container.from_config_file.clone());
             if !container.has_config_file {
                 let says = "This broker reads a configuration file that isn't in the input. Add its server.properties.";
                 self.notes.unread(container.mount.unwrap_or(place), says);
@@ -244,17 +332,53 @@ impl Reader<'_> {
                 "Provide the KafkaConfig values from the broker's log instead.",
             );
         }
+        if image == Image::Apache && platform == Some(Platform::SampleFile) {
+            let says = "This image drops its sample configuration once a variable sets anything. With any fix, also \
+                        set the node's id, roles, listeners and quorum.";
+            self.notes.at(place, says);
+        }
         properties.extend(take_overrides(&mut container.command));
         self.script(&container.command);
-        // A file for one machine has one broker, but names the whole quorum.
-        let quorum = ["controller.quorum.voters", "zookeeper.connect"].into_iter().find_map(|it| get(&properties, it));
-        let has_peers = container.replicas == Some(1) && quorum.is_some_and(|it| it.value.contains([',', '.', '$']));
-        let log_dirs = ["log.dirs", "log.dir"].into_iter().find_map(|name| get(&properties, name));
-        let log_dirs = log_dirs.map(|dirs| dirs.value.as_str()).or(platform.and(image.log_dir()));
-        let ephemeral = log_dirs.and_then(|dirs| container.ephemeral_mount(dirs));
-        if self.broker(properties, platform, place) {
-            self.facts.hazards.extend(ephemeral.map(|place| (Hazard::EphemeralStorage, place, "emptyDir".to_owned())));
-            self.facts.deploy_brokers(container.replicas.filter(|_| !has_peers));
+        self.count_quorum(&container, &properties);
+        let hazards = container.log_dirs(image, platform, &properties).and_then(|it| container.storage.hazards(&it));
+        let slots = slots(names::BROKER_FIXES, |name| match container.command.last() {
+            _ if platform.is_none() && container.has_config_file => None,
+            Some(last) if skips_script => Some(Site::vacant(name, site::Syntax::After("--override"), last.place)),
+            _ => Some(container.section.as_ref()?.with_key(&image.variable(name))),
+        });
+        let has_fixed_id = ["node.id", "broker.id"]
+            .iter()
+            .filter_map(|it| get(&properties, it))
+            .any(|id| id.value.parse::<u32>().is_ok());
+        if self.broker(properties, slots, platform, place) {
+            let count_site = container.count_site.filter(|_| !has_fixed_id);
+            self.facts.pools.push(Pool {
+                place,
+                count: container.replicas,
+                count_site,
+                shows_storage: hazards.is_some(),
+            });
+            self.facts.hazards.extend(hazards.into_iter().flatten());
+        }
+    }
+
+    /// A file for one machine has one broker, but names the whole quorum. How the hosts are spelled says nothing.
+    fn count_quorum(&mut self, container: &Container, properties: &[Property]) {
+        let size =
+            |list: &Fact| if list.value == UNKNOWN { usize::MAX } else { list.value.split_terminator(',').count() };
+        let voters = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"]
+            .iter()
+            .find_map(|it| get(properties, it));
+        let (controllers, zookeeper) = (&mut self.facts.controllers, &mut self.facts.zookeeper);
+        if voters.is_some() && get(properties, "process.roles").is_none_or(|roles| roles.value != "broker") {
+            controllers.deployed = controllers.deployed.saturating_add(container.replicas.unwrap_or(1));
+        }
+        if container.replicas == Some(1) {
+            // A pod reaches ZooKeeper through one Service, which usually has its own manifest.
+            let servers =
+                get(properties, "zookeeper.connect").map(size).filter(|size| *size > 1 || !container.is_in_pod);
+            controllers.named = controllers.named.max(voters.map_or(0, size));
+            zookeeper.named = zookeeper.named.max(servers.unwrap_or(0));
         }
     }
 
@@ -264,7 +388,9 @@ impl Reader<'_> {
             match image.setting(variable) {
                 Some((name, true)) => properties.push((name, fact.clone().named(variable))),
                 Some((name, false)) if BROKER.contains(&name.as_str()) => {
-                    self.facts.hazards.insert((image.wrong_prefix(), fact.place, variable.clone()));
+                    let place = fact.site.as_ref().map_or(fact.place, |site| site.place);
+                    let hazard = Hazard::ignored(variable, place, "this image", image.prefix_advice());
+                    self.facts.hazards.insert(hazard.hiding(&name, fact));
                 }
                 _ if names::sets_sensitive(&fact.value) => self.notes.unread(fact.place, NOT_UNDERSTOOD),
                 None if variable.starts_with("CONFLUENT_") => properties.push((names::dotted(variable), fact.clone())),
@@ -284,7 +410,11 @@ impl Reader<'_> {
             let Some(name) = fields.next() else { continue };
             let policy = entry.split(':').nth(3).filter(|policy| !policy.is_empty());
             let policy = policy.map(|policy| ("cleanup.policy", Fact::new(policy, list.place)));
-            let counts = ["partitions", "replication.factor"].into_iter().zip(fields);
+            let key = entry.split(':').take(2).collect::<Vec<_>>().join(":");
+            let site =
+                (legal(&name.value) == name.value).then(|| Site::existing(&key, site::Syntax::TopicList, list.place));
+            let counts =
+                ["partitions", "replication.factor"].into_iter().zip(fields.map(|it| it.with_site(site.clone())));
             self.create_topic(&name, counts.chain(policy).collect());
         }
     }
@@ -325,7 +455,9 @@ fn take_overrides(command: &mut [Fact]) -> Vec<Property> {
         for piece in part.value.split_inclusive(char::is_whitespace) {
             let word = piece.trim().replace(['"', '\''], "");
             match word.split_once('=').filter(|_| follows_flag) {
-                Some((name, value)) => overrides.push((name.to_owned(), Fact::new(value, place))),
+                Some((name, value)) => {
+                    overrides.push((name.to_owned(), Fact::new(value, place).written(name, site::Syntax::Properties)))
+                }
                 None => rest.push_str(piece),
             }
             follows_flag = word == "--override" || (follows_flag && word.is_empty());

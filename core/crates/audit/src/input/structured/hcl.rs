@@ -12,6 +12,7 @@ use super::tree::{BYTES_PER_VALUE, MAX_DEPTH, MAX_VALUES, Node, Value, has_too_m
 use crate::Source;
 use crate::facts::UNKNOWN;
 use crate::note::Place;
+use crate::site::Syntax;
 
 pub(super) struct File<'a> {
     pub body: Body,
@@ -107,7 +108,10 @@ impl<'a> Evaluator<'a> {
     pub(super) fn block(&mut self, file: &File<'_>, block: &Block) -> Node {
         let mut entries = BTreeMap::new();
         for attribute in block.body.attributes().filter(|it| !["for_each", "count"].contains(&it.key.as_str())) {
-            entries.insert(attribute.key.as_str().to_owned(), self.evaluate(file, &attribute.value));
+            entries.insert(
+                attribute.key.as_str().to_owned(),
+                self.assignment(file, attribute.key.as_str(), &attribute.value),
+            );
         }
         for inner in block.body.blocks() {
             match (inner.ident.as_str(), self.spend(1)) {
@@ -117,7 +121,18 @@ impl<'a> Evaluator<'a> {
                 (name, _) => entries.insert(name.to_owned(), self.block(file, inner)),
             };
         }
-        Node::new(Value::map(entries), file.place(&block.ident))
+        Node::new(Value::map(entries), file.place(&block.ident)).keyed("", Syntax::Hcl, file.place(&block.ident))
+    }
+
+    /// A literal is changed where it is assigned. One inside a larger expression has no key to name.
+    fn assignment(&mut self, file: &File<'_>, key: &str, expression: &Expression) -> Node {
+        let node = self.evaluate(file, expression);
+        let is_choice = matches!(expression, Expression::FuncCall(_) | Expression::Conditional(_));
+        if is_choice && node.text().is_some_and(|text| !text.contains('=')) {
+            node
+        } else {
+            node.keyed(key, Syntax::Hcl, file.place(expression))
+        }
     }
 
     pub(super) fn evaluate(&mut self, file: &File<'_>, expression: &Expression) -> Node {
@@ -151,7 +166,8 @@ impl<'a> Evaluator<'a> {
                         ObjectKey::Ident(name) => name.as_str().to_owned(),
                         ObjectKey::Expression(key) => self.text(file, key)?,
                     };
-                    entries.insert(key, self.evaluate(file, value.expr()));
+                    let node = self.assignment(file, &key, value.expr());
+                    entries.insert(key, node);
                 }
                 Value::map(entries)
             }
@@ -226,7 +242,9 @@ impl<'a> Evaluator<'a> {
         // Taking it out makes a cycle end in an unknown value.
         let (file, expression) = self.definitions.remove(&name)??;
         self.used_variables |= name.starts_with("var.");
-        let node = self.evaluate(file, expression);
+        let key = name.split_once('.').map_or("", |(_, key)| key);
+        let is_default = name.starts_with("var.") && !file.body.has_attribute(key);
+        let node = self.assignment(file, if is_default { "default" } else { key }, expression);
         self.cache.insert(name, node.clone());
         Some(node)
     }

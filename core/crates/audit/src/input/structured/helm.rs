@@ -1,14 +1,15 @@
 //! Values for Bitnami's Kafka chart, on their own or under a parent chart's key.
 
-use super::RENDERED;
 use super::containers::variables;
 use super::images::Image;
 use super::tree::{Node, Value};
+use super::{RENDERED, broker_slots};
 use crate::Version;
-use crate::facts::{Fact, Hazard, UNKNOWN};
+use crate::facts::{Fact, Hazard, Pool, Slots, UNKNOWN, slots};
 use crate::input::properties::Property;
 use crate::input::{Reader, names};
 use crate::platform::Platform;
+use crate::site::{Site, Syntax};
 
 /// Before version 24, the chart had a key for each of these settings.
 const LEGACY_KEYS: [&str; 7] = [
@@ -39,6 +40,33 @@ fn is_chart(values: &Node, is_named_kafka: bool) -> bool {
     Image::parse(repository).0 == Image::Bitnami || sets_kafka || is_distinctive || (is_likely && repository.is_empty())
 }
 
+/// Whether it is text with a `name=value` line, which Helm's `fromYaml` rejects as a whole.
+fn has_properties(node: &Node) -> bool {
+    let lines = node.text().unwrap_or_default().lines().filter(|line| !line.starts_with([' ', '#', '{']));
+    lines.filter_map(|line| line.split(':').next()).any(|key| key.contains('='))
+}
+
+/// New settings go with the last ones that apply, or else under the key for this version of the chart.
+fn config_section(values: &Node, last: Option<&Node>) -> Option<Site> {
+    const KEY: &str = "overrideConfiguration";
+    let has_old_keys = ["extraConfig", "kraft.enabled", "zookeeper"].iter().any(|key| values.get(key).is_some());
+    let is_old = values.str("image.tag").parse().map_or(has_old_keys, |version: Version| version < Version(4, 0));
+    match last {
+        Some(node) if has_properties(node) => Some(Site::vacant("", Syntax::Properties, node.place())),
+        Some(node) if node.text().is_some() => Some(Site::vacant("", Syntax::Yaml, node.place())),
+        Some(node) => node.site_of(""),
+        None if is_old => values.section("extraConfig", Syntax::Properties),
+        None => Some(Site { parent: Some(KEY), quotes_value: false, ..values.site_of(KEY)? }),
+    }
+}
+
+fn legacy_slots(values: &Node) -> Slots {
+    slots(names::BROKER_FIXES, |name| match LEGACY_KEYS.iter().find(|key| names::dotted(key) == name) {
+        Some(key) => values.site_of(key),
+        None => Some(values.section("extraEnvVars", Syntax::NameValue)?.with_key(&Image::Bitnami.variable(name))),
+    })
+}
+
 impl Reader<'_> {
     /// Returns whether the document has values for this chart.
     pub(super) fn helm_values(&mut self, root: &Node) -> bool {
@@ -51,7 +79,12 @@ impl Reader<'_> {
         }
         for values in &charts {
             let repository = values.get("image.repository").or(values.get("image")).and_then(Node::text);
-            if repository.is_some_and(|it| {
+            // A parent chart has `condition: kafka.enabled`. The chart itself has no such key.
+            if !std::ptr::eq(*values, root) && values.str("enabled").eq_ignore_ascii_case("false") {
+                self.notes.at(values.place(), "This Kafka chart is disabled, so its values weren't judged.");
+                self.mark_used();
+                values.mark_used();
+            } else if repository.is_some_and(|it| {
                 !it.contains("kafka") || ![Image::Bitnami, Image::Unknown].contains(&Image::parse(it).0)
             }) {
                 self.refuse(values.place(), "the values of Kafka charts other than Bitnami's", RENDERED);
@@ -78,13 +111,14 @@ impl Reader<'_> {
             ["controller", "broker", "listeners.client"].iter().chain(&OVERRIDES).any(|it| values.get(it).is_some());
         if !has_pools && (!legacy.is_empty() || values.get("replicaCount").is_some()) {
             legacy.extend(self.broker_variables(Image::Bitnami, &variables(values.get("extraEnvVars"))));
-            self.facts.deploy_brokers(values.number_or("replicaCount", 1));
+            self.deploy_pool(values, Some(values), values.number_or("replicaCount", 1));
             return self.node_pool(&[values], legacy, Platform::SampleFile);
         }
-        for (_, fact) in legacy {
-            let fix = "Use Kafka's names under overrideConfiguration, or under extraConfig before version 32.";
-            let hazard = Hazard::Ignored { by: "version 24 or later of this chart", fix };
-            self.facts.hazards.insert((hazard, fact.place, fact.name.unwrap_or_default()));
+        for (name, fact) in legacy {
+            let advice = "The chart takes Kafka's names under overrideConfiguration, or extraConfig before version 32.";
+            let key = fact.name.as_deref().unwrap_or_default();
+            let hazard = Hazard::ignored(key, fact.place, "version 24 or later of this chart", advice);
+            self.facts.hazards.insert(hazard.hiding(&name, &fact));
         }
         for (key, default) in [("controller", 3), ("broker", 0)] {
             let (pool, replicas) = (values.get(key), values.number_or(&format!("{key}.replicaCount"), default));
@@ -96,10 +130,34 @@ impl Reader<'_> {
             if pool.is_some_and(|pool| pool.str("controllerOnly") == "true") {
                 properties.push(("process.roles".to_owned(), Fact::new("controller", values.place())));
             } else {
-                self.facts.deploy_brokers(replicas);
+                self.deploy_pool(values, pool, replicas);
             }
             self.node_pool(&[values].into_iter().chain(pool).collect::<Vec<_>>(), properties, Platform::Apache);
         }
+    }
+
+    fn deploy_pool(&mut self, values: &Node, pool: Option<&Node>, count: Option<usize>) {
+        let enabled = pool.and_then(|pool| pool.get("persistence.enabled"));
+        let is = |node: &Node, value| node.text().is_some_and(|text| text.eq_ignore_ascii_case(value));
+        if let Some(node) = enabled.filter(|node| is(node, "false")) {
+            self.facts.hazards.insert(Hazard::ephemeral(
+                "persistence.enabled: false",
+                node.place(),
+                [(node.site(), "true")],
+            ));
+        }
+        let count_site = match pool {
+            Some(pool) => pool.site_of("replicaCount"),
+            None => values.section("controller", Syntax::Yaml).map(|site| site.with_key("replicaCount")),
+        };
+        let shows_storage = enabled.is_none_or(|node| is(node, "true") || is(node, "false"));
+        self.facts.pools.push(Pool { place: values.place(), count, count_site, shows_storage });
+    }
+
+    fn ignore_config(&mut self, node: &Node, by: &'static str, advice: &'static str) {
+        let Some(site) = node.site() else { return };
+        let (config, hazard) = (self.config(Some(node)).0, Hazard::ignored(&site.key, site.place, by, advice));
+        self.facts.hazards.insert(config.iter().fold(hazard, |hazard, (name, fact)| hazard.hiding(name, fact)));
     }
 
     /// `scopes` are the chart's values and then the pool's own.
@@ -123,14 +181,22 @@ impl Reader<'_> {
         }
         // Version 32 moved to Kafka 4.0, and replaced these keys.
         if scopes[0].str("image.tag").parse().is_ok_and(|version: Version| version >= Version(4, 0)) {
-            let fix = "Move these settings to overrideConfiguration.";
-            for node in extra.drain(..) {
-                let hazard = Hazard::Ignored { by: "version 32 or later of this chart", fix };
-                self.facts.hazards.insert((hazard, node.place(), "extraConfig".to_owned()));
-                node.mark_used();
-            }
+            let advice = "Any other settings in it go under overrideConfiguration, as name: value.";
+            extra.drain(..).for_each(|node| self.ignore_config(node, "version 32 or later of this chart", advice));
         }
-        for node in base.into_iter().chain(extra).chain(all(&["overrideConfiguration", "secretConfig"])) {
+        let (unparsed, overrides): (Vec<_>, Vec<_>) =
+            all(&["overrideConfiguration"]).partition(|it| has_properties(it));
+        for node in unparsed {
+            let advice = "The chart reads overrideConfiguration as YAML, so write any other settings as name: value.";
+            self.ignore_config(node, "the form name=value", advice);
+        }
+        let applied: Vec<_> = base.into_iter().chain(extra).chain(overrides).collect();
+        let slots = if platform == Platform::SampleFile {
+            legacy_slots(scopes[0])
+        } else {
+            broker_slots(config_section(scopes[0], applied.last().copied()).as_ref())
+        };
+        for node in applied.into_iter().chain(all(&["secretConfig"])) {
             let (config, is_complete) = self.config(Some(node));
             properties.extend(config);
             is_whole &= is_complete;
@@ -139,13 +205,7 @@ impl Reader<'_> {
             self.refuse(node.place(), "the ConfigMap or Secret that this names", "Provide server.properties instead.");
             is_whole = false;
         }
-        let own = scopes[scopes.len() - 1];
-        if self.broker(properties, is_whole.then_some(platform), own.place())
-            && let Some(enabled) = own.get("persistence.enabled").filter(|enabled| enabled.text() == Some("false"))
-        {
-            let name = "persistence.enabled: false".to_owned();
-            self.facts.hazards.insert((Hazard::EphemeralStorage, enabled.place(), name));
-        }
+        self.broker(properties, slots, is_whole.then_some(platform), scopes[scopes.len() - 1].place());
     }
 
     fn provisioning(&mut self, values: &Node) {

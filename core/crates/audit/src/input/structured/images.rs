@@ -1,14 +1,15 @@
 //! How each Kafka image turns environment variables into broker settings.
 
 use crate::Version;
-use crate::facts::Hazard;
 use crate::platform::Platform;
+use crate::site::variable_name;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Image {
     Apache,
     Confluent,
     Bitnami,
+    Debezium,
     /// Images that apply `KAFKA_` variables on top of a configuration for a single broker.
     SingleNode,
     Unknown,
@@ -16,7 +17,7 @@ pub(super) enum Image {
 
 /// The settings that matter here, of those that Bitnami's image also accepts without `CFG_`.
 const BITNAMI_ALIASES: &str = "broker.id node.id process.roles controller.quorum.voters zookeeper.connect \
-    num.partitions log.retention.hours default.replication.factor offsets.topic.replication.factor \
+    log.dirs num.partitions log.retention.hours default.replication.factor offsets.topic.replication.factor \
     transaction.state.log.replication.factor transaction.state.log.min.isr auto.create.topics.enable";
 
 impl Image {
@@ -34,6 +35,7 @@ impl Image {
             }
             (_, "confluent-local") => (Image::SingleNode, version.map(Version::confluent_to_apache)),
             (_, "kafka") if owner.starts_with("bitnami") => (Image::Bitnami, version),
+            ("debezium", "kafka") => (Image::Debezium, version.and_then(super::debezium::kafka_version)),
             ("wurstmeister", "kafka") => (Image::SingleNode, suffix),
             _ => (Image::Unknown, suffix.filter(|_| tag.contains("-kafka-"))),
         }
@@ -58,16 +60,21 @@ impl Image {
             Image::Apache => Some("/tmp/kafka-logs"),
             Image::Confluent => Some("/var/lib/kafka/data"),
             Image::Bitnami => Some("/bitnami/kafka/data"),
+            Image::Debezium => Some("/kafka/data"),
             Image::SingleNode | Image::Unknown => None,
         }
     }
 
-    pub(super) fn wrong_prefix(self) -> Hazard {
-        let fix = match self {
-            Image::Bitnami => "Start each name with KAFKA_CFG_, which is the prefix for bitnami/kafka.",
-            _ => "Remove CFG_ from each name. Only bitnami/kafka uses that prefix.",
-        };
-        Hazard::Ignored { by: "this image", fix }
+    /// The inverse of [`Image::setting`].
+    pub(super) fn variable(self, setting: &str) -> String {
+        format!("KAFKA_{}{}", if self == Image::Bitnami { "CFG_" } else { "" }, variable_name(setting))
+    }
+
+    pub(super) fn prefix_advice(self) -> &'static str {
+        match self {
+            Image::Bitnami => "In bitnami/kafka, a setting's variable starts with KAFKA_CFG_.",
+            _ => "In this image, a setting's variable starts with KAFKA_. Only bitnami/kafka uses KAFKA_CFG_.",
+        }
     }
 
     /// Apache's image uses its sample file only if no variable sets anything (Kafka: `KafkaDockerWrapper`).
@@ -75,7 +82,7 @@ impl Image {
         match self {
             Image::Apache if !has_variables => Some(Platform::SampleFile),
             Image::Apache | Image::Confluent => Some(Platform::Apache),
-            Image::Bitnami | Image::SingleNode => Some(Platform::SampleFile),
+            Image::Bitnami | Image::SingleNode | Image::Debezium => Some(Platform::SampleFile),
             Image::Unknown => None,
         }
     }

@@ -3,11 +3,16 @@
 use std::collections::BTreeMap;
 use std::slice;
 
-use super::RENDERED;
 use super::tree::Node;
-use crate::facts::{Fact, Hazard, UNKNOWN};
-use crate::input::{DESCRIBE, Reader, names};
+use super::{RENDERED, broker_slots};
+use crate::facts::{Fact, Hazard, Pool, UNKNOWN};
+use crate::input::{DESCRIBE, Reader, names, relevance};
 use crate::platform::Platform;
+use crate::site::Syntax;
+
+/// The keys of a Kustomization that change no setting.
+const PLAIN_KUSTOMIZATION: [&str; 8] =
+    ["apiVersion", "kind", "metadata", "namespace", "resources", "labels", "commonLabels", "commonAnnotations"];
 
 /// The data of each ConfigMap, by its name. None if several have that name.
 pub(super) type ConfigMaps<'a> = BTreeMap<&'a str, Option<&'a Node>>;
@@ -48,6 +53,11 @@ impl Reader<'_> {
         let (format, instead) = match kind {
             _ if is_strimzi && kind.starts_with("Kafka") => return self.strimzi(resource, spec, has_pools),
             "CustomResourceDefinition" | "PrometheusRule" => return resource.mark_used(),
+            "Kustomization"
+                if resource.entries().iter().all(|(key, _)| PLAIN_KUSTOMIZATION.contains(&key.as_str())) =>
+            {
+                return;
+            }
             "Kustomization" => ("Kustomize overlays", RENDERED),
             "HelmRelease" | "Application" | "HelmChart" => ("Helm releases", RENDERED),
             "Secret" if resource.children().any(has_properties) => ("a Secret", "Provide its properties file instead."),
@@ -55,7 +65,7 @@ impl Reader<'_> {
             _ if kind.contains("Topic") || kind.starts_with("Kafka") || api.contains("kafka") => {
                 ("the resources of Kafka operators other than Strimzi", DESCRIBE)
             }
-            _ => return self.workload(spec, maps),
+            _ => return self.workload(kind, spec, maps),
         };
         self.refuse(resource.place(), format, instead);
         resource.mark_used();
@@ -82,7 +92,13 @@ impl Reader<'_> {
                     self.facts.add_version_bound(crate::Version(4, 0), zookeeper.place());
                 }
                 let (config, is_whole) = self.config(kafka.get("config"));
-                self.broker(config, is_whole.then_some(Platform::Apache), kafka.get("config").unwrap_or(kafka).place());
+                let slots = broker_slots(kafka.section("config", Syntax::Yaml).as_ref());
+                self.broker(
+                    config,
+                    slots,
+                    is_whole.then_some(Platform::Apache),
+                    kafka.get("config").unwrap_or(kafka).place(),
+                );
                 if !has_pools {
                     self.strimzi_brokers(kafka);
                 }
@@ -100,10 +116,21 @@ impl Reader<'_> {
     }
 
     fn strimzi_brokers(&mut self, spec: &Node) {
-        self.facts.deploy_brokers(spec.str("replicas").parse().ok());
-        let volumes = spec.get("storage").into_iter().chain(spec.list("storage.volumes"));
-        for volume in volumes.filter(|volume| volume.str("type") == "ephemeral") {
-            self.facts.hazards.insert((Hazard::EphemeralStorage, volume.place(), "type: ephemeral".to_owned()));
+        let volumes = || {
+            spec.get("storage").into_iter().chain(spec.list("storage.volumes")).filter(|it| it.str("type") != "jbod")
+        };
+        let is_known = |volume: &Node| ["ephemeral", "persistent-claim"].contains(&volume.str("type"));
+        self.facts.pools.push(Pool {
+            place: spec.place(),
+            count: spec.str("replicas").parse().ok(),
+            count_site: spec.site_of("replicas"),
+            shows_storage: volumes().next().is_some() && volumes().all(is_known),
+        });
+        for volume in volumes().filter(|volume| volume.str("type") == "ephemeral") {
+            let edits = [(volume.site_of("type"), "persistent-claim"), (volume.site_of("size"), "100Gi")];
+            let advice = "Choose the size that you need. For a running cluster, make this a new node pool and move the \
+                          partitions to it, because Strimzi can't change the type of storage.";
+            self.facts.hazards.insert(Hazard { advice, ..Hazard::ephemeral("type: ephemeral", volume.place(), edits) });
         }
     }
 
@@ -128,7 +155,9 @@ impl Reader<'_> {
                     self.application_yaml(&documents);
                     documents.iter().for_each(|document| self.report_unused("", document));
                 }
-                Some("properties" | "conf" | "config") if !name.contains("log4j") => {
+                Some("properties" | "conf" | "config")
+                    if !name.contains("log4j") && relevance::is_config_for_kafka(name, text) =>
+                {
                     self.text(name, text, node.place())
                 }
                 Some("sh") => self.script(slice::from_ref(&node.fact())),
@@ -136,6 +165,8 @@ impl Reader<'_> {
             }
             node.mark_used();
         }
-        self.file("", variables);
+        if relevance::are_for_kafka(&variables) {
+            self.file("", variables);
+        }
     }
 }

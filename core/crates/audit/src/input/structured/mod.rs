@@ -2,18 +2,21 @@
 //! setting that matters, but that no reader used, is reported as unread.
 
 mod containers;
+mod debezium;
 mod hcl;
 mod helm;
 mod images;
 mod kubernetes;
+mod storage;
 mod terraform;
 mod tree;
 mod yaml;
 
 use super::properties::Property;
-use super::{CLIENT_SETTINGS, DESCRIBE, NOT_UNDERSTOOD, Reader, file_name, names, spring};
-use crate::facts::{Fact, Settings, UNKNOWN};
+use super::{CLIENT_SETTINGS, DESCRIBE, NOT_UNDERSTOOD, Reader, file_name, names, relevance, spring};
+use crate::facts::{Fact, MIN_ISR, Settings, Slots, UNCLEAN, UNKNOWN, slots};
 use crate::note::Place;
+use crate::site::{Site, Syntax};
 use crate::{Source, text};
 use tree::{Node, Value};
 
@@ -37,6 +40,11 @@ fn find_source<'a>(sources: &'a [Source], path: &str) -> Option<(Place, &'a str)
     let mut fitting = sources.iter().enumerate().filter(|(_, source)| file_name(&source.name) == file_name(path));
     let (source, found) = fitting.next().filter(|_| fitting.next().is_none())?;
     Some((Place { source, line: 1 }, text::without_mark(&found.text)))
+}
+
+/// The slots of a broker whose settings go in this section, under Kafka's names.
+fn broker_slots(section: Option<&Site>) -> Slots {
+    slots(names::BROKER_FIXES, |name| Some(section?.with_key(name)))
 }
 
 impl Reader<'_> {
@@ -104,14 +112,21 @@ impl Reader<'_> {
     /// Reads nested keys as dotted properties, as Spring does.
     fn application_yaml(&mut self, documents: &[Node]) {
         let mut all = Vec::new();
+        let is_spring = documents.iter().flat_map(Node::entries).any(|(key, _)| key.starts_with("spring"));
         for document in documents {
-            flatten("", document, &mut all);
+            flatten("", document, is_spring, &mut all);
+            if document.entries().iter().any(|(key, _)| key.starts_with("spring")) {
+                let site = document.site_of("").map(|site| site.with_key(spring::ROOT));
+                all.push((spring::ROOT.to_owned(), Fact::new("", document.place()).with_site(site)));
+            }
             all.push(spring::document_separator(document.place()));
         }
         if all.iter().any(|(name, _)| name.starts_with("spring.")) {
             self.file("application", all);
         } else {
-            all.split(|(name, _)| name.is_empty()).for_each(|document| self.file("", document.to_vec()));
+            all.split(|(name, _)| name.is_empty())
+                .filter(|it| relevance::are_for_kafka(it))
+                .for_each(|document| self.file("", document.to_vec()));
         }
     }
 
@@ -131,7 +146,10 @@ impl Reader<'_> {
                     let (name, value) = line.split_once(['=', ':', ' ']).unwrap_or((line, UNKNOWN));
                     let value = value.trim_start_matches([' ', '=', ':']).trim_matches(['"', '\'']);
                     if !name.is_empty() && !name.starts_with(['#', '!']) {
-                        properties.push((name.to_owned(), Fact::new(value, node.place().down(index))));
+                        let syntax =
+                            if line[name.len()..].starts_with(':') { Syntax::Yaml } else { Syntax::Properties };
+                        properties
+                            .push((name.to_owned(), Fact::new(value, node.place().down(index)).written(name, syntax)));
                     }
                 }
             }
@@ -151,6 +169,9 @@ impl Reader<'_> {
     fn topic_spec(&mut self, spec: &Node, partitions: &str, replicas: &str) -> Settings {
         let (config, _) = self.config(spec.get("config"));
         let mut settings = self.topic_settings(&config);
+        let section = spec.section("config", Syntax::Yaml);
+        settings.slots = slots(&[MIN_ISR, UNCLEAN], |name| Some(section.as_ref()?.with_key(name)));
+        settings.slots.extend(spec.site_of(replicas).map(|site| ("replication.factor", site)));
         for (name, key) in [("partitions", partitions), ("replication.factor", replicas)] {
             settings.extend(spec.get(key).map(|node| (name, node.fact().named(key))));
         }
@@ -178,13 +199,16 @@ impl Reader<'_> {
     }
 }
 
-fn flatten(path: &str, node: &Node, properties: &mut Vec<Property>) {
+fn flatten(path: &str, node: &Node, is_spring: bool, properties: &mut Vec<Property>) {
     match node.value() {
         _ if path.len() > MAX_PATH_BYTES => {}
-        Value::Map(entries) => entries.iter().for_each(|(key, it)| flatten(&format!("{path}.{key}"), it, properties)),
-        Value::List(items) => {
-            (0..).zip(items).for_each(|(index, it)| flatten(&format!("{path}.{index}"), it, properties))
+        Value::Map(entries) => {
+            entries.iter().for_each(|(key, it)| flatten(&format!("{path}.{key}"), it, is_spring, properties))
         }
+        Value::List(items) => {
+            (0..).zip(items).for_each(|(index, it)| flatten(&format!("{path}.{index}"), it, is_spring, properties))
+        }
+        Value::Text(_) if is_spring && path.contains("kafka") => properties.push((names::dotted(path), node.fact())),
         // A bare count of replicas is left for the check of unused values.
         _ if node.is_null() || path.is_empty() || (path.ends_with(".replicas") && !names::is_sensitive(path)) => {}
         _ => properties.push((names::dotted(path), node.fact())),

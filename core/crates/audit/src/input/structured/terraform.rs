@@ -4,15 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hcl_edit::structure::Block;
 
+use super::broker_slots;
 use super::hcl::{Evaluator, File, elements, label};
 use super::tree::{Node, Value};
-use crate::facts::{Fact, UNKNOWN};
+use crate::facts::{Fact, Pool, Slots, UNKNOWN};
 use crate::input::{DESCRIBE, Reader, file_name, names};
 use crate::note::Place;
 use crate::platform::Platform;
+use crate::site::Syntax;
 use crate::{MAX_TOPICS, Provider};
 
-const SUPPORTED: [&str; 4] = ["kafka_topic", "confluent_kafka_topic", "aws_msk_cluster", "aws_msk_configuration"];
+const SUPPORTED: [&str; 5] =
+    ["confluent_kafka_cluster", "kafka_topic", "confluent_kafka_topic", "aws_msk_cluster", "aws_msk_configuration"];
 
 impl Reader<'_> {
     pub(in crate::input) fn terraform_files(&mut self, texts: &[(Place, String)]) {
@@ -58,6 +61,7 @@ impl Reader<'_> {
             self.place = node.place();
             match *kind {
                 "kafka_topic" | "confluent_kafka_topic" => self.terraform_topic(kind, node),
+                "confluent_kafka_cluster" => self.confluent_cluster(node),
                 "aws_msk_cluster" => {
                     let name = node.str("configuration_info.arn");
                     let configuration = configurations.get(name).filter(|all| all.len() == 1).map(|all| all[0]);
@@ -123,6 +127,20 @@ impl Reader<'_> {
         self.declare_topic(&Fact::new(name, place), settings);
     }
 
+    fn confluent_cluster(&mut self, cluster: &Node) {
+        self.facts.provider.get_or_insert((Provider::ConfluentCloud, cluster.place()));
+        self.broker(Vec::new(), Slots::new(), Some(Platform::ConfluentCloud), cluster.place());
+        let Some(availability) = cluster.get("availability") else { return };
+        let (zones, better) = match availability.text() {
+            Some("SINGLE_ZONE") => (1, Some("MULTI_ZONE")),
+            Some("LOW") => (1, Some("HIGH")),
+            Some("MULTI_ZONE" | "HIGH") => (3, None),
+            _ => return,
+        };
+        self.facts.zones = self.facts.zones.into_iter().chain([(zones, availability.place())]).min();
+        self.facts.zone_edits.extend(availability.site().zip(better));
+    }
+
     fn msk(&mut self, cluster: Option<&Node>, configuration: Option<&Node>) {
         let Some(place) = configuration.or(cluster).map(Node::place) else { return };
         self.facts.provider = Some((Provider::Msk, place));
@@ -142,12 +160,14 @@ impl Reader<'_> {
             self.facts.assumptions.insert("The MSK cluster is assumed to have three zones and no tiered storage.");
             Platform::Msk { zones: Some(3), unclean_elections: Some(true) }
         };
-        self.broker(properties, is_whole.then_some(platform), place);
+        let section = configuration.and_then(|it| it.section("server_properties", Syntax::Properties));
+        self.broker(properties, broker_slots(section.as_ref()), is_whole.then_some(platform), place);
     }
 
     fn msk_cluster(&mut self, cluster: &Node) -> Platform {
         let brokers = cluster.str("number_of_broker_nodes").parse::<usize>().ok();
-        self.facts.deploy_brokers(brokers);
+        let count_site = cluster.site_of("number_of_broker_nodes");
+        self.facts.pools.push(Pool { place: cluster.place(), count: brokers, count_site, shows_storage: true });
         let subnets = Some(cluster.list("broker_node_group_info.client_subnets").len()).filter(|count| *count > 1);
         // A cluster has two or three zones, each with the same number of brokers.
         let zones = subnets.or(match brokers.map(|brokers| (brokers % 2, brokers % 3)) {
@@ -170,7 +190,7 @@ fn unsupported(file: &File<'_>, block: &Block) -> Option<String> {
     let (kind, text) = (label(block, 0), file.source(block));
     let mentions_kafka = |text: &str| ["kafka", "msk", "topic", "confluent"].iter().any(|word| text.contains(word));
     let source = |key| block.body.get_attribute(key).map_or("", |attribute| file.source(&attribute.value));
-    let is_kafka = (ENDINGS.split(' ').any(|end| kind.ends_with(end)) && kind != "confluent_kafka_cluster")
+    let is_kafka = ENDINGS.split(' ').any(|end| kind.ends_with(end))
         || mentions_kafka(source("chart"))
         || text.contains("strimzi.io");
     match block.ident.as_str() {

@@ -1,11 +1,13 @@
 //! The values of a YAML, JSON or HCL document. Each has its line, and remembers whether a reader has used it.
 
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::facts::{Fact, UNKNOWN};
 use crate::note::Place;
+use crate::site::{Site, Syntax};
 
 pub(super) const MAX_DEPTH: usize = 64;
 /// The limit for a file after its aliases are expanded.
@@ -15,7 +17,15 @@ pub(super) const BYTES_PER_VALUE: usize = 32;
 
 /// Cloning shares the value, so an alias takes no memory.
 #[derive(Clone)]
-pub(super) struct Node(Rc<(Value, Place, Cell<bool>)>);
+pub(super) struct Node(Rc<Inner>);
+
+struct Inner {
+    value: Value,
+    place: Place,
+    is_quoted: bool,
+    is_used: Cell<bool>,
+    site: OnceCell<Arc<Site>>,
+}
 
 pub(super) enum Value {
     Null,
@@ -40,24 +50,74 @@ pub(super) fn has_too_many(text: &str, separators: &[u8]) -> bool {
 
 impl Node {
     pub(super) fn new(value: Value, place: Place) -> Node {
-        Node(Rc::new((value, place, Cell::new(false))))
+        Node::scalar(value, place, false)
+    }
+
+    pub(super) fn scalar(value: Value, place: Place, is_quoted: bool) -> Node {
+        Node(Rc::new(Inner { value, place, is_quoted, is_used: Cell::new(false), site: OnceCell::new() }))
+    }
+
+    pub(super) fn is_quoted(&self) -> bool {
+        self.0.is_quoted
+    }
+
+    /// Records its key. The first one counts, because that is where an alias or a variable gets its value.
+    pub(super) fn keyed(self, key: &str, syntax: Syntax, place: Place) -> Node {
+        self.0
+            .site
+            .get_or_init(|| Arc::new(Site { quotes_value: self.is_quoted(), ..Site::existing(key, syntax, place) }));
+        self
+    }
+
+    pub(super) fn site(&self) -> Option<Site> {
+        self.0.site.get().map(|site| (**site).clone())
+    }
+
+    /// Where to set a key of this mapping, whether or not it has that key.
+    pub(super) fn site_of(&self, key: &str) -> Option<Site> {
+        if let Some((_, child)) = self.entries().iter().find(|(name, _)| name == key) {
+            return child.site();
+        }
+        if self.site().is_some_and(|site| site.syntax == Syntax::Hcl) {
+            return Some(Site::vacant(key, Syntax::Hcl, self.place()));
+        }
+        // Keys before the mapping itself were merged into it.
+        let first =
+            self.children().filter_map(|it| it.0.site.get()).min_by_key(|it| (it.place < self.place(), it.place))?;
+        Some(Site::vacant(key, first.syntax, first.place))
+    }
+
+    /// Where to add to the mapping, list or text under `key`. An existing mapping overrides `syntax`.
+    pub(super) fn section(&self, key: &'static str, syntax: Syntax) -> Option<Site> {
+        let own = self.site_of(key)?;
+        match self.child(key).map(|node| (node, node.value())) {
+            Some((node, Value::Map(entries))) if !entries.is_empty() || own.syntax == Syntax::Hcl => node.site_of(""),
+            Some((_, Value::List(items))) if !items.is_empty() => Some(Site::vacant("", syntax, items[0].place())),
+            Some((node, Value::Text(text))) if !text.is_empty() => Some(Site::vacant("", syntax, node.place())),
+            Some((_, Value::Unknown)) => None,
+            _ if own.syntax == Syntax::Hcl && (!own.is_new || syntax == Syntax::Properties) => None,
+            _ => {
+                let syntax = if syntax == Syntax::Yaml { own.syntax } else { syntax };
+                Some(Site { parent: Some(key), syntax, quotes_value: false, ..own })
+            }
+        }
     }
 
     pub(super) fn value(&self) -> &Value {
-        &self.0.0
+        &self.0.value
     }
 
     pub(super) fn place(&self) -> Place {
-        self.0.1
+        self.0.place
     }
 
     pub(super) fn is_used(&self) -> bool {
-        self.0.2.get()
+        self.0.is_used.get()
     }
 
     /// This covers everything inside it too.
     pub(super) fn mark_used(&self) {
-        self.0.2.set(true);
+        self.0.is_used.set(true);
     }
 
     pub(super) fn is_null(&self) -> bool {
@@ -113,6 +173,6 @@ impl Node {
         if self.children().next().is_none() {
             self.mark_used();
         }
-        Fact::new(self.text().map_or(UNKNOWN, str::trim), self.place())
+        Fact { site: self.0.site.get().cloned(), ..Fact::new(self.text().map_or(UNKNOWN, str::trim), self.place()) }
     }
 }

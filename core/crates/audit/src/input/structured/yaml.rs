@@ -7,6 +7,7 @@ use saphyr_parser::{Event, Parser, ScalarStyle};
 use super::tree::{BYTES_PER_VALUE, MAX_DEPTH, MAX_VALUES, Node, Value, has_too_many};
 use crate::input::names;
 use crate::note::Place;
+use crate::site::Syntax;
 use crate::words::count;
 
 /// The parser's own messages aren't used, because they can quote the input.
@@ -79,7 +80,8 @@ fn parse_strictly(text: &str, start: Place) -> Result<Vec<Node>, Error> {
                     "" | "~" | "null" | "Null" | "NULL" if style == ScalarStyle::Plain => Value::Null,
                     text => Value::Text(text.to_owned()),
                 };
-                (anchor, Measured { node: Node::new(value, place), size: 1 + text.len() / BYTES_PER_VALUE, height: 0 })
+                let node = Node::scalar(value, place, style != ScalarStyle::Plain);
+                (anchor, Measured { node, size: 1 + text.len() / BYTES_PER_VALUE, height: 0 })
             }
             Event::Alias(id) => {
                 (0, anchors.get(&id).cloned().ok_or((place, "This alias refers to itself.".to_owned()))?)
@@ -126,7 +128,9 @@ fn mapping(children: &[Node]) -> Result<Value, Error> {
             Some(name) => {
                 let is_lost =
                     |old: Node| old.text().is_none() || (old.text() != value.text() && names::may_matter(name));
-                if entries.insert(name.to_owned(), value.clone()).is_some_and(is_lost) {
+                let syntax = if key.is_quoted() { Syntax::Json } else { Syntax::Yaml };
+                if entries.insert(name.to_owned(), value.clone().keyed(name, syntax, key.place())).is_some_and(is_lost)
+                {
                     let says = "This key appears twice, so the file wasn't read. Separate documents with `---`.";
                     return Err((key.place(), says.to_owned()));
                 }

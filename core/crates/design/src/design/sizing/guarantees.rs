@@ -118,7 +118,7 @@ impl Sizing {
         };
         [
             figure(
-                "Stays available after losing",
+                super::AVAILABILITY,
                 survives,
                 Some(then),
                 format!(

@@ -16,6 +16,8 @@ use crate::bytes::HEADER_BYTES;
 use crate::command::{LogSettings, ProducerSettings};
 use crate::rules::broker_session::SESSION_TIMEOUT_MS;
 
+/// The name of the figure for how many brokers can be down.
+pub(super) const AVAILABILITY: &str = "Stays available after losing";
 /// Dollars a month for one consumer, and cents for a gigabyte between zones. Made up, like the brokers' prices.
 const CONSUMER_PRICE: u64 = 20;
 const TRANSFER_CENTS: u64 = 2;
