@@ -1,10 +1,11 @@
 # runs mutation tests on the rules and the codec
-# usage: ./lab mutants [--list] [--resume] [--shard K/N] [FILE…]
+# usage: ./lab mutants [--list] [--resume] [--shard K/N] [FILE…] | --parts
 #
 #   FILE          a file to mutate (default: those in .cargo/mutants.toml)
 #   --shard K/N   runs every Nth mutant, starting with number K (counted from 0)
 #   --resume      continues an interrupted run
 #   --list        lists the mutants without running them
+#   --parts       instead attacks mutants of the ten reference parts, and more right and wrong solutions
 #
 # Each mutant gets its file's tests first, then all tests of the rules and the codec. One that passes both fails the
 # run, unless tests/mutants/survivors.md explains why it is harmless.
@@ -12,6 +13,11 @@ source tools/lib/common.sh
 source tools/lib/tools.sh
 
 asked_for_help "$@" && { usage; exit; }
+if [[ $* == --parts ]]; then
+  need_rust
+  exec cargo test --locked --profile cli --package kafka-lab-parts --lib -- --include-ignored \
+    mutants:: solutions:: generated_inputs
+fi
 listed=tests/mutants/survivors.md
 home=$target/mutants
 list=no resume=no shard=0/1 files=()
@@ -26,6 +32,7 @@ while (($#)); do
       shard=$2
       shift
       ;;
+    --parts) wrong "--parts takes no other arguments" ;;
     -*) wrong "'mutants' does not know '$1'" ;;
     *)
       [[ -f $1 ]] || wrong "there is no file '$1'"

@@ -2,7 +2,7 @@
 
 use crate::formats::{Section, find_definition, normalize, sections};
 use crate::interpreter::Program;
-use crate::{CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value, describe, join};
+use crate::{CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value, decode, describe, join};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -22,6 +22,7 @@ pub struct Code {
 struct Function {
     section: Arc<Section>,
     program: Arc<Mutex<Program>>,
+    warnings: Vec<CodeError>,
     cache: Mutex<Cache>,
 }
 
@@ -30,6 +31,7 @@ struct Cache {
     answers: BTreeMap<Question, Result<Value, CodeError>>,
     values: usize,
     operations: u64,
+    first_printing_call: Option<Question>,
 }
 
 impl Code {
@@ -79,12 +81,12 @@ impl Code {
         compile_section(Section { part: Some(part), lines_before: 0, text: normalize(source) }).map(Code::of)
     }
 
-    /// Like [`Code::compile`], for a file in UTF-8 or UTF-16.
+    /// Like [`Code::compile`], for a file that [`decode`] can read.
     ///
     /// # Errors
     /// It is in another encoding, or doesn't compile.
     pub fn from_bytes(bytes: &[u8]) -> Result<Code, CodeError> {
-        Code::compile(&kafka_lab_model::text::decode(bytes).map_err(|error| syntax_error(error.to_string()))?.text)
+        Code::compile(&decode(bytes).map_err(|error| syntax_error(error.to_string()))?)
     }
 
     /// Kafka's rules for all ten parts.
@@ -118,6 +120,37 @@ impl Code {
     #[must_use]
     pub fn rules(&self) -> SharedRules {
         Arc::new(self.clone())
+    }
+
+    /// The same code, with its own cache and count of operations.
+    pub(crate) fn uncached(&self) -> Code {
+        let copy = |Function { section, program, warnings, .. }: &Function| {
+            Arc::new(Function {
+                section: section.clone(),
+                program: program.clone(),
+                warnings: warnings.clone(),
+                cache: Mutex::default(),
+            })
+        };
+        Code::of(self.functions.iter().map(|(part, function)| (*part, copy(function))).collect())
+    }
+
+    /// Likely mistakes that don't stop the code from running.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<CodeError> {
+        self.functions.values().flat_map(|function| function.warnings.clone()).collect()
+    }
+
+    /// The lines that a call prints, even if it then fails. Code is deterministic, so this repeats the call.
+    #[must_use]
+    pub fn output(&self, question: &Question) -> Vec<String> {
+        self.functions.get(&question.part()).map(|function| function.evaluate(question).output).unwrap_or_default()
+    }
+
+    /// The earliest call so far that printed something.
+    #[must_use]
+    pub fn first_printing_call(&self) -> Option<Question> {
+        self.functions.values().find_map(|function| lock(&function.cache).first_printing_call.clone())
     }
 
     /// The interpreter's work so far. Cached answers add nothing.
@@ -156,21 +189,40 @@ impl fmt::Debug for Code {
     }
 }
 
+struct Evaluation {
+    answer: Result<Value, CodeError>,
+    output: Vec<String>,
+    operations: usize,
+    /// The size of the arguments.
+    values: usize,
+}
+
 impl Function {
+    fn evaluate(&self, question: &Question) -> Evaluation {
+        let (part, arguments) = (question.part(), question.arguments());
+        let values: usize = arguments.iter().map(count_values).sum();
+        // An assignor may well look at every member for every partition, and long arrays cost more to read.
+        let pairs = match question {
+            Question::AssignPartitions { members, partitions } => {
+                (members.len() + *partitions as usize / 32).saturating_mul(*partitions as usize)
+            }
+            _ => 0,
+        };
+        let mut program = lock(&self.program);
+        let (answer, operations) = program.call(part.name(), &arguments, values.max(pairs));
+        let answer = answer.map_err(|error| self.section.locate(error, Some(part)));
+        Evaluation { answer, output: program.take_output(), operations, values }
+    }
+
     fn call(&self, question: &Question) -> Result<Value, CodeError> {
         let mut cache = lock(&self.cache);
         if let Some(answer) = cache.answers.get(question) {
             return answer.clone();
         }
-        let (part, arguments) = (question.part(), question.arguments());
-        let values: usize = arguments.iter().map(count_values).sum();
-        // An assignor may well look at every member for every partition.
-        let pairs = match question {
-            Question::AssignPartitions { members, partitions } => members.len().saturating_mul(*partitions as usize),
-            _ => 0,
-        };
-        let (answer, operations) = lock(&self.program).call(part.name(), &arguments, values.max(pairs));
-        let answer = answer.map_err(|error| self.section.locate(error, Some(part)));
+        let Evaluation { answer, output, operations, values } = self.evaluate(question);
+        if !output.is_empty() {
+            cache.first_printing_call.get_or_insert_with(|| question.clone());
+        }
         if cache.values > CACHED_VALUES_MAX {
             (cache.answers, cache.values) = Default::default();
         }
@@ -195,16 +247,36 @@ fn compile_section(section: Section) -> Result<BTreeMap<Part, Arc<Function>>, Co
         return Err(CodeError::new(ErrorKind::Limit, message));
     }
     let program = Program::compile(&section.text).map_err(|error| section.locate(error, None))?;
-    let is_defined = |part: &Part| !program.arities(part.name()).is_empty();
+    let is_defined = |part: &Part| program.defines(part.name());
     let parts = section.part.map_or_else(|| Part::ALL.into_iter().filter(is_defined).collect(), |part| vec![part]);
-    if let Some(part) = parts.iter().find(|part| !program.arities(part.name()).contains(&part.parameters().len())) {
+    if let Some(part) = parts.iter().find(|part| program.parameters(**part).is_none()) {
         let message = format!("The code must define `fn {}({})`.", part.name(), part.parameters().join(", "));
         return Err(section.locate(syntax_error(message), Some(*part)));
     }
     let (section, program) = (Arc::new(section), Arc::new(Mutex::new(program)));
-    let function =
-        || Function { section: Arc::clone(&section), program: Arc::clone(&program), cache: Mutex::default() };
-    Ok(parts.into_iter().map(|part| (part, Arc::new(function()))).collect())
+    let function = |part| Function {
+        warnings: warnings(part, &lock(&program), &section),
+        section: Arc::clone(&section),
+        program: Arc::clone(&program),
+        cache: Mutex::default(),
+    };
+    Ok(parts.into_iter().map(|part| (part, Arc::new(function(part)))).collect())
+}
+
+fn warnings(part: Part, program: &Program, section: &Section) -> Vec<CodeError> {
+    let (mut warnings, expected) = (Vec::new(), part.parameters());
+    let mut names = program.parameters(part).into_iter().flatten().zip(expected);
+    if let Some((name, meaning)) = names.find(|(name, meaning)| name != *meaning && expected.contains(name)) {
+        let message = format!(
+            "Arguments are passed by position, so your `{name}` gets the value of `{meaning}`. Write `fn {}({})`.",
+            part.name(),
+            expected.join(", ")
+        );
+        warnings.push(section.locate(syntax_error(message), Some(part)));
+    }
+    let printed = program.take_output().into_iter();
+    warnings.extend(printed.map(|line| syntax_error(format!("Printed while loading the code: {line}"))));
+    warnings
 }
 
 fn count_values(value: &Value) -> usize {

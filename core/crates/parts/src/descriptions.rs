@@ -195,7 +195,7 @@ const TRUNCATE_TO: Description = Description {
 
 const ASSIGN_PARTITIONS: Description = Description {
     title: "Assign partitions",
-    when: "A consumer group's leader calls it in each rebalance.",
+    when: "A consumer group's leader calls it in each rebalance. An eager group only asks once.",
     inputs: &[
         (
             "members",

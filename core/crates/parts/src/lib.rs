@@ -7,10 +7,15 @@ pub mod equivalence;
 mod formats;
 mod interpreter;
 mod judges;
+#[cfg(test)]
+mod mutants;
+#[cfg(test)]
+mod solutions;
 mod starts;
+mod tokens;
 
 pub use code::{Code, SOURCE_BYTES_MAX};
 pub use descriptions::{Description, describe};
-pub use formats::{LINK_PARAMETER, code_in_script, join, script_with_code, split};
+pub use formats::{LINK_PARAMETER, code_in_script, decode, join, script_with_code, split};
 pub use kafka_lab_model::seam::{self, CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value};
 pub use starts::naive_version;

@@ -1,5 +1,7 @@
 //! What an attack needs to know about a part.
 
+use super::Probes;
+use crate::Code;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::{Moment, Run};
@@ -18,7 +20,13 @@ pub(crate) trait Judge: Sync {
     fn case(&self, index: usize) -> Case;
 
     /// Judges a finished run, with the learner's code or with Kafka's rule. It has no snapshots, so avoid seeking.
-    fn check(&self, run: &Run) -> Option<Violation>;
+    ///
+    /// The clearest violation comes first. If Kafka's rule can break a promise in the judge's cases, the result must
+    /// cover every broken promise.
+    fn check(&self, run: &Run) -> Vec<Violation>;
+
+    /// The single decisions to check after the cases.
+    fn probes(&self, code: &Code) -> Probes;
 
     /// Sentences that describe the cases.
     fn tried(&self) -> Vec<String>;
@@ -28,7 +36,7 @@ pub(crate) trait Judge: Sync {
         Some("Your rule sometimes decides differently from Kafka's.".to_owned())
     }
 
-    /// A search to run after the cases. Creating it must be quick.
+    /// A search to run last. Creating it must be quick.
     fn search(&self, _rules: &SharedRules) -> Option<Box<dyn Search>> {
         None
     }
@@ -77,6 +85,11 @@ pub(crate) trait Search: Send + Sync {
 
     /// From 0 to 100.
     fn progress(&self) -> usize;
+
+    /// The doubts that remain once it is done.
+    fn warnings(&self) -> Vec<String> {
+        Vec::new()
+    }
 }
 
 pub(crate) enum SearchStep {

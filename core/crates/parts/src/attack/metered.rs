@@ -61,6 +61,10 @@ impl Rules for Metered {
         self.code.replaces(part)
     }
 
+    fn source(&self) -> &str {
+        self.code.source()
+    }
+
     fn call(&self, question: &Question) -> Result<Value, CodeError> {
         self.code.call(question)
     }

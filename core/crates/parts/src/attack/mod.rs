@@ -1,10 +1,12 @@
 //! Searches for a run in which a learner's code breaks one of its part's promises.
 //!
-//! An attack plays its judge's cases, cheapest first, and then runs the judge's search, if it has one. A violation only
-//! counts if Kafka's rule keeps every promise on the same script. The caller drives the work in short slices.
+//! An attack plays its judge's cases, cheapest first. Then it checks single decisions, and runs the judge's search if
+//! it has one. A violation only counts if Kafka's rule keeps that promise on the same script. The caller drives the
+//! work in short slices.
 
 mod judge;
 mod metered;
+pub(crate) mod probe;
 mod random;
 mod shrink;
 #[cfg(test)]
@@ -15,6 +17,7 @@ mod trial;
 mod verdict;
 
 pub(crate) use judge::{Case, Judge, Search, SearchStep, Violation};
+pub(crate) use probe::Probes;
 pub(crate) use random::Random;
 pub use verdict::{Difference, Failure, Pass, Progress, Refutation, Verdict};
 
@@ -43,7 +46,9 @@ pub struct Attack {
     rules: Arc<Metered>,
     phase: Phase,
     cases_started: usize,
-    search: Option<Box<dyn Search>>,
+    searches: Vec<Box<dyn Search>>,
+    /// What each finished search covered.
+    coverage: Vec<String>,
     difference: Option<Difference>,
 }
 
@@ -66,14 +71,15 @@ impl Attack {
 
     pub(crate) fn with_judge(judge: &'static dyn Judge, part: Part, code: &Code) -> Self {
         let rules = Arc::new(Metered::new(code.only(part)));
-        let search = judge.search(&(Arc::clone(&rules) as SharedRules));
+        let mut searches: Vec<Box<dyn Search>> = vec![Box::new(judge.probes(&code.only(part)))];
+        searches.extend(judge.search(&(Arc::clone(&rules) as SharedRules)));
         let phase = if code.replaces(part) {
             Phase::Choosing
         } else {
             let error = CodeError::new(ErrorKind::Syntax, format!("The code doesn't define `{}`.", part.name()));
             Phase::Done(Verdict::CannotRun(Failure { error, question: None }))
         };
-        Attack { judge, rules, phase, cases_started: 0, search, difference: None }
+        Attack { judge, rules, phase, cases_started: 0, searches, coverage: Vec::new(), difference: None }
     }
 
     /// Works for a few milliseconds at most, and often much less, so call it in a loop until a time slice is used up.
@@ -86,10 +92,12 @@ impl Attack {
                 if self.difference.is_none() {
                     self.difference = Difference::find(self.judge, run);
                 }
-                match (violation_in(self.judge, run), run.end().failed_decision()) {
-                    (Some(violation), _) => Phase::Shrinking(Box::new(Shrinker::new(case.clone(), run, violation))),
-                    (None, Some(_)) => Phase::Done(self.conclude(None)),
-                    (None, None) => Phase::Choosing,
+                match (violations_in(self.judge, run), run.end().failed_decision()) {
+                    (found, _) if !found.is_empty() => {
+                        Phase::Shrinking(Box::new(Shrinker::new(case.clone(), run, found)))
+                    }
+                    (_, Some(_)) => Phase::Done(self.conclude()),
+                    (_, None) => Phase::Choosing,
                 }
             }
             Phase::Shrinking(shrinker) => match shrinker.step(self.judge, &self.rules).break_value()? {
@@ -117,16 +125,16 @@ impl Attack {
     #[must_use]
     pub fn progress(&self) -> Progress {
         let cases = self.judge.case_count();
-        // A search counts for as much as all cases together.
-        let searched = self.search.as_ref().map(|search| search.progress().min(100) * cases / 100);
-        let total = cases + searched.map_or(0, |_| cases);
+        // Each search counts for as much as all cases together.
+        let searched: usize = self.searches.iter().map(|search| search.progress().min(100) * cases / 100).sum();
+        let total = cases * (1 + self.searches.len());
         let activity = match self.phase {
             Phase::Done(_) => return Progress { done: total, total, activity: "Done".to_owned() },
             Phase::Shrinking(_) | Phase::Recording(..) => "Shortening a failing run".to_owned(),
             Phase::Choosing if self.cases_started == cases => "Searching for rarer failures".to_owned(),
             Phase::Choosing | Phase::Playing(..) => format!("Playing run {} of {cases}", self.cases_started.max(1)),
         };
-        Progress { done: self.cases_started.saturating_sub(1) + searched.unwrap_or(0), total, activity }
+        Progress { done: self.cases_started.saturating_sub(1) + searched, total, activity }
     }
 
     fn choose(&mut self) -> Phase {
@@ -134,11 +142,14 @@ impl Attack {
             self.cases_started += 1;
             self.judge.case(self.cases_started - 1)
         } else {
-            match self.search.as_mut().map(|search| search.step()) {
+            match self.searches.get_mut(self.coverage.len()).map(|search| search.step()) {
                 Some(SearchStep::Suspect(case)) => case,
                 Some(SearchStep::Working) if self.rules.failure().is_none() => return Phase::Choosing,
-                Some(SearchStep::Done(coverage)) => return Phase::Done(self.conclude(Some(coverage))),
-                Some(SearchStep::Working) | None => return Phase::Done(self.conclude(None)),
+                Some(SearchStep::Done(coverage)) => {
+                    self.coverage.push(coverage);
+                    return Phase::Choosing;
+                }
+                Some(SearchStep::Working) | None => return Phase::Done(self.conclude()),
             }
         };
         let trial = Box::new(Trial::with_code(&case, &self.rules));
@@ -146,12 +157,13 @@ impl Attack {
     }
 
     /// The verdict when there is no counterexample.
-    fn conclude(&mut self, coverage: Option<String>) -> Verdict {
+    fn conclude(&mut self) -> Verdict {
         if let Some(failure) = self.rules.failure() {
             return Verdict::CannotRun(failure);
         }
-        let tried = self.judge.tried().into_iter().chain(coverage).collect();
-        Verdict::Passed(Pass { tried, difference: self.difference.take() })
+        let tried = self.judge.tried().into_iter().chain(self.coverage.clone()).collect();
+        let warnings = self.searches.iter().flat_map(|search| search.warnings()).collect();
+        Verdict::Passed(Pass { tried, warnings, difference: self.difference.take() })
     }
 }
 
@@ -162,9 +174,9 @@ impl fmt::Debug for Attack {
 }
 
 /// A run stops at a call that fails, so its judge isn't asked: it would only see the lack of progress.
-fn violation_in(judge: &dyn Judge, run: &Run) -> Option<Violation> {
+fn violations_in(judge: &dyn Judge, run: &Run) -> Vec<Violation> {
     let Some(decision) = run.end().failed_decision() else { return judge.check(run) };
-    let error = decision.answer.clone().err().filter(|error| error.kind == ErrorKind::Impossible)?;
+    let error = decision.answer.clone().err().filter(|error| error.kind == ErrorKind::Impossible);
     let (promise, moment) = (judge.promises().len(), decision.moment);
-    Some(Violation { promise, harm: error.message, moment, decision: Some(decision) })
+    Vec::from_iter(error.map(|error| Violation { promise, harm: error.message, moment, decision: Some(decision) }))
 }

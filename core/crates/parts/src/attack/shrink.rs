@@ -1,8 +1,8 @@
-//! Removes steps from a failing case for as long as the code breaks the same promise and Kafka's rule breaks none.
+//! Removes steps from a failing case for as long as the code breaks the same promise and Kafka's rule keeps it.
 
 use super::metered::Metered;
 use super::trial::Trial;
-use super::{Case, Judge, Violation, violation_in};
+use super::{Case, Judge, Violation, violations_in};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use std::ops::ControlFlow;
@@ -15,8 +15,8 @@ pub(super) struct Shrinker {
     /// The shortest counterexample so far. There is none until Kafka's rule has passed the original case.
     best: Option<(Case, Finding)>,
     candidate: Case,
-    /// Set once the code has failed the candidate. The trial then plays it with Kafka's rule.
-    finding: Option<Finding>,
+    /// How the code has failed the candidate. If it has, the trial plays the candidate with Kafka's rule.
+    findings: Vec<Finding>,
     trial: Trial,
     cursor: Cursor,
     events: usize,
@@ -28,9 +28,9 @@ struct Finding {
 }
 
 impl Finding {
-    fn new(run: &Run, violation: Violation) -> Self {
+    fn all(run: &Run, violations: Vec<Violation>) -> Vec<Self> {
         let refusals = run.events().iter().filter(|event| matches!(event.kind, EventKind::Refused(_))).count();
-        Finding { violation, refusals }
+        violations.into_iter().map(|violation| Finding { violation, refusals }).collect()
     }
 
     fn reproduces(&self, original: &Finding) -> bool {
@@ -66,31 +66,32 @@ impl Cursor {
 }
 
 impl Shrinker {
-    pub(super) fn new(case: Case, run: &Run, violation: Violation) -> Self {
+    pub(super) fn new(case: Case, run: &Run, violations: Vec<Violation>) -> Self {
         Shrinker {
             best: None,
-            finding: Some(Finding::new(run, violation)),
+            findings: Finding::all(run, violations),
             trial: Trial::with_kafka(&case),
             cursor: Cursor::start(case.steps.len(), case.steps.len() / 4),
             candidate: case,
-            events: 0,
+            events: run.len(),
         }
     }
 
-    /// Ends with the counterexample, or with none if Kafka's rule fails the original case too.
+    /// Ends with the counterexample, or with none if Kafka's rule breaks the same promises in the original case.
     pub(super) fn step(&mut self, judge: &dyn Judge, rules: &Arc<Metered>) -> ControlFlow<Option<(Case, Violation)>> {
         let Some(run) = self.trial.step() else { return ControlFlow::Continue(()) };
         self.events += run.len();
-        match (self.finding.take(), violation_in(judge, run)) {
-            (Some(finding), None) => self.best = Some((self.candidate.clone(), finding)),
-            (None, Some(violation)) => {
-                let finding = Finding::new(run, violation);
-                if self.best.as_ref().is_some_and(|(_, best)| finding.reproduces(best)) {
-                    (self.finding, self.trial) = (Some(finding), Trial::with_kafka(&self.candidate));
-                    return ControlFlow::Continue(());
-                }
+        let violations = violations_in(judge, run);
+        let kafka_keeps = |finding: &Finding| violations.iter().all(|it| it.promise != finding.violation.promise);
+        if self.findings.is_empty() {
+            self.findings = Finding::all(run, violations);
+            self.findings.retain(|finding| self.best.as_ref().is_some_and(|(_, best)| finding.reproduces(best)));
+            if !self.findings.is_empty() {
+                self.trial = Trial::with_kafka(&self.candidate);
+                return ControlFlow::Continue(());
             }
-            (Some(_), Some(_)) | (None, None) => {}
+        } else if let Some(finding) = self.findings.drain(..).find(kafka_keeps) {
+            self.best = Some((self.candidate.clone(), finding));
         }
         let best = self.best.as_ref().filter(|_| self.events < EVENTS_MAX);
         let Some(candidate) = best.and_then(|(case, _)| self.cursor.next_candidate(case)) else {

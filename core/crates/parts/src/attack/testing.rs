@@ -1,6 +1,6 @@
 //! Assertions for the judges' tests. Run them with `--nocapture` to proofread the verdicts.
 
-use super::{Attack, Pass, Refutation, Verdict, violation_in};
+use super::{Attack, Pass, Refutation, Verdict, violations_in};
 use crate::Code;
 use crate::judges::judge;
 use kafka_lab_model::seam::Part;
@@ -25,24 +25,38 @@ pub(crate) fn assert_passes(part: Part, source: &str) -> Pass {
     let verdict = Attack::new(part, &compile(part, source)).finish();
     println!("{source}\n{}\n", summary(&verdict));
     let Verdict::Passed(pass) = verdict else { panic!("this should pass:\n{source}") };
+    assert!(pass.warnings.is_empty(), "{:?}\n{source}", pass.warnings);
     pass
 }
 
 /// Also checks that the printed script shows the same harm with the code, and none with Kafka's rule.
 #[track_caller]
 pub(crate) fn assert_refuted(part: Part, source: &str, promise: usize) -> Refutation {
+    let refutation = refutation(part, source);
+    assert_eq!(refutation.promise, promise, "{}\n{source}", refutation.harm);
+    refutation
+}
+
+#[track_caller]
+pub(crate) fn refutation(part: Part, source: &str) -> Refutation {
     let code = compile(part, source);
     let verdict = Attack::new(part, &code).finish();
     println!("{source}\n{}", summary(&verdict));
     let Verdict::Refuted(refutation) = verdict else { panic!("this should be refuted:\n{source}") };
-    assert_eq!(refutation.promise, promise, "{}\n{source}", refutation.harm);
+    let promise = refutation.promise;
 
     let script = Script::parse(&refutation.script.to_string()).script;
     let run = Run::play_with(&script, code.rules());
-    let replayed = violation_in(judge(part), &run).expect("the script breaks a promise");
+    let replayed = violations_in(judge(part), &run)
+        .into_iter()
+        .find(|it| it.promise == promise)
+        .expect("the script breaks the promise");
     assert_eq!((&replayed.harm, replayed.moment), (&refutation.harm, refutation.harm_moment));
     // A run that stopped at an impossible answer has no ending to judge.
-    assert!(run.is_cut() || judge(part).check(&Run::play(&script)).is_none(), "Kafka's rule fails too");
+    assert!(
+        run.is_cut() || judge(part).check(&Run::play(&script)).iter().all(|it| it.promise != promise),
+        "Kafka's rule fails too"
+    );
     let decision = refutation.decision.as_ref().expect("a call is blamed");
     assert!(run.end().decisions().contains(decision));
     assert!((refutation.start..=refutation.harm_moment).contains(&decision.moment));
@@ -56,6 +70,6 @@ pub(crate) fn assert_kafka_is_clean(part: Part) {
     for index in 0..judge.case_count() {
         let script = judge.case(index).script();
         let violation = judge.check(&Run::play_in(World::without_causes(script.seed), &script, usize::MAX));
-        assert!(violation.is_none(), "case {index}: {violation:?}\n{script}");
+        assert!(violation.is_empty(), "case {index}: {violation:?}\n{script}");
     }
 }

@@ -11,7 +11,7 @@ use std::sync::Arc;
 const SLICE_EVENTS: usize = 200;
 
 /// Stops a run that wrong code keeps busy.
-const RUN_EVENTS_MAX: usize = 50_000;
+const RUN_EVENTS_MAX: usize = 300_000;
 
 pub(super) struct Trial {
     lines: Vec<ScriptLine>,

@@ -53,6 +53,8 @@ impl Refutation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pass {
     pub tried: Vec<String>,
+    /// Suspect answers that no run could confirm.
+    pub warnings: Vec<String>,
     pub difference: Option<Difference>,
 }
 

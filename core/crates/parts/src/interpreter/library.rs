@@ -6,7 +6,7 @@ use rhai::packages::{
     ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage, BasicStringPackage, LogicPackage,
     Package,
 };
-use rhai::{Array, Dynamic, Engine, FnPtr, ImmutableString, Module, NativeCallContext};
+use rhai::{Array, Dynamic, Engine, FnPtr, ImmutableString, Map, Module, NativeCallContext};
 use std::ops::Range;
 use std::sync::{Arc, LazyLock};
 
@@ -62,6 +62,13 @@ fn register_strings(engine: &mut Engine) {
         .register_fn("sub_string", sub_string)
         .register_fn("sub_string", |text: &str, start: i64| sub_string(text, start, i64::MAX))
         .register_fn("+", |text: &str, number: i64| format!("{text}{number}"))
+        .register_fn("+", |text: &str, flag: bool| format!("{text}{flag}"))
+        .register_fn("+", |text: &str, items: Array| format!("{text}{items:?}"))
+        .register_fn("+", |text: &str, fields: Map| format!("{text}#{fields:?}"))
+        .register_fn("+", |text: &str, (): ()| format!("{text}()"))
+        // Rhai would print nothing.
+        .register_fn("print", |(): ()| "()")
+        .register_fn("to_string", |(): ()| "()")
         .register_fn("+", |number: i64, text: &str| format!("{number}{text}"))
         .register_fn("to_int", |letter: char| i64::from(u32::from(letter)))
         .register_fn("parse_int", |text: &str| -> RhaiResult<i64> {

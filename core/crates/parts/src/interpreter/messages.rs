@@ -1,8 +1,9 @@
 //! Rhai's errors, in words for someone who has never seen Rhai.
 
 use super::DISABLED_KEYWORDS;
+use super::hints::{self, advice};
 use super::limits::Exceeded;
-use crate::{CodeError, ErrorKind};
+use crate::{CodeError, ErrorKind, Value};
 use rhai::{EvalAltResult, ParseError, ParseErrorType, Position};
 
 /// Messages can quote the code's own text.
@@ -13,9 +14,13 @@ pub(super) fn syntax(error: &ParseError, source: &str) -> CodeError {
     let text = source.lines().nth(line - 1).unwrap_or_default();
     let (before, rest) = text.split_at(text.char_indices().nth(column - 1).map_or(text.len(), |(at, _)| at));
     let word = rest.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap_or_default();
-    let advice = advice(word).or_else(|| advice(before.split_whitespace().next_back()?));
+    // These are ordinary names, whose advice is for a call that fails.
+    let keyword_advice =
+        |word: &str| advice(word).filter(|_| !["print", "range", "append", "add", "size", "length"].contains(&word));
+    let advice = keyword_advice(word).or_else(|| keyword_advice(before.split_whitespace().next_back()?));
     let message = match (error.err_type(), advice) {
         (ParseErrorType::ExprTooDeep, _) => "This is nested too deeply. Split it into smaller steps.".into(),
+        _ if let Some(hint) = hints::for_line(text) => hint.into(),
         _ if DISABLED_KEYWORDS.contains(&word) => {
             format!("`{word}` isn't available. A part only computes a result from its arguments.")
         }
@@ -44,11 +49,11 @@ pub(super) fn global_variable(name: &str, source: &str) -> CodeError {
     CodeError { kind: ErrorKind::Syntax, message, position: line.map(|index| (index + 1, 1)) }
 }
 
-pub(super) fn runtime(error: &EvalAltResult) -> CodeError {
+pub(super) fn runtime(error: &EvalAltResult, arguments: &[Value]) -> CodeError {
     let position = position(error.position());
     let limit = match error {
         EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => {
-            let inner = runtime(inner);
+            let inner = runtime(inner, arguments);
             return CodeError { position: inner.position.or(position), ..inner };
         }
         EvalAltResult::ErrorTerminated(limit, _) => limit.clone().try_cast(),
@@ -60,17 +65,19 @@ pub(super) fn runtime(error: &EvalAltResult) -> CodeError {
         Some(Exceeded::Operations) => "The code ran for too long and was stopped. Look for a loop that never ends.",
         Some(Exceeded::Memory) => "An array, map or string grew too large, or is nested too deeply.",
         Some(Exceeded::Stack) => "Calls are nested too deeply. Look for a function that keeps calling itself.",
-        None => return CodeError { kind: ErrorKind::Runtime, message: sentence(&mistake(error)), position },
+        None => return CodeError { kind: ErrorKind::Runtime, message: sentence(&mistake(error, arguments)), position },
     };
     CodeError { kind: ErrorKind::Limit, message: message.into(), position }
 }
 
-fn mistake(error: &EvalAltResult) -> String {
+fn mistake(error: &EvalAltResult, arguments: &[Value]) -> String {
     match error {
         EvalAltResult::ErrorVariableNotFound(name, _) => {
             format!("There is no variable called `{name}` here. {}", advice(name).unwrap_or_default())
         }
-        EvalAltResult::ErrorPropertyNotFound(name, _) => format!("This value has no field called `{name}`."),
+        EvalAltResult::ErrorPropertyNotFound(name, _) => {
+            format!("This value has no field called `{name}`. {}", hints::for_field(name, arguments))
+        }
         EvalAltResult::ErrorFunctionNotFound(signature, _) => missing_function(signature),
         EvalAltResult::ErrorDotExpr(text, _) => match text.split('\'').collect::<Vec<_>>()[..] {
             [_, field, _, "()", ..] => format!("This value is `()`, so it has no `{field}`. Check for `== ()` first."),
@@ -112,29 +119,6 @@ fn missing_function(signature: &str) -> String {
     } else {
         format!("`{name}` doesn't work on {types}. {advice}")
     }
-}
-
-/// What to write instead of a word from another language.
-fn advice(word: &str) -> Option<&'static str> {
-    Some(match word {
-        "mut" => "Leave out `mut`. Any `let` variable can be changed.",
-        "var" | "int" | "long" => "Declare a variable with `let`.",
-        "function" | "def" | "func" | "pub" => "Start a function with `fn`.",
-        "null" | "nil" | "None" | "undefined" => "Write `()` for no value.",
-        "Some" | "unwrap" | "unwrap_or" | "is_none" | "is_some" => {
-            "Use the value itself, which is `()` if it is missing."
-        }
-        "True" | "False" => "Write `true` and `false` in lower case.",
-        "and" | "or" | "not" => "Write `&&` for and, `||` for or, and `!` for not.",
-        "elif" => "Write `else if`.",
-        "match" => "Write `switch` instead of `match`.",
-        "as" => "Leave out the cast. All numbers are 64-bit integers.",
-        "Math" => "Call `min`, `max` and `abs` directly.",
-        "length" | "size" => "An array's length is `len()`.",
-        "includes" => "Write `item in array`.",
-        "iter" | "into_iter" | "collect" | "clone" => "Leave it out, and use the array directly.",
-        _ => return None,
-    })
 }
 
 pub(super) fn type_name(name: &str) -> &'static str {

@@ -1,18 +1,21 @@
 //! Runs untrusted Rhai. A function can reach its arguments, its file's constants and a library of pure functions.
 
+mod hints;
 mod library;
 mod limits;
 mod messages;
+mod output;
 
-use crate::{CodeError, ErrorKind, Value};
+use crate::{CodeError, ErrorKind, Part, Value};
 use limits::Meter;
+use output::Output;
 use rhai::{AST, CallFnOptions, Dynamic, Engine, EvalAltResult, OptimizationLevel, Scope};
 use std::sync::{Arc, OnceLock};
 
 type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
 
 /// These have side effects, hide errors, or reach values without passing the [`Meter`].
-const DISABLED_KEYWORDS: [&str; 9] = ["eval", "print", "debug", "import", "export", "try", "this", "Fn", "curry"];
+const DISABLED_KEYWORDS: [&str; 8] = ["eval", "debug", "import", "export", "try", "this", "Fn", "curry"];
 
 /// The tag of a closure's copy of a variable.
 const CAPTURED: u8 = 1;
@@ -21,27 +24,41 @@ pub(crate) struct Program {
     engine: Engine,
     ast: AST,
     meter: Arc<Meter>,
+    output: Arc<Output>,
 }
 
 impl Program {
     /// Also evaluates the top-level constants.
     pub(crate) fn compile(source: &str) -> Result<Program, CodeError> {
         let (meter, constants) = (Arc::new(Meter::default()), Arc::new(OnceLock::new()));
-        let engine = engine(&meter, Arc::clone(&constants));
+        let (mut engine, output) = (engine(&meter, Arc::clone(&constants)), Arc::new(Output::default()));
+        let printer = Arc::clone(&output);
+        engine.on_print(move |text| printer.print(text));
+        hints::check_fences(source)?;
         let ast = engine.compile(source).map_err(|error| messages::syntax(&error, source))?;
         let mut scope = Scope::new();
         meter.start(0);
-        engine.run_ast_with_scope(&mut scope, &ast).map_err(|error| messages::runtime(&error))?;
+        engine.run_ast_with_scope(&mut scope, &ast).map_err(|error| messages::runtime(&error, &[]))?;
         if let Some((name, ..)) = scope.iter_raw().find(|(_, is_constant, _)| !is_constant) {
             return Err(messages::global_variable(name, source));
         }
         constants.get_or_init(|| scope);
-        Ok(Program { engine, ast, meter })
+        Ok(Program { engine, ast, meter, output })
     }
 
-    /// The parameter counts of the functions with this name.
-    pub(crate) fn arities(&self, name: &str) -> Vec<usize> {
-        self.ast.iter_functions().filter(|it| it.name == name).map(|it| it.params.len()).collect()
+    /// The names that the code gives to a part's parameters, if it has the right number of them.
+    pub(crate) fn parameters(&self, part: Part) -> Option<Vec<&str>> {
+        let mut functions = self.ast.iter_functions();
+        functions.find(|it| it.name == part.name() && it.params.len() == part.parameters().len()).map(|it| it.params)
+    }
+
+    pub(crate) fn defines(&self, name: &str) -> bool {
+        self.ast.iter_functions().any(|it| it.name == name)
+    }
+
+    /// What has been printed since this was last called.
+    pub(crate) fn take_output(&self) -> Vec<String> {
+        self.output.take()
     }
 
     /// Also returns the number of operations used. A larger `input_size` allows more.
@@ -51,12 +68,15 @@ impl Program {
         arguments: &[Value],
         input_size: usize,
     ) -> (Result<Value, CodeError>, usize) {
-        let arguments: Vec<Dynamic> = arguments.iter().map(to_dynamic).collect();
+        let values: Vec<Dynamic> = arguments.iter().map(to_dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);
         self.meter.start(input_size);
-        let result = self.engine.call_fn_with_options(options, &mut Scope::new(), &self.ast, name, arguments);
+        let result = self.engine.call_fn_with_options(options, &mut Scope::new(), &self.ast, name, values);
         let result = result.and_then(|result: Dynamic| self.meter.charge_for(&result).map(|()| result));
-        (result.map_err(|error| messages::runtime(&error)).and_then(|result| to_value(&result)), self.meter.used())
+        (
+            result.map_err(|error| messages::runtime(&error, arguments)).and_then(|result| to_value(&result)),
+            self.meter.used(),
+        )
     }
 }
 

@@ -1,13 +1,17 @@
-//! Judges `assign_partitions` by who reads what once a cooperative group has settled after each change.
+//! Judges `assign_partitions` by who reads what once a group has settled after each change.
+
+mod situation;
 
 use super::last_call;
-use crate::attack::{Case, Judge, Random, Violation};
+use crate::Code;
+use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_model::assignors;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
 use kafka_lab_model::seam::{Question, Value};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_sim::world::Decision;
+use kafka_lab_sim::world::{Decision, World};
 use kafka_lab_view::words::count;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,9 +19,6 @@ const COVERS: usize = 0;
 const EXCLUSIVE: usize = 1;
 const BALANCED: usize = 2;
 const STICKY: usize = 3;
-
-const MEMBER_OPTIONS: &str =
-    "group=g1 partition.assignment.strategy=cooperative-sticky heartbeat.interval.ms=1s session.timeout.ms=6s";
 
 /// Partitions and initial members, one pair per case.
 const GROUPS: [(usize, usize); 16] = [
@@ -59,7 +60,7 @@ impl Judge for Assignor {
     /// Each step ends with a wait that is long enough for three rounds of rebalancing.
     fn case(&self, index: usize) -> Case {
         let ((partitions, members), mut random) = (GROUPS[index], Random::new(index as u64));
-        let add = |id: usize| format!("consumer c{id} {MEMBER_OPTIONS}\n");
+        let add = |id: usize| member_line(id, index % 3 == 2);
         let (mut running, mut stopped): (Vec<_>, Vec<_>) = ((1..=members).collect(), Vec::new());
         let mut steps = vec![(1..=members).map(add).collect::<String>() + "wait 8s"];
         for change in 0..CHANGES {
@@ -80,32 +81,19 @@ impl Judge for Assignor {
         Case { setup, steps, ending: String::new() }
     }
 
-    fn check(&self, run: &Run) -> Option<Violation> {
-        let (mut group, partitions) = (Group::default(), run.end().partitions_of_users().len() as u16);
-        for line in run.performed() {
-            for (moment, event) in (line.from + 1..).zip(&run.events()[line.from..line.to]) {
-                if let Some(harm) = group.apply(event) {
-                    return Some(Violation::new(EXCLUSIVE, harm, moment));
-                }
-            }
-            if matches!(line.line.command, Command::Wait { .. })
-                && let Some((promise, harm)) = group.settle(partitions)
-            {
-                // The round that hands a partition over comes after the one that decided to move it.
-                let decision = last_call(run, line.to, |call| {
-                    promise != STICKY || call.answer.as_ref().is_ok_and(|answer| moves(&call.question, answer) > 0)
-                });
-                return Some(Violation { promise, harm, moment: line.to, decision });
-            }
-        }
-        None
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        Vec::from_iter(first_violation(run))
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        Probes::new::<situation::History>(code)
     }
 
     fn tried(&self) -> Vec<String> {
         let [.., (partitions, members)] = GROUPS;
         vec![
             format!(
-                "{} groups that start with 1 to {members} members and have 1 to {partitions} partitions.",
+                "{} eager and cooperative groups with 1 to {members} members and 1 to {partitions} partitions.",
                 GROUPS.len()
             ),
             format!("{} changes in which a member joins, leaves, crashes or comes back.", GROUPS.len() * CHANGES),
@@ -114,17 +102,39 @@ impl Judge for Assignor {
 
     fn difference(&self, Decision { question, answer, .. }: &Decision) -> Option<String> {
         let (answer, kafka) = (answer.as_ref().ok()?, question.kafka_answer());
-        let assigned = |answer: &Value| answer.as_list().iter().flat_map(Value::as_list).count();
         let summary = if moves(question, answer) > moves(question, &kafka) {
             "Your rule sometimes moves more partitions than Kafka's sticky assignor does."
-        } else if assigned(answer) < assigned(&kafka) {
-            // The protocol withholds a moving partition for one round anyway.
-            return None;
         } else {
             "Your rule is as balanced as Kafka's sticky assignor, but gives some partitions to other members."
         };
         Some(summary.to_owned())
     }
+}
+
+fn first_violation(run: &Run) -> Option<Violation> {
+    let count = |world: &World| world.partitions_of_users().len() as u16;
+    let (mut group, mut partitions) = (Group::default(), count(&run.world_at(run.performed().first()?.to)));
+    for line in run.performed() {
+        // A topic grows at most once.
+        if matches!(line.line.command, Command::Topic { .. }) {
+            partitions = count(run.end());
+        }
+        for (moment, event) in (line.from + 1..).zip(&run.events()[line.from..line.to]) {
+            if let Some(harm) = group.apply(event, run.end()) {
+                return Some(Violation::new(EXCLUSIVE, harm, moment));
+            }
+        }
+        if matches!(line.line.command, Command::Wait { .. })
+            && let Some((promise, harm)) = group.settle(partitions)
+        {
+            // The round that hands a partition over comes after the one that decided to move it.
+            let decision = last_call(run, line.to, |call| {
+                promise != STICKY || call.answer.as_ref().is_ok_and(|answer| moves(&call.question, answer) > 0)
+            });
+            return Some(Violation { promise, harm, moment: line.to, decision });
+        }
+    }
+    None
 }
 
 /// How many partitions an answer takes away from their owners.
@@ -142,6 +152,8 @@ struct Group(BTreeMap<ConsumerIndex, Member>);
 
 #[derive(Default)]
 struct Member {
+    /// The eager protocol revokes everything in each rebalance, so only what doesn't come back counts as given up.
+    is_eager: bool,
     owned: BTreeSet<u16>,
     /// The size of its share when the group last settled.
     share_before: usize,
@@ -151,11 +163,13 @@ struct Member {
 
 impl Group {
     /// Returns the harm if a partition gets a second reader.
-    fn apply(&mut self, event: &Event) -> Option<String> {
+    fn apply(&mut self, event: &Event, world: &World) -> Option<String> {
         let partition = event.partition.map_or(0, |partition| partition.index);
         match event.kind {
             EventKind::ConsumerAdded { consumer, .. } | EventKind::Started { at: Endpoint::Consumer(consumer) } => {
-                self.0.insert(consumer, Member::default());
+                let is_eager =
+                    world.consumers.get(&consumer)?.settings.member?.strategies.first == assignors::Assignor::Sticky;
+                self.0.insert(consumer, Member { is_eager, ..Member::default() });
             }
             EventKind::Consumer(consumer, ConsumerEvent::Closed)
             | EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => {
@@ -164,7 +178,9 @@ impl Group {
             EventKind::PartitionRevoked { consumer, .. } => {
                 let member = self.0.get_mut(&consumer)?;
                 member.owned.remove(&partition);
-                member.kept.remove(&partition);
+                if !member.is_eager {
+                    member.kept.remove(&partition);
+                }
             }
             EventKind::PartitionAssigned { consumer, .. } => {
                 if let Some(other) = self.reader(partition).filter(|other| *other != consumer) {
@@ -197,6 +213,7 @@ impl Group {
             ));
         }
         for (id, member) in &mut self.0 {
+            member.kept.retain(|partition| member.owned.contains(partition));
             let (lost, gained) = (member.share_before - member.kept.len(), member.owned.len() - member.kept.len());
             if lost > 0 && gained > 0 {
                 let (needless, lost) = (count(lost.min(gained), "partition"), count(lost, "partition"));
@@ -209,4 +226,12 @@ impl Group {
         }
         None
     }
+}
+
+fn member_line(id: usize, is_eager: bool) -> String {
+    let strategy = if is_eager { "sticky" } else { "cooperative-sticky" };
+    format!(
+        "consumer c{id} group=g1 partition.assignment.strategy={strategy} heartbeat.interval.ms=1s \
+         session.timeout.ms=6s\n"
+    )
 }

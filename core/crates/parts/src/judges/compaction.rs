@@ -1,13 +1,17 @@
 //! Judges `keep_record` by what each cleaning leaves in the log.
 
+mod situation;
+
 use super::last_call;
-use crate::attack::{Case, Judge, Random, Violation};
+use crate::Code;
+use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::duration;
+use std::collections::BTreeMap;
 
 const KEEPS_LATEST: usize = 0;
 const KEEPS_TOMBSTONES: usize = 1;
@@ -66,38 +70,12 @@ impl Judge for Compaction {
         case(retention, (0..index - 4).map(step).chain(["1d".to_owned()]))
     }
 
-    fn check(&self, run: &Run) -> Option<Violation> {
-        let retention_ms = run.end().partition(PartitionId::FIRST).leader()?.0.known.log?.delete_retention_ms;
-        // No write fails, so the nth record sent is at offset n.
-        let (mut log, mut began_ms) = (Vec::new(), 0);
-        for (moment, event) in (1..).zip(run.events()) {
-            match &event.kind {
-                EventKind::RecordAccumulated { record, .. } => {
-                    let (key, value) = (record.key.as_deref()?, record.value.as_deref());
-                    log.push(Entry { key, value, horizon_ms: None, is_removed: false });
-                }
-                EventKind::CleaningBegan { .. } => began_ms = event.tick.0,
-                EventKind::LogCleaned { cleaned, .. } => {
-                    let log = log.get_mut(..cleaned.next_dirty.0 as usize)?;
-                    for (offset, entry) in (0..).zip(log.iter_mut()) {
-                        entry.horizon_ms.get_or_insert(began_ms + retention_ms);
-                        entry.is_removed |= cleaned.gone.iter().any(|gone| gone.offset.0 == offset);
-                    }
-                    let broken =
-                        (0..log.len()).filter_map(|offset| Some((broken_promise(log, offset, began_ms)?, offset)));
-                    if let Some(((promise, harm), offset)) = broken.min() {
-                        let decision = last_call(run, moment, |call| is_about(call, offset));
-                        return Some(with_stale_reader(
-                            Violation { promise, harm, moment, decision },
-                            run,
-                            &log[offset],
-                        ));
-                    }
-                }
-                _ => {}
-            }
-        }
-        None
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        Vec::from_iter(first_violation(run))
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        Probes::new::<situation::Cleaning>(code)
     }
 
     fn tried(&self) -> Vec<String> {
@@ -119,6 +97,42 @@ impl Judge for Compaction {
         };
         Some(summary.to_owned())
     }
+}
+
+fn first_violation(run: &Run) -> Option<Violation> {
+    let (leader, _) = run.end().partition(PartitionId::FIRST).leader()?;
+    let (retention_ms, log_start) = (leader.known.log?.delete_retention_ms, leader.log.log_start.0 as usize);
+    // No write fails, so the nth record sent is at offset n.
+    let (mut log, mut began_ms) = (Vec::new(), 0);
+    for (moment, event) in (1..).zip(run.events()) {
+        match &event.kind {
+            EventKind::RecordAccumulated { record, .. } => {
+                let (key, value) = (record.key.as_deref()?, record.value.as_deref());
+                log.push(Entry { key, value, horizon_ms: None, is_removed: false });
+            }
+            EventKind::CleaningBegan { .. } => began_ms = event.tick.0,
+            EventKind::LogCleaned { cleaned, .. } => {
+                let log = log.get_mut(..cleaned.next_dirty.0 as usize)?;
+                for gone in cleaned.gone.iter() {
+                    log.get_mut(gone.offset.0 as usize)?.is_removed = true;
+                }
+                let mut latest = BTreeMap::new();
+                for (offset, entry) in (0..).zip(log.iter_mut()) {
+                    entry.horizon_ms.get_or_insert(began_ms + retention_ms);
+                    latest.insert(entry.key, offset);
+                }
+                let broken = log.iter().enumerate().skip(log_start).filter_map(|(offset, entry)| {
+                    Some((entry.broken_promise(offset as i64, latest[entry.key], began_ms)?, offset))
+                });
+                if let Some(((promise, harm), offset)) = broken.min() {
+                    let decision = last_call(run, moment, |call| is_about(call, offset));
+                    return Some(with_stale_reader(Violation { promise, harm, moment, decision }, run, &log[offset]));
+                }
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 /// A step is a batch (`ada=45 bo=null`), or a time after which a new key rolls the segment and the cleaner runs.
@@ -154,29 +168,31 @@ struct Entry<'a> {
     is_removed: bool,
 }
 
-/// `log` has every record that was ever in the cleaned range.
-fn broken_promise(log: &[Entry<'_>], offset: usize, now_ms: i64) -> Option<(usize, String)> {
-    let Entry { key, value, horizon_ms, is_removed } = log[offset];
-    let latest = log.iter().rposition(|entry| entry.key == key)?;
-    let overdue_ms = now_ms - horizon_ms?;
-    Some(match (value, is_removed) {
-        (Some(value), true) if offset == latest => (
-            KEEPS_LATEST,
-            format!("The cleaner removed {key}'s latest value, {value}, so a new reader will never see it."),
-        ),
-        (None, true) if offset == latest && overdue_ms < 0 => {
-            (KEEPS_TOMBSTONES, format!("The cleaner removed {key}'s tombstone {} too early.", duration(-overdue_ms)))
-        }
-        (Some(_), false) if offset < latest => (
-            DROPS_REPLACED,
-            format!("The cleaner kept {key}'s old value at offset {offset}, although offset {latest} replaces it."),
-        ),
-        (None, false) if overdue_ms > GRACE_MS => (
-            DROPS_TOMBSTONES,
-            format!("The log still has {key}'s tombstone {} after its delete horizon.", duration(overdue_ms)),
-        ),
-        _ => return None,
-    })
+impl Entry<'_> {
+    /// `latest` is the last offset with this key that was ever in the cleaned range.
+    fn broken_promise(&self, offset: i64, latest: i64, now_ms: i64) -> Option<(usize, String)> {
+        let Entry { key, value, horizon_ms, is_removed } = *self;
+        let overdue_ms = now_ms - horizon_ms?;
+        Some(match (value, is_removed) {
+            (Some(value), true) if offset == latest => (
+                KEEPS_LATEST,
+                format!("The cleaner removed {key}'s latest value, {value}, so a new reader will never see it."),
+            ),
+            (None, true) if offset == latest && overdue_ms < 0 => (
+                KEEPS_TOMBSTONES,
+                format!("The cleaner removed {key}'s tombstone {} too early.", duration(-overdue_ms)),
+            ),
+            (Some(_), false) if offset < latest => (
+                DROPS_REPLACED,
+                format!("The cleaner kept {key}'s old value at offset {offset}, although offset {latest} replaces it."),
+            ),
+            (None, false) if overdue_ms > GRACE_MS => (
+                DROPS_TOMBSTONES,
+                format!("The log still has {key}'s tombstone {} after its delete horizon.", duration(overdue_ms)),
+            ),
+            _ => return None,
+        })
+    }
 }
 
 fn is_about(call: &Decision, record: usize) -> bool {

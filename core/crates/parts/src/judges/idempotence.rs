@@ -1,11 +1,15 @@
 //! Judges `check_batch` by comparing the log with what producers sent and were told.
 
-use crate::attack::{Case, Judge, Random, Violation};
+mod situation;
+
+use crate::Code;
+use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
 use kafka_lab_model::seam::Question;
-use kafka_lab_sim::event::{EventKind, PendingSend};
-use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::event::{Event, EventKind, PendingSend};
+use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
+use kafka_lab_view::summary::Summarizer;
 use std::collections::{BTreeMap, BTreeSet};
 
 const ONCE: usize = 0;
@@ -73,18 +77,22 @@ impl Judge for Idempotence {
         }
     }
 
-    fn check(&self, run: &Run) -> Option<Violation> {
-        let mut ledger = Ledger::default();
-        let mut events = (1..).zip(run.events());
-        let broken = events.find_map(|(moment, event)| Some((ledger.apply(&event.kind)?, moment)));
-        let ((promise, harm), moment) = broken.or_else(|| Some((ledger.unacknowledged()?, run.len())))?;
-        // A duplicate is only marked on the stage once it is readable.
-        let readable = events.find(|(_, event)| matches!(event.kind, EventKind::HighWatermarkAdvanced { .. }));
-        let moment = readable.filter(|_| promise == ONCE).map_or(moment, |(moment, _)| moment);
-        // After one wrong verdict, the producer and the broker disagree, so later ones may only be consequences.
-        let calls = run.end().decisions();
-        let decision = calls.into_iter().find(|call| matches!(promise, ORDERED | PROGRESS) && call.differs());
-        Some(Violation { promise, harm, moment, decision })
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        let (mut ledger, mut violations) = (Ledger::default(), Vec::<Violation>::new());
+        let mut report = |(promise, harm), moment| {
+            if violations.iter().all(|earlier| earlier.promise != promise) {
+                violations.push(violation(run, promise, harm, moment));
+            }
+        };
+        for (moment, event) in (1..).zip(run.events()) {
+            ledger.apply(event).into_iter().for_each(|broken| report(broken, moment));
+        }
+        ledger.unacknowledged().into_iter().for_each(|broken| report(broken, run.len()));
+        violations
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        Probes::new::<situation::Arrival>(code)
     }
 
     fn tried(&self) -> Vec<String> {
@@ -109,6 +117,16 @@ impl Judge for Idempotence {
             _ => format!("Your rule sometimes answers `{answer}` where Kafka answers `{kafka}`."),
         })
     }
+}
+
+fn violation(run: &Run, promise: usize, harm: String, moment: Moment) -> Violation {
+    // A duplicate is only marked on the stage once it is readable.
+    let mut later = run.events()[moment..].iter().take_while(|_| promise == ONCE);
+    let readable = later.position(|event| matches!(event.kind, EventKind::HighWatermarkAdvanced { .. }));
+    // After one wrong verdict, the producer and the broker disagree, so later ones may only be consequences.
+    let calls = run.end().decisions();
+    let decision = calls.into_iter().find(|call| matches!(promise, ORDERED | PROGRESS) && call.differs());
+    Violation { promise, harm, moment: readable.map_or(moment, |index| moment + index + 1), decision }
 }
 
 fn plain_case(steps: Vec<String>) -> Case {
@@ -194,6 +212,7 @@ impl Writer {
 
 #[derive(Default)]
 struct Ledger<'a> {
+    summary: Summarizer,
     sent: BTreeMap<RecordId, &'a PendingSend>,
     stored: BTreeSet<RecordId>,
     acknowledged: BTreeSet<RecordId>,
@@ -203,13 +222,23 @@ struct Ledger<'a> {
 
 impl<'a> Ledger<'a> {
     /// Returns the promise that the event breaks, if any.
-    fn apply(&mut self, event: &'a EventKind) -> Option<(usize, String)> {
-        match event {
+    fn apply(&mut self, event: &'a Event) -> Option<(usize, String)> {
+        let duplicates = self.summary.counts().duplicated;
+        self.summary.push(event);
+        match &event.kind {
+            EventKind::BatchAppended { batch, .. } if self.summary.counts().duplicated > duplicates => {
+                let record = self.label(*batch.names.first()?)?;
+                return Some((ONCE, format!("The payment {record} was made once, but it is in the log twice.")));
+            }
             EventKind::ProducerIdAssigned { producer, .. } => self.current = Some(*producer),
             EventKind::RecordAccumulated { record, .. } => {
                 self.sent.insert(record.name, record);
             }
-            EventKind::BatchAppended { batch, .. } => return batch.names.iter().find_map(|id| self.store(*id)),
+            EventKind::BatchAppended { batch, .. } => {
+                let broken = self.check_append(*batch.names.first()?);
+                self.stored.extend(batch.names.iter());
+                return broken;
+            }
             EventKind::Acknowledged { producer, records, .. } => {
                 self.acknowledged.extend(records);
                 let lost = self.label(*records.iter().find(|id| !self.stored.contains(id))?)?;
@@ -223,18 +252,16 @@ impl<'a> Ledger<'a> {
         None
     }
 
-    fn store(&mut self, id: RecordId) -> Option<(usize, String)> {
+    fn check_append(&self, id: RecordId) -> Option<(usize, String)> {
         let (record, producer, current) = (self.label(id)?, id.producer, self.current?);
-        if !self.stored.insert(id) {
-            return Some((ONCE, format!("The payment {record} was made once, but it is in the log twice.")));
-        }
         if producer != current {
             return Some((
                 FENCES,
                 format!("Producer {current} had replaced {producer}, but {producer}'s {record} was still stored."),
             ));
         }
-        let later = self.label(*self.stored.range(id..).nth(1).filter(|later| later.producer == producer)?)?;
+        let later = self
+            .label(*self.stored.range(id..).find(|later| **later != id).filter(|later| later.producer == producer)?)?;
         Some((
             ORDERED,
             format!("Producer {producer} sent {record} before {later}, but the log has them the other way round."),

@@ -1,7 +1,10 @@
 //! Judges `segments_to_delete`. A segment that is exactly at a limit may be kept or deleted.
 
-use crate::attack::{Case, Judge, Random, Violation};
-use kafka_lab_model::seam::{Question, SegmentInput};
+mod situation;
+
+use crate::Code;
+use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_model::seam::{Question, SegmentInput, Value};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
@@ -76,14 +79,12 @@ impl Judge for Retention {
         case(&format!("brokers=1 retention.ms={time} retention.bytes={size}"), (0..8).map(step).collect())
     }
 
-    fn check(&self, run: &Run) -> Option<Violation> {
-        run.end().decisions().into_iter().find_map(|call| {
-            let (promise, harm) = broken_promise(&call)?;
-            let mut later = run.events().iter().skip(call.moment);
-            let deletion = later.position(|event| matches!(event.kind, EventKind::SegmentsDeleted { .. }));
-            let moment = if promise == DELETES { call.moment } else { call.moment + deletion? + 1 };
-            Some(Violation { promise, harm, moment, decision: Some(call) })
-        })
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        Vec::from_iter(first_violation(run))
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        Probes::new::<situation::AgedLog>(code)
     }
 
     fn tried(&self) -> Vec<String> {
@@ -106,6 +107,16 @@ impl Judge for Retention {
     }
 }
 
+fn first_violation(run: &Run) -> Option<Violation> {
+    run.end().decisions().into_iter().find_map(|call| {
+        let (promise, harm) = broken_promise(&call.question, call.answer.as_ref().ok()?)?;
+        let mut later = run.events().iter().skip(call.moment);
+        let deletion = later.position(|event| matches!(event.kind, EventKind::SegmentsDeleted { .. }));
+        let moment = if promise == DELETES { call.moment } else { call.moment + deletion? + 1 };
+        Some(Violation { promise, harm, moment, decision: Some(call) })
+    })
+}
+
 fn case(options: &str, steps: Vec<String>) -> Case {
     Case {
         setup: format!("cluster {options} segment.ms=1d\nproducer p1 acks=1"),
@@ -114,13 +125,12 @@ fn case(options: &str, steps: Vec<String>) -> Case {
     }
 }
 
-fn broken_promise(call: &Decision) -> Option<(usize, String)> {
-    let Question::SegmentsToDelete { ref segments, retention_ms, retention_bytes, high_watermark } = call.question
-    else {
+fn broken_promise(question: &Question, answer: &Value) -> Option<(usize, String)> {
+    let Question::SegmentsToDelete { ref segments, retention_ms, retention_bytes, high_watermark } = *question else {
         return None;
     };
     let limits = Limits { retention_ms, retention_bytes };
-    let deleted = usize::try_from(call.answer.as_ref().ok()?.as_int()?).ok()?;
+    let deleted = usize::try_from(answer.as_int()?).ok()?;
     if deleted == 0 && segments.first()?.end_offset <= high_watermark {
         return Some((DELETES, limits.overdue(segments)?));
     }
@@ -161,13 +171,14 @@ impl Limits {
 
     /// The harm of still keeping the log's oldest segment, if any.
     fn overdue(self, log: &[SegmentInput]) -> Option<String> {
-        let (age_ms, idle_ms, rest) = (log.first()?.newest_age_ms, log.last()?.newest_age_ms, bytes_after_oldest(log));
+        let (age_ms, rest) = (log.first()?.newest_age_ms, bytes_after_oldest(log));
+        let before_grace = &log[..log.partition_point(|segment| segment.newest_age_ms > GRACE_MS)];
         if (0..age_ms - GRACE_MS).contains(&self.retention_ms) {
             let (late, limit) = (duration(age_ms - self.retention_ms), duration(self.retention_ms));
             Some(format!(
                 "The topic keeps records for {limit}, so the oldest segment expired {late} ago. It is still on disk."
             ))
-        } else if idle_ms > GRACE_MS && (0..rest).contains(&self.retention_bytes) {
+        } else if (0..bytes_after_oldest(before_grace)).contains(&self.retention_bytes) {
             let (rest, limit) = (count(rest, "byte"), self.retention_bytes);
             Some(format!(
                 "The oldest segment is still on disk, although the rest of the log has {rest} and `retention.bytes` is \

@@ -1,11 +1,12 @@
 //! Judges `apply_record`: a consumer's table must match the log after every record.
 
 use super::last_call;
-use crate::attack::{Case, Judge, Random, Search, SearchStep, Violation};
-use kafka_lab_model::seam::{Question, SharedRules, Value};
+use crate::Code;
+use crate::attack::probe::{Ask, Situation};
+use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::words::count;
 use std::collections::BTreeMap;
 
 const SUMS: usize = 0;
@@ -20,7 +21,6 @@ const HISTORIES: [&[Option<i64>]; 4] = [
     &[None, Some(0), None, None, Some(-20)],
 ];
 const RANDOM_CASES: usize = 20;
-const MAGNITUDES: [i64; 16] = [1, 2, 3, 7, 10, 20, 50, 99, 100, 101, 256, 1_000, 65_536, 1_000_000, 1 << 31, 1 << 53];
 
 pub(super) struct Table;
 
@@ -51,48 +51,50 @@ impl Judge for Table {
         case((0..12).map(step).collect())
     }
 
-    fn check(&self, run: &Run) -> Option<Violation> {
-        // No write fails, so the nth record sent is at offset n.
-        let (mut sums, mut expected) = (BTreeMap::new(), Vec::new());
-        for (moment, event) in (1..).zip(run.events()) {
-            match &event.kind {
-                EventKind::RecordAccumulated { record, .. } => {
-                    let amount = record.value.as_ref().and_then(|value| value.parse::<i64>().ok());
-                    let sum: &mut Option<i64> = sums.entry(&record.key).or_default();
-                    *sum = amount.map(|amount| sum.unwrap_or(0) + amount);
-                    expected.push(*sum);
-                }
-                EventKind::RowChanged { offset, key, to, .. } => {
-                    let (promise, harm) = match (*expected.get(offset.0 as usize)?, *to) {
-                        (Some(sum), Some(row)) if sum != row => {
-                            (SUMS, format!("The amounts for {key} add up to {sum}, but the table says {row}."))
-                        }
-                        (None, Some(row)) => {
-                            (REMOVES, format!("A tombstone closed {key}'s account, but the table says {row}."))
-                        }
-                        (Some(sum), None) => (
-                            KEEPS,
-                            format!("The table has no row for {key}, whose account is open with a balance of {sum}."),
-                        ),
-                        _ => continue,
-                    };
-                    return Some(Violation { promise, harm, moment, decision: last_call(run, moment, |_| true) });
-                }
-                _ => {}
-            }
-        }
-        None
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        Vec::from_iter(first_violation(run))
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        Probes::new::<Update>(code)
     }
 
     fn tried(&self) -> Vec<String> {
         vec![format!("{} runs with payments, refunds, closed accounts and rebuilt tables.", self.case_count())]
     }
+}
 
-    fn search(&self, rules: &SharedRules) -> Option<Box<dyn Search>> {
-        let signed = MAGNITUDES.into_iter().flat_map(|magnitude| [Some(magnitude), Some(-magnitude)]);
-        let values = [None, Some(0)].into_iter().chain(signed).collect();
-        Some(Box::new(Pairs { rules: rules.clone(), values, next: 0 }))
+fn first_violation(run: &Run) -> Option<Violation> {
+    // No write fails, so the nth record sent is at offset n.
+    let (mut sums, mut expected) = (BTreeMap::new(), Vec::new());
+    for (moment, event) in (1..).zip(run.events()) {
+        match &event.kind {
+            EventKind::RecordAccumulated { record, .. } => {
+                let amount = record.value.as_ref().and_then(|value| value.parse::<i64>().ok());
+                let sum: &mut Option<i64> = sums.entry(&record.key).or_default();
+                *sum = amount.map(|amount| sum.unwrap_or(0) + amount);
+                expected.push(*sum);
+            }
+            EventKind::RowChanged { offset, key, to, .. } => {
+                let (promise, harm) = match (*expected.get(offset.0 as usize)?, *to) {
+                    (Some(sum), Some(row)) if sum != row => {
+                        (SUMS, format!("The amounts for {key} add up to {sum}, but the table says {row}."))
+                    }
+                    (None, Some(row)) => {
+                        (REMOVES, format!("A tombstone closed {key}'s account, but the table says {row}."))
+                    }
+                    (Some(sum), None) => (
+                        KEEPS,
+                        format!("The table has no row for {key}, whose account is open with a balance of {sum}."),
+                    ),
+                    _ => continue,
+                };
+                return Some(Violation { promise, harm, moment, decision: last_call(run, moment, |_| true) });
+            }
+            _ => {}
+        }
     }
+    None
 }
 
 fn send(key: &str, amount: Option<i64>) -> String {
@@ -112,32 +114,29 @@ fn case(steps: Vec<String>) -> Case {
     Case { setup: setup.to_owned(), steps, ending: "poll c1\nwait 40".to_owned() }
 }
 
-/// Calls the code with every pair of a balance and an amount.
-struct Pairs {
-    rules: SharedRules,
-    values: Vec<Option<i64>>,
-    next: usize,
+struct Update {
+    balance: Option<i64>,
+    amount: Option<i64>,
 }
 
-impl Search for Pairs {
-    fn step(&mut self) -> SearchStep {
-        let Some(&balance) = self.values.get(self.next / self.values.len()) else {
-            let pairs = count(self.next, "pair");
-            return SearchStep::Done(format!(
-                "{pairs} of a balance and an amount, including zero, negative and huge ones."
-            ));
-        };
-        let amount = self.values[self.next % self.values.len()];
-        self.next += 1;
-        let sum = Value::from(amount.map(|amount| balance.unwrap_or(0) + amount));
-        if self.rules.answer(&Question::ApplyRecord { balance, amount }) == Ok(sum) {
-            SearchStep::Working
-        } else {
-            SearchStep::Suspect(history_case(&[balance, amount]))
-        }
+impl Situation for Update {
+    const COUNT: usize = 5_000;
+    const VARIES: &'static str = "zero, negative, equal and huge balances and amounts";
+
+    fn generate(random: &mut Random) -> Self {
+        let mut number = || random.number(0, 1 << 54) * random.pick(&[1, -1]);
+        let (balance, other) = (number(), number());
+        let amount = random.pick(&[other, other, other, other - balance, balance, -balance]);
+        Update { balance: (!random.one_in(6)).then_some(balance), amount: (!random.one_in(6)).then_some(amount) }
     }
 
-    fn progress(&self) -> usize {
-        100 * self.next / self.values.len().pow(2)
+    fn size(&self) -> i64 {
+        self.balance.iter().chain(&self.amount).map(|number| i64::from((number.abs() + 1).ilog2())).sum()
+    }
+
+    fn probe(&self, ask: Ask<'_>) -> Option<Case> {
+        let Update { balance, amount } = *self;
+        let question = Question::ApplyRecord { balance, amount };
+        (ask(&question) != Some(question.kafka_answer())).then(|| history_case(&[balance, amount]))
     }
 }

@@ -52,7 +52,7 @@ fn kafka_keeps_every_promise_and_no_command_is_refused() {
             let run = Run::play(&script);
             let refusal = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
             let violation = judge.check(&run);
-            assert!(refusal.is_none() && violation.is_none() && !run.is_cut(), "{refusal:?} {violation:?}\n{script}");
+            assert!(refusal.is_none() && violation.is_empty() && !run.is_cut(), "{refusal:?} {violation:?}\n{script}");
         }
     }
 }
@@ -190,7 +190,6 @@ fn right_assignors_pass() {
     let part = Part::AssignPartitions;
     assert_agrees(part, describe(part).reference);
     assert_differs(part, start!("07", "sticky"), "sticky assignor");
-    assert_passes(part, start!("07", "cooperative"));
 }
 
 #[test]
@@ -203,6 +202,7 @@ fn wrong_assignors_fail() {
             (3, start!("07", "range")),
             (3, start!("07", "round-robin")),
             (2, start!("07", "never")),
+            (0, start!("07", "cooperative")),
             (0, &function(part, "members.map(|m| m.owned)")),
             (0, &with("0..partitions", "1..partitions")),
             (0, &with("0..partitions", "0..min(partitions, 16)")),
@@ -227,7 +227,7 @@ fn right_batch_checks_pass() {
 #[test]
 fn wrong_batch_checks_fail() {
     let with = |from, to| edit(start!("08", "all"), from, to);
-    let remembers_four = r#"if batch.first_sequence < next - 4 { "append" } else { "duplicate" }"#;
+    let remembers_four = r#"if batch.first_sequence < producer.last_sequence - 3 { "append" } else { "duplicate" }"#;
     assert_all_refuted(
         Part::CheckBatch,
         &[
@@ -240,12 +240,12 @@ fn wrong_batch_checks_fail() {
             (1, &function(Part::CheckBatch, r#""duplicate""#)),
             (0, &with(r#""duplicate""#, remembers_four)),
             (0, &with(r#""duplicate""#, r#""out of order""#)),
-            (1, &with("out of order", "append")),
+            (2, &with("out of order", "append")),
             (1, &with("fence", "duplicate")),
             (4, &with("epoch < producer", "epoch != producer")),
-            (1, &with("next = 0;", "")),
-            (1, &with("next = 0;", r#"return "append";"#)),
-            (4, &with("first_sequence > next", "last_sequence > next")),
+            (1, &with("batch.epoch == producer.epoch", "true")),
+            (4, &with("first == next", "first == next || batch.epoch > producer.epoch")),
+            (4, &with("first == next", "batch.last_sequence == next")),
             (2, &edit(describe(Part::CheckBatch).reference, "out of order", "append")),
         ],
     );

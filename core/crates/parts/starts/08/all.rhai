@@ -1,14 +1,14 @@
 fn check_batch(batch, producer) {
   if producer == () { return "append"; }
   if batch.epoch < producer.epoch { return "fence"; }
-  let next = producer.last_sequence + 1;
+  let first = batch.first_sequence;
   // A new epoch starts again at 0.
-  if batch.epoch > producer.epoch { next = 0; }
-  if batch.first_sequence < next {
-    "duplicate"
-  } else if batch.first_sequence > next {
-    "out of order"
-  } else {
-    "append"
+  let next = 0;
+  if batch.epoch == producer.epoch {
+    for b in producer.recent {
+      if b.first_sequence == first { return "duplicate"; }
+    }
+    next = producer.last_sequence + 1;
   }
+  if first == next { "append" } else { "out of order" }
 }

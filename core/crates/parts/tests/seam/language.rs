@@ -41,6 +41,29 @@ fn mistakes_are_explained_at_their_line() {
         ("hash < 0 ? 1 : 2", "if test"),
         ("hash * 0.5", "whole numbers"),
         ("null", "Write `()`"),
+        ("let low = i64::MAX;", "9223372036854775807"),
+        ("std::cmp::min(1, 2)", "no `::` paths"),
+        ("return 'ack';", "double quotes"),
+        ("```rust", "Markdown fence"),
+        ("let\u{a0}x = 1;", "non-breaking space"),
+        ("\u{a0} hash", "non-breaking space"),
+        ("return “ack”;", "curly quotes"),
+        ("hash – 1", "minus sign"),
+        ("hash++;", "`i += 1`"),
+        ("hash--;", "`i -= 1`"),
+        ("for (let i = 0; i < 3; i++) {}", "for i in 0..n"),
+        ("for (i = 0; i < 3; i += 1) {}", "for i in 0..n"),
+        ("# don't overflow", "`//`"),
+        ("let x = 1; #comment", "`//`"),
+        ("[1].append(2)", "array.push(item)"),
+        ("for i in range(3) {}", "`0..n`"),
+        ("if hash is None { 0 }", "`x == ()`"),
+        ("hash === 1", "Compare with"),
+        ("print(\"hash\", hash)", "one value at a time"),
+        ("console.log(hash)", "`print(x)`"),
+        ("println!(\"{}\", hash);", "`print(x)`"),
+        ("let x = \"# ’\" x // i++", "`;` is missing"),
+        ("let x = 1 print(x)", "`;` is missing"),
         ("hsah", "no variable called `hsah`"),
         ("[1].length", "`len()`"),
         ("[1].iter()", "no function `iter` that takes an array"),
@@ -81,6 +104,7 @@ fn a_file_must_define_each_part_once_with_its_parameters() {
     for (source, expected) in [
         ("", "defines no part"),
         ("fn partition_for_key(hash) { 0 }", "fn partition_for_key(hash, partitions)"),
+        ("```rhai\nfn partition_for_key(h, n) { 0 }\n```", "Markdown fence"),
         ("let calls = 0;", "can't remember"),
         ("// kafka-lab part v2: apply_record", "newer version"),
         (&twice, "defined twice"),
@@ -132,4 +156,35 @@ fn a_repeated_question_costs_no_operations() {
     let first = (code.answer(&QUESTION), code.operations());
     assert!(first.1 > 0);
     assert_eq!((code.rules().answer(&QUESTION), code.operations()), first);
+}
+
+#[test]
+fn a_misspelt_field_gets_a_suggestion() {
+    let question = Question::CheckBatch { epoch: 0, first_sequence: 0, last_sequence: 0, producer: None };
+    for (body, expected) in [
+        ("batch.firstSequence", "Did you mean `first_sequence`?"),
+        ("batch.seq", "are `epoch`, `first_sequence`, `last_sequence`."),
+    ] {
+        let error = Code::compile(&function(Part::CheckBatch, body)).unwrap().call(&question).unwrap_err();
+        assert!(error.message.ends_with(expected), "{error}");
+    }
+}
+
+#[test]
+fn swapped_parameters_get_a_warning_but_other_names_do_not() {
+    let warnings = |names| Code::compile(&format!("fn apply_record({names}) {{ 0 }}")).unwrap().warnings();
+    assert!(warnings("amount, balance")[0].message.contains("your `amount` gets the value of `balance`"));
+    assert_eq!(warnings("total, amount"), []);
+}
+
+#[test]
+fn a_call_prints_a_bounded_number_of_lines() {
+    let output = |body| Code::compile(&function(Part::PartitionForKey, body)).unwrap().output(&QUESTION);
+    assert_eq!(
+        output(r#"print(hash); print(()); print("a" + [1] + true); print(`${()}`); 1 / 0"#),
+        ["-7", "()", "a[1]true", "()"]
+    );
+    let flood = output("loop { print((0..99).to_array()); }");
+    assert_eq!((flood.len(), flood[0].chars().count()), (21, 201));
+    assert!(flood[20].contains("first 20 lines"));
 }

@@ -16,6 +16,8 @@ fn runaway_code_reaches_a_limit() {
         let nested_blocks = format!("{}partition_for_key(1, 2){}", "if true { ".repeat(16), "}".repeat(16));
         for body in [
             "loop {}",
+            "loop { print(hash); }",
+            "let s = \"x\"; loop { s = s + [s]; }",
             "for i in 0..9223372036854775807 {}",
             "[1, 2].sort(|a, b| { loop {} })",
             "[1, 2].dedup(|a, b| { loop {} })",
@@ -61,7 +63,6 @@ fn deeply_nested_source_does_not_overflow_the_stack() {
 fn nothing_with_a_side_effect_is_available() {
     for body in [
         "eval(\"1\")",
-        "print(1)",
         "debug(1)",
         "sleep(1)",
         "timestamp()",

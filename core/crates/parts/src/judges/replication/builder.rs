@@ -2,6 +2,7 @@
 
 use super::replay::SETTLE_MS;
 use crate::attack::Case;
+use crate::attack::probe::{LARGE_BATCHES, fill};
 
 const KEYS: [&str; 5] = ["ada", "bo", "cy", "dee", "eve"];
 const AMOUNTS: [u8; 7] = [50, 20, 70, 40, 10, 90, 30];
@@ -16,7 +17,7 @@ pub(super) const UNCLEAN: &str = "unclean.leader.election.enable=true";
 
 pub(super) struct Builder {
     case: Case,
-    brokers: usize,
+    replicas: Vec<usize>,
     producers: usize,
     records: usize,
 }
@@ -29,7 +30,40 @@ impl Builder {
              producer p1 acks=all\nwait 100"
         );
         let case = Case { setup, steps: Vec::new(), ending: format!("wait {SETTLE_MS}") };
-        Builder { case, brokers, producers: 1, records: 0 }
+        Builder { case, replicas: (1..=brokers).collect(), producers: 1, records: 0 }
+    }
+
+    /// The partition is on these brokers, and the first one leads.
+    pub(super) fn on(replicas: &[usize], min_isr: usize, options: &str) -> Self {
+        let brokers = replicas.iter().copied().max().unwrap_or(1);
+        let mut case = Builder::new(brokers, min_isr, options);
+        if case.replicas != replicas {
+            case.replicas = replicas.to_vec();
+            case.step(format!("reassign {}\nwait 200", listed(replicas)));
+            if replicas[1..].contains(&1) {
+                case.step(format!("elect preferred\n{BRIEFLY}"));
+            }
+            case.settle().producer("all").end_setup();
+        }
+        case
+    }
+
+    /// The steps so far are neither shown nor shrunk.
+    pub(super) fn end_setup(&mut self) -> &mut Self {
+        self.case.setup.extend(self.case.steps.drain(..).map(|step| format!("\n{step}")));
+        self
+    }
+
+    /// Sends any number of records from a new producer. Up to 2,000 make one batch.
+    pub(super) fn fill(&mut self, acks: &str, records: i64) -> &mut Self {
+        match records {
+            0 => self,
+            1..=3 => self.producer(acks).write(records as usize),
+            _ => {
+                self.producer(&format!("{acks} {LARGE_BATCHES}"));
+                self.step(fill(&format!("send p{}", self.producers), records, 60).join("\n"))
+            }
+        }
     }
 
     pub(super) fn build(&self) -> Case {
@@ -80,9 +114,13 @@ impl Builder {
         self.step(format!("crash {broker}\nfence {broker}\n{BRIEFLY}"))
     }
 
-    /// First waits for the old session to expire, in pieces that fit a slice.
     pub(super) fn restart(&mut self, broker: usize) -> &mut Self {
-        self.step(format!("wait 3000\nwait 3000\nwait 3000\nstart {broker}\n{UNTIL_UNFENCED}"))
+        self.restart_after(broker, "")
+    }
+
+    /// First waits for the old session to expire, in pieces that fit a slice. The lines come just before the start.
+    pub(super) fn restart_after(&mut self, broker: usize, lines: &str) -> &mut Self {
+        self.step(format!("wait 3000\nwait 3000\nwait 3000\n{lines}\nstart {broker}\n{UNTIL_UNFENCED}"))
     }
 
     /// Takes a broker out of the ISR without an unclean shutdown.
@@ -96,7 +134,12 @@ impl Builder {
 
     /// Moves leadership without changing the ISR.
     pub(super) fn hand_over(&mut self, leader: usize) -> &mut Self {
-        let replicas: Vec<_> = (leader..=self.brokers).chain(1..leader).map(|id| id.to_string()).collect();
-        self.step(format!("reassign {}\nelect preferred\n{BRIEFLY}", replicas.join(",")))
+        let mut replicas = self.replicas.clone();
+        replicas.rotate_left(self.replicas.iter().position(|id| *id == leader).unwrap_or(0));
+        self.step(format!("reassign {}\nelect preferred\n{BRIEFLY}", listed(&replicas)))
     }
+}
+
+fn listed(brokers: &[usize]) -> String {
+    brokers.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }

@@ -2,8 +2,9 @@
 
 use super::builder::{Builder, UNCLEAN};
 use super::replay::Observation;
+use super::situations::Outage;
 use super::{ReplicationJudge, returned};
-use crate::attack::{Case, Violation};
+use crate::attack::{Case, Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::BrokerId;
 use kafka_lab_model::seam::Part;
@@ -24,6 +25,7 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     stories_cover: "failovers, stale replicas, a power cut and full outages, with and without unclean elections",
     check,
     difference,
+    probes: Probes::new::<Outage>,
     bounds: Bounds { records: 1, epochs: 3, faults: 2 },
 };
 

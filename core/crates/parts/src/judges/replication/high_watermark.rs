@@ -1,8 +1,9 @@
 //! Judges `high_watermark`.
 
 use super::replay::Observation;
+use super::situations::Replication;
 use super::{ReplicationJudge, returned, stories};
-use crate::attack::Violation;
+use crate::attack::{Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::seam::Part;
 use kafka_lab_sim::event::EventKind;
@@ -23,6 +24,7 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     stories_cover: stories::COVER,
     check,
     difference,
+    probes: Probes::new::<Replication>,
     bounds: Bounds { records: 2, epochs: 3, faults: 1 },
 };
 

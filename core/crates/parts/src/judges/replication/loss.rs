@@ -6,12 +6,14 @@ use crate::attack::Violation;
 use kafka_lab_model::ids::{BrokerId, Offset, RecordId};
 use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, MetadataRecord, ReplicaLog};
 use std::collections::BTreeMap;
 
-pub(super) struct LossDetector {
+pub(super) struct LossDetector<'a> {
     part: Part,
-    labels: BTreeMap<RecordId, String>,
+    run: &'a Run,
+    /// The ends of each range of records that became safe. A log can only lose a suffix.
     safe: BTreeMap<RecordId, SafeRecord>,
     /// The ISR and ELR without the leader, before the current event.
     successors: Vec<BrokerId>,
@@ -25,15 +27,9 @@ struct SafeRecord {
     decisions: usize,
 }
 
-impl LossDetector {
-    pub(super) fn new(part: Part) -> Self {
-        LossDetector {
-            part,
-            labels: BTreeMap::new(),
-            safe: BTreeMap::new(),
-            successors: Vec::new(),
-            is_loss_accepted: false,
-        }
+impl<'a> LossDetector<'a> {
+    pub(super) fn new(part: Part, run: &'a Run) -> Self {
+        LossDetector { part, run, safe: BTreeMap::new(), successors: Vec::new(), is_loss_accepted: false }
     }
 
     pub(super) fn observe(&mut self, now: &Observation<'_>) -> Option<Violation> {
@@ -46,9 +42,10 @@ impl LossDetector {
         if self.is_loss_accepted || leading.epoch != registered.leader_epoch {
             return None;
         }
-        let (id, record) = self.safe.iter().find(|(id, record)| record_at(&leader.log, record.offset) != Some(**id))?;
-        let label = self.labels.get(id)?;
-        let promised = if now.partition.state.ledger.acknowledged.contains_key(id) {
+        let mut retained = self.safe.iter().filter(|(_, record)| record.offset >= leader.log.log_start);
+        let (id, record) = retained.find(|(id, record)| record_at(&leader.log, record.offset) != Some(**id))?;
+        let label = label(self.run, *id)?;
+        let promised = if now.uses_acks_all(id.producer) && now.partition.state.ledger.acknowledged.contains_key(id) {
             format!("The record {label} was acknowledged to {}.", id.producer)
         } else {
             format!("The record {label} was committed, so consumers could read it.")
@@ -67,18 +64,15 @@ impl LossDetector {
             self.safe.entry(id).or_insert(SafeRecord { offset, decisions: now.decisions.len() });
         };
         match now.event {
-            EventKind::BatchAppended { batch, .. } => {
-                for (id, record) in batch.names.iter().zip(&batch.batch.records) {
-                    let fields = record.key.iter().chain(&record.value).map(|bytes| String::from_utf8_lossy(bytes));
-                    self.labels.insert(*id, format!("`{}`", fields.collect::<Vec<_>>().join(" ")));
-                }
-            }
             EventKind::Acknowledged { producer, records, base } if now.uses_acks_all(*producer) => {
-                (base.0..).zip(records).for_each(|(offset, id)| protect(*id, Offset(offset)));
+                protect(*records.first()?, *base);
+                protect(*records.last()?, base.plus(records.len() as i64 - 1));
             }
-            EventKind::HighWatermarkAdvanced { broker, from, to, .. } if self.part == Part::HighWatermark => {
+            EventKind::HighWatermarkAdvanced { broker, from, to, .. }
+                if self.part == Part::HighWatermark && from < to =>
+            {
                 let leader = now.partition.broker(*broker)?;
-                for offset in (from.0..to.0).map(Offset) {
+                for offset in [*from, to.plus(-1)] {
                     protect(record_at(&leader.log, offset)?, offset);
                 }
             }
@@ -90,6 +84,16 @@ impl LossDetector {
         }
         Some(())
     }
+}
+
+fn label(run: &Run, id: RecordId) -> Option<String> {
+    run.events().iter().find_map(|event| match &event.kind {
+        EventKind::RecordAccumulated { record, .. } if record.name == id => {
+            let fields: Vec<&str> = record.key.as_deref().into_iter().chain(record.value.as_deref()).collect();
+            Some(format!("`{}`", fields.join(" ")))
+        }
+        _ => None,
+    })
 }
 
 pub(super) fn record_at(log: &ReplicaLog, offset: Offset) -> Option<RecordId> {

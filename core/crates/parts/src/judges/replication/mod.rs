@@ -1,4 +1,5 @@
-//! The judges of the four replication parts. Each plays scripted failures, then random ones, then searches a model.
+//! The judges of the four replication parts. Each plays scripted and random failures, checks single decisions, and
+//! searches a model.
 
 mod builder;
 pub(super) mod election;
@@ -7,13 +8,15 @@ mod loss;
 mod model;
 mod random_faults;
 mod replay;
+mod situations;
 mod stories;
 #[cfg(test)]
 mod tests;
 pub(super) mod truncation;
 pub(super) mod writes;
 
-use crate::attack::{Case, Judge, Search, Violation};
+use crate::Code;
+use crate::attack::{Case, Judge, Probes, Search, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::seam::{Part, SharedRules};
 use kafka_lab_sim::timeline::Run;
@@ -36,6 +39,7 @@ pub(crate) struct ReplicationJudge {
     /// Checks the promises other than [`NO_LOSS`].
     check: fn(&Observation<'_>) -> Option<Violation>,
     difference: fn(&Decision) -> &'static str,
+    probes: fn(&Code) -> Probes,
     bounds: Bounds,
 }
 
@@ -54,13 +58,17 @@ impl Judge for ReplicationJudge {
     }
 
     /// A lost record outranks any earlier violation, because it shows why that one matters.
-    fn check(&self, run: &Run) -> Option<Violation> {
-        let (mut detector, mut other) = (LossDetector::new(self.part), None);
-        let loss = replay(run, |now| {
-            other = other.take().or_else(|| (self.check)(now));
-            detector.observe(now)
+    fn check(&self, run: &Run) -> Vec<Violation> {
+        let (mut detector, mut loss, mut others) = (LossDetector::new(self.part, run), None, Vec::<Violation>::new());
+        replay(run, |now| {
+            others.extend((self.check)(now).filter(|new| others.iter().all(|old| old.promise != new.promise)));
+            loss = loss.take().or_else(|| detector.observe(now));
         });
-        loss.or(other)
+        loss.into_iter().chain(others).collect()
+    }
+
+    fn probes(&self, code: &Code) -> Probes {
+        (self.probes)(code)
     }
 
     fn tried(&self) -> Vec<String> {

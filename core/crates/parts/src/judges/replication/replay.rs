@@ -46,21 +46,20 @@ impl<'a> Observation<'a> {
     }
 }
 
-/// Stops at the first violation.
-pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>) -> Option<Violation>) -> Option<Violation> {
+pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
     let long_waits =
         run.performed().iter().filter(|done| matches!(done.line.command, Command::Wait { ms: SETTLE_MS.. }));
     let mut settled = long_waits.map(|done| done.to).peekable();
     let (mut walk, decisions) = (Walk::along(Arc::new(run.clone())), run.end().decisions());
-    (1..).zip(run.events()).find_map(|(moment, event)| {
+    for (moment, event) in (1..).zip(run.events()) {
         let is_settled = settled.next_if_eq(&moment).is_some();
         if !is_settled && !is_relevant(&event.kind) {
-            return None;
+            continue;
         }
         let decisions = &decisions[..decisions.partition_point(|call| call.moment < moment)];
         let partition = walk.to(moment).partition(PartitionId::FIRST);
-        observe(&Observation { moment, event: &event.kind, partition, is_settled, decisions })
-    })
+        observe(&Observation { moment, event: &event.kind, partition, is_settled, decisions });
+    }
 }
 
 fn is_relevant(event: &EventKind) -> bool {

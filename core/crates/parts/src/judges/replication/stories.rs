@@ -14,6 +14,8 @@ pub(super) fn commit_stories() -> Vec<Case> {
     cases.extend([copy_outside_isr(), rejoin_is_not_confirmed(), acks_1_with_failing_followers()]);
     cases.extend([uneven_followers(2, 3), uneven_followers(3, 2), lagging_follower_leads(2, 1, 2)]);
     cases.extend((2..=5).map(|lagging| lagging_follower_leads(5, 3, lagging)));
+    // A recently caught-up follower counts again once it is unfenced, although it is behind the high watermark.
+    cases.push(Builder::new(3, 2, "").write(1).disconnect(3).pause(3).write(1).resume(3).write(1).build());
     // Two waiting writes are committed at once.
     cases.push(Builder::new(3, 2, "").disconnect(3).write(1).producer("all").write(1).crash(3).build());
     // Every replica has a record, but too few of them are in the ISR.

@@ -6,8 +6,9 @@
 use super::builder::{Builder, UNCLEAN};
 use super::loss::record_at;
 use super::replay::Observation;
+use super::situations::Divergence;
 use super::{ReplicationJudge, returned};
-use crate::attack::{Case, Violation};
+use crate::attack::{Case, Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::{BrokerId, Offset};
 use kafka_lab_model::seam::{Part, Question};
@@ -32,6 +33,7 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     stories_cover: "back-to-back failovers, an unclean election and logs that diverge for up to 7 leader epochs",
     check,
     difference,
+    probes: Probes::new::<Divergence>,
     bounds: Bounds { records: 1, epochs: 3, faults: 2 },
 };
 
@@ -122,7 +124,8 @@ fn check(now: &Observation<'_>) -> Option<Violation> {
 fn check_truncation(now: &Observation<'_>, broker: BrokerId, to: Offset) -> Option<Violation> {
     let replica = now.partition.broker(broker)?;
     now.metadata().filter(|metadata| metadata.partition.isr.contains(&broker))?;
-    let mut acknowledged = now.partition.state.ledger.acknowledged.iter();
+    let mut acknowledged =
+        now.partition.state.ledger.acknowledged.iter().filter(|(_, offset)| **offset >= replica.log.log_start.min(to));
     let (_, offset) = acknowledged
         .find(|(id, offset)| now.uses_acks_all(id.producer) && record_at(&replica.log, **offset) != Some(**id))?;
     let harm = format!(

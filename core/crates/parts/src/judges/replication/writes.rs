@@ -1,8 +1,9 @@
 //! Judges `handle_write`.
 
 use super::replay::Observation;
+use super::situations::PendingWrite;
 use super::{ReplicationJudge, stories};
-use crate::attack::Violation;
+use crate::attack::{Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::{BrokerId, Endpoint, ProducerIndex};
 use kafka_lab_model::seam::{Part, Value};
@@ -26,6 +27,7 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     stories_cover: stories::COVER,
     check,
     difference,
+    probes: Probes::new::<PendingWrite>,
     bounds: Bounds { records: 2, epochs: 3, faults: 1 },
 };
 
