@@ -79,7 +79,8 @@ fn encodings_and_line_endings_make_no_difference() {
     let windows = format!("\u{feff}{}", WRONG.replace('\n', "\r\n"));
     let utf16 = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let plain = lab(&["attack", &save("saved.txt", WRONG)]);
-    for bytes in [utf16, windows.into_bytes(), WRONG.replace('\n', "\r").into_bytes()] {
+    let windows_1252 = WRONG.chars().map(|letter| letter as u8).collect();
+    for bytes in [utf16, windows_1252, windows.into_bytes(), WRONG.replace('\n', "\r").into_bytes()] {
         assert_eq!(lab(&["attack", &save("saved.txt", bytes)]), plain);
     }
 }
@@ -94,7 +95,7 @@ fn code_that_cannot_run_exits_with_2() {
         (b"fn apply_record(a, b) { loop {} }", "amount = 50"),
         (b"fn apply_record(a, b) { true }", "returned `true`"),
         (b"fn apply_record(a, b) { throw \"\\x1b[2J\" }", "[2J"),
-        (b"// caf\xe9", "save the file as UTF-8"),
+        (b"\xef\xbb\xbf// caf\xe9", "save the file as UTF-8"),
         (&vec![b' '; 2_000_000], "larger than 1 MB"),
     ] {
         let (code, out, err) = lab(&["attack", &save("broken", source)]);
@@ -128,4 +129,51 @@ fn the_help_and_the_manual_cover_every_part() {
         assert!(help.contains(&signature) && manual.contains(&signature), "{signature}");
         promises(part).iter().for_each(|promise| assert!(manual.contains(promise), "docs/parts.md lacks: {promise}"));
     }
+}
+
+#[test]
+fn the_report_shows_output_and_warnings() {
+    let file = save("prints", r#"fn apply_record(amount, balance) { print("\x1b" + balance); balance }"#);
+    let out = lab(&["attack", &file]).1;
+    assert!(out.contains("80\n    Printed: \u{fffd}30\n  Warning: line 1, column 1: Arguments"), "{out}");
+    let (code, all) = results(&[&save("prints", RIGHT.replace("  if", "print(amount); if"))]);
+    assert_eq!((code, &all[0]["printed"]["lines"]), (0, &json!(["50"])));
+}
+
+#[test]
+fn a_report_stays_short() {
+    let many_keys = "fn partition_for_key(hash, n) { hash.abs() % 10 % n }";
+    for source in [many_keys, &format!("{}{WRONG}", "// padding\n".repeat(500))] {
+        let (code, out, _) = lab(&["attack", &save("long", source)]);
+        assert!(code == 1 && out.lines().count() < 50, "{out}");
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_folder_gets_one_row_per_file() {
+    let folder = format!("{}/attack-class", env!("CARGO_TARGET_TMPDIR"));
+    _ = std::fs::remove_dir_all(&folder);
+    ["bo", "empty"].iter().for_each(|name| std::fs::create_dir_all(format!("{folder}/{name}")).unwrap());
+    std::os::unix::fs::symlink(&folder, format!("{folder}/loop")).unwrap();
+    let two = [RIGHT, KEEP_ALL].concat();
+    for (name, source) in [("ada.rhai", RIGHT), ("bo/a, \"b\".txt", &two), ("cy\n\x1b[2J", "fn"), (".DS_Store", "")] {
+        save(&format!("class/{name}"), source);
+    }
+    let (code, table, err) = lab(&["attack", &folder]);
+    assert!(code == 2 && err.is_empty() && table.lines().count() == 8 && !table.contains('\x1b'), "{table}{err}");
+
+    let out = lab(&["attack", "--csv", &folder, "=1+1;@A1", "007"]).1.replace(&folder, "");
+    let rows = csv::Reader::from_reader(out.as_bytes()).into_records();
+    let rows: Vec<_> = rows.map(|row| row.unwrap().iter().take(5).collect::<Vec<_>>().join(" ")).collect();
+    let expected = [
+        "/ada.rhai passed 1 0 0",
+        "/bo/a, \"b\".txt failed 1 1 0",
+        "/cy\u{fffd}\u{fffd}[2J error 0 0 1",
+        "/empty error 0 0 1",
+        "/loop error 0 0 1",
+        "'=1+1;'@A1 error 0 0 1",
+        "'007 error 0 0 1",
+    ];
+    assert_eq!(rows, expected);
 }

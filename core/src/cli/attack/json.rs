@@ -13,7 +13,7 @@ pub(super) fn report(outcomes: &[Outcome]) -> Json {
     json!({ "version": VERSION, "passed": passed, "failed": failed, "errors": errors, "results": results })
 }
 
-fn result(Outcome { file, part, verdict, script }: &Outcome) -> Json {
+fn result(Outcome { file, part, verdict, script, warnings, printed }: &Outcome) -> Json {
     let promises = part.map(promises).unwrap_or_default();
     let mut result = match verdict {
         Verdict::Passed(pass) => json!({
@@ -41,6 +41,8 @@ fn result(Outcome { file, part, verdict, script }: &Outcome) -> Json {
             "inputs": question.as_ref().map(inputs),
         }),
     };
+    result["warnings"] = json!(warnings);
+    result["printed"] = json!(printed.as_ref().map(|(call, lines)| json!({ "inputs": inputs(call), "lines": lines })));
     result["file"] = json!(file);
     result["part"] = json!(part.map(Part::name));
     result["scene"] = json!(part.map(Part::scene));
