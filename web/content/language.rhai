@@ -3,6 +3,7 @@ n += 1;             // + - * / %
 -7 % 3;             // -1: keeps the sign
 n & 0xff;           // bits: & | ^ << >>
 min(n, 3);          // also max and abs
+print("n is " + n); // shown with the inputs
 
 // Compare with == != < <= > >=
 // and combine with && || !

@@ -24,6 +24,7 @@ pub(super) const PREVIOUS_CALL: &str = "Previous call";
 pub(super) const NEXT_CALL: &str = "Next call";
 pub(super) const FAILED_CALL: &str = "the call that failed";
 pub(super) const RESULT: &str = "result";
+pub(super) const PRINTED: &str = "printed";
 pub(super) const NO_RESULT: &str = "an error";
 pub(super) const NOW_RETURNS: &str = "The code in the editor returns ";
 
@@ -61,6 +62,8 @@ pub(super) fn will_return(caller: &str) -> String {
 
 pub(super) const COVERS: &str = "Where this part applies: ";
 pub(super) const PASSED: &str = "Your code kept every promise.";
+pub(super) const PASSED_WITH_WARNING: &str = "Your code passed, with a warning.";
+pub(super) const WARNING: &str = "Warning: ";
 pub(super) const TRIED: &str = "What the attack tried";
 pub(super) const KAFKAS_RULE: &str = "Kafka's rule";
 pub(super) const SAME: &str = "In the runs that were compared, your code did the same as Kafka's rule.";

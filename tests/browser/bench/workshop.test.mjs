@@ -1,14 +1,22 @@
-// For every starting point of every part: the time from "Attack it" to the verdict, and the longest task meanwhile.
+// For every starting point and subtly wrong solution: the time from "Attack it" to the verdict, and the
+// longest task meanwhile.
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { animationFrames } from "../support/waiting.mjs";
-import { BUILD_SCENES, button, startsOf } from "../support/workshop.mjs";
+import { BUILD_SCENES, button, editor, startsOf } from "../support/workshop.mjs";
 
 const REFUTED_MS_MAX = 2_000;
 const PASSED_MS_MAX = 10_000;
 const TASK_MS_MAX = 250;
+
+const SOLUTIONS = join(ROOT, "core/crates/parts/tests/solutions");
+const solutions = readdirSync(SOLUTIONS)
+  .filter((name) => name.endsWith(".rhai"))
+  .map((name) => ({ name, passes: false, code: readFileSync(join(SOLUTIONS, name), "utf8") }));
 
 const lab = await useLab();
 
@@ -33,8 +41,12 @@ for (const scene of BUILD_SCENES) {
   test(`attacks in scene ${scene}`, async (t) => {
     const page = await lab.open(`#/${scene}/build`, { clock: "real", inside: false });
     const tooSlow = [];
-    for (const { name, passes } of startsOf(scene)) {
-      await button(page, name).click();
+    const [definition] = (await editor(page).inputValue()).match(/fn \w+\(/);
+    const starts = startsOf(scene).map((start) => ({ ...start, code: "" }));
+    for (const { name, passes, code } of [...starts, ...solutions.filter((it) => it.code.includes(definition))]) {
+      // Choosing a starting point also clears the last verdict.
+      await button(page, code ? starts[0].name : name).click();
+      if (code) await editor(page).fill(code);
       await animationFrames(page);
       const { ms, taskMs, passed, refuted } = await page.evaluate(timeAttack);
       const task = taskMs ? Math.round(taskMs) : "under 50";

@@ -169,3 +169,18 @@ test("the living cluster runs on several parts, and says which one stopped it", 
   await page.locator(".live-page").locator(stopped).waitFor();
   await closeClean(page);
 });
+
+test("printed lines appear as text with their call, and swapped parameters get a warning", async () => {
+  const page = await open("#/03/build");
+  await editor(page).fill(partitioner('print("<b>" + hash); for i in 0..99 { print(i); } 0'));
+  const output = page.locator(".workshop-output");
+  const last = await output.innerText();
+  assert.match(last, /^<b>-?\d+\n0\n[^]*\n18\n.*first 20 lines/);
+  await button(page, "Previous call").click();
+  await output.filter({ hasNotText: last.split("\n")[0] }).waitFor();
+  await axeFindsNothing(page, "printed lines");
+  await editor(page).fill("fn partition_for_key(partitions, hash) { 0 }");
+  await page.locator(".source-problems", { hasText: "your partitions gets the value of hash" }).waitFor();
+  assert.equal(await output.count(), 0);
+  await closeClean(page);
+});

@@ -118,5 +118,5 @@ async fn read(file: &JsValue) -> Result<String, String> {
         return Err(words::TOO_LARGE.to_owned());
     }
     let bytes = read_file(file).await.ok_or(words::NOT_TEXT)?;
-    Ok(kafka_lab::text::decode(&bytes).map_err(|_| words::NOT_TEXT)?.text.into_owned())
+    Ok(kafka_lab::parts::decode(&bytes).map_err(|_| words::NOT_TEXT)?)
 }

@@ -39,6 +39,11 @@ pub(super) fn Calls(shop: Workshop) -> impl IntoView {
         None => failed.get().map(|_| words::FAILED_CALL.to_owned()),
     };
     let result = move || call.get().map(|call| view! { {recorded_answer(shop, &call)} {new_answer(shop, &call)} });
+    let output = move || {
+        let lines = shop.code.get().ok()?.output(&question.get()?);
+        let text = (!lines.is_empty()).then(|| lines.join("\n"))?;
+        Some(view! { <div><dt>{words::PRINTED}</dt><dd><samp class="workshop-output">{text}</samp></dd></div> })
+    };
     view! {
         <section class="workshop-calls" aria-label=words::INPUTS>
             <header>
@@ -48,6 +53,7 @@ pub(super) fn Calls(shop: Workshop) -> impl IntoView {
                 {step(words::NEXT_CALL, "\u{2192}", 1)}
             </header>
             <dl>
+                {move || output()}
                 {rows.collect_view()}
                 <div><dt>{words::RESULT}</dt><dd>{move || result()}</dd><dd>{with_code(description.result)}</dd></div>
             </dl>

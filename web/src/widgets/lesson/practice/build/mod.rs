@@ -51,7 +51,10 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
         line: error.position.map(|(line, _)| line),
         message: error.message.replace('`', ""),
     };
-    let diagnostics = Memo::new(move |_| Vec::from_iter(shop.error().map(diagnostic)));
+    let diagnostics = Memo::new(move |_| {
+        let warnings = shop.code.get().map(|code| code.warnings()).unwrap_or_default();
+        warnings.into_iter().chain(shop.error()).map(diagnostic).collect::<Vec<_>>()
+    });
     view! {
         <div class="beat-body workshop" class:is-editing=move || shop.is_editing.get()>
             {introduction}

@@ -24,7 +24,7 @@ pub(super) fn above_stage(shop: Workshop, is_wide: bool) -> Option<AnyView> {
     let body = match shop.verdict.get().as_deref() {
         Some(Verdict::Refuted(refutation)) if shop.is_on_stage() => counterexample(shop, refutation),
         Some(Verdict::Passed(pass)) if is_wide => report(shop, pass),
-        Some(Verdict::Passed(_)) => view! { <p class="unseen">{words::PASSED}</p> }.into_any(),
+        Some(Verdict::Passed(pass)) => view! { <p class="unseen">{headline(pass)}</p> }.into_any(),
         Some(Verdict::CannotRun(failure)) => view! {
             <p class="outcome-first broken">{words::CANNOT_RUN}</p>
             <p class="outcome-more">{with_code(&failure.error.message)}</p>
@@ -137,6 +137,10 @@ fn comparison(shop: Workshop, call: &Decision) -> AnyView {
     .into_any()
 }
 
+fn headline(pass: &Pass) -> &'static str {
+    if pass.warnings.is_empty() { words::PASSED } else { words::PASSED_WITH_WARNING }
+}
+
 fn report(shop: Workshop, pass: &Pass) -> AnyView {
     let description = describe(shop.part);
     let difference = match &pass.difference {
@@ -152,9 +156,11 @@ fn report(shop: Workshop, pass: &Pass) -> AnyView {
         view! { <figure><figcaption>{caption}</figcaption><CodeBlock code language=Language::Rhai/></figure> }
     };
     let tried = pass.tried.iter().map(|sentence| view! { <li><span>{with_code(sentence)}</span></li> }).collect_view();
+    let warning = |text: &String| view! { <p class="workshop-why"><b>{words::WARNING}</b> {with_code(text)}</p> };
     view! {
         <div class="workshop-pass">
-            <p class="outcome-first kept">{words::PASSED}</p>
+            <p class="outcome-first kept">{headline(pass)}</p>
+            {pass.warnings.iter().map(warning).collect_view()}
             {use_context::<Frame>().is_none().then(|| collection(shop))}
             <div class="workshop-listings">
                 {listing(words::YOUR_CODE, shop.source.get_untracked())}
