@@ -68,3 +68,11 @@ fn hundred_busy_seconds(bencher: Bencher) {
     let script = cluster(6, 24, 2) + "traffic p1 rate=20 keys=200 bytes=200\nwait 100s";
     play(bencher, &script, |world| records_read(world) > 3_990);
 }
+
+/// One record every 100 seconds, with and without a group that commits them.
+#[divan::bench(args = ["", "group=g1"], sample_count = 3)]
+fn sparse_day(bencher: Bencher, group: &str) {
+    let clients = format!("producer p1\nconsumer c1 {group}\ntraffic p1 rate=0.01");
+    let script = format!("version 3\ncluster brokers=3 default.replication.factor=3\n{clients}\nwait 1d\nwait 1s");
+    play(bencher, &script, |world| records_read(world) == 864);
+}

@@ -1,10 +1,12 @@
 # plays random runs with faults, and checks the invariants after every step
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
+#        ./lab soak --summary --seeds A..B
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
 #   --steps N         the length of each run (default: 200)
 #   --progress RUNS   reports progress after every RUNS runs
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
+#   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
 # the script and exits with 1.
@@ -13,4 +15,10 @@ source tools/lib/tools.sh
 
 asked_for_help "$@" && { usage; exit; }
 (($#)) || wrong "which seeds? --seeds 0..10000"
+if [[ " $* " == *" --summary "* ]]; then
+  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--summary only takes --seeds A..B"
+  export ACCOUNT_SEEDS=${BASH_REMATCH[1]}
+  need_rust
+  exec cargo test --quiet --locked --workspace --test scenarios -- --nocapture the_account_agrees
+fi
 exec bash tools/lab/cli.sh soak "$@"

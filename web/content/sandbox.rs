@@ -104,7 +104,10 @@ pub(super) mod counters {
         ["read", "Records that consumers have polled. A record counts once for each group, and again if it is reread."];
     pub(crate) const LOST: [&str; 2] =
         ["lost", "Records that are missing from their leader's log, although the producer reported no error."];
-    pub(crate) const DUPLICATED: [&str; 2] =
-        ["duplicated", "Records that are in a log more than once, or that a group processed more than once."];
+    pub(crate) const DUPLICATED: [&str; 2] = [
+        "duplicated",
+        "Records that are in a log more than once, or that a group processed more than once. Those that are \
+         processed again after a seek are counted as replayed instead.",
+    ];
     pub(crate) const WHY: &str = "Show why";
 }

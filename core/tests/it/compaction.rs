@@ -289,9 +289,9 @@ fn an_unused_offset_expires() {
         &format!("{begin}{readers}{reads}wait 604800000\nwait 1200000\nrestart c1\n"),
         &expect![[r#"
             605400 s  Partition 0:
-                      Broker 1 forgets offset 1, committed by consumer c1, because the offset hasn't been used for 7 days.
+                      Broker 1 forgets offset 1, committed by consumer c1, because the offset hasn't been used within offsets.retention.minutes.
             605400 s  Partition 0:
-                      Broker 1 forgets offset 1, committed by consumer c2, because the offset hasn't been used for 7 days.
+                      Broker 1 forgets offset 1, committed by consumer c2, because the offset hasn't been used within offsets.retention.minutes.
             605400 s  __consumer_offsets-0:
                       Broker 1 starts compacting its log because enough of it is dirty.
                       It scans offsets 0 and 1 to find each key's latest offset.

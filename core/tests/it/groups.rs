@@ -195,7 +195,7 @@ fn a_member_that_was_stuck_cannot_commit() {
              312011 Group g1 has a new assignment.
              312012 Consumer c2 now has 1 partition.
              312012 Partition 0: Consumer c2 gets the partition, and reads it from offset 0.
-             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. The records it just read will be read again.
+             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. Whoever resumes from the committed offset will read its records again.
              370007 Consumer c1 asks to join group g1.
              370007 Partition 0: Consumer c1 has lost the partition. Another consumer may already be reading it.
              370010 Group g1 is rebalancing, so all its members have to rejoin.
@@ -311,7 +311,7 @@ fn a_group_finds_new_partitions() {
     check(
         &script(""),
         &expect![[r#"
-             306008 Consumer c1 learns of new partitions. It will rejoin on its next poll.
+             306008 Consumer c1 learns that its topics have changed. It will rejoin on its next poll.
              306008 Consumer c1 asks to join group g1.
              306008 Partition 0: Consumer c1 gives up the partition.
              306009 Group g1 is rebalancing, so all its members have to rejoin.

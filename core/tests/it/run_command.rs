@@ -181,9 +181,16 @@ fn play_text(name: &str, script: &str, flags: &[&str]) -> (Exit, String, String)
 fn the_summary_follows_the_story_and_does_not_fail_the_run() {
     let output = |flags: &[&str]| play_text("loss", "cluster brokers=1\nproducer p1\nsend p1 value=a\ncrash p1", flags);
     let (story, summary) = (output(&["--story"]).1, output(&["--summary"]).1);
-    assert!(summary.starts_with("Summary: 1 record sent, 0 acknowledged, 0 read, 1 lost.\n\nLost: "), "{summary}");
+    let start = "Summary: 1 record sent, 0 acknowledged, 0 read, 1 lost.\n  Producer p1: 1 lost.\n\nLost: ";
+    assert!(summary.starts_with(start), "{summary}");
     assert_eq!(output(&[]), (Exit::Fine, format!("{story}\n{summary}"), String::new()));
     assert!(output(&["--summary", "--at", "4"]).1.contains("No record was lost"));
+}
+
+#[test]
+fn a_record_that_custom_code_acknowledges_without_storing_is_lost() {
+    let (_, summary, _) = play_text("unstored", include_str!("../stories/batch-old-is-duplicate.lab"), &["--summary"]);
+    assert!(summary.contains("1 stored, 1 lost.") && summary.contains("custom code for check_batch"), "{summary}");
 }
 
 #[test]

@@ -73,7 +73,12 @@ fn a_client_survives_failovers_and_its_events_rebuild_the_run() {
     assert_eq!(sentences.iter().find(|it| it.is_empty() || it.contains('\u{2063}')), None);
     let orders = run.end().partitions_of_users()[0];
     assert_eq!(kafka_lab::frame::on_stage(run.end(), Some(orders)).tapes.len(), 3);
-    assert_eq!(Summary::of(&run, run.len()).findings, []);
+    let summary = Summary::of(&run, run.len());
+    assert_eq!(summary.findings, []);
+    assert_eq!(
+        kafka_lab::words::describe_account(&summary.account, run.end().names()),
+        ["External clients: 3 stored, 1 aborted.", "Group workers: 3 processed, 1 not due to be read."]
+    );
 }
 
 #[test]

@@ -92,3 +92,16 @@ fn a_removed_brokers_number_can_take_another_node_id() {
     let metadata = expect_variant!(Metadata, client.call_any(MetadataRequest { topics: None })).unwrap();
     assert_eq!(metadata.brokers, [1001, 0, 1000, 1002].map(|id| (id, None)));
 }
+
+#[test]
+fn long_topic_names_can_come_and_go_without_a_limit() {
+    let name = |index: usize| format!("{}.{index}", "a.b..".repeat(40));
+    let mut client = TestClient::new(&format!("topic {}", name(0)));
+    for index in 1..150 {
+        client.execute(&format!("topic {0} replication.factor=1\ndelete-topic {0}", name(index)));
+    }
+    client.execute(&format!("wait 1s\ntopic {}\ntopic {}\nwait 2s", name(1), name(150)));
+    for name in [0, 1, 150].map(name) {
+        assert_eq!(client.describe(&TopicRef::Name(name.clone())).map(|it| it.name), Ok(name));
+    }
+}

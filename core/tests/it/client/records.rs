@@ -32,8 +32,10 @@ fn a_batch_keeps_its_bytes_on_every_replica_and_counts_at_its_compressed_size() 
 /// Two partitions with one leader, and the size of a batch.
 fn two_partitions() -> (TestClient, [TopicPartition; 2], i32) {
     let mut client = TestClient::new("topic orders partitions=4");
-    let both = [0, 3].map(|index| partition("orders", index));
-    assert_eq!(client.find(Target::Leader(&both[0])), client.find(Target::Leader(&both[1])));
+    let last = partition("orders", 3);
+    let leader = client.find(Target::Leader(&last));
+    let other = (0..3).map(|index| partition("orders", index)).find(|it| client.find(Target::Leader(it)) == leader);
+    let both = [other.expect("three brokers lead one each"), last];
     (client, both, batch(&["value"]).encoded_len() as i32)
 }
 

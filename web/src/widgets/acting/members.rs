@@ -40,7 +40,7 @@ fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 
 /// One more like the last one.
 fn another(world: &World) -> Option<Act> {
-    let last = world.consumers.values().rfind(|consumer| consumer.settings.member.is_some())?;
+    let last = world.consumers.values().rfind(|consumer| consumer.membership.is_some())?;
     let id = ConsumerIndex(super::knobs::last_numbered(world.consumers.keys().map(|id| id.0)).checked_add(1)?);
     let mut settings = last.settings;
     // With the same `group.instance.id`, it would replace the last member instead of joining it.

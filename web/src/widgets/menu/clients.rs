@@ -94,7 +94,7 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
     let members: Vec<_> = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(id)).collect();
     let Some(model) = members.last() else { return Vec::new() };
     let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
-    let settings = ConsumerSettings { member, ..model.settings };
+    let settings = ConsumerSettings { member, assigned: false, ..model.settings };
     let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
     let name = member_name(world, &world.names().resolve(id));
     let closes: Vec<_> = members.iter().filter(|member| !is_removed(member)).map(|it| remove(world, it.id)).collect();

@@ -5,6 +5,7 @@
 //! [`Names::resolve`] once. The marker keeps keys and values from being mistaken for ids.
 
 use super::{ConsumerIndex, GroupIndex, ProducerIndex, TopicName, TransactionalId};
+use rpds::RedBlackTreeMapSync;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -97,13 +98,24 @@ impl fmt::Display for NameId {
 
 /// A table of names. It is the size of a pointer, and cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Names(Option<Arc<Vec<(NameId, String)>>>);
+pub struct Names(Option<Arc<Table>>);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct Table {
+    by_id: Vec<(NameId, String)>,
+    /// Long topic names by their handles. They take no id, so their number isn't limited.
+    topics: RedBlackTreeMapSync<TopicName, String>,
+}
 
 impl Names {
     /// Does nothing if the id already has a name.
     pub fn insert(&mut self, id: NameId, name: &str) {
-        if self.get(id).is_none() {
-            Arc::make_mut(self.0.get_or_insert_default()).push((id, name.to_owned()));
+        if id.kind == NameKind::Topic
+            && let Some(handle) = TopicName::handle(name)
+        {
+            Arc::make_mut(self.0.get_or_insert_default()).topics.insert_mut(handle, name.to_owned());
+        } else if self.get(id).is_none() {
+            Arc::make_mut(self.0.get_or_insert_default()).by_id.push((id, name.to_owned()));
         }
     }
 
@@ -113,12 +125,19 @@ impl Names {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (NameId, &str)> {
-        self.0.iter().flat_map(|entries| entries.iter()).map(|(id, name)| (*id, name.as_str()))
+        self.0.iter().flat_map(|table| &table.by_id).map(|(id, name)| (*id, name.as_str()))
     }
 
     #[must_use]
     pub fn get(&self, id: NameId) -> Option<&str> {
         self.iter().find(|(other, _)| *other == id).map(|(_, name)| name)
+    }
+
+    /// The long name behind a topic's handle.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn topic(&self, handle: TopicName) -> Option<&str> {
+        self.0.as_ref()?.topics.get(&handle).map(String::as_str)
     }
 
     /// The id that has this name.
@@ -138,7 +157,7 @@ impl Names {
     /// Gives an id another name, and moves it to the end of the table.
     #[doc(hidden)]
     pub fn rebind(&mut self, id: NameId, name: &str) {
-        Arc::make_mut(self.0.get_or_insert_default()).retain(|(other, _)| *other != id);
+        Arc::make_mut(self.0.get_or_insert_default()).by_id.retain(|(other, _)| *other != id);
         self.insert(id, name);
     }
 
@@ -177,11 +196,14 @@ impl Names {
 
     /// Replaces the placeholders in a text with their names.
     pub fn resolve_in(&self, text: &mut String) {
-        for (_, name) in self.iter().filter(|(id, _)| id.kind == NameKind::Topic) {
-            if text.len() >= TopicName::INLINE_MAX
-                && let Some(handle) = TopicName::handle(name)
-            {
-                *text = text.replace(handle.as_str(), name);
+        let mut end = if self.is_empty() { 0 } else { text.len() };
+        while let Some(dots) = text.get(..end).and_then(|before| before.rfind("..")) {
+            let start = dots.saturating_sub(TopicName::HANDLE_PREFIX_LEN);
+            let range = start..start + TopicName::INLINE_MAX;
+            end = dots + 1;
+            if let Some(name) = text.get(range.clone()).and_then(|handle| self.topic(TopicName::read(handle)?)) {
+                text.replace_range(range, name);
+                end = start;
             }
         }
         let mut end = if self.is_empty() { 0 } else { text.len() };

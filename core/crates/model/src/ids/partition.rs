@@ -41,6 +41,9 @@ impl TopicName {
         TinyAsciiStr::try_from_str(text).ok().filter(|_| is_name).map(TopicName::of)
     }
 
+    /// How much of a long name its handle keeps, before two dots and the hash.
+    pub(super) const HANDLE_PREFIX_LEN: usize = 14;
+
     /// Accepts every name that Kafka does. A long one becomes its start and its hash, which `Names::resolve` expands.
     #[doc(hidden)]
     #[must_use]
@@ -48,7 +51,7 @@ impl TopicName {
         if name.len() <= Self::INLINE_MAX {
             return TopicName::read(name);
         }
-        let start = name.get(..14).filter(|_| name.len() <= 249 && name.bytes().all(is_legal))?;
+        let start = name.get(..Self::HANDLE_PREFIX_LEN).filter(|_| name.len() <= 249 && name.bytes().all(is_legal))?;
         TopicName::read(&format!("{start}..{:016x}", XxHash3_64::oneshot(name.as_bytes())))
     }
 

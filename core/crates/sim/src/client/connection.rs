@@ -1,9 +1,9 @@
 //! External connections: their inputs, their events and their state.
 
 use super::{ApiKey, ApiResult, NodeId, Request, RequestHeader, Response};
-use crate::command::Link;
+use crate::command::{Acks, Link};
 use crate::ids::names::DYNAMIC;
-use crate::ids::{BrokerId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, Tick};
+use crate::ids::{BrokerId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, RecordId, Tick};
 use crate::state::RequestContext;
 use crate::world::RequestHandler;
 use litemap::LiteMap;
@@ -15,6 +15,9 @@ use std::sync::Arc;
 pub const CONNECTIONS_PER_BROKER_MAX: usize = 1_000;
 /// How many requests and responses a connection's socket buffers hold.
 pub const QUEUED_MESSAGES_MAX: usize = 256;
+/// Records outlive their client's handle, so all external ones are numbered under this index.
+pub const EXTERNAL_PRODUCER: ProducerIndex = ProducerIndex(100);
+
 /// The longest string in Kafka's protocol and in a coordinator's records.
 pub(crate) const STRING_BYTES_MAX: usize = 32_767;
 /// Leaves room for the suffix of a member id.
@@ -102,6 +105,21 @@ pub struct Envelope {
     pub(crate) id: MessageId,
     /// The numbers of its records.
     pub(crate) records: Range<u32>,
+}
+
+impl Envelope {
+    /// For a produce request: the id that its first record gets, and its `acks`.
+    #[must_use]
+    pub fn produces(&self) -> Option<(RecordId, Acks)> {
+        let Request::Produce(request) = &*self.request else { return None };
+        let acks = match request.acks {
+            0 => Acks::None,
+            1 => Acks::Leader,
+            -1 => Acks::All,
+            _ => return None,
+        };
+        Some((RecordId { producer: EXTERNAL_PRODUCER, count: self.records.start.wrapping_add(1) }, acks))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

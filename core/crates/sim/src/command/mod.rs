@@ -27,9 +27,9 @@ pub use topic::*;
 pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
 pub use words::{COMMANDS, CommandHelp};
 
-use crate::ids::Rack;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Offset, PartitionId, ProducerIndex, TopicName,
+    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Offset, PartitionId, ProducerIndex, Rack,
+    TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -371,7 +371,9 @@ pub enum Command {
 
 impl Command {
     /// The command without its `topic=` or `partition=`.
-    pub(crate) fn unscoped(&self) -> &Command {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unscoped(&self) -> &Command {
         match self {
             Command::On { command, .. } | Command::OnTopic { command, .. } => command.unscoped(),
             command => command,

@@ -17,6 +17,7 @@ use crate::rules::truncation_rule::TruncationRule;
 use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 pub use aliases::aliases;
 pub use duration::format_ms;
+pub(super) use duration::parse_ms;
 pub(super) use line::{Arguments, Read};
 pub(super) use names::{consumer, group, name_option, named_consumer, producer, transactional_id};
 use names::{link, machine, message, oldest_message, process};
@@ -47,7 +48,8 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
 
 const NODE_IDS: Expected = Expected::Rule("up to 12 different ids from 0 to 2147483647, such as 1001,1002,1003");
 
-const NEEDS_VERSION_4: Expected = Expected::Rule("`version 4` at the top of the script, which this line needs");
+pub(super) const NEEDS_VERSION_4: Expected =
+    Expected::Rule("`version 4` at the top of the script, which this line needs");
 
 /// A command, with the topic or partition that it is about.
 fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {

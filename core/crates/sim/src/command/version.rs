@@ -28,6 +28,10 @@ pub const CLUSTER_DEFAULTS: [(&str, &str); 7] = [
 ];
 
 impl super::ClusterSettings {
+    pub(crate) fn shuffles_replicas(&self) -> bool {
+        self.script_version >= VERSION_WITHOUT_DEFAULT_TOPIC
+    }
+
     pub(crate) fn limits_fetch_bytes(&self) -> bool {
         self.script_version >= VERSION_WITHOUT_DEFAULT_TOPIC
     }

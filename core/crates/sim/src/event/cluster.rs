@@ -3,7 +3,10 @@
 use super::{EventKind, Refusal, Subject};
 use crate::client::{ConnectionError, NodeIds};
 use crate::command::{ElectionType, Link};
-use crate::ids::{BrokerId, ControllerId, Endpoint, GroupId, MessageKind, Offset, Rack, TopicName, TransactionalId};
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupId, MessageKind, Offset, PartitionId, Rack, Tick, TopicName,
+    TransactionalId,
+};
 use crate::state::TopicId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -169,6 +172,12 @@ pub enum ClusterRefusal {
     /// A broker keeps its `node.id` while an external client is connected.
     #[doc(hidden)]
     NodeIdInUse(BrokerId),
+    /// It is negative, or too far ahead.
+    #[doc(hidden)]
+    InvalidTimestamp(Tick),
+    /// The consumer isn't assigned this partition, or any.
+    #[doc(hidden)]
+    NotAssigned(ConsumerIndex, Option<PartitionId>),
     /// The link has no message of this kind.
     #[doc(hidden)]
     NothingInFlight {

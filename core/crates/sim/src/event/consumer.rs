@@ -2,7 +2,7 @@
 
 use super::Subject;
 use crate::command::ConsumerSettings;
-use crate::ids::{ConsumerIndex, Tick};
+use crate::ids::{ConsumerIndex, Tick, TopicName};
 use crate::state::{ErrorCode, PendingCommit, ResetCause};
 
 /// Something that happens inside a consumer.
@@ -27,6 +27,12 @@ pub enum ConsumerEvent {
     Closed,
     /// Each record takes this long to process, starting with the next poll.
     WorkTimeSet { ms: u32 },
+    /// Its topic doesn't exist yet.
+    #[doc(hidden)]
+    AwaitsTopic(TopicName),
+    /// `CommitWillBeRetried` for `UNKNOWN_TOPIC_OR_PARTITION`, which the released [`ErrorCode`] lacks.
+    #[doc(hidden)]
+    CommitTopicUnknown { retry_at: Tick },
 }
 
 impl ConsumerEvent {
@@ -34,7 +40,10 @@ impl ConsumerEvent {
         match self {
             Self::Created(_) | Self::Closing | Self::Closed | Self::WorkTimeSet { .. } => Subject::Process(id.into()),
             Self::AwaitsReset(_) => Subject::Position(id),
-            Self::CoordinatorUnavailable | Self::CommitWillBeRetried { .. } => Subject::Member(id),
+            Self::CoordinatorUnavailable
+            | Self::AwaitsTopic(_)
+            | Self::CommitTopicUnknown { .. }
+            | Self::CommitWillBeRetried { .. } => Subject::Member(id),
             Self::CommitQueued(_) | Self::CommitAbandoned(_) => Subject::CommittedOffset(id),
         }
     }

@@ -266,6 +266,16 @@ impl Coordinated {
         }
     }
 
+    /// The same for one topic. If no member subscribes to it, the last commit counts
+    /// (`OffsetMetadataManager.cleanupExpiredOffsets`).
+    pub(crate) fn owner_of(&self, topic: TopicName) -> OffsetOwner {
+        let is_in_use = match &self.group {
+            EitherGroup::Classic(group) => group.may_subscribe_to(topic),
+            EitherGroup::Consumer(group) => group.subscribes_to(topic.as_str()),
+        };
+        if is_in_use { self.owner() } else { OffsetOwner::Assigned }
+    }
+
     /// What is written when it is deleted, empty.
     #[must_use]
     pub fn tombstones(&self) -> Vec<GroupRecord> {

@@ -65,7 +65,7 @@ pub struct PendingSend {
     pub name: RecordId,
     pub key: Option<String>,
     pub value: Option<String>,
-    /// CreateTime: the tick of the `send()`.
+    /// CreateTime: the tick of the `send()`, unless the application chose another.
     pub timestamp: Tick,
 }
 

@@ -13,8 +13,10 @@ pub(crate) struct ClientMetadata {
     stale: RedBlackTreeSetSync<PartitionId>,
     /// Only kept for producers. Includes partitions without a leader.
     partition_counts: LiteMap<TopicName, u16>,
-    /// The topics that a producer has sent to.
-    used_topics: LiteMap<TopicName, ()>,
+    /// When a producer last sent to each topic.
+    used_topics: LiteMap<TopicName, Tick>,
+    /// When a producer got its first metadata.
+    pub bootstrapped: Tick,
 }
 
 impl Default for ClientMetadata {
@@ -25,6 +27,7 @@ impl Default for ClientMetadata {
             stale: RedBlackTreeSetSync::new_sync(),
             partition_counts: LiteMap::new(),
             used_topics: LiteMap::new(),
+            bootstrapped: Tick::ZERO,
         }
     }
 }
@@ -73,8 +76,13 @@ impl ClientMetadata {
         self.used_topics.keys().copied()
     }
 
-    pub(crate) fn mark_used(&mut self, topic: TopicName) {
-        self.used_topics.insert(topic, ());
+    pub(crate) fn mark_used(&mut self, topic: TopicName, now: Tick) {
+        self.used_topics.insert(topic, now);
+    }
+
+    /// How long the topic had been unused at the last refresh.
+    pub(crate) fn idle_ms_at_refresh(&self, topic: TopicName) -> i64 {
+        self.refresh.last_response.0 - self.used_topics.get(&topic).unwrap_or(&self.bootstrapped).0
     }
 
     pub(crate) fn stale(&self) -> impl Iterator<Item = PartitionId> {

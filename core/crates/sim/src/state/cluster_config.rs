@@ -14,6 +14,7 @@ pub(crate) struct ClusterConfig {
     pub internal_topics: Vec<InternalTopic>,
     /// Whether followers and simulated consumers fetch with Kafka's default byte limits.
     pub limits_fetch_bytes: bool,
+    pub shuffles_replicas: bool,
     pub node_ids: NodeIds,
 }
 
@@ -63,6 +64,7 @@ impl ClusterConfig {
             log_defaults,
             internal_topics,
             node_ids: NodeIds::default(),
+            shuffles_replicas: settings.shuffles_replicas(),
             limits_fetch_bytes: settings.limits_fetch_bytes(),
         }
     }

@@ -7,7 +7,7 @@ use super::ClusterConfig;
 use crate::command::{ClusterSettings, LogSettings, TopicSettings};
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Rack, TopicName};
 use crate::rules::election::{Elected, Registration};
-use crate::rules::replica_placement::{Placement, UsableBroker, place_replicas};
+use crate::rules::replica_placement::{Placement, Shuffle, UsableBroker, place_replicas_with};
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -225,7 +225,10 @@ pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<Bro
     let internal = internal.iter().map(|topic| (topic.name, topic.partitions, topic.replication_factor));
     let topics = [(TopicName::FIRST, settings.partitions, settings.replication_factor)].into_iter().chain(internal);
     let of_topic = |(topic, partitions, replication_factor): (TopicName, u16, u8)| {
-        let placed = match place_replicas(&brokers, &[], replication_factor, partitions) {
+        // The event that starts a cluster has no seed, so its internal topics are placed alike in every run.
+        let seed = u64::from(topic == TopicName::TRANSACTIONS);
+        let shuffle = settings.shuffles_replicas().then_some(Shuffle { seed, draws_start: false });
+        let placed = match place_replicas_with(&brokers, &[], replication_factor, partitions, shuffle) {
             Placement::On(placed) => placed,
             Placement::TooFewBrokers | Placement::AllFenced => Vec::new(),
         };

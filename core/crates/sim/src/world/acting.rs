@@ -122,6 +122,10 @@ impl Acting<'_> {
             Command::OnTopic { topic, command } if command.sends_records() => {
                 self.send_command(command, Destination { topic: *topic, partition: None })?
             }
+            // So does a consumer.
+            Command::OnTopic { topic, command } if let Command::Consumer { id, settings } = **command => {
+                self.on(PartitionId { topic: *topic, index: 0 }, |acting| acting.add_consumer(id, settings))?;
+            }
             Command::On { partition, command } => self.carry_out_on(*partition, command)?,
             Command::OnTopic { topic, command } if self.world.infers_topics => self.carry_out_in(*topic, command)?,
             Command::OnTopic { topic, command } => {

@@ -86,6 +86,8 @@ pub const CONTROLLER_SOCKET_TIMEOUT_MS: i64 = 30_000;
 pub const METADATA_FETCH_WAIT_MS: i64 = 500;
 /// `replica.high.watermark.checkpoint.interval.ms`.
 pub const MARK_CHECKPOINT_INTERVAL_MS: i64 = 5_000;
+/// `message.timestamp.after.max.ms`.
+const TIMESTAMP_AFTER_MAX_MS: i64 = 3_600_000;
 /// The latency of a link that was never set.
 pub const LATENCY_MS: u32 = 10;
 

@@ -51,6 +51,18 @@ impl<'a> ProducerView<'a> {
         self.deque.into_iter().flat_map(|deque| deque.unsent.iter()).flat_map(|batch| &batch.records)
     }
 
+    /// When the oldest unsent batch was created.
+    #[must_use]
+    pub fn unsent_since(self) -> Option<Tick> {
+        Some(self.deque?.unsent.first()?.created)
+    }
+
+    /// When the oldest incomplete batch was created.
+    #[must_use]
+    pub fn incomplete_since(self) -> Option<Tick> {
+        self.deque?.drained().map(|batch| batch.created).chain(self.unsent_since()).min()
+    }
+
     /// Whether the oldest unsent batch is ready, and why.
     #[must_use]
     pub fn readiness(self, now: Tick) -> Option<Ready> {

@@ -77,7 +77,7 @@ impl<'a> Source<'a> {
     fn stalled_follower(self, view: PartitionView<'_>, known: &Known, leader: BrokerView<'_>) -> Option<BrokerId> {
         let uncommitted = leader.log.batches_from(leader.high_watermark).next()?;
         let lacks_it = |id: &BrokerId| view.broker(*id).is_some_and(|at| at.log.log_end() < uncommitted.next_offset());
-        let is_overdue = uncommitted.created().plus_ms(LAGGING_MS) < self.now;
+        let is_overdue = self.age_ms(view.id, uncommitted.base_offset()) > LAGGING_MS;
         known.partition.isr.iter().copied().find(|id| is_overdue && lacks_it(id))
     }
 
@@ -94,7 +94,7 @@ impl<'a> Source<'a> {
         let source = leader.filter(|_| !is_down && role != ReplicaRole::StaleLeader).map(|(leader, _)| leader.replica);
         let target_end = source.map_or(log_end, |source| source.log.log_end().max(log_end));
         let first_missing = source.and_then(|source| source.log.batches_from(log_end).next());
-        let is_lagging = first_missing.is_some_and(|batch| batch.created().plus_ms(LAGGING_MS) < self.now);
+        let is_lagging = first_missing.is_some_and(|batch| self.age_ms(view.id, batch.base_offset()) > LAGGING_MS);
 
         let mut notes = Vec::new();
         let lost = Some(self.summarizer.lost_in(view.id)).filter(|lost| *lost > 0);

@@ -5,7 +5,7 @@ use super::{Activity, Backlog, Client, Countdown, Entity, Group, Health, KeyHash
 use crate::bytes::Record;
 use crate::groups::GroupPhase;
 use crate::groups::member::{Member, Step};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId};
 use crate::state::Place;
 use crate::summary::Summarizer;
 use crate::world::{Consumer, Process, Producer, World};
@@ -15,9 +15,8 @@ const DELAYED_MS: i64 = 1_000;
 const HEARTBEAT_MS_MIN: u32 = 5_000;
 
 impl Backlog {
-    fn add<'a>(&mut self, partition: PartitionId, count: i64, records: impl Iterator<Item = &'a Record>, now: Tick) {
-        let mut records = records.peekable();
-        if records.peek().is_some_and(|oldest| oldest.timestamp_ms + DELAYED_MS < now.0) {
+    fn add<'a>(&mut self, partition: PartitionId, count: i64, records: impl Iterator<Item = &'a Record>, age_ms: i64) {
+        if count > 0 && age_ms > DELAYED_MS {
             self.delayed.push(partition);
         }
         self.records += count;
@@ -61,7 +60,8 @@ impl Source<'_> {
             return Client { node, connections: Vec::new(), backlog, queues: Vec::new() };
         }
         for (partition, count, records) in producer.buffered() {
-            backlog.add(partition, i64::try_from(count).unwrap_or(0), records, self.now);
+            let since = self.world.partition(partition).producer(producer.id).and_then(|it| it.incomplete_since());
+            backlog.add(partition, i64::try_from(count).unwrap_or(0), records, since.map_or(0, |at| self.now.0 - at.0));
         }
         backlog.trend = self.activity.trend(node.entity);
         node.notes.extend(producer.is_closing().then_some(Note::Closing));
@@ -174,6 +174,11 @@ impl Source<'_> {
         self.countdown(health, session, member.settings.heartbeat_ms.max(HEARTBEAT_MS_MIN).into())
     }
 
+    /// How long ago a leader appended this offset.
+    pub(super) fn age_ms(self, partition: PartitionId, offset: Offset) -> i64 {
+        self.summarizer.written_at(partition, offset).map_or(0, |at| self.now.0 - at.0)
+    }
+
     fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
         let view = self.world.partition(partition);
         let furthest = || view.state.replicas.values().max_by_key(|replica| replica.high_watermark);
@@ -181,12 +186,21 @@ impl Source<'_> {
         let (Some(replica), Some(position)) = (replica, position) else { return };
         let end = replica.high_watermark;
         let records = records_from(&replica.log, position).map(|(_, record)| record);
-        lag.add(partition, (end.0 - position.0).max(0), records.take_while(|record| record.offset < end), self.now);
+        lag.add(
+            partition,
+            (end.0 - position.0).max(0),
+            records.take_while(|record| record.offset < end),
+            self.age_ms(partition, position),
+        );
     }
 
     /// The first offset that a consumer hasn't finished. Its position is already past everything that it has polled.
     fn progress(self, id: ConsumerIndex, partition: PartitionId, place: &Place) -> Option<Offset> {
-        let unprocessed = self.summarizer.first_unprocessed(id, partition).unwrap_or(place.position);
+        let unprocessed = self
+            .summarizer
+            .unprocessed(id)
+            .find(|(of, _)| *of == partition)
+            .map_or(place.position, |(_, offset)| offset);
         (!place.unstable && !place.awaits_reset()).then_some(unprocessed.min(place.position))
     }
 }

@@ -56,13 +56,13 @@ fn reason(cause: Cause) -> Option<&'static str> {
         Cause::MissingKey => "key missing",
         Cause::RequestTooLarge { .. } | Cause::BatchTooLarge { .. } | Cause::LargerThanBuffer { .. } => "too large",
         Cause::BufferFull { .. } => "buffer full",
-        Cause::PollIntervalExceeded { .. } => "polled too late",
+        Cause::PollIntervalExceeded { .. } | Cause::PollIntervalTooShort { .. } => "polled too late",
         Cause::OffsetsExpired { .. } => "offsets expired",
         Cause::HangingTransaction { .. } => "hanging transaction",
         Cause::TransactionTimeout { .. } => "transaction timed out",
         Cause::TransactionalIdExpired { .. } => "id expired",
         Cause::CallTimedOut { .. } => "call timed out",
-        Cause::FatalError(_) => "fatal error",
+        Cause::FatalError(_) | Cause::MemberRejected { .. } => "fatal error",
         _ => return None,
     })
 }

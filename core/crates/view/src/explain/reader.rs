@@ -6,14 +6,17 @@ use super::{mark, record, roles, transaction};
 use crate::command::{Command, Polls, Schedule};
 use crate::ids::{ConsumerIndex, Endpoint, MessageKind, Offset};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::world::{Asking, BrokerView, Consumer, ConsumerView, Leading, PartitionView, World};
+use crate::world::{Asking, BrokerView, Consumer, ConsumerView, Leading, PartitionView, Process, World};
 
 pub(super) fn reads_nothing(view: PartitionView<'_>, id: ConsumerIndex) -> Explanation {
     let Some(consumer) = view.consumer(id) else { return Explanation::of(Reason::Unknown) };
     let client = Endpoint::Consumer(id);
     if consumer.node.stopped.is_some() {
         let offset = roles::leader(view).map_or(Offset::ZERO, |(leader, _)| leader.log.log_start);
-        let remedy = Some(Remedy::Do(Command::Seek { consumer: id, offset }));
+        let remedy = Some(Remedy::Do(match consumer.node.process() {
+            Process::Down { .. } => Command::Start { at: client },
+            _ => Command::Seek { consumer: id, offset },
+        }));
         return Explanation::of(Reason::NoOffset(id)).or(remedy);
     }
     if consumer.place.unstable {

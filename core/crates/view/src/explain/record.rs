@@ -4,7 +4,7 @@ use super::path::{asked, blocked, hears_metadata, no_controller, queued_behind, 
 use super::reason::{Explanation, Fate, Obstacle, Reason, Remedy};
 use super::{mark, reader, roles};
 use crate::command::Command;
-use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick};
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId};
 use crate::rules::acknowledge::{Answer, may_acknowledge};
 use crate::rules::in_flight::Room;
 use crate::rules::linger::Ready;
@@ -84,8 +84,7 @@ fn in_the_open_batch(view: PartitionView<'_>, producer: ProducerView<'_>) -> Exp
         return told;
     }
     let linger_ms = i64::from(producer.node.settings.linger_ms);
-    let until =
-        producer.unsent().next().map_or(view.world.tick, |(_, first)| Tick(first.timestamp_ms).plus_ms(linger_ms));
+    let until = producer.unsent_since().map_or(view.world.tick, |created| created.plus_ms(linger_ms));
     let lingers = blocked(view.world, Reason::InTheOpenBatch, Obstacle::Busy { who, until });
     lingers.or(Some(Remedy::Do(Command::Flush { producer: producer.id })))
 }

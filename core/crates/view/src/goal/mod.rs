@@ -74,12 +74,8 @@ impl Sight {
         self.run.events().get(..self.moment).unwrap_or_default()
     }
 
-    /// What the cluster view and its counters are computed from.
+    /// The account that the summary and the cluster view's counters read too.
     fn summarizer(&self) -> &Summarizer {
-        self.summarizer.get_or_init(|| {
-            let mut summarizer = Summarizer::default();
-            self.happened().iter().for_each(|event| summarizer.push(event));
-            summarizer
-        })
+        self.summarizer.get_or_init(|| Summarizer::with_history(self.happened()))
     }
 }

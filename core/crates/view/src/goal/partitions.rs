@@ -1,7 +1,7 @@
 //! What a judge asks of a topic with several partitions.
 
 use super::Sight;
-use crate::command::Command;
+use crate::command::{Acks, Command};
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex};
 use crate::rules::librdkafka_partition::librdkafka_partition;
@@ -106,4 +106,15 @@ pub(super) fn position(world: &World, consumer: ConsumerIndex) -> Option<Offset>
         .filter_map(|partition| partition.place(consumer))
         .find(|place| place.assigned)
         .map(|place| place.position)
+}
+
+/// The records that aren't where they were acknowledged. Unknown while any partition lacks a leader that all agree on.
+pub(super) fn lost(sight: &Sight, only: Option<Acks>) -> Option<usize> {
+    sum(&sight.world, |partition| {
+        partition.settled_leader()?;
+        let (summarizer, ledger) = (sight.summarizer(), &partition.state.ledger);
+        let acknowledged = ledger.acknowledged.iter().filter(|(id, _)| !ledger.deleted.contains_key(id));
+        let missing = acknowledged.filter(|(id, offset)| !summarizer.is_stored_at(partition.id, **offset, **id));
+        Some(missing.filter(|(id, _)| only.is_none_or(|acks| summarizer.acks_of(**id) == acks)).count())
+    })
 }

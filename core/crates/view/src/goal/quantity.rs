@@ -1,6 +1,7 @@
 //! Something in a run that has a number.
 
 use super::{OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
+use crate::command::Acks;
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
 use crate::words::Noun;
@@ -190,8 +191,8 @@ impl Quantity {
             Quantity::DifferingRows(left, right) => Some(tables::differing_rows(table(left)?, table(right)?)),
             Quantity::Parted(left, right) => tables::parted(sight, *left, *right).map(offset),
             Quantity::Acknowledged => Some(counted(partitions::acknowledged(world))),
-            Quantity::Lost => partitions::sum(world, |partition| partition.lost_records()).map(counted),
-            Quantity::LostUnderAll => partitions::sum(world, |partition| partition.lost_under_all()).map(counted),
+            Quantity::Lost => partitions::lost(sight, None).map(counted),
+            Quantity::LostUnderAll => partitions::lost(sight, Some(Acks::All)).map(counted),
             Quantity::Failed => Some(counted(cluster::failed(sight))),
             Quantity::Fate(id) => cluster::fate(sight, *id).map(Fate::number),
             Quantity::FewestCopies => cluster::fewest_copies(sight).map(counted),

@@ -1,13 +1,13 @@
-//! Why something went wrong, and the settings behind it.
+//! Why something went wrong.
 
-use crate::command::{Acks, GroupProtocol, Link, OffsetReset};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, TopicName};
+use crate::command::{Acks, GroupProtocol, Link, OffsetReset, Strategies};
+use crate::groups::member::FatalGroupError;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, NameId, PartitionId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::seam::Part;
 use crate::transactions::TransactionError;
-use crate::world::{ErrorCode, NoOffset, World};
-use std::fmt;
+use crate::world::{ErrorCode, NoOffset};
 
 /// The cause of a finding. Settings have the values that they had at the time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub enum Cause {
     RequestDropped,
     /// An `acks=0` request arrived, but the broker didn't append it.
     RequestRejected { broker: BrokerId, error: ErrorCode },
-    /// The record was still in the producer's buffer.
+    /// The record was still lingering in the producer's buffer.
     ProducerCrashed { linger_ms: u32 },
 
     /// The batch expired. `last_error` is that of its last failed attempt.
@@ -140,160 +140,74 @@ pub enum Cause {
     ActiveSegmentNotCompacted { segment_ms: i64, segment_bytes: u64 },
     /// Only transaction markers and aborted records follow the committed offset.
     MarkerLag { lag: i64 },
+    /// The count shows the harm, but none of the other causes fits.
+    Unexplained,
+    /// The leader acknowledged a batch as a retry of one that it had.
+    MistakenForDuplicate,
+    /// The producer crashed with a record that it had been unable to deliver.
+    CrashedWhileRetrying { last_error: Option<ErrorCode> },
+    /// The same, while the ISR was too small.
+    CrashedBelowMinInSync { min_in_sync: u8 },
+    /// The producer keeps retrying after this error.
+    Retrying(ErrorCode),
+    /// The batch is waiting for more records.
+    Lingering { linger_ms: u32 },
+    /// The client is waiting for a response, or for its request to time out.
+    RequestUnanswered,
+    /// The client doesn't know the partition or its leader yet.
+    StaleMetadata,
+    /// The records are above the high watermark.
+    NotYetReplicated,
+    /// The client's topic doesn't exist.
+    TopicMissing(TopicName),
+    /// Deleted with their topic.
+    TopicDeleted,
+    /// The cleaner removed a tombstone whose key's value the group had read.
+    TombstoneExpired { delete_retention_ms: i64 },
+    /// A transaction's output was discarded, and its input wasn't read again.
+    AbortedWithoutRewind { consumer: ConsumerIndex },
+    /// A consumer resumed at a committed offset beyond what the group had read.
+    CommittedAhead,
+    /// A consumer stopped partway through one poll's records, which are only committed together.
+    StoppedMidPoll { consumer: ConsumerIndex },
+    /// A member missed its poll deadline, and smaller polls wouldn't have helped.
+    PollIntervalTooShort { interval_ms: u32 },
+    /// A consumer tried to commit its work, but couldn't.
+    CommitFailed { consumer: ConsumerIndex, error: Option<ErrorCode> },
+    /// A consumer keeps retrying a commit for a topic that is gone.
+    CommitForDeletedTopic { consumer: ConsumerIndex },
+    /// A consumer with `assign()` reads a partition that another consumer of its group reads too.
+    AssignedOutsideGroup { consumer: ConsumerIndex },
+    /// A consumer with `assign()` can't commit while its group has members.
+    CommitOutsideGroup { consumer: ConsumerIndex },
+    /// A consumer's `poll()` threw an error that it can't recover from.
+    MemberRejected {
+        consumer: ConsumerIndex,
+        error: FatalGroupError,
+        instance_id: Option<NameId>,
+        strategies: Strategies,
+    },
+    /// Every consumer that read the partition has been closed.
+    NoConsumer,
+    /// The application hasn't called `poll()`.
+    NotPolling { consumer: ConsumerIndex },
+    /// The group hasn't assigned the partition yet.
+    Rebalancing,
+    /// An open transaction has offsets for the partition.
+    UnstableOffset,
+    /// A consumer's table is in memory, but it resumed at a later offset than the table needs.
+    TableIncomplete { consumer: ConsumerIndex },
+    /// A bug in a consumer's program keeps records out of its table.
+    ProgramDropsRecords { consumer: ConsumerIndex },
+    /// None of the partition's several replicas is running.
+    AllReplicasDown,
+    /// There is no active controller, and none can be elected.
+    QuorumLost { running: usize, voters: usize },
+    /// A reassignment is waiting for a replica to join the ISR.
+    ReassignmentStalled { awaited: Option<BrokerId> },
+    /// A broker is still waiting for the controller's permission to stop.
+    ShutdownStalled { broker: BrokerId },
     /// Custom code has replaced the rule that would explain it.
     #[doc(hidden)]
     CustomRule(Part),
-}
-
-/// A setting and its value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
-    pub name: &'static str,
-    pub value: String,
-}
-
-impl fmt::Display for Setting {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}={}", self.name, self.value)
-    }
-}
-
-macro_rules! settings {
-    ($($name:literal = $value:expr),*) => { vec![$(Setting { name: $name, value: $value.to_string() }),*] };
-}
-
-impl Cause {
-    /// Avoids blaming one of Kafka's rules or settings where this world runs custom code instead.
-    pub(super) fn or_custom_rule(self, world: &World) -> Cause {
-        use Cause::*;
-        let parts: &[Part] = match self {
-            RetentionTime { .. } | RetentionSize { .. } => &[Part::SegmentsToDelete],
-            NoLeader { .. } | UncleanElection { .. } => &[Part::ChooseLeader],
-            Truncated { .. } => &[Part::TruncateTo],
-            CommittedTooEarly { .. } | NotReplicated { acks: Acks::All } => &[Part::HighWatermark, Part::HandleWrite],
-            NotEnoughReplicas { .. } => &[Part::HandleWrite],
-            OutOfSequence { .. } | Retried { idempotence: true } | Overtaken { idempotence: true, .. } => {
-                &[Part::CheckBatch]
-            }
-            _ => &[],
-        };
-        parts.iter().copied().find(|part| world.replaces(*part)).map_or(self, CustomRule)
-    }
-
-    /// The settings behind it, the most important first. A plain fault, such as a cut link, has none.
-    #[must_use]
-    #[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
-    pub fn settings(self) -> Vec<Setting> {
-        use Cause::*;
-        match self {
-            UncleanElection { enabled: true, .. } => settings!["unclean.leader.election.enable" = true],
-            CustomRule(_) => Vec::new(),
-            NotReplicated { acks } => settings!["acks" = acks],
-            CommittedTooEarly { rule: CommitRule::InSyncReplicas, min_in_sync } | NotEnoughReplicas { min_in_sync } => {
-                settings!["min.insync.replicas" = min_in_sync]
-            }
-            CommittedTooEarly { rule, .. } => settings!["commit-rule" = rule.word()],
-            PowerLoss { replicas: 1, .. } | ReplicaErased { replicas: 1, .. } | NoLeader { replicas: 1, .. } => {
-                settings!["replication.factor" = 1]
-            }
-            PowerLoss { acks, min_in_sync, .. } | ReplicaErased { acks, min_in_sync, .. } => {
-                settings!["acks" = acks, "min.insync.replicas" = min_in_sync]
-            }
-            Truncated { rule, .. } => settings!["truncation-rule" = rule.word()],
-            RequestDropped | RequestRejected { .. } => settings!["acks" = Acks::None],
-            ProducerCrashed { linger_ms } => settings!["linger.ms" = linger_ms],
-            DeliveryTimeout { timeout_ms, .. } => settings!["delivery.timeout.ms" = timeout_ms],
-            RetriesExhausted { retries, .. } => settings!["retries" = retries],
-            OutOfSequence { .. } | NoProducerId => settings!["enable.idempotence" = true],
-            RequestTooLarge { max_bytes } => settings!["max.request.size" = max_bytes],
-            BatchTooLarge { max_bytes } => settings!["max.message.bytes" = max_bytes],
-            LargerThanBuffer { buffer_memory_bytes } => settings!["buffer.memory" = buffer_memory_bytes],
-            BufferFull { buffer_memory_bytes, max_block_ms } => {
-                settings!["buffer.memory" = buffer_memory_bytes, "max.block.ms" = max_block_ms]
-            }
-            NoMetadata { max_block_ms, .. } | CallTimedOut { max_block_ms } => settings!["max.block.ms" = max_block_ms],
-            MissingKey => settings!["cleanup.policy" = "compact"],
-            Retried { idempotence } => settings!["enable.idempotence" = idempotence],
-            Overtaken { idempotence, max_in_flight } => {
-                settings!["enable.idempotence" = idempotence, "max.in.flight.requests.per.connection" = max_in_flight]
-            }
-            PollIntervalExceeded { interval_ms, max_poll_records } => {
-                settings!["max.poll.interval.ms" = interval_ms, "max.poll.records" = max_poll_records]
-            }
-            StoppedBeforeCommit { auto_commit_ms, .. } | RevokedBeforeCommit { auto_commit_ms } => match auto_commit_ms
-            {
-                Some(ms) => settings!["auto.commit.interval.ms" = ms],
-                None => settings!["enable.auto.commit" = false],
-            },
-            SlowRebalance { interval_ms } => settings!["max.poll.interval.ms" = interval_ms],
-            MemberExpelled { session_ms: Some(ms), .. } | OwnerGone { session_ms: Some(ms), .. } => {
-                settings!["session.timeout.ms" = ms]
-            }
-            OffsetsExpired { retention_minutes, reset } => {
-                settings!["offsets.retention.minutes" = retention_minutes, "auto.offset.reset" = reset]
-            }
-            NoCommittedOffset { reset } | OffsetOutOfRange { reset } => settings!["auto.offset.reset" = reset],
-            NoPosition(_) => settings!["auto.offset.reset" = OffsetReset::None],
-            RetentionTime { ms } => settings!["retention.ms" = ms],
-            RetentionSize { bytes } => settings!["retention.bytes" = bytes],
-            NoLeader { replicas, unclean_elections } => {
-                settings!["replication.factor" = replicas, "unclean.leader.election.enable" = unclean_elections]
-            }
-            NoCoordinator { partition, replicas } => internal_replication_factor(partition.topic, replicas),
-            InternalTopicMissing { topic, replication_factor } => {
-                internal_replication_factor(topic, replication_factor.into())
-            }
-            CoordinatorBelowMinInSync { partition, min_in_sync, .. } if partition.topic == TopicName::TRANSACTIONS => {
-                settings!["transaction.state.log.min.isr" = min_in_sync]
-            }
-            BelowMinInSync { min_in_sync, .. } | CoordinatorBelowMinInSync { min_in_sync, .. } => {
-                settings!["min.insync.replicas" = min_in_sync]
-            }
-            OpenTransaction { timeout_ms } => {
-                settings!["isolation.level" = "read_committed", "transaction.timeout.ms" = timeout_ms]
-            }
-            HangingTransaction { verification, version } => {
-                settings!["transaction.partition.verification.enable" = verification, "transaction.version" = version]
-            }
-            TransactionTimeout { timeout_ms } => settings!["transaction.timeout.ms" = timeout_ms],
-            TransactionalIdExpired { expiration_ms } => settings!["transactional.id.expiration.ms" = expiration_ms],
-            DelayedEndTxn { version } => settings!["transaction.version" = version],
-            IdleMembers { protocol: GroupProtocol::Classic, .. } => {
-                settings!["partition.assignment.strategy" = "range"]
-            }
-            IdleMembers { .. } => settings!["group.remote.assignor" = "range"],
-            ActiveSegmentNotCompacted { segment_ms, segment_bytes } => {
-                settings!["segment.ms" = segment_ms, "segment.bytes" = segment_bytes]
-            }
-            UncleanElection { .. }
-            | NotRetriable(_)
-            | KeyMoved
-            | TransactionFailed
-            | TopicRecreated
-            | DiskFull { .. }
-            | MemberExpelled { .. }
-            | CommittedBeforeProcessing { .. }
-            | CommitRewound
-            | PositionRewound
-            | OwnerGone { .. }
-            | UndetectedTruncation
-            | RecordsDeleted
-            | NotRunning(_)
-            | LinkDown(_)
-            | FatalError(_)
-            | MarkerLag { .. } => Vec::new(),
-        }
-    }
-
-    /// Whether the two belong in one finding. Sequence numbers differ for every batch, so they don't count.
-    pub(super) fn groups_with(self, other: Cause) -> bool {
-        self == other || matches!((self, other), (Cause::OutOfSequence { .. }, Cause::OutOfSequence { .. }))
-    }
-}
-
-fn internal_replication_factor(topic: TopicName, replicas: usize) -> Vec<Setting> {
-    match topic {
-        TopicName::OFFSETS => settings!["offsets.topic.replication.factor" = replicas],
-        _ => settings!["transaction.state.log.replication.factor" = replicas],
-    }
 }

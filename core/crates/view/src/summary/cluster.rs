@@ -1,18 +1,20 @@
 //! The broker side of the fold: logs, elections, settings and faults.
 
 use super::finding::{Reason, Stamp};
-use super::log::{Log, LogChange, Removal};
+use super::log::{Cleanup, Log, LogChange, Removal};
 use super::{Cause, partition_of};
 use crate::command::{Acks, Link, LogSettings, TopicSettings};
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, RecordId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::election::Elected;
+use crate::rules::record_retention::RecordRetention;
 use crate::rules::retention::Verdict;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::state::TopicId;
 use crate::world::MetadataRecord;
 use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Partition {
@@ -26,32 +28,19 @@ pub(super) struct Partition {
     /// An unclean election whose winner hasn't taken over yet, and the one that gave the partition its leader.
     pending_unclean: Option<Reason>,
     unclean: Option<Reason>,
-    /// Each advance of the log start offset, in ascending order.
-    deletions: Vec<(Offset, Reason)>,
-}
-
-impl Partition {
-    /// Why this offset was deleted, if it was.
-    pub(super) fn deletion_of(&self, offset: Offset) -> Option<Reason> {
-        self.deletions.get(self.deletions.partition_point(|(start, _)| *start <= offset)).map(|(_, reason)| *reason)
-    }
-
-    fn delete_before(&mut self, start: Offset, reason: Reason) {
-        if self.deletions.last().is_none_or(|(last, _)| *last < start) {
-            self.deletions.push((start, reason));
-        }
-    }
+    /// When the reassignment in progress began.
+    pub reassigned: Option<Stamp>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Topic {
     pub settings: TopicSettings,
-    log: LogSettings,
+    pub log: LogSettings,
     max_message_bytes: Option<u32>,
     /// When it last got a new partition.
     pub grown: Option<Stamp>,
     /// If it was ever deleted: its current id, and the brokers that have learned of the deletion.
-    deletion: Option<(TopicId, BrokerSet)>,
+    pub deletion: Option<(TopicId, BrokerSet)>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -69,11 +58,18 @@ pub(super) struct Cluster {
     /// Internal topics that couldn't be created when a client first needed them.
     pub missing_topics: BTreeMap<TopicName, Reason>,
     pub full_disks: Vec<Reason>,
+    /// When each broker was last asked to stop.
+    pub stop_requests: BTreeMap<Endpoint, Stamp>,
 }
 
 impl Cluster {
     pub(super) fn topic(&self, name: TopicName) -> Topic {
         self.topics.get(&name).copied().unwrap_or_default()
+    }
+
+    pub(super) fn log(&self, id: PartitionId) -> &Log {
+        static EMPTY: LazyLock<Log> = LazyLock::new(Log::default);
+        self.partitions.get(&id).map_or_else(|| &*EMPTY, |partition| &partition.log)
     }
 
     pub(super) fn max_message_bytes(&self, topic: TopicName) -> u32 {
@@ -111,6 +107,10 @@ impl Cluster {
                     }
                 }
             }
+            EventKind::StopAsked { broker } => _ = self.stop_requests.insert((*broker).into(), at),
+            EventKind::ConsumerAdded { consumer, .. } | EventKind::Consumer(consumer, ConsumerEvent::Created(_)) => {
+                self.not_running.remove(&(*consumer).into());
+            }
             EventKind::Froze { at: process } => _ = self.not_running.insert(*process, at),
             EventKind::Stopped { broker } => _ = self.not_running.insert((*broker).into(), at),
             EventKind::Started { at: process } | EventKind::Thawed { at: process } => {
@@ -141,7 +141,15 @@ impl Cluster {
     fn push_operation(&mut self, operation: ClusterEvent, at: Stamp) {
         match operation {
             ClusterEvent::TopicDeleted { topic, next_id, .. } => {
-                self.partitions.retain(|partition, _| partition.topic != topic);
+                let cleanup = Cleanup::Deleted(Arc::new(Cause::TopicDeleted.at(at)));
+                for (_, partition) in self.partitions.iter_mut().filter(|(id, _)| id.topic == topic) {
+                    partition.log.delete(&cleanup);
+                    *partition = Partition {
+                        log: std::mem::take(&mut partition.log),
+                        changed: Some(at),
+                        ..Partition::default()
+                    };
+                }
                 self.topics.entry(topic).or_default().deletion = Some((next_id, BrokerSet::EMPTY));
             }
             ClusterEvent::InternalTopicMissing { topic, replication_factor, .. } => {
@@ -173,8 +181,7 @@ impl Cluster {
             EventKind::BatchCopied { broker, batch } => self.partition(event).log.copy(*broker, batch, at),
             EventKind::BecameLeader { broker, leading } => {
                 let partition = self.partition(event);
-                partition.log.replica(*broker).recover(leading.epoch_start);
-                let change = partition.log.follow(*broker, leading.epoch, at)?;
+                let change = partition.log.elect(*broker, leading.epoch, leading.epoch_start)?;
                 (partition.leader, partition.unclean) = (Some((*broker, at)), partition.pending_unclean.take());
                 partition.replicas = 1 + leading.followers.len();
                 return Some(change);
@@ -188,25 +195,34 @@ impl Cluster {
                 self.partition(event).log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
             }
             EventKind::LogStartMoved { broker, to, .. } => {
-                let partition = self.partition(event);
-                partition.log.replica(*broker).start_at(*to);
-                partition.delete_before(*to, Cause::RecordsDeleted.at(at));
+                self.delete_before(event, *broker, *to, Cause::RecordsDeleted)
             }
-            EventKind::SegmentsDeleted { to, why, .. } => {
+            EventKind::SegmentsDeleted { broker, to, why, .. } => {
                 let settings = self.topic(partition_of(event).topic).log;
                 let cause = match why {
                     Verdict::TooOld => Cause::RetentionTime { ms: settings.retention_ms },
                     Verdict::TooLarge => Cause::RetentionSize { bytes: settings.retention_bytes },
                     _ => Cause::RecordsDeleted,
                 };
-                self.partition(event).delete_before(*to, cause.at(at));
+                self.delete_before(event, *broker, *to, cause);
             }
-            EventKind::LogCleaned { cleaned, .. } => {
-                self.partition(event).log.obsolete.extend(cleaned.gone.iter().map(|gone| gone.record));
+            EventKind::LogCleaned { broker, cleaned } => {
+                let ms = self.topic(partition_of(event).topic).log.delete_retention_ms;
+                let expired =
+                    Cleanup::TombstoneExpired(Arc::new(Cause::TombstoneExpired { delete_retention_ms: ms }.at(at)));
+                for gone in &cleaned.gone {
+                    let cleanup = if gone.why == RecordRetention::Expired { &expired } else { &Cleanup::Compacted };
+                    self.partition(event).log.clean_up(*broker, (gone.offset, gone.record), cleanup);
+                }
             }
             _ => {}
         }
         None
+    }
+
+    fn delete_before(&mut self, event: &Event, broker: BrokerId, start: Offset, cause: Cause) {
+        let (log, cleanup) = (&mut self.partition(event).log, Cleanup::Deleted(Arc::new(cause.at(event))));
+        log.replica(broker).entries_before(start).into_iter().for_each(|id| log.clean_up(broker, id, &cleanup));
     }
 
     fn metadata_changed(&mut self, event: &Event, record: &MetadataRecord) {
@@ -220,10 +236,12 @@ impl Cluster {
                 topic.grown = Some(event.into());
                 self.partition(event).changed = Some(event.into());
             }
-            MetadataRecord::PartitionChange { elected, .. } => {
+            MetadataRecord::PartitionChange { elected, partition: now } => {
                 let enabled = topic.settings.unclean_elections;
                 let partition = self.partition(event);
                 partition.changed = Some(event.into());
+                let is_moving = !now.adding.is_empty() || !now.removing.is_empty();
+                partition.reassigned = partition.reassigned.or(partition.changed).filter(|_| is_moving);
                 if let Some(Elected::AnyLive(leader)) = *elected {
                     partition.pending_unclean = Some(Cause::UncleanElection { leader, enabled }.at(event));
                 }

@@ -1,376 +1,280 @@
-//! The consumer side of the fold: who was given which records, and what interrupted them.
+//! The consumer side of the fold: subscriptions, positions, polls and processing.
 
+use std::sync::Arc;
+
+use litemap::LiteMap;
+
+use super::application::Application;
 use super::cluster::Cluster;
+use super::commits::PendingCommits;
 use super::finding::{Findings, Reason, Stamp};
-use super::log::LogChange;
-use super::progress::{Delivery, Progress};
-use super::{Cause, Client, FindingKind, partition_of};
-use crate::command::{Command, ConsumerSettings, GroupProtocol, OffsetReset};
+use super::group::Group;
+use super::log::{EntryId, Log, LogChange, OFFSET_MAX};
+use super::outputs::Outputs;
+use super::progress::{Progress, Repeats};
+use super::{Cause, Client, partition_of};
+use crate::command::{ConsumerSettings, OffsetReset};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
-use crate::frame::is_abort_marker;
-use crate::groups::member::{ExitReason, MemberTurn};
-use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, ProducerId, RecordId, Tick, TopicName};
-use crate::state::TxnOffsets;
-use crate::world::Body;
-use std::collections::{BTreeMap, VecDeque};
-use std::ops::Range;
-
-#[derive(Clone, Debug)]
-pub(super) struct Consumer {
-    id: ConsumerIndex,
-    group: GroupId,
-    settings: ConsumerSettings,
-    started: Stamp,
-    /// Its last assignment, and the last time that it stopped for lack of a position.
-    pub assigned: Stamp,
-    pub stopped: Stamp,
-    /// Records that it hasn't finished processing, with the time at which each will be done.
-    pub in_progress: VecDeque<(Tick, PartitionId, Offset)>,
-    /// Each time that it had to stop reading one partition, or all of them.
-    interruptions: Vec<(Option<PartitionId>, Reason)>,
-    /// The first offset that it has read but not yet sent to a transaction.
-    transaction_start: BTreeMap<PartitionId, Offset>,
-}
-
-impl Consumer {
-    fn session_ms(&self) -> Option<u32> {
-        self.settings.member.filter(|member| member.protocol == GroupProtocol::Classic).map(|member| member.session_ms)
-    }
-
-    fn note_stop(&mut self, event: &Event) {
-        let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
-        self.interruptions.push((None, cause.at(event)));
-    }
-
-    fn expelled(&self) -> Cause {
-        Cause::MemberExpelled { consumer: self.id, session_ms: self.session_ms() }
-    }
-
-    /// Why nobody reads a partition that this consumer was the last to own.
-    pub(super) fn why_unassigned(&self, partition: PartitionId) -> Option<Reason> {
-        let reason = self.interruption_after(self.assigned, partition)?;
-        let cause = match reason.cause {
-            Cause::StoppedBeforeCommit { consumer, .. } => Cause::OwnerGone { consumer, session_ms: self.session_ms() },
-            Cause::RevokedBeforeCommit { .. } => {
-                Cause::SlowRebalance { interval_ms: self.settings.member?.max_poll_interval_ms }
-            }
-            cause => cause,
-        };
-        Some(cause.at(reason.at))
-    }
-
-    fn interruption_after(&self, at: Stamp, partition: PartitionId) -> Option<Reason> {
-        let later = &self.interruptions[self.interruptions.partition_point(|(_, reason)| reason.at < at)..];
-        later.iter().find(|(only, _)| only.is_none_or(|only| only == partition)).map(|(_, reason)| *reason)
-    }
-}
-
-#[derive(Clone, Debug, Default)]
-pub(super) struct Group {
-    pub progress: BTreeMap<PartitionId, Progress>,
-    /// When a member first subscribed to each topic.
-    subscribed: BTreeMap<TopicName, Stamp>,
-    /// It commits offsets in transactions, so its work only takes effect when one commits.
-    is_transactional: bool,
-    processed_twice: BTreeMap<RecordId, (PartitionId, Reason)>,
-    committed_twice: BTreeMap<RecordId, (PartitionId, Reason)>,
-    missed_poll: Option<Reason>,
-}
-
-impl Group {
-    fn duplicates(&self) -> &BTreeMap<RecordId, (PartitionId, Reason)> {
-        if self.is_transactional { &self.committed_twice } else { &self.processed_twice }
-    }
-}
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Consumers {
-    pub consumers: BTreeMap<ConsumerIndex, Consumer>,
-    pub groups: BTreeMap<GroupId, Group>,
+    pub applications: LiteMap<ConsumerIndex, Application>,
+    pub groups: LiteMap<GroupId, Group>,
+    pub commits: PendingCommits,
+    pub warnings: Findings,
     pub read: usize,
+    pub replayed: usize,
+    /// Each time that a record was processed, if that is to be kept.
+    pub history: Option<Vec<(ConsumerIndex, PartitionId, Offset)>>,
     /// No consumer finishes a record before this.
-    next_done: Option<Tick>,
-    /// The last offset that each consumer committed explicitly.
-    explicit_commits: BTreeMap<ConsumerIndex, Offset>,
-    /// The offsets that each open transaction would commit.
-    in_transactions: BTreeMap<ProducerId, Vec<(GroupId, PartitionId, Range<Offset>)>>,
+    next_done_at: Option<Tick>,
 }
 
 impl Consumers {
-    pub(super) fn push(&mut self, event: &Event, cluster: &Cluster) {
-        self.finish_work(event.tick);
-        self.track_positions(event, cluster);
-        self.track_interruptions(event);
-        self.track_commits(event, cluster);
-        self.finish_work(event.over_at());
-    }
-
-    fn progress(&mut self, group: GroupId, partition: PartitionId) -> &mut Progress {
-        self.groups.entry(group).or_default().progress.entry(partition).or_default()
-    }
-
-    fn group_of(&self, id: ConsumerIndex) -> GroupId {
-        self.consumers.get(&id).map_or(GroupId::Alone(id), |consumer| consumer.group)
-    }
-
-    fn track_positions(&mut self, event: &Event, cluster: &Cluster) {
+    pub(super) fn push(&mut self, event: &Event, cluster: &Cluster, outputs: &Outputs) {
+        self.finish_tasks(event.tick, event.into());
+        if let Some(id) = consumer_of(&event.kind) {
+            self.track_process(event, id, cluster);
+            self.track_position(event, id, cluster.log(partition_of(event)));
+        }
         match event.kind {
-            EventKind::ConsumerAdded { consumer, settings, position } => {
-                self.add(event, consumer, settings);
-                if settings.member.is_none() {
-                    self.resume(event, consumer, position, cluster);
-                }
-            }
-            EventKind::Consumer(id, ConsumerEvent::Created(ref settings)) => self.add(event, id, **settings),
-            EventKind::Consumer(id, ConsumerEvent::WorkTimeSet { ms }) => {
-                self.consumers.entry(id).and_modify(|consumer| consumer.settings.work_ms = ms);
-            }
-            EventKind::ConsumerRestarted { consumer, to, .. } => {
-                self.stop(event, consumer);
-                self.resume(event, consumer, to, cluster);
-            }
-            EventKind::PartitionAssigned { consumer, position: to, unstable: false }
-            | EventKind::TruncationDetected { consumer, to, .. } => self.resume(event, consumer, to, cluster),
-            EventKind::PositionReset { consumer, from, to, reset } => {
-                let reason = Cause::OffsetOutOfRange { reset }.at(event);
-                self.progress(self.group_of(consumer), partition_of(event)).setback = Some((from, reason));
-                self.resume(event, consumer, to, cluster);
-            }
-            EventKind::PositionSought { consumer, to, .. } | EventKind::ProgramDeployed { consumer, to, .. } => {
-                self.progress(self.group_of(consumer), partition_of(event)).seek(to);
+            EventKind::RecordsRead { consumer, ref records, .. } => {
+                self.deliver(event, consumer, records, cluster, outputs)
             }
             EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
-                let all = self.groups.values_mut().flat_map(|group| &mut group.progress);
+                let all = self.groups.iter_mut().flat_map(|(_, group)| group.progress.iter_mut());
                 all.filter(|(id, _)| id.topic == topic).for_each(|(_, progress)| progress.topic_deleted(event.into()));
             }
-            EventKind::RecordsRead { consumer, ref records, .. } if !partition_of(event).topic.is_internal() => {
-                self.deliver(event, consumer, records, cluster);
+            _ => self.track_commits(event, cluster),
+        }
+        self.finish_tasks(event.over_at(), event.into());
+    }
+
+    pub(super) fn group(&mut self, id: GroupId) -> &mut Group {
+        self.groups.entry(id).or_insert_with(|| Group::new(id))
+    }
+
+    fn track_process(&mut self, event: &Event, id: ConsumerIndex, cluster: &Cluster) {
+        match &event.kind {
+            // A consumer without a group is added once for each partition.
+            EventKind::ConsumerAdded { .. } if self.applications.get(&id).is_some_and(|it| it.is_alive) => {}
+            EventKind::ConsumerAdded { settings, .. } => self.subscribe(event, id, *settings, cluster),
+            EventKind::Consumer(_, ConsumerEvent::Created(settings)) => self.subscribe(event, id, **settings, cluster),
+            EventKind::Thawed { .. } => self.next_done_at = Some(event.tick),
+            _ => {}
+        }
+        let Some(application) = self.applications.get_mut(&id) else { return };
+        if let Some(reason) = application.push(event) {
+            self.warnings.warn(Some(Client::Group(application.group())), reason, None);
+        }
+        let Some(group) = self.groups.get_mut(&application.group()) else { return };
+        match event.kind {
+            EventKind::Crashed { .. } | EventKind::Consumer(_, ConsumerEvent::Closed) => {
+                application.is_alive = false;
+                group.progress.iter_mut().for_each(|(_, progress)| _ = progress.readers.remove(&id));
             }
+            EventKind::ConsumerRestarted { .. } | EventKind::ProgramDeployed { .. } => {}
+            _ => return,
+        }
+        for task in application.stop(event.into()) {
+            group.progress.get_mut(&task.partition).into_iter().for_each(|progress| progress.abandon(task.entry));
+        }
+    }
+
+    fn subscribe(&mut self, event: &Event, id: ConsumerIndex, settings: ConsumerSettings, cluster: &Cluster) {
+        let application = Application::new(id, settings, event.into(), self.applications.get(&id));
+        let (group, named) = (self.group(application.group()), partition_of(event));
+        let topic = Some(named.topic).filter(|_| !settings.subscription().is_some_and(|it| it.every_topic));
+        let mut partitions = vec![named];
+        if !settings.assigned {
+            group.subscriptions.push((topic, event.into()));
+            partitions =
+                cluster.partitions.keys().copied().filter(|id| topic.is_none_or(|it| it == id.topic)).collect();
+        }
+        for partition in partitions.into_iter().filter(|id| !id.topic.is_internal()) {
+            let log = cluster.log(partition);
+            let first = if settings.auto_offset_reset == OffsetReset::Earliest { log.start() } else { OFFSET_MAX };
+            group.track(partition, log, event.into(), first);
+        }
+        self.applications.insert(id, application);
+    }
+
+    fn track_position(&mut self, event: &Event, id: ConsumerIndex, log: &Log) {
+        let (Some(application), partition, at) = (self.applications.get_mut(&id), partition_of(event), event.into())
+        else {
+            return;
+        };
+        let Some(group) = self.groups.get_mut(&application.group()).filter(|_| !partition.topic.is_internal()) else {
+            return;
+        };
+        let to = match event.kind {
+            EventKind::ConsumerAdded { position, .. } if application.settings.member.is_none() => position,
+            EventKind::PartitionAssigned { position: to, unstable: false, .. }
+            | EventKind::ConsumerRestarted { to, .. }
+            | EventKind::TruncationDetected { to, .. }
+            | EventKind::PositionReset { to, .. }
+            | EventKind::PositionSought { to, .. }
+            | EventKind::ProgramDeployed { to, .. } => to,
+            _ => return group.progress.get_mut(&partition).into_iter().for_each(|it| it.track_reader(id, &event.kind)),
+        };
+        let progress = group.track(partition, log, at, OFFSET_MAX);
+        match event.kind {
+            EventKind::PositionSought { from, .. } => progress.allow_jump(log, from, to),
+            EventKind::ProgramDeployed { .. } => progress.allow_jump(log, to, to),
+            EventKind::PositionReset { from, reset, .. } => {
+                progress.setback = Some((from, Cause::OffsetOutOfRange { reset }.at(at)))
+            }
+            _ => {}
+        }
+        application.assigned = at;
+        let reason = progress.why_positioned(application.settings.auto_offset_reset, at);
+        progress.set_position(log, id, to, at, reason);
+    }
+
+    fn deliver(&mut self, event: &Event, id: ConsumerIndex, records: &[EntryId], cluster: &Cluster, outputs: &Outputs) {
+        let (partition, at) = (partition_of(event), Stamp::from(event));
+        let (log, compacts) = (cluster.log(partition), cluster.topic(partition.topic).log.cleanup.compacts());
+        let Some(group) = self.applications.get(&id).and_then(|it| self.groups.get_mut(&it.group())) else { return };
+        self.next_done_at = Some(event.tick);
+        for record in records {
+            let mut is_replay = false;
+            if let Some(progress) = group.progress.get_mut(&partition) {
+                let setback = progress.setback.filter(|(had, _)| record.0 < *had).map(|(_, reason)| reason);
+                is_replay = progress.update(*record, |delivery| {
+                    delivery.has_earlier_result = outputs.has_result(&group.transactional_ids, delivery);
+                    if !delivery.has_earlier_result {
+                        delivery.committed = Repeats::Never;
+                    }
+                    delivery.redelivered = delivery.polled.replace((id, at)).map(|(earlier, polled)| {
+                        let uncommitted =
+                            || self.applications[&earlier].why_uncommitted(polled, partition, &self.applications[&id]);
+                        Arc::new(setback.filter(|reason| reason.at > polled).unwrap_or_else(uncommitted))
+                    });
+                    delivery.in_progress += 1;
+                    (delivery.passed, delivery.claimed, delivery.is_excused) = (None, None, false);
+                    delivery.is_replay = std::mem::take(&mut delivery.expects_replay);
+                    delivery.is_replay
+                });
+                // A deposed leader's record says nothing about the position in the current log.
+                if let Some(entry) = log.entries.get(record) {
+                    progress.pass(log, record.0.plus(1), Cause::Unexplained.at(at));
+                    if compacts {
+                        progress.track_key(record.0, entry);
+                    }
+                }
+                progress.advanced = at;
+                self.read += 1;
+            }
+            self.applications[&id].enqueue(partition, *record, is_replay, event.tick);
+        }
+    }
+
+    fn finish_tasks(&mut self, now: Tick, at: Stamp) {
+        if self.next_done_at.is_none_or(|next| next > now) {
+            return;
+        }
+        for (id, application) in self.applications.iter_mut() {
+            while application.next_done_at().is_some_and(|done| done <= now)
+                && let Some(task) = application.tasks.pop_front()
+            {
+                self.history.iter_mut().for_each(|history| history.push((*id, task.partition, task.entry.0)));
+                let Some(group) = self.groups.get_mut(&application.group()) else { continue };
+                let Some(delivery) =
+                    group.progress.get_mut(&task.partition).and_then(|it| it.deliveries.get_mut(&task.entry))
+                else {
+                    continue;
+                };
+                delivery.in_progress -= 1;
+                self.replayed += usize::from(task.is_replay && delivery.processed != Repeats::Never);
+                if delivery.processed.add(task.is_replay) {
+                    group.processed_twice.add_duplicate(group.id, task.partition, delivery, at);
+                }
+            }
+        }
+        self.next_done_at = self.applications.values().filter_map(Application::next_done_at).min();
+    }
+
+    pub(super) fn log_changed(&mut self, event: &Event, change: &LogChange, log: &Log) {
+        let partition = partition_of(event);
+        let from = change.lost.first().into_iter().chain(change.added.first()).fold(log.end, |from, id| from.min(id.0));
+        for (_, group) in self.groups.iter_mut() {
+            if let Some(progress) = group.progress.get_mut(&partition) {
+                progress.rewrite(from, Cause::UndetectedTruncation.at(event));
+            } else if let Some(since) = group.subscribed_at(partition.topic) {
+                group.track(partition, log, since, OFFSET_MAX);
+            }
+        }
+    }
+
+    /// The first offset that a consumer could still poll, finish or commit in a transaction.
+    pub(super) fn first_unsettled(&self, partition: PartitionId) -> Offset {
+        let tasks = self.applications.values().flat_map(|it| &it.tasks).filter(|task| task.partition == partition);
+        let mut first = tasks.fold(OFFSET_MAX, |first, task| first.min(task.entry.0));
+        for group in self.groups.values() {
+            let Some(progress) = group.progress.get(&partition) else { continue };
+            first = progress.readers.values().fold(first, |first, reader| first.min(reader.position));
+            if !group.transactional_ids.is_empty() {
+                first = first.min(progress.commit.map_or(Offset::ZERO, |(offset, _)| offset));
+            }
+        }
+        first
+    }
+}
+
+impl Progress {
+    fn track_reader(&mut self, id: ConsumerIndex, event: &EventKind) {
+        let Some(reader) = self.readers.get_mut(&id) else { return };
+        match event {
+            EventKind::RecordsFetched { batches, .. } => reader.buffer.clone_from(batches),
+            EventKind::RecordsRead { position: to, .. } | EventKind::RecordsSkipped { to, .. } => {
+                reader.position = *to;
+                reader.buffer.drain(..reader.buffer.partition_point(|batch| batch.next_offset() <= *to));
+            }
+            EventKind::PartitionRevoked { .. }
+            | EventKind::PartitionAssigned { unstable: true, .. }
+            | EventKind::Consumer(_, ConsumerEvent::AwaitsReset(_)) => _ = self.readers.remove(&id),
             _ => {}
         }
     }
 
-    fn add(&mut self, event: &Event, id: ConsumerIndex, settings: ConsumerSettings) {
-        let group = settings.member.map_or(GroupId::Alone(id), |member| GroupId::Named(member.group));
-        let now = event.into();
-        self.groups.entry(group).or_default().subscribed.entry(partition_of(event).topic).or_insert(now);
-        self.consumers.entry(id).or_insert_with(|| Consumer {
-            id,
-            group,
-            settings,
-            started: now,
-            assigned: now,
-            stopped: now,
-            in_progress: VecDeque::new(),
-            interruptions: Vec::new(),
-            transaction_start: BTreeMap::new(),
-        });
-    }
-
-    fn resume(&mut self, event: &Event, id: ConsumerIndex, to: Offset, cluster: &Cluster) {
-        let (Some(consumer), partition) = (self.consumers.get_mut(&id), partition_of(event)) else { return };
-        if !matches!(event.kind, EventKind::RecordsRead { .. }) {
-            consumer.assigned = event.into();
-            consumer.transaction_start.remove(&partition);
-        }
-        let group = self.groups.entry(consumer.group).or_default();
-        let subscribed = group.subscribed.get(&partition.topic).copied().unwrap_or(consumer.started);
-        let progress = group.progress.entry(partition).or_default();
-        progress.owner = Some(id);
-        let policy = consumer.settings.auto_offset_reset;
-        let reset = match &mut progress.setback {
-            Some((_, reason)) if reason.at == event.into() => *reason,
-            Some((_, Reason { cause: Cause::OffsetsExpired { retention_minutes, reset }, at }))
-                if progress.commit.is_none() =>
-            {
+    /// Why a new position may be ahead of what the group has processed.
+    fn why_positioned(&mut self, policy: OffsetReset, now: Stamp) -> Reason {
+        match (&mut self.setback, self.commit) {
+            (Some((_, reason)), _) if reason.at == now => *reason,
+            (_, Some((_, at))) => Cause::CommittedAhead.at(at),
+            (Some((_, Reason { cause: Cause::OffsetsExpired { retention_minutes, reset }, at })), None) => {
                 *reset = policy;
                 Cause::OffsetsExpired { retention_minutes: *retention_minutes, reset: policy }.at(*at)
             }
-            _ => Cause::NoCommittedOffset { reset: policy }.at(event),
-        };
-        progress.resume(to, cluster.partitions.get(&partition), subscribed, reset);
-    }
-
-    fn deliver(&mut self, event: &Event, id: ConsumerIndex, records: &[(Offset, RecordId)], cluster: &Cluster) {
-        let (Some(&(first, _)), partition) = (records.first(), partition_of(event)) else { return };
-        self.read += records.len();
-        self.resume(event, id, first, cluster);
-        let Some(consumer) = self.consumers.get_mut(&id) else { return };
-        consumer.transaction_start.entry(partition).or_insert(first);
-        for (offset, _) in records {
-            let begins = consumer.in_progress.back().map_or(event.tick, |(done, ..)| *done);
-            consumer.in_progress.push_back((begins.plus_ms(consumer.settings.work_ms.into()), partition, *offset));
-        }
-        self.next_done = Some(event.tick);
-
-        let (group, assigned) = (consumer.group, consumer.assigned);
-        let progress = self.groups.entry(group).or_default().progress.entry(partition).or_default();
-        // A member that nothing has interrupted was expelled without noticing.
-        let why_uncommitted = |earlier: &Delivery| {
-            let owner = &self.consumers[&earlier.consumer];
-            owner.interruption_after(earlier.at, partition).unwrap_or_else(|| match earlier.consumer == id {
-                true => Cause::PositionRewound.at(assigned),
-                false => owner.expelled().at(assigned),
-            })
-        };
-        records.iter().for_each(|record| progress.deliver(*record, id, event.into(), why_uncommitted));
-    }
-
-    fn finish_work(&mut self, now: Tick) {
-        if self.next_done.is_none_or(|next| next > now) {
-            return;
-        }
-        for consumer in self.consumers.values_mut() {
-            while let Some((_, partition, offset)) = consumer.in_progress.pop_front_if(|(done, ..)| *done <= now) {
-                let group = self.groups.entry(consumer.group).or_default();
-                if let Some((record, reason)) = group.progress.entry(partition).or_default().process(offset) {
-                    group.processed_twice.entry(record).or_insert((partition, reason));
-                }
-            }
-        }
-        self.next_done = self.consumers.values().filter_map(|consumer| Some(consumer.in_progress.front()?.0)).min();
-    }
-
-    fn track_interruptions(&mut self, event: &Event) {
-        match &event.kind {
-            EventKind::Crashed { at: Endpoint::Consumer(id), .. }
-            | EventKind::Consumer(id, ConsumerEvent::Closed)
-            | EventKind::ProgramDeployed { consumer: id, .. } => self.stop(event, *id),
-            // Closing revokes its partitions next, which isn't a rebalance.
-            EventKind::MemberTurned { consumer: id, turn: MemberTurn::Ended, .. } => {
-                self.consumers.entry(*id).and_modify(|consumer| consumer.note_stop(event));
-            }
-            EventKind::MemberTurned { consumer: id, turn: MemberTurn::FellOut, member } => {
-                let Some(consumer) = self.consumers.get_mut(id) else { return };
-                let (interval_ms, max_poll_records) =
-                    (member.settings.max_poll_interval_ms, consumer.settings.max_poll_records);
-                if member.exit_reason() == ExitReason::PollTimeout {
-                    let reason = Cause::PollIntervalExceeded { interval_ms, max_poll_records }.at(event);
-                    consumer.interruptions.push((None, reason));
-                    self.groups.entry(consumer.group).or_default().missed_poll.get_or_insert(reason);
-                }
-            }
-            EventKind::PartitionRevoked { consumer: id, lost } => {
-                let Some(consumer) = self.consumers.get_mut(id) else { return };
-                let auto_commit_ms = consumer.settings.auto_commit_ms;
-                let cause = if *lost { consumer.expelled() } else { Cause::RevokedBeforeCommit { auto_commit_ms } };
-                consumer.interruptions.push((Some(partition_of(event)), cause.at(event)));
-            }
-            EventKind::ConsumerStopped { consumer: id, .. } => {
-                self.consumers.entry(*id).and_modify(|consumer| consumer.stopped = event.into());
-            }
-            _ => {}
-        }
-    }
-
-    /// The consumer's process ends, and leaves its work unfinished.
-    fn stop(&mut self, event: &Event, id: ConsumerIndex) {
-        let Some(consumer) = self.consumers.get_mut(&id) else { return };
-        consumer.note_stop(event);
-        let group = consumer.group;
-        for (_, partition, offset) in std::mem::take(&mut consumer.in_progress) {
-            self.progress(group, partition).abandon(offset);
-        }
-    }
-
-    fn track_commits(&mut self, event: &Event, cluster: &Cluster) {
-        match &event.kind {
-            EventKind::Commanded(command) => self.explicit_commits.extend(explicit_commit(command)),
-            EventKind::OffsetCommitted { consumer, offset, .. } => {
-                if self.explicit_commits.get(consumer) == Some(offset) {
-                    self.progress(self.group_of(*consumer), partition_of(event)).commit_explicitly(*offset);
-                }
-                self.set_commit(event, self.group_of(*consumer), Some(*offset), Cause::CommitRewound);
-            }
-            EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, offset, .. }) => {
-                self.set_commit(event, *group, Some(*offset), Cause::CommitRewound);
-            }
-            EventKind::OffsetLoaded { group, committed, .. } => {
-                self.set_commit(event, *group, committed.map(|(offset, _)| offset), Cause::CommitRewound);
-            }
-            EventKind::OffsetExpired { group, .. } => {
-                // The consumer that next resumes fills in its own reset policy.
-                let (retention_minutes, reset) = (cluster.offsets_retention_minutes, OffsetReset::Latest);
-                self.set_commit(event, *group, None, Cause::OffsetsExpired { retention_minutes, reset });
-            }
-            EventKind::MessageSent { message, .. } => {
-                if let Body::TxnOffsetCommit { said, .. } = &message.body {
-                    self.add_to_transaction(said);
-                }
-            }
-            EventKind::BatchAppended { batch, .. } if batch.batch.attributes.is_control() => {
-                let offsets = self.in_transactions.remove(&batch.batch.producer_id).filter(|_| !is_abort_marker(batch));
-                for (group, partition, offsets) in offsets.unwrap_or_default() {
-                    for (record, reason) in self.progress(group, partition).commit_in_transaction(offsets) {
-                        self.groups.entry(group).or_default().committed_twice.insert(record, (partition, reason));
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
-
-    fn set_commit(&mut self, event: &Event, group: GroupId, offset: Option<Offset>, if_lower: Cause) {
-        let progress = self.progress(group, partition_of(event));
-        let before = progress.commit.map(|(offset, _)| offset);
-        if offset < before {
-            progress.setback = before.map(|before| (before, if_lower.at(event)));
-        }
-        if offset != before {
-            progress.commit = offset.map(|offset| (offset, event.into()));
-        }
-    }
-
-    fn add_to_transaction(&mut self, request: &TxnOffsets) {
-        let Some(consumer) = self.consumers.get_mut(&request.consumer) else { return };
-        self.groups.entry(consumer.group).or_default().is_transactional = true;
-        for (partition, end) in &request.offsets {
-            if let Some(start) = consumer.transaction_start.insert(*partition, *end).filter(|start| start < end) {
-                self.in_transactions.entry(request.producer.id).or_default().push((
-                    consumer.group,
-                    *partition,
-                    start..*end,
-                ));
-            }
-        }
-    }
-
-    pub(super) fn log_changed(&mut self, event: &Event, change: &LogChange) {
-        if !change.removed.is_empty() {
-            let readers = self.groups.values_mut().filter_map(|group| group.progress.get_mut(&partition_of(event)));
-            readers.for_each(|progress| progress.truncate(change.from, Cause::UndetectedTruncation.at(event)));
-        }
-    }
-
-    pub(super) fn duplicated(&self) -> usize {
-        self.groups.values().map(|group| group.duplicates().len()).sum()
-    }
-
-    pub(super) fn report(&self, cluster: &Cluster, findings: &mut Findings) {
-        for (id, group) in &self.groups {
-            let client = Client::Group(*id);
-            for (partition, reason) in group.duplicates().values() {
-                findings.add(FindingKind::Reprocessed, client, *reason, (*partition, 1));
-            }
-            for (partition, progress) in &group.progress {
-                let obsolete = cluster.partitions.get(partition).map(|partition| &partition.log.obsolete);
-                for (record, reason) in progress.skipped() {
-                    if obsolete.is_none_or(|obsolete| !obsolete.contains(record)) {
-                        findings.add(FindingKind::Skipped, client, *reason, (*partition, 1));
-                    }
-                }
-            }
-            if let Some(reason) = group.missed_poll {
-                findings.warn(Some(client), reason, None);
-            }
+            _ => Cause::NoCommittedOffset { reset: policy }.at(now),
         }
     }
 }
 
-fn explicit_commit(command: &Command) -> Option<(ConsumerIndex, Offset)> {
-    match command {
-        Command::On { command, .. } | Command::OnTopic { command, .. } => explicit_commit(command),
-        Command::CommitOffset { consumer, offset } => Some((*consumer, *offset)),
-        _ => None,
-    }
+fn consumer_of(event: &EventKind) -> Option<ConsumerIndex> {
+    use EventKind::*;
+    let endpoint = match *event {
+        Crashed { at, .. } | Started { at } | Froze { at } | Thawed { at } => at,
+        MessageSent { ref message, .. } => message.id.from,
+        Consumer(consumer, _)
+        | ConsumerAdded { consumer, .. }
+        | ConsumerRestarted { consumer, .. }
+        | ConsumerStopped { consumer, .. }
+        | ProgramDeployed { consumer, .. }
+        | MemberTurned { consumer, .. }
+        | PartitionAssigned { consumer, .. }
+        | PartitionRevoked { consumer, .. }
+        | PositionReset { consumer, .. }
+        | PositionSought { consumer, .. }
+        | TruncationDetected { consumer, .. }
+        | RecordsFetched { consumer, .. }
+        | RecordsRead { consumer, .. }
+        | RecordsSkipped { consumer, .. }
+        | RowLeft { consumer, .. }
+        | CommitConfirmed { consumer, .. }
+        | CommitRefused { consumer, .. } => consumer.into(),
+        _ => return None,
+    };
+    if let Endpoint::Consumer(id) = endpoint { Some(id) } else { None }
 }

@@ -80,7 +80,7 @@ impl Cause {
     }
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Findings(Vec<Finding>);
 
 impl Findings {
@@ -91,12 +91,8 @@ impl Findings {
         finding.records += records.1;
     }
 
-    /// Adds a warning, unless a more serious finding already gives this cause.
     pub(super) fn warn(&mut self, client: Option<Client>, reason: Reason, partition: Option<PartitionId>) {
-        let mut serious = self.0.iter().filter(|finding| finding.kind != FindingKind::Warning);
-        if !serious.any(|finding| finding.cause == reason.cause && (client.is_none() || finding.client == client)) {
-            self.entry(FindingKind::Warning, client, reason).partitions.extend(partition);
-        }
+        self.entry(FindingKind::Warning, client, reason).partitions.extend(partition);
     }
 
     pub(super) fn entry(&mut self, kind: FindingKind, client: Option<Client>, reason: Reason) -> &mut Finding {
@@ -113,7 +109,28 @@ impl Findings {
         finding
     }
 
+    pub(super) fn merge(&mut self, other: &Findings) {
+        for it in &other.0 {
+            let reason = it.cause.at(Stamp { event: it.event, tick: it.tick });
+            let finding = self.entry(it.kind, it.client, reason);
+            finding.records += it.records;
+            finding.partitions.extend(&it.partitions);
+        }
+    }
+
+    pub(super) fn records(&self) -> usize {
+        self.0.iter().map(|finding| finding.records).sum()
+    }
+
+    /// Leaves out each warning whose cause a more serious finding gives.
     pub(super) fn into_sorted(mut self) -> Vec<Finding> {
+        let serious: Vec<_> =
+            self.0.iter().filter(|it| it.kind != FindingKind::Warning).map(|it| (it.cause, it.client)).collect();
+        self.0.retain(|it| {
+            let repeats =
+                |(cause, client): &(Cause, _)| *cause == it.cause && (it.client.is_none() || *client == it.client);
+            it.kind != FindingKind::Warning || !serious.iter().any(repeats)
+        });
         insertion_sort_by_key(&mut self.0, |finding| (finding.kind, finding.event));
         self.0
     }

@@ -1,20 +1,56 @@
-//! Which record each replica has at each offset, and how the latest leader's log changes.
-//!
-//! Retention and compaction remove nothing here, because a record that they delete isn't lost.
+//! Which records each replica of a partition has, and how the latest leader's log changes.
 
-use super::finding::Stamp;
-use crate::ids::{BrokerId, LeaderEpoch, Offset, ProducerId, RecordId};
-use crate::world::StoredBatch;
-use rpds::{RedBlackTreeMapSync, VectorSync};
-use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;
+use std::sync::Arc;
+
+use litemap::LiteMap;
+use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
+
+use super::finding::{Reason, Stamp};
+use crate::frame::is_abort_marker;
+use crate::ids::{BrokerId, LeaderEpoch, Offset, ProducerId, ProducerIndex, RecordId};
+use crate::world::StoredBatch;
+
+/// An offset alone is ambiguous, because a truncation or a new topic uses it again.
+pub(super) type EntryId = (Offset, RecordId);
+
+pub(super) const OFFSET_MAX: Offset = Offset(i64::MAX);
+
+/// The ids at these offsets.
+pub(super) fn ids(offsets: Range<Offset>) -> Range<EntryId> {
+    let first = RecordId { producer: ProducerIndex(0), count: 0 };
+    (offsets.start, first)..(offsets.end.max(offsets.start), first)
+}
+
+/// Stands in for a key or a value. It is only ever compared for equality.
+pub(super) fn fingerprint(content: impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    content.hash(&mut hasher);
+    hasher.finish()
+}
+
+#[derive(Debug)]
+pub(super) struct Entry {
+    pub written: Stamp,
+    pub key: Option<u64>,
+    pub kind: EntryKind,
+    pub transaction: Option<ProducerId>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Slot {
-    /// Deleted or compacted before this replica could copy it.
-    Gap,
-    Marker,
-    Record(RecordId),
+pub(super) enum EntryKind {
+    Value,
+    Tombstone,
+    Marker { aborts: bool },
+}
+
+/// How a record left a log without being lost.
+#[derive(Clone, Debug)]
+pub(super) enum Cleanup {
+    Deleted(Arc<Reason>),
+    Compacted,
+    TombstoneExpired(Arc<Reason>),
 }
 
 /// How a replica lost a record that it once had.
@@ -25,11 +61,11 @@ pub(super) enum Removal {
     Truncated,
 }
 
+type Entries = RedBlackTreeMapSync<EntryId, Arc<Entry>>;
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Replica {
-    slots: VectorSync<Slot>,
-    /// This many slots are known to match the leader's, so an election doesn't compare them again.
-    verified: usize,
+    entries: Entries,
     /// A crash event doesn't say how much of each log survived. The replica's next event does.
     pub power_loss: Option<Stamp>,
     pub removed: RedBlackTreeMapSync<RecordId, (Removal, Stamp)>,
@@ -37,12 +73,9 @@ pub(super) struct Replica {
 
 impl Replica {
     pub(super) fn truncate(&mut self, end: Offset, removal: Removal, at: Stamp) {
-        let end = index(end).min(self.slots.len());
-        self.verified = self.verified.min(end);
-        for slot in split_off(&mut self.slots, end) {
-            if let Slot::Record(record) = slot {
-                self.removed.insert_mut(record, (removal, at));
-            }
+        while let Some(id) = self.entries.last().map(|(id, _)| *id).filter(|(offset, _)| *offset >= end) {
+            self.entries.remove_mut(&id);
+            self.removed.insert_mut(id.1, (removal, at));
         }
     }
 
@@ -53,66 +86,70 @@ impl Replica {
         }
     }
 
-    /// A follower that fell behind the leader's log start offset continues from there.
-    pub(super) fn start_at(&mut self, start: Offset) {
-        (self.slots.len()..index(start)).for_each(|_| self.slots.push_back_mut(Slot::Gap));
-    }
-
-    fn append(&mut self, batch: &StoredBatch, at: Stamp) {
-        self.recover(batch.base_offset());
-        self.truncate(batch.base_offset(), Removal::Truncated, at);
-        for (offset, record) in batch.offsets_and_names() {
-            self.start_at(offset);
-            self.slots.push_back_mut(if batch.batch.attributes.is_control() {
-                Slot::Marker
-            } else {
-                Slot::Record(record)
-            });
-        }
-        self.start_at(batch.next_offset());
+    pub(super) fn entries_before(&self, end: Offset) -> Vec<EntryId> {
+        self.entries.range(ids(Offset::ZERO..end)).map(|(id, _)| *id).collect()
     }
 }
 
-/// What an event did to the leader's log: everything starting at `from` was replaced.
-#[derive(Debug)]
+/// What an event did to the leader's log. Each list is in ascending order.
+#[derive(Debug, Default)]
 pub(super) struct LogChange {
-    pub from: Offset,
-    pub removed: Vec<RecordId>,
-    pub added: Vec<(Offset, RecordId)>,
-    /// The records of a transaction that the event aborted.
-    pub aborted: Vec<RecordId>,
+    pub lost: Vec<EntryId>,
+    pub added: Vec<EntryId>,
+    /// The records whose transaction ended, and whether it was aborted.
+    pub decided: Vec<(RecordId, bool)>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Log {
-    /// The leader's log, with the event that put each entry there.
-    entries: VectorSync<(Slot, Stamp)>,
-    pub replicas: BTreeMap<BrokerId, Replica>,
-    epoch: Option<LeaderEpoch>,
-    open_transactions: BTreeMap<ProducerId, Vec<RecordId>>,
-    /// Records that were aborted or compacted away, which no consumer is expected to read.
-    pub obsolete: BTreeSet<RecordId>,
+    /// The leader's records, and those that were cleaned up but haven't settled. It has no markers.
+    pub entries: Entries,
+    pub replicas: LiteMap<BrokerId, Replica>,
+    pub end: Offset,
+    leader: Option<(LeaderEpoch, BrokerId)>,
+    /// The entries that some replica has cleaned up.
+    cleanups: RedBlackTreeMapSync<EntryId, Cleanup>,
+    /// Those of them that the leader has cleaned up too.
+    unreadable: RedBlackTreeSetSync<EntryId>,
+    undecided: RedBlackTreeSetSync<(ProducerId, EntryId)>,
+    /// For each record whose transaction has ended, whether it was aborted.
+    outcomes: RedBlackTreeMapSync<EntryId, bool>,
+    /// How many entries have become counts, and the offset after the last one.
+    pub settled: usize,
+    settled_end: Offset,
 }
 
 impl Log {
-    pub(super) fn end(&self) -> Offset {
-        offset(self.entries.len())
+    fn leader_entries(&self) -> Option<&Entries> {
+        Some(&self.replicas.get(&self.leader?.1)?.entries)
+    }
+
+    /// The first offset that can be read.
+    pub(super) fn start(&self) -> Offset {
+        self.entries.keys().find(|id| self.cleanup(id).is_none()).map_or(self.end, |(offset, _)| *offset)
     }
 
     pub(super) fn ends_with_marker(&self) -> bool {
-        matches!(self.entries.last(), Some((Slot::Marker, _)))
+        let last = self.leader_entries().and_then(Entries::last);
+        last.is_some_and(|(_, entry)| matches!(entry.kind, EntryKind::Marker { .. }))
     }
 
+    /// When the leader's first entry at or after this offset was written.
     pub(super) fn written_at(&self, offset: Offset) -> Option<Stamp> {
-        self.entries.get(index(offset)).map(|(_, at)| *at)
+        self.leader_entries()?.range(ids(offset..OFFSET_MAX)).next().map(|(_, entry)| entry.written)
     }
 
-    /// The records in a range that a consumer should get.
-    pub(super) fn records(&self, range: Range<Offset>) -> impl Iterator<Item = (Offset, RecordId, Stamp)> {
-        (index(range.start)..index(range.end).min(self.entries.len())).filter_map(|index| match self.entries[index] {
-            (Slot::Record(record), at) if !self.obsolete.contains(&record) => Some((offset(index), record, at)),
-            _ => None,
-        })
+    /// Why the leader no longer has this entry.
+    pub(super) fn cleanup(&self, id: &EntryId) -> Option<&Cleanup> {
+        self.cleanups.get(id).filter(|_| self.unreadable.contains(id))
+    }
+
+    pub(super) fn has_stored(&self, id: &EntryId) -> bool {
+        id.0 < self.settled_end || self.entries.contains_key(id)
+    }
+
+    pub(super) fn is_aborted(&self, id: &EntryId) -> bool {
+        self.outcomes.get(id) == Some(&true)
     }
 
     pub(super) fn replica(&mut self, broker: BrokerId) -> &mut Replica {
@@ -120,57 +157,126 @@ impl Log {
     }
 
     pub(super) fn copy(&mut self, follower: BrokerId, batch: &StoredBatch, at: Stamp) {
-        self.replica(follower).append(batch, at);
+        self.replica(follower).recover(batch.base_offset());
+        for (id, entry) in entries_of(batch, at) {
+            let known = self.replicas.values().find_map(|replica| replica.entries.get(&id)).or(self.entries.get(&id));
+            // A delayed fetch response mustn't bring back a record that has been counted.
+            if let Some(entry) = known.cloned().or_else(|| (id.0 >= self.settled_end).then(|| Arc::new(entry))) {
+                self.replica(follower).entries.insert_mut(id, entry);
+                self.replica(follower).removed.remove_mut(&id.1);
+            }
+        }
     }
 
     /// A deposed leader's append changes only its own replica.
     pub(super) fn append(&mut self, leader: BrokerId, batch: &StoredBatch, at: Stamp) -> Option<LogChange> {
-        self.replica(leader).append(batch, at);
-        let mut change = self.follow(leader, batch.leader_epoch(), at)?;
-        let (producer, attributes) = (batch.batch.producer_id, batch.batch.attributes);
-        if attributes.is_control() {
-            let records = self.open_transactions.remove(&producer).unwrap_or_default();
-            if crate::frame::is_abort_marker(batch) {
-                self.obsolete.extend(&records);
-                change.aborted = records;
+        // A cluster's first leaders start without an event.
+        let is_current = *self.leader.get_or_insert((batch.leader_epoch(), leader)) == (batch.leader_epoch(), leader);
+        let mut change = LogChange::default();
+        for (id, entry) in entries_of(batch, at) {
+            let entry = Arc::new(entry);
+            if is_current {
+                self.add(id, &entry, &mut change);
+                self.end = batch.next_offset();
             }
-        } else if attributes.is_transactional() {
-            self.open_transactions.entry(producer).or_default().extend(&batch.names);
+            self.replica(leader).entries.insert_mut(id, entry);
         }
-        Some(change)
+        is_current.then_some(change)
     }
 
     /// Makes this broker's log the leader's, unless a later epoch has begun.
-    pub(super) fn follow(&mut self, leader: BrokerId, epoch: LeaderEpoch, at: Stamp) -> Option<LogChange> {
-        if Some(epoch) < self.epoch {
+    pub(super) fn elect(&mut self, leader: BrokerId, epoch: LeaderEpoch, end: Offset) -> Option<LogChange> {
+        self.replica(leader).recover(end);
+        if self.leader.is_some_and(|(current, _)| epoch < current) {
             return None;
         }
-        self.epoch = Some(epoch);
-        let Replica { slots, verified, .. } = self.replicas.entry(leader).or_default();
-        let shared = slots.len().min(self.entries.len());
-        let differs = |index: &usize| slots[*index] != Slot::Gap && slots[*index] != self.entries[*index].0;
-        let from = (*verified..shared).find(differs).unwrap_or(shared);
-        let record = |slot| if let Slot::Record(record) = slot { Some(record) } else { None };
-        let removed = split_off(&mut self.entries, from).into_iter().filter_map(|(slot, _)| record(slot)).collect();
-        self.entries.extend((from..slots.len()).map(|index| (slots[index], at)));
-        let added = (from..slots.len()).filter_map(|index| Some((offset(index), record(slots[index])?))).collect();
-        for (id, replica) in &mut self.replicas {
-            replica.verified = if *id == leader { replica.slots.len() } else { replica.verified.min(from) };
+        (self.leader, self.end) = (Some((epoch, leader)), end);
+        let (kept, mut change) = (self.replica(leader).entries.clone(), LogChange::default());
+        for (id, entry) in &self.entries.clone() {
+            if !kept.contains_key(id) && !self.cleanups.contains_key(id) {
+                self.entries.remove_mut(id);
+                entry.transaction.into_iter().for_each(|producer| _ = self.undecided.remove_mut(&(producer, *id)));
+                change.lost.push(*id);
+            }
         }
-        Some(LogChange { from: offset(from), removed, added, aborted: Vec::new() })
+        self.unreadable = self.cleanups.keys().copied().filter(|id| !kept.contains_key(id)).collect();
+        kept.iter().for_each(|(id, entry)| self.add(*id, entry, &mut change));
+        Some(change)
+    }
+
+    fn add(&mut self, id: EntryId, entry: &Arc<Entry>, change: &mut LogChange) {
+        if let (EntryKind::Marker { aborts }, Some(producer)) = (entry.kind, entry.transaction) {
+            let before = ids(Offset::ZERO..id.0);
+            for open @ (_, id) in self.undecided.clone().range((producer, before.start)..(producer, before.end)) {
+                self.undecided.remove_mut(open);
+                self.outcomes.insert_mut(*id, aborts);
+                change.decided.push((id.1, aborts));
+            }
+        } else if !self.entries.contains_key(&id) {
+            self.entries.insert_mut(id, Arc::clone(entry));
+            change.added.push(id);
+            if let Some(producer) = entry.transaction.filter(|_| !self.outcomes.contains_key(&id)) {
+                self.undecided.insert_mut((producer, id));
+            }
+        }
+    }
+
+    pub(super) fn clean_up(&mut self, broker: BrokerId, id: EntryId, cleanup: &Cleanup) {
+        self.replica(broker).entries.remove_mut(&id);
+        self.note_cleanup(id, cleanup, self.leader.is_some_and(|(_, leader)| leader == broker));
+    }
+
+    fn note_cleanup(&mut self, id: EntryId, cleanup: &Cleanup, at_leader: bool) {
+        if !self.entries.contains_key(&id) {
+            return;
+        }
+        if at_leader {
+            self.unreadable.insert_mut(id);
+        }
+        if !self.cleanups.contains_key(&id) {
+            self.cleanups.insert_mut(id, cleanup.clone());
+        }
+    }
+
+    /// The topic is deleted. A successor starts with no leader and no offsets.
+    pub(super) fn delete(&mut self, cleanup: &Cleanup) {
+        self.entries.clone().keys().for_each(|id| self.note_cleanup(*id, cleanup, true));
+        (self.replicas, self.undecided, self.leader) = Default::default();
+        (self.end, self.settled_end) = (Offset::ZERO, Offset::ZERO);
+    }
+
+    /// The entries before `end` that no replica has any more, so that no election can bring them back.
+    pub(super) fn gone_everywhere(&self, end: Offset) -> Vec<EntryId> {
+        let is_open = |id: &EntryId| {
+            self.entries[id].transaction.is_some_and(|producer| self.undecided.contains(&(producer, *id)))
+        };
+        let is_held = |id: &EntryId| self.replicas.values().any(|replica| replica.entries.contains_key(id));
+        self.unreadable.range(ids(Offset::ZERO..end)).copied().filter(|id| !is_held(id) && !is_open(id)).collect()
+    }
+
+    pub(super) fn settle(&mut self, id: &EntryId) {
+        self.entries.remove_mut(id);
+        self.cleanups.remove_mut(id);
+        self.unreadable.remove_mut(id);
+        self.outcomes.remove_mut(id);
+        self.settled += 1;
+        self.settled_end = self.settled_end.max(id.0.plus(1)).min(self.end);
     }
 }
 
-fn split_off<T: Copy>(vector: &mut VectorSync<T>, from: usize) -> Vec<T> {
-    let tail: Vec<T> = (from..vector.len()).map(|index| vector[index]).collect();
-    tail.iter().for_each(|_| _ = vector.drop_last_mut());
-    tail
-}
-
-fn index(offset: Offset) -> usize {
-    usize::try_from(offset.0.max(0)).unwrap_or(usize::MAX)
-}
-
-fn offset(index: usize) -> Offset {
-    Offset(i64::try_from(index).unwrap_or(i64::MAX))
+fn entries_of(batch: &StoredBatch, written: Stamp) -> impl Iterator<Item = (EntryId, Entry)> {
+    let attributes = batch.batch.attributes;
+    let transaction = (attributes.is_transactional() || attributes.is_control()).then_some(batch.batch.producer_id);
+    batch.batch.records.iter().zip(&batch.names).map(move |(record, name)| {
+        let (kind, name) = match record.value {
+            // Markers share a name, so this tells those of diverged logs apart.
+            _ if attributes.is_control() => (
+                EntryKind::Marker { aborts: is_abort_marker(batch) },
+                RecordId { producer: ProducerIndex(0), count: batch.leader_epoch().0.unsigned_abs() },
+            ),
+            Some(_) => (EntryKind::Value, *name),
+            None => (EntryKind::Tombstone, *name),
+        };
+        ((record.offset, name), Entry { written, key: record.key.as_deref().map(fingerprint), kind, transaction })
+    })
 }

@@ -1,27 +1,42 @@
 //! What went wrong in a run: records that were lost, failed, duplicated, reordered, skipped or stuck, and why.
 //!
+//! Harm is found by counting: the [`Account`] puts every record into one state for its producer, and one per group.
+//! A cause is looked for afterwards, and a finding is reported even if none is known.
+//!
 //! A [`Summarizer`] is a fold over events, so it can follow a run that is still growing. [`Summary::of`] summarises a
 //! finished one, and [`crate::words::describe_summary`] puts the result into words.
 
+mod account;
+mod application;
+mod blame;
 mod cause;
 mod cluster;
+mod commits;
 mod consumers;
 mod finding;
+mod group;
 mod log;
+mod obstacles;
+mod outputs;
 mod producers;
 mod progress;
+mod send;
 mod stuck;
 mod transactions;
 mod warnings;
 
-pub use cause::{Cause, Setting};
+pub use account::{Account, ReadCounts, WriteCounts};
+pub use blame::Setting;
+pub use cause::Cause;
 pub use finding::{Client, Finding, FindingKind};
 
-use crate::event::Event;
-use crate::ids::{ConsumerIndex, Offset, PartitionId};
+use crate::command::Acks;
+use crate::event::{ClusterEvent, Event, EventKind};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick};
 use crate::timeline::{Moment, Run};
 use crate::world::World;
 use finding::Findings;
+use std::sync::Arc;
 
 /// Totals over all topics except the internal ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,6 +53,8 @@ pub struct Counts {
     pub failed: usize,
     /// Records that are in a log more than once, plus those that a group processed more than once.
     pub duplicated: usize,
+    /// How often a record was processed again because its application went back on purpose.
+    pub replayed: usize,
 }
 
 /// What has gone wrong up to one moment of a run.
@@ -45,6 +62,7 @@ pub struct Counts {
 #[non_exhaustive]
 pub struct Summary {
     pub counts: Counts,
+    pub account: Account,
     /// Ordered by kind, then by deciding event.
     pub findings: Vec<Finding>,
 }
@@ -76,49 +94,126 @@ pub struct Summarizer {
 }
 
 impl Summarizer {
+    /// One that also remembers who processed what, which goals can ask about.
+    pub(crate) fn with_history(events: &[Arc<Event>]) -> Self {
+        let mut summarizer = Summarizer::default();
+        summarizer.consumers.history = Some(Vec::new());
+        events.iter().for_each(|event| summarizer.push(event));
+        summarizer
+    }
+
     /// Adds the run's next event.
     pub fn push(&mut self, event: &Event) {
         self.moment += 1;
-        if let Some(change) = self.cluster.push(event) {
-            self.producers.log_changed(event, &change, &self.cluster);
-            self.consumers.log_changed(event, &change);
-        }
+        let (change, partition) = (self.cluster.push(event), partition_of(event));
         self.producers.push(event, &self.cluster);
-        self.consumers.push(event, &self.cluster);
+        if let Some(change) = change {
+            self.producers.log_changed(event, &change, &self.cluster);
+            self.consumers.log_changed(event, &change, self.cluster.log(partition));
+        }
+        self.consumers.push(event, &self.cluster, &self.transactions.outputs);
         self.transactions.push(event);
+        if let EventKind::SegmentsDeleted { .. }
+        | EventKind::LogStartMoved { .. }
+        | EventKind::LogCleaned { .. }
+        | EventKind::Cluster(ClusterEvent::LogDeleted { .. }) = event.kind
+        {
+            self.settle(partition);
+        }
+    }
+
+    /// Turns the records that no broker or consumer has any more into counts.
+    fn settle(&mut self, partition: PartitionId) {
+        let Some(log) = self.cluster.partitions.get_mut(&partition).map(|it| &mut it.log) else { return };
+        for id in log.gone_everywhere(self.consumers.first_unsettled(partition)) {
+            for (_, group) in self.consumers.groups.iter_mut() {
+                group.settle(partition, log, &id, &self.transactions.outputs);
+            }
+            self.producers.settle(id.1);
+            log.settle(&id);
+        }
     }
 
     /// The totals so far. The cost doesn't depend on the length of the run.
     #[must_use]
     pub fn counts(&self) -> Counts {
-        let counts = self.producers.counts();
-        Counts { read: self.consumers.read, duplicated: counts.duplicated + self.consumers.duplicated(), ..counts }
+        let sum = |of: fn(&WriteCounts) -> usize| self.producers.counts.values().map(of).sum();
+        let reprocessed: usize = self.consumers.groups.values().map(|group| group.duplicates().records()).sum();
+        Counts {
+            sent: sum(WriteCounts::total),
+            acknowledged: self.producers.acknowledged,
+            pending: sum(|it| it.pending),
+            read: self.consumers.read,
+            lost: sum(|it| it.lost),
+            failed: sum(|it| it.failed),
+            duplicated: self.producers.duplicated + reprocessed,
+            replayed: self.consumers.replayed,
+        }
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_lost(&self, record: RecordId) -> bool {
+        self.producers.sends.get(&record).is_some_and(|it| it.state() == account::WriteState::Lost)
+    }
+
+    /// Whether the leader has this record at this offset, or had it until it was cleaned up.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_stored_at(&self, partition: PartitionId, offset: Offset, record: RecordId) -> bool {
+        self.cluster.log(partition).has_stored(&(offset, record)) && !self.is_lost(record)
     }
 
     pub(crate) fn lost_in(&self, partition: PartitionId) -> usize {
         self.producers.lost_by_partition.get(&partition).copied().unwrap_or(0)
     }
 
-    /// The first record that a consumer has polled but is still working on.
-    pub(crate) fn first_unprocessed(&self, id: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
-        let mut records = self.consumers.consumers.get(&id)?.in_progress.iter();
-        records.find(|(_, of, _)| *of == partition).map(|(.., offset)| *offset)
+    pub(crate) fn acks_of(&self, record: RecordId) -> Acks {
+        self.producers.settings_of(record).acks
+    }
+
+    /// When a leader appended this offset. A record's own timestamp can be anything.
+    pub(crate) fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick> {
+        Some(self.cluster.log(partition).written_at(offset)?.tick)
+    }
+
+    /// The records that a consumer has polled but is still working on, in order.
+    pub(crate) fn unprocessed(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, Offset)> {
+        self.consumers
+            .applications
+            .get(&id)
+            .into_iter()
+            .flat_map(|it| &it.tasks)
+            .map(|task| (task.partition, task.entry.0))
+    }
+
+    /// Each time that a record was processed. Empty unless it was made [`Summarizer::with_history`].
+    pub(crate) fn processed(&self) -> &[(ConsumerIndex, PartitionId, Offset)] {
+        self.consumers.history.as_deref().unwrap_or_default()
     }
 
     /// The summary so far. `world` is the world after the last event, and shows what is still blocked.
     #[must_use]
     pub fn summary(&self, world: &World) -> Summary {
         let mut findings = Findings::default();
-        self.producers.report(&mut findings);
-        self.consumers.report(&self.cluster, &mut findings);
+        let producers = self.producers.counts.iter().map(|(id, counts)| (*id, *counts)).collect();
+        let mut account = Account { producers, groups: Vec::new() };
+        let backlogs = self.producers.balance(&mut findings);
+        self.report_stuck_producers(world, &backlogs, &mut findings);
+        for group in self.consumers.groups.values() {
+            let (counts, backlogs) = group.balance(&self.cluster, &self.transactions.outputs, &mut findings);
+            account.groups.push((group.id, counts));
+            self.report_stuck_group(world, group, &backlogs, &mut findings);
+        }
+        findings.merge(&self.consumers.warnings);
         self.transactions.report(&mut findings);
-        self.report_stuck(world, &mut findings);
+
         self.report_warnings(world, &mut findings);
         let mut findings = findings.into_sorted();
         for finding in &mut findings {
             finding.cause = finding.cause.or_custom_rule(world);
         }
-        Summary { counts: self.counts(), findings }
+        Summary { counts: self.counts(), account, findings }
     }
 
     /// Like [`Summary::of`], for the run whose events were added so far. Only going back starts over.

@@ -1,125 +1,96 @@
-//! The fate of each record, from `send()` to the leader's log.
+//! The producer side of the fold. It keeps a record only while that is pending or harmed, and counts the rest.
 
+use std::sync::Arc;
+
+use kafka_lab_sim::client::{ConnectionEventKind, EXTERNAL_PRODUCER};
+use litemap::LiteMap;
+use rpds::RedBlackTreeMapSync;
+
+use super::account::{WriteCounts, WriteState};
 use super::cluster::Cluster;
-use super::finding::{Findings, Reason, Stamp};
-use super::log::LogChange;
-use super::{Cause, Client, Counts, FindingKind, partition_of};
+use super::finding::{Findings, Stamp};
+use super::group::Backlog;
+use super::log::{LogChange, fingerprint, ids};
+use super::send::{Outcome, SentRecord, Visibility};
+use super::{Cause, partition_of};
 use crate::command::{Acks, ProducerSettings};
 use crate::event::{ClusterEvent, Event, EventKind, PendingSend, ProducerEvent};
 use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
-use crate::world::{Body, ErrorCode, Message};
-use rpds::{RedBlackTreeMapSync, VectorSync};
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-
-/// What the application knows about a record.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
-    Pending,
-    Acknowledged,
-    /// It failed, or its transaction can't commit. Nobody counts on it.
-    Abandoned,
-    /// It was sent with `acks=0`.
-    Forgotten,
-    /// Its producer crashed while it was pending.
-    Orphaned(Stamp),
-}
-
-#[derive(Clone, Debug)]
-struct Record {
-    /// Only its topic is known until the record is `accumulated`.
-    partition: PartitionId,
-    accumulated: bool,
-    settings: Arc<ProducerSettings>,
-    created: Stamp,
-    outcome: Outcome,
-    /// Its sequence number when it was last sent, or `None` if it never was.
-    sequence: Option<i32>,
-    /// Requests on the network that carry it.
-    in_transit: u32,
-    /// Copies in the leader's log.
-    copies: u32,
-    /// The error of its last retry, and the first retry with that error.
-    retry: Option<(ErrorCode, Stamp)>,
-}
+use crate::world::{Body, ErrorCode, Message, StoredBatch};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Producers {
-    settings: BTreeMap<ProducerIndex, Arc<ProducerSettings>>,
-    records: RedBlackTreeMapSync<RecordId, Record>,
-    pending: BTreeSet<RecordId>,
-    acknowledged: usize,
+    /// By the first record that they apply to.
+    settings: RedBlackTreeMapSync<RecordId, Arc<ProducerSettings>>,
+    /// How many records each producer was given, including those for internal topics.
+    given: LiteMap<ProducerIndex, u32>,
+    pub sends: RedBlackTreeMapSync<RecordId, SentRecord>,
+    pub counts: LiteMap<ProducerIndex, WriteCounts>,
+    pub lost_by_partition: LiteMap<PartitionId, usize>,
+    pub acknowledged: usize,
+    pub duplicated: usize,
+    /// About records that are no longer kept.
+    settled_findings: Findings,
     /// When each producer last failed to get a producer id.
-    pub id_unavailable: BTreeMap<ProducerIndex, Stamp>,
-    /// A producer's records in a log that came after all its earlier ones. Truncation pops them.
-    in_order: BTreeMap<(PartitionId, ProducerIndex), VectorSync<(Offset, RecordId)>>,
+    pub id_unavailable: LiteMap<ProducerIndex, Stamp>,
+    /// A producer's latest record in each log, and the sequence number after it.
+    latest: RedBlackTreeMapSync<(PartitionId, ProducerIndex), (RecordId, i32)>,
     /// Each key's first partition, and when it was sent there.
-    keys: BTreeMap<(TopicName, String), (u16, Stamp)>,
-    moved_keys: BTreeMap<PartitionId, Reason>,
-    /// Why a record that was sent isn't in the log. It is only lost if somebody counts on it.
-    missing: RedBlackTreeMapSync<RecordId, Reason>,
-    lost: RedBlackTreeMapSync<RecordId, Reason>,
-    pub lost_by_partition: BTreeMap<PartitionId, usize>,
-    failed: RedBlackTreeMapSync<RecordId, Reason>,
-    duplicated: RedBlackTreeMapSync<RecordId, Reason>,
-    reordered: RedBlackTreeMapSync<RecordId, Reason>,
+    keys: RedBlackTreeMapSync<u64, (u16, Stamp)>,
 }
 
 impl Producers {
     pub(super) fn push(&mut self, event: &Event, cluster: &Cluster) {
         match &event.kind {
-            EventKind::ProducerAdded { producer, settings } => _ = self.settings.insert(*producer, Arc::new(*settings)),
-            EventKind::RecordAccumulated { .. } | EventKind::Acknowledged { .. } | EventKind::SendFailed { .. }
-                if partition_of(event).topic.is_internal() => {}
+            EventKind::ProducerAdded { producer, settings } => {
+                let count = self.given.get(producer).map_or(0, |given| given + 1);
+                self.settings.insert_mut(RecordId { producer: *producer, count }, Arc::new(*settings));
+            }
             EventKind::RecordAccumulated { record, .. } => {
                 self.create(event, record.name);
+                self.update(record.name, &mut |it| {
+                    (it.partition, it.accumulated, it.created) = (partition_of(event), true, event.into())
+                });
                 self.track_key(event, record, cluster);
             }
             EventKind::MessageSent { message, .. } => {
                 for (id, sequence) in produced(message) {
-                    self.update(id, |record| {
-                        (record.sequence, record.in_transit) = (Some(sequence), record.in_transit + 1)
-                    });
+                    self.update(id, &mut |it| (it.sequence, it.in_transit) = (Some(sequence), it.in_transit + 1));
                 }
             }
-            EventKind::MessageDropped { message } => self.left_network(message, Some(Cause::RequestDropped.at(event))),
-            EventKind::MessageDelivered { message } => self.left_network(message, None),
+            EventKind::MessageDropped { message } | EventKind::MessageDelivered { message } => {
+                self.left_network(event, message)
+            }
             EventKind::Producer { producer, event: detail } => self.push_detail(event, *producer, detail),
-            EventKind::BatchAppended { batch, .. } if cluster.is_in_deleted_log(event) => {
-                for id in &batch.names {
-                    self.missing.remove_mut(id);
-                    self.set_loss(*id, None);
+            EventKind::BatchAppended { batch, .. } if !batch.batch.attributes.is_control() => {
+                self.appended(event, batch, cluster)
+            }
+            EventKind::HighWatermarkAdvanced { from, to, .. } if self.counts.contains_key(&EXTERNAL_PRODUCER) => {
+                for ((_, id), _) in cluster.log(partition_of(event)).entries.range(ids(*from..*to)) {
+                    if self.sends.get(id).is_some_and(|it| matches!(it.outcome, Outcome::Unreplicated)) {
+                        self.complete(&[*id], &Outcome::Acknowledged);
+                    }
                 }
             }
             EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => self.forget_topic(*topic),
-            // If a deposed leader wrote them, they still aren't in the log.
-            EventKind::BatchAppended { batch, .. } => {
-                batch.names.iter().for_each(|id| self.explain_if_missing(*id, cluster));
-            }
-            EventKind::SentWithoutAnswer { records, .. } => self.complete(records, Outcome::Forgotten),
-            EventKind::Acknowledged { records, .. } => {
-                self.acknowledged += records.len();
-                self.complete(records, Outcome::Acknowledged);
-            }
+            EventKind::SentWithoutAnswer { records, .. } => self.complete(records, &Outcome::Forgotten),
+            EventKind::Acknowledged { records, .. } => self.complete(records, &Outcome::Acknowledged),
+            EventKind::DuplicateFound { records, .. } => self.explain(event, records, Cause::MistakenForDuplicate),
             EventKind::SendWillBeRetried { again, error, .. } => {
                 for id in &again.batch.names {
-                    self.update(*id, |record| {
-                        record.retry = record.retry.filter(|(last, _)| last == error).or(Some((*error, event.into())));
+                    self.update(*id, &mut |it| {
+                        it.retry = it.retry.filter(|(last, _)| last == error).or(Some((*error, event.into())))
                     });
                 }
             }
-            EventKind::SendFailed { records, error, .. } => {
+            EventKind::SendFailed { producer, records, error } => {
                 records.iter().for_each(|id| self.create(event, *id));
-                if let Some(reason) = records.first().and_then(|id| self.why_failed(event, *id, *error, cluster)) {
-                    records.iter().for_each(|id| self.failed.insert_mut(*id, reason));
-                }
-                self.complete(records, Outcome::Abandoned);
+                let expected = self.latest.get(&(partition_of(event), *producer)).map_or(0, |(_, next)| *next);
+                let reason =
+                    records.first().and_then(|id| self.sends.get(id)?.why_failed(event, *error, expected, cluster));
+                self.complete(records, &reason.map_or(Outcome::Abandoned, |reason| Outcome::Failed(Arc::new(reason))));
             }
-            EventKind::ProducerEnded { producer, .. } => {
-                let records: Vec<_> = self.pending.iter().copied().filter(|id| id.producer == *producer).collect();
-                let aborts = self.settings(*producer).transactional_id.is_some();
-                self.complete(&records, if aborts { Outcome::Abandoned } else { Outcome::Orphaned(event.into()) });
-            }
+            EventKind::ProducerEnded { producer, .. } => self.crashed(event, *producer, cluster),
             _ => {}
         }
     }
@@ -129,239 +100,219 @@ impl Producers {
             ProducerEvent::SendBlocked(blocked) => self.create(event, blocked.record),
             ProducerEvent::ProducerIdUnavailable => _ = self.id_unavailable.insert(producer, event.into()),
             ProducerEvent::RejectedSilently { broker, ref records, error } => {
-                for id in records {
-                    self.missing.insert_mut(*id, Cause::RequestRejected { broker, error }.at(event));
-                    self.update(*id, |_| ());
+                self.explain(event, records, Cause::RequestRejected { broker, error })
+            }
+            ProducerEvent::External(ref event)
+                if let ConnectionEventKind::RequestSent { envelope, .. } = &event.kind =>
+            {
+                if let Some((first, acks)) =
+                    envelope.produces().filter(|(id, acks)| self.settings_of(*id).acks != *acks)
+                {
+                    self.settings.insert_mut(first, Arc::new(ProducerSettings { acks, ..ProducerSettings::default() }));
                 }
             }
             _ => {}
         }
     }
 
-    pub(super) fn settings(&self, producer: ProducerIndex) -> Arc<ProducerSettings> {
-        self.settings.get(&producer).cloned().unwrap_or_default()
+    pub(super) fn settings_of(&self, id: RecordId) -> Arc<ProducerSettings> {
+        self.settings
+            .range(RecordId { count: 0, ..id }..=id)
+            .next_back()
+            .map(|(_, it)| Arc::clone(it))
+            .unwrap_or_default()
     }
 
     fn create(&mut self, event: &Event, id: RecordId) {
-        let (partition, settings) = (partition_of(event), self.settings(id.producer));
-        let accumulated = matches!(event.kind, EventKind::RecordAccumulated { .. });
-        let (created, outcome) = (event.into(), Outcome::Pending);
-        let new = Record {
-            partition,
-            accumulated,
-            settings,
-            created,
-            outcome,
-            sequence: None,
-            in_transit: 0,
-            copies: 0,
-            retry: None,
-        };
-        if accumulated || !self.records.contains_key(&id) {
-            self.records.insert_mut(id, new);
+        let given = self.given.entry(id.producer).or_default();
+        *given = id.count.max(*given);
+        if !self.sends.contains_key(&id) && !partition_of(event).topic.is_internal() {
+            self.sends.insert_mut(id, SentRecord::new(partition_of(event), self.settings_of(id), event.into()));
+            self.counts.entry(id.producer).or_default().pending += 1;
         }
-        self.pending.insert(id);
+    }
+
+    /// The only way to change a record, so that the counts always balance.
+    fn update(&mut self, id: RecordId, change: &mut dyn FnMut(&mut SentRecord)) {
+        let Some(send) = self.sends.get_mut(&id) else { return };
+        let (before, was_duplicated) = (send.state(), send.is_duplicated());
+        change(send);
+        let (after, counts) = (send.state(), self.counts.entry(id.producer).or_default());
+        *counts.of(before) -= 1;
+        *counts.of(after) += 1;
+        self.duplicated = self.duplicated + usize::from(send.is_duplicated()) - usize::from(was_duplicated);
+        if (before == WriteState::Lost) != (after == WriteState::Lost) {
+            let lost = self.lost_by_partition.entry(send.partition).or_default();
+            *lost = if after == WriteState::Lost { *lost + 1 } else { *lost - 1 };
+        }
+        if send.is_unharmed() || send.sequence.is_none() && after != WriteState::Pending {
+            self.settle(id);
+        }
+    }
+
+    /// Keeps only the counts of a record, unless it can still change.
+    pub(super) fn settle(&mut self, id: RecordId) {
+        let is_final = |it: &&SentRecord| it.state() != WriteState::Pending && it.in_transit == 0 && it.copies <= 1;
+        if let Some(send) = self.sends.get(&id).filter(is_final) {
+            send.report(id.producer, &mut self.settled_findings);
+            self.sends.remove_mut(&id);
+        }
+    }
+
+    fn complete(&mut self, records: &[RecordId], outcome: &Outcome) {
+        for id in records {
+            self.acknowledged += usize::from(matches!(outcome, Outcome::Acknowledged) && self.sends.contains_key(id));
+            self.update(*id, &mut |send| send.outcome = outcome.clone());
+        }
+    }
+
+    /// Notes why these records are missing, in case they are.
+    fn explain(&mut self, event: &Event, records: &[RecordId], cause: Cause) {
+        let reason = Arc::new(cause.at(event));
+        records.iter().for_each(|id| self.update(*id, &mut |it| _ = it.missing.get_or_insert(Arc::clone(&reason))));
+    }
+
+    fn left_network(&mut self, event: &Event, message: &Message) {
+        for (id, _) in produced(message) {
+            if matches!(event.kind, EventKind::MessageDropped { .. }) && self.settings_of(id).acks == Acks::None {
+                self.explain(event, &[id], Cause::RequestDropped);
+            }
+            self.update(id, &mut |send| send.in_transit = send.in_transit.saturating_sub(1));
+        }
+    }
+
+    fn crashed(&mut self, event: &Event, producer: ProducerIndex, cluster: &Cluster) {
+        let (sends, mut below_min_isr) = (self.sends.clone(), Vec::new());
+        let own = sends.range(RecordId { producer, count: 0 }..=RecordId { producer, count: u32::MAX });
+        for (id, send) in own.filter(|(_, send)| matches!(send.outcome, Outcome::Pending)) {
+            // Later batches wait behind the one that is being retried.
+            if matches!(send.retry, Some((ErrorCode::NotEnoughReplicas, _))) && !below_min_isr.contains(&send.partition)
+            {
+                below_min_isr.push(send.partition);
+            }
+            if below_min_isr.contains(&send.partition) {
+                let min_in_sync = cluster.topic(send.partition.topic).settings.min_in_sync;
+                self.explain(event, &[*id], Cause::CrashedBelowMinInSync { min_in_sync });
+            }
+            let is_relied_on = send.accumulated && send.settings.transactional_id.is_none();
+            self.complete(&[*id], &if is_relied_on { Outcome::Orphaned(event.into()) } else { Outcome::Abandoned });
+        }
+    }
+
+    /// Comes before [`Producers::log_changed`], which a deposed leader's append doesn't lead to.
+    fn appended(&mut self, event: &Event, batch: &StoredBatch, cluster: &Cluster) {
+        let (partition, is_deleted) = (partition_of(event), cluster.is_in_deleted_log(event));
+        for entry @ (_, id) in batch.offsets_and_names().filter(|_| !partition.topic.is_internal()) {
+            if id.producer == EXTERNAL_PRODUCER {
+                self.create_external(event, id, batch);
+            }
+            if is_deleted {
+                self.update(id, &mut |send| send.is_in_deleted_topic = true);
+            } else if !cluster.log(partition).entries.contains_key(&entry) {
+                self.update(id, &mut |it| {
+                    it.missing = cluster.why_missing(partition, id, it.settings.acks).map(Arc::new)
+                });
+            }
+        }
+    }
+
+    /// An external client's record enters the account when a broker writes it.
+    fn create_external(&mut self, event: &Event, id: RecordId, batch: &StoredBatch) {
+        self.create(event, id);
+        let visibility =
+            if batch.batch.attributes.is_transactional() { Visibility::InTransaction } else { Visibility::Visible };
+        self.update(id, &mut |it| (it.accumulated, it.sequence, it.visibility) = (true, Some(0), visibility));
+        let outcome = match self.settings_of(id).acks {
+            Acks::None => Outcome::Forgotten,
+            Acks::Leader => Outcome::Acknowledged,
+            Acks::All => Outcome::Unreplicated,
+        };
+        self.complete(&[id], &outcome);
+    }
+
+    pub(super) fn log_changed(&mut self, event: &Event, change: &LogChange, cluster: &Cluster) {
+        let partition = partition_of(event);
+        for (_, id) in &change.lost {
+            self.reopen(event, *id);
+            self.update(*id, &mut |send| {
+                send.copies = send.copies.saturating_sub(1);
+                send.missing = cluster.why_missing(partition, *id, send.settings.acks).map(Arc::new);
+            });
+            self.latest.remove_mut(&(partition, id.producer));
+        }
+        if !change.lost.is_empty() {
+            let kept = cluster.log(partition).entries.keys().filter(|id| change.added.binary_search(id).is_err());
+            kept.for_each(|(_, id)| _ = self.advance_latest(partition, *id));
+        }
+        for (_, id) in &change.added {
+            self.reopen(event, *id);
+            let is_late = !self.advance_latest(partition, *id) && id.producer != EXTERNAL_PRODUCER;
+            self.update(*id, &mut |send| {
+                send.is_out_of_order = if send.copies == 0 { is_late } else { send.is_out_of_order };
+                (send.copies, send.stored) = (send.copies + 1, event.into());
+            });
+        }
+        for (id, aborts) in &change.decided {
+            self.update(*id, &mut |send| {
+                send.visibility = if *aborts { Visibility::Aborted } else { Visibility::Visible }
+            });
+        }
+    }
+
+    /// Returns whether the record is its producer's latest in this log.
+    fn advance_latest(&mut self, partition: PartitionId, id: RecordId) -> bool {
+        let latest = self.latest.get(&(partition, id.producer)).copied();
+        let is_latest = latest.is_none_or(|(latest, _)| latest < id);
+        if is_latest {
+            let sequence = self.sends.get(&id).and_then(|send| send.sequence).or(latest.map(|(_, next)| next));
+            self.latest.insert_mut((partition, id.producer), (id, sequence.unwrap_or(0).wrapping_add(1)));
+        }
+        is_latest
+    }
+
+    /// An election or a late retry can harm a record that had become a count.
+    fn reopen(&mut self, event: &Event, id: RecordId) {
+        if !self.sends.contains_key(&id) && self.counts.get(&id.producer).is_some_and(|counts| counts.stored > 0) {
+            self.sends.insert_mut(id, SentRecord::unharmed(partition_of(event), self.settings_of(id), event.into()));
+        }
     }
 
     fn track_key(&mut self, event: &Event, record: &PendingSend, cluster: &Cluster) {
         let (Some(key), partition) = (&record.key, partition_of(event)) else { return };
-        let (index, sent) = *self.keys.entry((partition.topic, key.clone())).or_insert((partition.index, event.into()));
-        if let Some(grown) =
-            cluster.topic(partition.topic).grown.filter(|grown| sent < *grown && index != partition.index)
-        {
-            self.moved_keys.entry(partition).or_insert(Cause::KeyMoved.at(grown));
+        let topic = cluster.topic(partition.topic);
+        let key = fingerprint((partition.topic, topic.deletion.map(|(id, _)| id), key));
+        let Some(&(index, sent)) = self.keys.get(&key) else {
+            return self.keys.insert_mut(key, (partition.index, event.into()));
+        };
+        if let Some(grown) = topic.grown.filter(|grown| sent < *grown && index != partition.index) {
+            self.settled_findings.warn(None, Cause::KeyMoved.at(grown), Some(partition));
         }
     }
 
     /// A deleted topic's records aren't lost, and a retry into its successor isn't a duplicate.
     fn forget_topic(&mut self, topic: TopicName) {
-        self.keys.retain(|(of, _), _| *of != topic);
-        self.in_order.retain(|(partition, _), _| partition.topic != topic);
-        for id in &self.pending {
-            self.records
-                .get_mut(id)
-                .into_iter()
-                .filter(|record| record.partition.topic == topic)
-                .for_each(|record| record.copies = 0);
+        for key in self.latest.clone().keys().filter(|(partition, _)| partition.topic == topic) {
+            self.latest.remove_mut(key);
+        }
+        for (id, send) in self.sends.clone().iter().filter(|(_, it)| it.partition.topic == topic && it.copies > 0) {
+            if matches!(send.state(), WriteState::Pending | WriteState::InTransaction) {
+                self.update(*id, &mut |send| (send.copies, send.is_in_deleted_topic) = (0, true));
+            }
         }
     }
 
-    fn complete(&mut self, records: &[RecordId], outcome: Outcome) {
-        for id in records {
-            self.pending.remove(id);
-            self.update(*id, |record| record.outcome = outcome);
-        }
-    }
-
-    fn left_network(&mut self, message: &Message, dropped: Option<Reason>) {
-        for (id, _) in produced(message) {
-            if let Some(reason) = dropped
-                && self.records.get(&id).is_some_and(|record| record.settings.acks == Acks::None)
-            {
-                self.missing.insert_mut(id, reason);
+    /// Reports the harmed records, and returns those that are pending.
+    pub(super) fn balance(&self, findings: &mut Findings) -> LiteMap<(ProducerIndex, PartitionId), Backlog> {
+        let mut backlogs = LiteMap::new();
+        findings.merge(&self.settled_findings);
+        for (id, send @ &SentRecord { partition, created: since, .. }) in &self.sends {
+            send.report(id.producer, findings);
+            if send.state() == WriteState::Pending {
+                let empty = Backlog { partition, records: 0, first: Offset::ZERO, since };
+                backlogs.entry((id.producer, partition)).or_insert(empty).records += 1;
             }
-            self.update(id, |record| record.in_transit = record.in_transit.saturating_sub(1));
-        }
-    }
-
-    fn explain_if_missing(&mut self, id: RecordId, cluster: &Cluster) {
-        let Some(record) = self.records.get(&id).filter(|record| record.copies == 0) else { return };
-        if let Some(reason) = cluster.why_missing(record.partition, id, record.settings.acks) {
-            self.missing.insert_mut(id, reason);
-        }
-        self.update(id, |_| ());
-    }
-
-    /// Changes a record, then decides again whether it is lost. A later election can bring a record back.
-    fn update(&mut self, id: RecordId, change: impl FnOnce(&mut Record)) {
-        let Some(record) = self.records.get_mut(&id) else { return };
-        change(record);
-        let loss = match record.outcome {
-            _ if record.copies > 0 => None,
-            Outcome::Acknowledged | Outcome::Forgotten => self.missing.get(&id).copied(),
-            Outcome::Orphaned(crash) if record.accumulated && record.in_transit == 0 => {
-                Some(Cause::ProducerCrashed { linger_ms: record.settings.linger_ms }.at(crash))
-            }
-            _ => None,
-        };
-        self.set_loss(id, loss);
-    }
-
-    fn set_loss(&mut self, id: RecordId, loss: Option<Reason>) {
-        let before = self.lost.size();
-        match loss {
-            Some(reason) => self.lost.insert_mut(id, reason),
-            None => _ = self.lost.remove_mut(&id),
-        }
-        if self.lost.size() != before
-            && let Some(record) = self.records.get(&id)
-        {
-            let count = self.lost_by_partition.entry(record.partition).or_default();
-            *count = *count + self.lost.size() - before;
-        }
-    }
-
-    pub(super) fn log_changed(&mut self, event: &Event, change: &LogChange, cluster: &Cluster) {
-        for id in &change.removed {
-            let in_order = self.in_order.entry((partition_of(event), id.producer)).or_default();
-            while in_order.last().is_some_and(|(offset, _)| *offset >= change.from) {
-                in_order.drop_last_mut();
-            }
-            let Some(record) = self.records.get_mut(id) else { continue };
-            record.copies -= 1;
-            match record.copies {
-                0 => _ = self.reordered.remove_mut(id),
-                1 => _ = self.duplicated.remove_mut(id),
-                _ => {}
-            }
-            self.explain_if_missing(*id, cluster);
-        }
-        change.added.iter().for_each(|(offset, id)| self.stored(event, *offset, *id));
-        for id in &change.aborted {
-            self.duplicated.remove_mut(id);
-            self.reordered.remove_mut(id);
-        }
-    }
-
-    fn stored(&mut self, event: &Event, offset: Offset, id: RecordId) {
-        self.missing.remove_mut(&id);
-        self.update(id, |record| record.copies += 1);
-        let Some(record) = self.records.get(&id) else { return };
-        let ProducerSettings { idempotence, max_in_flight, .. } = *record.settings;
-        let at = record.retry.map_or(event.into(), |(_, at)| at);
-        let in_order = self.in_order.entry((record.partition, id.producer)).or_default();
-        if record.copies > 1 {
-            let first = self.duplicated.get(&id).copied();
-            self.duplicated.insert_mut(id, first.unwrap_or(Cause::Retried { idempotence }.at(at)));
-        } else if in_order.last().is_some_and(|(_, last)| *last > id) {
-            self.reordered.insert_mut(id, Cause::Overtaken { idempotence, max_in_flight }.at(at));
-        } else {
-            in_order.push_back_mut((offset, id));
-        }
-    }
-
-    /// Why the batch that begins with this record failed. Aborting a transaction isn't a failure.
-    fn why_failed(&self, event: &Event, id: RecordId, error: ErrorCode, cluster: &Cluster) -> Option<Reason> {
-        let record = self.records.get(&id)?;
-        let ProducerSettings { delivery_timeout_ms: timeout_ms, buffer_memory_bytes, max_block_ms, .. } =
-            *record.settings;
-        let expired = matches!(error, ErrorCode::DeliveryTimeout | ErrorCode::ExpiredUnsent);
-        let (error, at) = record.retry.filter(|_| expired).unwrap_or((error, event.into()));
-        Some(match error {
-            ErrorCode::TransactionAborted => return None,
-            _ if record.accumulated && record.sequence.is_none() && !expired => Cause::TransactionFailed.at(at),
-            ErrorCode::RecordTooLarge => {
-                Cause::RequestTooLarge { max_bytes: record.settings.max_request_size_bytes }.at(at)
-            }
-            ErrorCode::MessageTooLarge => {
-                Cause::BatchTooLarge { max_bytes: cluster.max_message_bytes(record.partition.topic) }.at(at)
-            }
-            ErrorCode::RecordExceedsBuffer | ErrorCode::BatchExceedsBuffer => {
-                Cause::LargerThanBuffer { buffer_memory_bytes }.at(at)
-            }
-            ErrorCode::BufferExhausted => Cause::BufferFull { buffer_memory_bytes, max_block_ms }.at(at),
-            ErrorCode::MetadataTimeout => Cause::NoMetadata { topic: record.partition.topic, max_block_ms }.at(at),
-            ErrorCode::InvalidRecord => Cause::MissingKey.at(at),
-            ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend => {
-                let min_in_sync = cluster.topic(record.partition.topic).settings.min_in_sync;
-                Cause::NotEnoughReplicas { min_in_sync }.at(at)
-            }
-            ErrorCode::OutOfOrderSequenceNumber => {
-                let last = self.in_order.get(&(record.partition, id.producer)).and_then(|stored| stored.last());
-                let last = last.and_then(|(_, last)| self.records.get(last)?.sequence);
-                Cause::OutOfSequence { sent: record.sequence.unwrap_or(0), expected: last.map_or(0, |last| last + 1) }
-                    .at(at)
-            }
-            _ if expired => {
-                let (was_sent, last_error) = (record.sequence.is_some(), record.retry.map(|(error, _)| error));
-                Cause::DeliveryTimeout { timeout_ms, was_sent, last_error }.at(event)
-            }
-            error if error.may_pass() => Cause::RetriesExhausted { retries: record.settings.retries, error }.at(at),
-            error => Cause::NotRetriable(error).at(at),
-        })
-    }
-
-    /// For each producer and partition, how many records are pending and when the oldest was created.
-    pub(super) fn backlogs(&self) -> BTreeMap<(ProducerIndex, PartitionId), (usize, Stamp)> {
-        let mut backlogs = BTreeMap::new();
-        for (id, record) in
-            self.pending.iter().filter_map(|id| self.records.get_key_value(id).filter(|(_, record)| record.accumulated))
-        {
-            backlogs.entry((id.producer, record.partition)).or_insert((0, record.created)).0 += 1;
         }
         backlogs
-    }
-
-    pub(super) fn counts(&self) -> Counts {
-        Counts {
-            sent: self.records.size(),
-            acknowledged: self.acknowledged,
-            pending: self.pending.len(),
-            read: 0,
-            lost: self.lost.size(),
-            failed: self.failed.size(),
-            duplicated: self.duplicated.size(),
-        }
-    }
-
-    pub(super) fn report(&self, findings: &mut Findings) {
-        use FindingKind::{Duplicated, Failed, FailedButStored, Lost, LostSilently, Reordered};
-        let all =
-            [(Lost, &self.lost), (Failed, &self.failed), (Duplicated, &self.duplicated), (Reordered, &self.reordered)];
-        for (kind, reasons) in all {
-            for (id, reason) in reasons {
-                let Some(record) = self.records.get(id) else { continue };
-                let kind = match kind {
-                    Lost if record.outcome != Outcome::Acknowledged => LostSilently,
-                    Failed if record.copies > 0 => FailedButStored,
-                    kind => kind,
-                };
-                let finding = findings.entry(kind, Some(Client::Producer(id.producer)), *reason);
-                finding.records += 1;
-                finding.partitions.extend(record.accumulated.then_some(record.partition));
-            }
-        }
-        self.moved_keys.iter().for_each(|(partition, reason)| findings.warn(None, *reason, Some(*partition)));
     }
 }
 

@@ -1,161 +1,289 @@
-//! One group's progress through one partition: what it processed, repeated and skipped.
+//! One group's progress through one partition, and the state of each record that follows from it.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use litemap::LiteMap;
+use rpds::RedBlackTreeMapSync;
 
 use super::Cause;
-use super::cluster::Partition;
+use super::account::ReadState;
 use super::finding::{Reason, Stamp};
-use crate::ids::{ConsumerIndex, Offset, RecordId};
-use rpds::RedBlackTreeMapSync;
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use super::log::{Cleanup, Entry, EntryId, EntryKind, Log, OFFSET_MAX, ids};
+use crate::ids::{ConsumerIndex, Offset};
+use crate::world::StoredBatch;
 
-/// The last time that a poll returned a record.
-#[derive(Clone, Copy, Debug)]
+/// What a group has done with one record.
+#[derive(Clone, Debug, Default)]
 pub(super) struct Delivery {
-    record: RecordId,
-    pub consumer: ConsumerIndex,
-    pub at: Stamp,
-    /// Whether any delivery was processed to the end.
-    processed: bool,
-    /// Whether a committed transaction has covered it.
-    committed: bool,
-    /// The application went back on purpose, so the next delivery is expected.
-    replay: bool,
+    /// The last poll that returned it.
+    pub polled: Option<(ConsumerIndex, Stamp)>,
+    pub in_progress: u32,
+    pub processed: Repeats,
+    /// By transactions that committed its offset.
+    pub committed: Repeats,
+    /// A transaction had committed its result before its last poll.
+    pub has_earlier_result: bool,
+    /// Since its last poll, when it was last part of a commit.
+    pub claimed: Option<Stamp>,
+    /// The application went back on purpose, so its next poll is a replay.
+    pub expects_replay: bool,
+    pub is_replay: bool,
+    /// The group passed it by a seek, or after compaction had removed it. A failover can bring such a record back.
+    pub is_excused: bool,
+    /// Why the group moved past it without processing it.
+    pub passed: Option<Arc<Reason>>,
+    /// Why it was polled again.
+    pub redelivered: Option<Arc<Reason>>,
 }
 
-#[derive(Clone, Debug, Default)]
+/// How often something was done to a record, not counting replays.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Repeats {
+    #[default]
+    Never,
+    Once,
+    Several,
+}
+
+impl Repeats {
+    /// Returns whether this is the first duplicate.
+    pub(super) fn add(&mut self, is_replay: bool) -> bool {
+        let is_duplicate = *self == Repeats::Once && !is_replay;
+        *self = if is_duplicate || *self == Repeats::Several { Repeats::Several } else { Repeats::Once };
+        is_duplicate
+    }
+}
+
+/// A consumer that has a position in the partition.
+#[derive(Clone, Debug)]
+pub(super) struct Reader {
+    pub position: Offset,
+    pub buffer: Vec<Arc<StoredBatch>>,
+    /// When its position was last set, and the first offset since then that no transaction has committed.
+    pub positioned: Stamp,
+    pub uncommitted_from: Offset,
+}
+
+#[derive(Clone, Debug)]
 pub(super) struct Progress {
-    deliveries: RedBlackTreeMapSync<Offset, Delivery>,
-    /// Every offset before this has been accounted for. `None` until the group has a position.
-    frontier: Option<Offset>,
-    /// Deliveries whose consumer stopped before it had processed them.
-    abandoned: BTreeSet<Offset>,
-    /// Why a record was delivered again without being asked for.
-    redelivered: RedBlackTreeMapSync<RecordId, Reason>,
+    pub deliveries: RedBlackTreeMapSync<EntryId, Delivery>,
+    pub readers: LiteMap<ConsumerIndex, Reader>,
+    /// The group should read what was written since it subscribed, and everything from `first_position` on.
+    subscribed: Stamp,
+    first_position: Offset,
+    /// Every record before this has been polled or passed.
+    frontier: Offset,
+    /// When it last got records, or else subscribed.
+    pub advanced: Stamp,
     /// The last commit that changed the offset.
     pub commit: Option<(Offset, Stamp)>,
     /// The last time that the group lost its committed offset or its position, and the offset that it had.
     pub setback: Option<(Offset, Reason)>,
     /// The last time that offsets which the group had passed became free again, and how far it had got.
-    rewritten: Option<(Offset, Reason)>,
+    pub rewritten: Option<(Offset, Reason)>,
     /// The consumer that was last assigned the partition.
     pub owner: Option<ConsumerIndex>,
-    skipped: BTreeMap<Offset, (RecordId, Reason)>,
-    skipped_in_deleted: Vec<(RecordId, Reason)>,
+    /// In a compacted topic: the keys whose last polled record was a value, with its offset.
+    live_keys: RedBlackTreeMapSync<u64, Offset>,
 }
 
 impl Progress {
-    pub(super) fn frontier(&self) -> Option<Offset> {
-        self.frontier
-    }
-
-    /// Notes a record that a poll returned. `why_uncommitted` explains an earlier delivery that didn't stick.
-    pub(super) fn deliver(
-        &mut self,
-        (offset, record): (Offset, RecordId),
-        consumer: ConsumerIndex,
-        at: Stamp,
-        why_uncommitted: impl FnOnce(&Delivery) -> Reason,
-    ) {
-        let mut delivery = Delivery { record, consumer, at, processed: false, committed: false, replay: false };
-        if let Some(earlier) =
-            self.deliveries.get(&offset).filter(|earlier| earlier.record == record && !earlier.replay)
-        {
-            (delivery.processed, delivery.committed) = (earlier.processed, earlier.committed);
-            let setback = self.setback.filter(|(had, reason)| offset < *had && reason.at > earlier.at);
-            self.redelivered.insert_mut(record, setback.map_or_else(|| why_uncommitted(earlier), |(_, reason)| reason));
-        } else {
-            self.redelivered.remove_mut(&record);
-        }
-        self.deliveries.insert_mut(offset, delivery);
-        self.abandoned.remove(&offset);
-        self.skipped.remove(&offset);
-        self.frontier = self.frontier.max(Some(offset.plus(1)));
-    }
-
-    /// Notes that a record was processed. If it was processed before, returns it with the reason.
-    pub(super) fn process(&mut self, offset: Offset) -> Option<(RecordId, Reason)> {
-        let delivery = self.deliveries.get_mut(&offset)?;
-        self.abandoned.remove(&offset);
-        self.skipped.remove(&offset);
-        let is_repeat = std::mem::replace(&mut delivery.processed, true);
-        self.redelivered.get(&delivery.record).filter(|_| is_repeat).map(|reason| (delivery.record, *reason))
-    }
-
-    /// Notes that a transaction committed these offsets, and returns the records that another one had committed.
-    pub(super) fn commit_in_transaction(&mut self, offsets: Range<Offset>) -> Vec<(RecordId, Reason)> {
-        let mut repeats = Vec::new();
-        for (offset, delivery) in self.deliveries.clone().range(offsets) {
-            let reason = self.redelivered.get(&delivery.record).filter(|_| delivery.committed);
-            repeats.extend(reason.map(|reason| (delivery.record, *reason)));
-            self.deliveries.insert_mut(*offset, Delivery { committed: true, ..*delivery });
-        }
-        repeats
-    }
-
-    pub(super) fn abandon(&mut self, offset: Offset) {
-        if self.deliveries.get(&offset).is_some_and(|delivery| !delivery.processed) {
-            self.abandoned.insert(offset);
+    pub(super) fn new(subscribed: Stamp, first_position: Offset) -> Self {
+        Progress {
+            deliveries: RedBlackTreeMapSync::default(),
+            readers: LiteMap::new(),
+            subscribed,
+            first_position,
+            frontier: Offset::ZERO,
+            advanced: subscribed,
+            commit: None,
+            setback: None,
+            rewritten: None,
+            owner: None,
+            live_keys: RedBlackTreeMapSync::default(),
         }
     }
 
-    /// The application chose this position, so nothing that it repeats or passes is a mistake.
-    pub(super) fn seek(&mut self, to: Offset) {
-        for (offset, delivery) in self.deliveries.clone().range(to..) {
-            self.deliveries.insert_mut(*offset, Delivery { replay: true, ..*delivery });
+    /// The one rule for a record's state. `aborted_output` finds an abort that discarded a delivery's result.
+    pub(super) fn state(
+        &self,
+        log: &Log,
+        id: &EntryId,
+        aborted_output: &dyn Fn(&Delivery) -> Option<Reason>,
+    ) -> ReadState {
+        let (untouched, offset) = (Delivery::default(), id.0);
+        let (entry, delivery) = (&log.entries[id], self.deliveries.get(id).unwrap_or(&untouched));
+        if delivery.processed != Repeats::Never {
+            return match aborted_output(delivery) {
+                Some(reason) if self.commit.is_some_and(|(committed, _)| offset < committed) => {
+                    ReadState::Skipped(reason)
+                }
+                Some(_) => ReadState::InProgress,
+                None => ReadState::Processed,
+            };
         }
-        self.abandoned = self.abandoned.split_off(&to);
-        self.frontier = self.frontier.max(Some(to));
+        let (cleanup, resumes_at) = (log.cleanup(id), self.resumes_at());
+        let is_behind = cleanup.is_some() || resumes_at.is_none_or(|next| offset < next);
+        let is_buffered = |reader: &Reader| {
+            reader.position <= offset && reader.buffer.iter().any(|batch| batch.name_at(offset) == Some(id.1))
+        };
+        match (cleanup, delivery.passed.as_deref().filter(|_| is_behind)) {
+            _ if delivery.in_progress > 0 => ReadState::InProgress,
+            _ if !self.should_read(id, entry) || log.is_aborted(id) => ReadState::Exempt,
+            (Some(_), _) if self.readers.values().any(is_buffered) => ReadState::Waiting,
+            _ if delivery.is_excused && is_behind => ReadState::Exempt,
+            (_, Some(reason)) => ReadState::Skipped(*reason),
+            (Some(Cleanup::Deleted(reason)), _) => ReadState::Skipped(self.committed_early(id).unwrap_or(**reason)),
+            (Some(Cleanup::TombstoneExpired(reason)), _) if self.has_stale_value(id, entry) => {
+                ReadState::Skipped(**reason)
+            }
+            (Some(_), _) => ReadState::Exempt,
+            (None, None) => {
+                self.committed_early(id).filter(|_| is_behind).map_or(ReadState::Waiting, ReadState::Skipped)
+            }
+        }
+    }
+
+    fn should_read(&self, id: &EntryId, entry: &Entry) -> bool {
+        entry.written > self.subscribed || id.0 >= self.first_position
+    }
+
+    fn resumes_at(&self) -> Option<Offset> {
+        self.readers.values().map(|reader| reader.position).min().or(self.commit.map(|(offset, _)| offset))
+    }
+
+    /// Whether an unprocessed tombstone had a value to delete. Polling it has already removed its key from `live_keys`.
+    fn has_stale_value(&self, id: &EntryId, tombstone: &Entry) -> bool {
+        self.deliveries.get(id).is_some_and(|it| it.polled.is_some())
+            || tombstone.key.and_then(|key| self.live_keys.get(&key)).is_some_and(|value| *value < id.0)
+    }
+
+    fn committed_early(&self, id: &EntryId) -> Option<Reason> {
+        let (consumer, _) = self.deliveries.get(id)?.polled?;
+        let (_, at) = self.commit.filter(|(committed, _)| id.0 < *committed)?;
+        Some(Cause::CommittedBeforeProcessing { consumer }.at(at))
+    }
+
+    /// Whether a record behind this consumer's position only went into the table of another process.
+    pub(super) fn is_table_incomplete(&self, log: &Log, id: ConsumerIndex, started: Stamp) -> bool {
+        let behind = ids(Offset::ZERO..self.readers.get(&id).map_or(Offset::ZERO, |reader| reader.uncommitted_from));
+        let mut kept =
+            self.deliveries.range(behind).filter(|(id, _)| log.entries.contains_key(id) && log.cleanup(id).is_none());
+        kept.any(|(_, delivery)| delivery.polled.is_some_and(|(by, at)| by != id || at < started))
+    }
+
+    pub(super) fn update<T>(&mut self, id: EntryId, change: impl FnOnce(&mut Delivery) -> T) -> T {
+        let mut delivery = self.deliveries.get(&id).cloned().unwrap_or_default();
+        let result = change(&mut delivery);
+        self.deliveries.insert_mut(id, delivery);
+        result
+    }
+
+    pub(super) fn update_polled(&mut self, offsets: Range<Offset>, change: &mut dyn FnMut(&mut Delivery)) {
+        for (id, _) in self.deliveries.clone().range(ids(offsets)).filter(|(_, it)| it.polled.is_some()) {
+            self.deliveries.get_mut(id).into_iter().for_each(&mut *change);
+        }
+    }
+
+    /// Sets a consumer's position. `reason` explains any gap that nothing else does.
+    pub(super) fn set_position(&mut self, log: &Log, id: ConsumerIndex, to: Offset, at: Stamp, reason: Reason) {
+        self.readers.insert(id, Reader { position: to, buffer: Vec::new(), positioned: at, uncommitted_from: to });
+        self.owner = Some(id);
+        self.first_position = self.first_position.min(to.max(log.start()));
+        self.frontier = self.frontier.min(to);
+        // A position beyond the log is reset before anything is read.
+        if to <= log.end {
+            self.pass(log, to, reason);
+        }
+    }
+
+    /// The group has moved on to this offset.
+    pub(super) fn pass(&mut self, log: &Log, to: Offset, reason: Reason) {
+        for (id, entry) in log.entries.range(ids(self.frontier..to)) {
+            let is_handled =
+                |it: &Delivery| it.processed != Repeats::Never || it.in_progress > 0 || it.passed.is_some();
+            if self.deliveries.get(id).is_some_and(is_handled) || !self.should_read(id, entry) {
+                continue;
+            }
+            let rewrite = self.rewritten.filter(|(passed, _)| id.0 < *passed).map(|(_, reason)| reason);
+            let reason = match log.cleanup(id) {
+                Some(Cleanup::Deleted(deletion)) => **deletion,
+                Some(Cleanup::TombstoneExpired(expiry)) if self.has_stale_value(id, entry) => **expiry,
+                Some(_) => {
+                    self.update(*id, |delivery| delivery.is_excused = true);
+                    continue;
+                }
+                None => rewrite.unwrap_or(reason),
+            };
+            let passed = Some(Arc::new(self.committed_early(id).unwrap_or(reason)));
+            self.update(*id, |delivery| delivery.passed = passed);
+        }
+        self.frontier = self.frontier.max(to);
+    }
+
+    /// The application chose to go from one offset to another, so nothing that it repeats or passes is a mistake.
+    pub(super) fn allow_jump(&mut self, log: &Log, from: Offset, to: Offset) {
+        self.update_polled(to..OFFSET_MAX, &mut |delivery| delivery.expects_replay = true);
+        for (id, _) in log.entries.range(ids(from..to)).filter(|(id, _)| log.cleanup(id).is_none()) {
+            self.update(*id, |delivery| delivery.is_excused = true);
+        }
     }
 
     /// Rewinding the committed offset, or moving it past what was read, is as deliberate as a seek.
-    pub(super) fn commit_explicitly(&mut self, offset: Offset) {
-        if self.commit.is_some_and(|(before, _)| offset < before) || self.frontier < Some(offset) {
-            self.seek(offset);
+    pub(super) fn commit_explicitly(&mut self, log: &Log, offset: Offset) {
+        if self.commit.is_some_and(|(before, _)| offset < before) || self.frontier < offset {
+            self.allow_jump(log, self.frontier, offset);
         }
     }
 
-    pub(super) fn truncate(&mut self, end: Offset, reason: Reason) {
-        if let Some(frontier) = self.frontier.filter(|frontier| *frontier > end) {
-            (self.frontier, self.rewritten) = (Some(end), Some((frontier, reason)));
+    pub(super) fn set_commit(&mut self, offset: Option<Offset>, at: Stamp, if_lower: Cause) {
+        let before = self.commit.map(|(offset, _)| offset);
+        if offset < before {
+            self.setback = before.map(|before| (before, if_lower.at(at)));
+        }
+        if offset != before {
+            self.commit = offset.map(|offset| (offset, at));
+            let covered = before.unwrap_or_default()..offset.unwrap_or_default();
+            self.update_polled(covered, &mut |delivery| _ = delivery.claimed.get_or_insert(at));
+        }
+    }
+
+    /// A commit is all that a broker learns about an external client's work.
+    pub(super) fn assume_processed(&mut self, log: &Log, end: Offset, at: Stamp) {
+        let start = self.commit.map_or(Offset::ZERO, |(offset, _)| offset);
+        for (id, _) in
+            log.entries.range(ids(start..end)).filter(|(id, _)| log.cleanup(id).is_none() && !log.is_aborted(id))
+        {
+            self.update(*id, |delivery| delivery.processed.add(true));
+            self.advanced = at;
+        }
+        self.first_position = self.first_position.min(end);
+    }
+
+    pub(super) fn track_key(&mut self, offset: Offset, entry: &Entry) {
+        match (entry.key, entry.kind) {
+            (Some(key), EntryKind::Value) => self.live_keys.insert_mut(key, offset),
+            (Some(key), _) => _ = self.live_keys.remove_mut(&key),
+            (None, _) => {}
+        }
+    }
+
+    /// Its consumer stopped before it had processed the record.
+    pub(super) fn abandon(&mut self, id: EntryId) {
+        self.update(id, |delivery| delivery.in_progress = delivery.in_progress.saturating_sub(1));
+        self.frontier = self.frontier.min(id.0);
+    }
+
+    /// The log has different records from this offset on.
+    pub(super) fn rewrite(&mut self, from: Offset, reason: Reason) {
+        if self.frontier > from {
+            (self.rewritten, self.frontier) = (Some((self.frontier, reason)), from);
         }
     }
 
     pub(super) fn topic_deleted(&mut self, at: Stamp) {
-        self.truncate(Offset::ZERO, Cause::TopicRecreated.at(at));
-        self.skipped_in_deleted.extend(std::mem::take(&mut self.skipped).into_values());
+        self.rewrite(Offset::ZERO, Cause::TopicRecreated.at(at));
         (self.commit, self.setback) = (None, None);
-        self.abandoned.clear();
-    }
-
-    pub(super) fn skipped(&self) -> impl Iterator<Item = &(RecordId, Reason)> {
-        self.skipped.values().chain(&self.skipped_in_deleted)
-    }
-
-    /// A consumer continues at an offset that the application didn't choose. `reset` is the reason for any gap that
-    /// has no other. A new group isn't expected to read what was written before it `subscribed`.
-    pub(super) fn resume(&mut self, to: Offset, partition: Option<&Partition>, subscribed: Stamp, reset: Reason) {
-        if self.skipped.last_key_value().is_some_and(|(last, _)| *last >= to) {
-            for offset in self.skipped.split_off(&to).into_keys() {
-                self.frontier = self.frontier.min(Some(offset));
-                self.abandon(offset);
-            }
-        }
-        while let Some(offset) = self.abandoned.first().copied().filter(|offset| *offset < to) {
-            self.abandoned.remove(&offset);
-            let Some(&Delivery { record, consumer, .. }) = self.deliveries.get(&offset) else { continue };
-            let commit = self.commit.filter(|(committed, _)| offset < *committed);
-            let reason = commit.map_or(reset, |(_, at)| Cause::CommittedBeforeProcessing { consumer }.at(at));
-            self.skipped.insert(offset, (record, reason));
-        }
-        let from = self.frontier;
-        self.frontier = from.max(Some(to));
-        let Some(partition) = partition else { return };
-        for (offset, record, written) in partition.log.records(from.unwrap_or(Offset::ZERO)..to) {
-            let delivered = self.deliveries.get(&offset).map(|delivery| delivery.record);
-            if delivered != Some(record) && (from.is_some() || written > subscribed) {
-                let truncation = self.rewritten.filter(|(passed, _)| offset < *passed).map(|(_, reason)| reason);
-                self.skipped.insert(offset, (record, partition.deletion_of(offset).or(truncation).unwrap_or(reset)));
-            }
-        }
     }
 }

@@ -1,191 +1,244 @@
-//! Clients that can't make progress. Waiting isn't enough for that: something has to be in the way.
+//! Records that wait while their client makes no progress. They are reported whether or not the reason is known.
 
-use super::finding::{Findings, Reason, Stamp};
+use litemap::LiteMap;
+
+use super::finding::{Findings, Reason};
+use super::group::{Backlog, Group};
+use super::obstacles::{is_overdue, metadata};
+use super::progress::Progress;
 use super::{Cause, Client, FindingKind, Summarizer};
-use crate::command::{Acks, Link};
-use crate::ids::{Endpoint, GroupId, Offset, PartitionId, ProducerIndex, TopicName};
-use crate::state::Known;
-use crate::world::{Consumer, PartitionView, Process, World};
-use std::collections::BTreeMap;
+use crate::command::{Acks, Polls};
+use crate::groups::GroupPhase;
+use crate::groups::member::Step;
+use crate::ids::{GroupId, PartitionId, ProducerIndex, TopicName};
+use crate::state::BlockedOn;
+use crate::world::{Asking, Consumer, PartitionView, Process, Producer, REQUEST_TIMEOUT_MS, World};
 
-/// How long a fault or an open transaction may hold records up before they are stuck. A failover takes less.
-const GRACE_MS: i64 = 15_000;
+/// A fetch that has had no response for this long has been lost.
+const FETCH_OVERDUE_MS: i64 = 2_000;
 
 impl Summarizer {
-    pub(super) fn report_stuck(&self, world: &World, findings: &mut Findings) {
-        for ((producer, partition), (records, oldest)) in self.producers.backlogs() {
-            if let Some(reason) = self.producer_blocker(world.partition(partition), producer, oldest) {
-                findings.add(FindingKind::Stuck, Client::Producer(producer), reason, (partition, records));
+    pub(super) fn report_stuck_producers(
+        &self,
+        world: &World,
+        backlogs: &LiteMap<(ProducerIndex, PartitionId), Backlog>,
+        findings: &mut Findings,
+    ) {
+        for (&(id, partition), backlog) in backlogs {
+            let (view, producer) = (world.partition(partition), world.producers.get(&id));
+            let needs_replication = producer.is_none_or(|it| it.settings.acks == Acks::All);
+            let lacks_id = producer.is_some_and(Producer::needs_producer_id) && world.active_controller().is_none();
+            let reason = self
+                .producers
+                .id_unavailable
+                .get(&id)
+                .filter(|_| lacks_id)
+                .map(|at| Cause::NoProducerId.at(*at))
+                .or_else(|| self.partition_blocker(view, id.into(), needs_replication, backlog.since))
+                .or_else(|| self.transaction_coordinator_blocker(world, producer?))
+                .or_else(|| is_overdue(world, backlog.since).then(|| self.why_pending(view, id, backlog)));
+            if let Some(reason) = reason {
+                findings.add(FindingKind::Stuck, Client::Producer(id), reason, (partition, backlog.records));
             }
         }
         for producer in world.producers.values().filter(|producer| !producer.ended) {
-            if let Some(reason) = self.transaction_coordinator_blocker(world, producer.id) {
+            if let Some(reason) = self.transaction_coordinator_blocker(world, producer) {
                 findings.entry(FindingKind::Stuck, Some(Client::Producer(producer.id)), reason);
             }
         }
-        for (group, members) in live_groups(world) {
-            self.report_stuck_group(world, group, &members, findings);
-        }
     }
 
-    fn producer_blocker(&self, partition: PartitionView<'_>, id: ProducerIndex, oldest: Stamp) -> Option<Reason> {
-        let (world, settings) = (partition.world, self.producers.settings(id));
-        let lacks_id = world.producers.get(&id)?.needs_producer_id() && world.active_controller().is_none();
-        if let Some(at) = self.producers.id_unavailable.get(&id).filter(|_| lacks_id) {
-            return Some(Cause::NoProducerId.at(*at));
-        }
-        self.partition_blocker(partition, id.into(), settings.acks == Acks::All, oldest)
-            .or_else(|| self.transaction_coordinator_blocker(world, id))
-    }
-
-    fn transaction_coordinator_blocker(&self, world: &World, id: ProducerIndex) -> Option<Reason> {
-        let partition = world.partition_of_transaction(self.producers.settings(id).transactional_id?);
-        self.coordinator_blocker(world, TopicName::TRANSACTIONS, partition)
-    }
-
-    fn report_stuck_group(&self, world: &World, id: GroupId, members: &[&Consumer], findings: &mut Findings) {
-        let (Some(group), client) = (self.consumers.groups.get(&id), Client::Group(id)) else { return };
-        let member = members.iter().find(|member| member.settings.member.is_some());
-        let coordinator = member
-            .and_then(|member| self.coordinator_blocker(world, TopicName::OFFSETS, world.group_partition(member.id)));
-        let stopped = |member: &Consumer| {
-            Some(Cause::NoPosition(member.stopped?).at(self.consumers.consumers.get(&member.id)?.stopped))
-        };
-        for reason in members.iter().filter_map(|member| stopped(member)).chain(coordinator) {
-            findings.entry(FindingKind::Stuck, Some(client), reason);
-        }
-        for (partition, progress) in &group.progress {
-            let (Some(tracked), Some(from)) = (self.cluster.partitions.get(partition), progress.frontier()) else {
-                continue;
-            };
-            let mut unread = tracked.log.records(from..tracked.log.end());
-            let Some((next, _, written)) = unread.next() else { continue };
-            let view = world.partition(*partition);
-            let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));
-            let reason = match owners.min_by_key(|owner| owner.process() != Process::Up) {
-                Some(owner) => stopped(owner).or_else(|| self.consumer_blocker(view, owner, next, written)),
-                None => coordinator.or_else(|| {
-                    let owner = self.consumers.consumers.get(&progress.owner?)?;
-                    owner.why_unassigned(*partition).filter(|reason| is_overdue(world, reason.at.max(written)))
-                }),
-            };
-            if let Some(reason) = reason {
-                findings.add(FindingKind::Stuck, client, reason, (*partition, 1 + unread.count()));
-            }
-        }
-    }
-
-    fn consumer_blocker(
-        &self,
-        partition: PartitionView<'_>,
-        consumer: &Consumer,
-        next: Offset,
-        written: Stamp,
-    ) -> Option<Reason> {
-        let needs_replication = partition.leader().is_some_and(|(leader, _)| next >= leader.high_watermark);
-        self.partition_blocker(partition, consumer.id.into(), needs_replication, written).or_else(|| {
-            let (offset, reason) = self.open_transaction(partition)?;
-            (consumer.settings.reads_committed && offset <= next).then_some(reason)
+    fn transaction_coordinator_blocker(&self, world: &World, producer: &Producer) -> Option<Reason> {
+        let home = world.partition_of_transaction(producer.settings.transactional_id?);
+        self.coordinator_blocker(world, TopicName::TRANSACTIONS, home).or_else(|| {
+            let coordinator = metadata(world.partition(home?))?.partition.leader?;
+            self.faults_between(world, producer.id.into(), coordinator.into()).find(|it| is_overdue(world, it.at))
         })
     }
 
-    /// The last stable offset, if the transaction that begins there is hanging or has been open for long.
-    pub(super) fn open_transaction(&self, partition: PartitionView<'_>) -> Option<(Offset, Reason)> {
-        let ((leader, _), world) = (partition.leader()?, partition.world);
-        let offset = Some(leader.last_stable_offset()).filter(|offset| *offset < leader.high_watermark)?;
-        let producer = leader.log.batches_from(offset).next()?.batch.producer_id;
-        let written = self.cluster.partitions.get(&partition.id)?.log.written_at(offset)?;
-        let cause = match self.transactions.timeout_ms(producer, partition.id) {
-            Some(timeout_ms) => is_overdue(world, written).then_some(Cause::OpenTransaction { timeout_ms })?,
-            // Its marker may be written already, and only waiting for the high watermark.
-            None if leader.log.batches_from(leader.high_watermark).any(|batch| batch.batch.producer_id == producer) => {
-                return None;
+    fn why_pending(&self, partition: PartitionView<'_>, id: ProducerIndex, backlog: &Backlog) -> Reason {
+        let Some(producer) = partition.producer(id) else { return Cause::Unexplained.at(backlog.since) };
+        let (linger_ms, mut sends) = (producer.node.settings.linger_ms, self.producers.sends.values());
+        let cause = match (
+            sends.find(|it| it.created == backlog.since).and_then(|it| it.retry),
+            producer.node.blocked_send(),
+        ) {
+            _ if metadata(partition).is_none() => Cause::TopicMissing(partition.id.topic),
+            (Some((error, at)), _) => return Cause::Retrying(error).at(at),
+            _ if producer.in_flight().next().is_some() => Cause::RequestUnanswered,
+            (_, Some(blocked)) if matches!(blocked.on, BlockedOn::Metadata(_)) => Cause::RequestUnanswered,
+            _ if producer.unsent_since().is_some_and(|at| partition.world.tick < at.plus_ms(linger_ms.into())) => {
+                Cause::Lingering { linger_ms }
             }
-            None => Cause::HangingTransaction {
-                verification: world.topic.transaction_checks.verifies_partitions,
-                version: world.topic.transaction_version.level(),
-            },
+            _ => Cause::Unexplained,
         };
-        Some((offset, cause.at(written)))
+        cause.at(backlog.since)
     }
 
-    fn coordinator_blocker(&self, world: &World, topic: TopicName, partition: Option<PartitionId>) -> Option<Reason> {
-        let Some(partition) = partition.filter(|id| metadata(world.partition(*id)).is_some()) else {
-            return self.cluster.missing_topics.get(&topic).copied();
-        };
-        let view = world.partition(partition);
-        let registration = &metadata(view)?.partition;
-        let reason = self.unavailability(view).or_else(|| {
-            self.process_fault(registration.leader?.into()).filter(|reason| is_overdue(world, reason.at))
-        })?;
-        let cause = match reason.cause {
-            Cause::BelowMinInSync { in_sync, min_in_sync } => {
-                Cause::CoordinatorBelowMinInSync { partition, in_sync, min_in_sync }
+    pub(super) fn report_stuck_group(
+        &self,
+        world: &World,
+        group: &Group,
+        backlogs: &[Backlog],
+        findings: &mut Findings,
+    ) {
+        let (members, client) = (live_members(world, group.id), Client::Group(group.id));
+        for reason in members.iter().filter_map(|it| self.no_position(it).or_else(|| self.no_coordinator(world, it))) {
+            findings.entry(FindingKind::Stuck, Some(client), reason);
+        }
+        for backlog in backlogs {
+            let (view, progress) = (world.partition(backlog.partition), &group.progress[&backlog.partition]);
+            let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));
+            let reason = match owners.min_by_key(|owner| owner.process() != Process::Up) {
+                Some(owner) => self.no_position(owner).or_else(|| self.why_unread(view, owner, progress, backlog)),
+                None => members.iter().find_map(|member| self.no_coordinator(world, member)).or_else(|| {
+                    let reason = || self.why_unowned(view, group.id, progress, backlog);
+                    is_overdue(world, backlog.since).then(|| reason().unwrap_or(Cause::Unexplained.at(backlog.since)))
+                }),
+            };
+            if let Some(reason) = reason {
+                findings.add(FindingKind::Stuck, client, reason, (backlog.partition, backlog.records));
             }
-            _ => Cause::NoCoordinator { partition, replicas: registration.replicas.len() },
-        };
-        Some(cause.at(reason.at))
-    }
-
-    /// Whether the partition is offline or below its minimum ISR.
-    pub(super) fn unavailability(&self, partition: PartitionView<'_>) -> Option<Reason> {
-        let (changed, known) = (self.cluster.partitions.get(&partition.id)?.changed?, metadata(partition)?);
-        let (replicas, in_sync, min_in_sync) =
-            (known.partition.replicas.len(), known.partition.isr.len(), known.min_in_sync());
-        match known.partition.leader {
-            None => Some(Cause::NoLeader { replicas, unclean_elections: known.topic.unclean_elections }.at(changed)),
-            Some(_) => (in_sync < min_in_sync).then(|| Cause::BelowMinInSync { in_sync, min_in_sync }.at(changed)),
         }
     }
 
-    /// What keeps a client from the leader or, if it `needs_replication`, the leader from its in-sync followers.
-    fn partition_blocker(
+    fn no_position(&self, consumer: &Consumer) -> Option<Reason> {
+        Some(Cause::NoPosition(consumer.stopped?).at(self.consumers.applications.get(&consumer.id)?.stopped))
+    }
+
+    fn no_coordinator(&self, world: &World, consumer: &Consumer) -> Option<Reason> {
+        consumer.settings.member.filter(|_| consumer.process() == Process::Up)?;
+        let (home, started) =
+            (world.group_partition(consumer.id), self.consumers.applications.get(&consumer.id)?.started);
+        self.coordinator_blocker(world, TopicName::OFFSETS, home).or_else(|| {
+            let coordinator = metadata(world.partition(home?))?.partition.leader?;
+            self.faults_between(world, consumer.id.into(), coordinator.into())
+                .find(|it| is_overdue(world, it.at.max(started)))
+        })
+    }
+
+    /// `None` if the partition's owner is only lagging.
+    fn why_unread(
         &self,
         partition: PartitionView<'_>,
-        client: Endpoint,
-        needs_replication: bool,
-        waiting_since: Stamp,
+        owner: &Consumer,
+        progress: &Progress,
+        backlog: &Backlog,
     ) -> Option<Reason> {
-        let blocks = |reason: &Reason| needs_replication || matches!(reason.cause, Cause::NoLeader { .. });
-        if let Some(reason) = self.unavailability(partition).filter(blocks) {
-            return Some(reason);
+        let (world, place, application) =
+            (partition.world, partition.place(owner.id)?, self.consumers.applications.get(&owner.id)?);
+        if application.next_done_at().is_some() {
+            return None;
         }
-        let (world, registration) = (partition.world, &metadata(partition)?.partition);
-        let leader = registration.leader?.into();
-        let followers = registration.isr.iter().filter(|_| needs_replication).map(|id| Endpoint::from(*id));
-        let faults = [leader, client].into_iter().chain(followers).flat_map(|peer| {
-            let link = Link { from: peer, to: leader };
-            [self.process_fault(peer), self.link_fault(world, link), self.link_fault(world, link.back())]
-        });
-        faults.flatten().find(|reason| is_overdue(world, reason.at.max(waiting_since)))
+        let needs_replication = partition.leader().is_some_and(|(leader, _)| backlog.first >= leader.high_watermark);
+        let transaction = self
+            .open_transaction(partition)
+            .filter(|(offset, _)| owner.settings.reads_committed && *offset <= backlog.first);
+        let obstacle = self.partition_blocker(partition, owner.id.into(), needs_replication, backlog.since);
+        let since = backlog.since.max(application.assigned);
+        if obstacle.is_some() || transaction.is_some() || !is_overdue(world, since) {
+            return obstacle.or(transaction.map(|(_, reason)| reason));
+        }
+        let is_unanswered = |leader| match owner.fetch_status(leader) {
+            Asking::Asked(it) => it.give_up.plus_ms(FETCH_OVERDUE_MS - REQUEST_TIMEOUT_MS) <= world.tick,
+            _ => false,
+        };
+        let is_committing =
+            owner.membership.as_ref().is_some_and(|it| it.member.prepares()) || owner.closes_by().is_some();
+        let aborted = progress.deliveries.range(super::log::ids(backlog.first..place.position)).next().and_then(
+            |(_, delivery)| {
+                self.transactions
+                    .outputs
+                    .discarded_result(&self.consumers.groups.get(&owner.group())?.transactional_ids, delivery)
+            },
+        );
+        let known = self
+            .process_fault(owner.id.into())
+            .or(aborted)
+            .or_else(|| {
+                self.no_coordinator(world, owner)
+                    .or(application.commit_failure)
+                    .filter(|_| is_committing || place.unstable)
+            })
+            .or(progress.rewritten.filter(|_| backlog.first < place.position).map(|(_, reason)| reason));
+        known.or_else(|| {
+            Some(
+                match () {
+                    () if place.unstable => Cause::UnstableOffset,
+                    () if owner.settings.polls == Polls::ByHand => Cause::NotPolling { consumer: owner.id },
+                    () if place.leader.leader.is_some_and(is_unanswered) => Cause::RequestUnanswered,
+                    () if place.leader.leader != partition.leader().map(|(leader, _)| leader.id) => {
+                        Cause::StaleMetadata
+                    }
+                    () if needs_replication => Cause::NotYetReplicated,
+                    // It has just finished its last poll's records.
+                    () if world.tick < owner.busy_until.plus_ms(FETCH_OVERDUE_MS) => return None,
+                    () => Cause::Unexplained,
+                }
+                .at(since),
+            )
+        })
     }
 
-    fn process_fault(&self, process: Endpoint) -> Option<Reason> {
-        self.cluster.not_running.get(&process).map(|at| Cause::NotRunning(process).at(*at))
+    fn why_unowned(
+        &self,
+        partition: PartitionView<'_>,
+        group: GroupId,
+        progress: &Progress,
+        backlog: &Backlog,
+    ) -> Option<Reason> {
+        let (world, topic) = (partition.world, partition.id.topic);
+        let subscribes =
+            |it: &&Consumer| it.topic() == topic || it.settings.subscription().is_some_and(|it| it.every_topic);
+        let subscribers = || world.consumers.values().filter(|it| it.group() == group).filter(subscribes);
+        let is_active = |it: &&Consumer| {
+            it.process() == Process::Up
+                && !it.settings.assigned
+                && it.membership.as_ref().is_none_or(|it| it.member.step != Step::Ended)
+        };
+        let phase = if let GroupId::Named(id) = group { world.group_state(id).map(|(phase, _)| phase) } else { None };
+        let applications = || subscribers().filter_map(|it| self.consumers.applications.get(&it.id));
+        let Some(active) = subscribers().find(is_active) else {
+            let is_external = subscribers().next().is_none()
+                && progress.owner.is_none()
+                && phase.is_some_and(|it| it != GroupPhase::Empty);
+            let closed = applications().map(|it| it.stopped).max().unwrap_or(backlog.since);
+            return applications()
+                .find_map(|it| it.fatal_error)
+                .or_else(|| subscribers().find_map(|it| self.process_fault(it.id.into())))
+                .or((!is_external).then(|| Cause::NoConsumer.at(closed)));
+        };
+        let is_known = |it: &Consumer| {
+            it.membership.as_ref().is_some_and(|it| it.member.heard().get(&topic) > Some(&partition.id.index))
+        };
+        let last_owner =
+            progress.owner.and_then(|id| self.consumers.applications.get(&id)?.why_unassigned(partition.id));
+        self.awaited_member(world, group).or_else(|| match phase {
+            _ if subscribers().filter(is_active).all(|it| it.settings.polls == Polls::ByHand) => {
+                Some(Cause::NotPolling { consumer: active.id }.at(backlog.since))
+            }
+            Some(GroupPhase::PreparingRebalance | GroupPhase::CompletingRebalance | GroupPhase::Reconciling) => {
+                let at = last_owner.map_or(backlog.since, |reason| reason.at);
+                let is_busy = |it: &&Consumer| it.busy_until > world.tick || it.settings.polls == Polls::ByHand;
+                let slow = live_members(world, group).into_iter().find(is_busy).and_then(|it| it.settings.member);
+                Some(
+                    slow.map_or(Cause::Rebalancing, |it| Cause::SlowRebalance { interval_ms: it.max_poll_interval_ms })
+                        .at(at),
+                )
+            }
+            _ if !subscribers().filter(is_active).all(is_known) => Some(Cause::StaleMetadata.at(backlog.since)),
+            _ => Some(Cause::Rebalancing.at(last_owner?.at)).filter(|_| phase != Some(GroupPhase::Stable)),
+        })
     }
 
-    fn link_fault(&self, world: &World, link: Link) -> Option<Reason> {
-        let is_down = world.network.cut.contains_key(&link) || world.network.held.contains_key(&link);
-        self.cluster.link_faults.get(&link).filter(|_| is_down).map(|at| Cause::LinkDown(link).at(*at))
+    /// A member that went silent without leaving, and whose session hasn't run out.
+    fn awaited_member(&self, world: &World, group: GroupId) -> Option<Reason> {
+        let members = self.consumers.applications.values().filter(|it| it.group() == group);
+        members.filter_map(|it| it.awaited_until()).find(|(until, _)| world.tick < *until).map(|(_, reason)| reason)
     }
 }
 
-fn is_overdue(world: &World, since: Stamp) -> bool {
-    since.tick.plus_ms(GRACE_MS) <= world.tick
-}
-
-/// The newest metadata that any broker or controller has about a partition.
-pub(super) fn metadata(partition: PartitionView<'_>) -> Option<&Known> {
-    let active = partition.world.active_controller().and_then(|active| partition.state.known.get(&active.id.into()));
-    let newest = || partition.state.known.values().max_by_key(|known| known.partition.partition_epoch);
-    active.or_else(newest).filter(|known| known.partition.is_known())
-}
-
-/// The consumers that haven't crashed or closed, by group.
-pub(super) fn live_groups(world: &World) -> BTreeMap<GroupId, Vec<&Consumer>> {
-    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for consumer in world.consumers.values().filter(|consumer| !matches!(consumer.process(), Process::Down { .. })) {
-        groups.entry(consumer.group()).or_default().push(consumer);
-    }
-    groups
+/// A group's consumers that haven't crashed or closed.
+pub(super) fn live_members(world: &World, group: GroupId) -> Vec<&Consumer> {
+    world.consumers.values().filter(|it| it.group() == group && !matches!(it.process(), Process::Down { .. })).collect()
 }

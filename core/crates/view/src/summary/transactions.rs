@@ -1,6 +1,7 @@
 //! Transactions that didn't end the way their producer intended.
 
 use super::finding::{Findings, Reason, Stamp};
+use super::outputs::Outputs;
 use super::{Cause, Client};
 use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
 use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, ProducerIndex, TransactionalId};
@@ -21,6 +22,7 @@ struct Transaction {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Transactions {
     version: i8,
+    pub outputs: Outputs,
     ids: BTreeMap<ProducerIndex, TransactionalId>,
     transactions: BTreeMap<TransactionalId, Transaction>,
     end_requests: BTreeMap<MessageId, Stamp>,
@@ -29,6 +31,13 @@ pub(super) struct Transactions {
 
 impl Transactions {
     pub(super) fn push(&mut self, event: &Event) {
+        if let EventKind::RecordAccumulated { producer, .. }
+        | EventKind::ProducerTurned { producer, .. }
+        | EventKind::ProducerEnded { producer, .. } = event.kind
+            && let Some(id) = self.ids.get(&producer)
+        {
+            self.outputs.push(event, producer, *id);
+        }
         match &event.kind {
             EventKind::ClusterStarted(settings) => self.version = settings.transaction_version.level(),
             EventKind::ProducerAdded { producer, settings } => {

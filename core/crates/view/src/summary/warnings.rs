@@ -1,13 +1,15 @@
 //! States that harm no record yet, but that an operator would ask about.
 
 use super::finding::{Findings, Reason};
-use super::stuck::{live_groups, metadata};
+use super::log::{OFFSET_MAX, ids};
+use super::obstacles::{is_overdue, metadata};
+use super::stuck::live_members;
 use super::{Cause, Client, Summarizer};
 use crate::command::{GroupProtocol, RemoteAssignor};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
 use crate::ids::{GroupId, PartitionId};
-use crate::world::{Consumer, PartitionView, World};
+use crate::world::{Consumer, PartitionView, Process, World};
 use kafka_lab_model::assignors::Assignor;
 use std::collections::BTreeSet;
 
@@ -17,6 +19,7 @@ const COMPACTION_EXPECTED_MS: i64 = 600_000;
 impl Summarizer {
     pub(super) fn report_warnings(&self, world: &World, findings: &mut Findings) {
         self.cluster.full_disks.iter().for_each(|reason| findings.warn(None, *reason, None));
+        self.report_stalled_operations(world, findings);
         for (topic, reason) in &self.cluster.missing_topics {
             if metadata(world.partition(PartitionId { topic: *topic, index: 0 })).is_none() {
                 findings.warn(None, *reason, None);
@@ -29,13 +32,68 @@ impl Summarizer {
                 findings.warn(None, reason, Some(partition.id));
             }
         }
-        for (group, members) in live_groups(world) {
+        for &group in self.consumers.groups.keys() {
+            let members = live_members(world, group);
+            members.iter().for_each(|member| self.report_consumer(world, member, findings));
             if let Some(reason) = self.idle_members(world, group, &members) {
                 findings.warn(Some(Client::Group(group)), reason, None);
             }
             // The next automatic commit saves the position, which is past the marker.
-            if members.iter().all(|member| member.settings.auto_commit_ms.is_none()) {
+            if !members.is_empty() && members.iter().all(|member| member.settings.auto_commit_ms.is_none()) {
                 self.report_marker_lag(group, findings);
+            }
+        }
+    }
+
+    fn report_stalled_operations(&self, world: &World, findings: &mut Findings) {
+        self.lost_quorum(world).into_iter().for_each(|reason| findings.warn(None, reason, None));
+        for (id, partition) in &self.cluster.partitions {
+            if let Some(began) = partition.reassigned.filter(|at| is_overdue(world, *at))
+                && let Some(known) = metadata(world.partition(*id))
+            {
+                let (target, isr) =
+                    (known.partition.adding.iter().chain(&known.partition.replicas), &known.partition.isr);
+                let awaited = target.copied().find(|id| !isr.contains(id));
+                findings.warn(None, Cause::ReassignmentStalled { awaited }.at(began), Some(*id));
+            }
+        }
+        for broker in world.brokers.values().filter(|it| it.duties.stopping && it.process == Process::Up) {
+            if let Some(at) = self.cluster.stop_requests.get(&broker.id.into()).filter(|at| is_overdue(world, **at)) {
+                findings.warn(None, Cause::ShutdownStalled { broker: broker.id }.at(*at), None);
+            }
+        }
+        // A controller would have replaced such a leader by now.
+        for view in world.partition_views().filter(|view| !view.id.topic.is_internal()) {
+            let fault = metadata(view).and_then(|known| self.process_fault(known.partition.leader?.into()));
+            if let Some(reason) = fault.filter(|it| is_overdue(world, it.at)) {
+                findings.warn(None, self.or_lost_quorum(view, reason), Some(view.id));
+            }
+        }
+    }
+
+    fn report_consumer(&self, world: &World, consumer: &Consumer, findings: &mut Findings) {
+        let (id, client) = (consumer.id, Some(Client::Group(consumer.group())));
+        let Some(application) = self.consumers.applications.get(&id) else { return };
+        let is_lasting = |it: &Reason| match it.cause {
+            Cause::CommitOutsideGroup { .. } => true,
+            _ => is_overdue(world, it.at) && it.at > application.assigned && world.places(id).next().is_some(),
+        };
+        let (topic, reads_all) = (consumer.topic(), consumer.settings.member.is_some_and(|it| it.every_topic));
+        let lacks_topic = !reads_all && metadata(world.partition(PartitionId { topic, index: 0 })).is_none();
+        let reasons = [
+            application.commit_failure.filter(is_lasting),
+            lacks_topic.then(|| Cause::TopicMissing(topic).at(application.started)),
+            application.dropped_row.map(|at| Cause::ProgramDropsRecords { consumer: id }.at(at)),
+        ];
+        reasons.into_iter().flatten().for_each(|reason| findings.warn(client, reason, None));
+        for (partition, _) in world.places(id).filter(|_| consumer.settings.program.is_some()) {
+            let progress = self.consumers.groups.get(&consumer.group()).and_then(|it| it.progress.get(&partition));
+            if progress.is_some_and(|it| it.is_table_incomplete(self.cluster.log(partition), id, application.started)) {
+                findings.warn(
+                    client,
+                    Cause::TableIncomplete { consumer: id }.at(application.assigned),
+                    Some(partition),
+                );
             }
         }
     }
@@ -68,7 +126,7 @@ impl Summarizer {
         let (id, busiest) = members().max_by_key(|(_, member)| member.owned.len())?;
         let idle = members().filter(|(_, member)| member.owned.is_empty()).count();
         let cause = Cause::IdleMembers { idle, protocol: busiest.settings.protocol };
-        let assigned = self.consumers.consumers.get(&id)?.assigned;
+        let assigned = self.consumers.applications.get(&id)?.assigned;
         (settled_on_range && idle > 0 && busiest.owned.len() > 1).then(|| cause.at(assigned))
     }
 
@@ -77,8 +135,11 @@ impl Summarizer {
             let (Some((committed, at)), Some(partition)) = (progress.commit, self.cluster.partitions.get(id)) else {
                 continue;
             };
-            let (log, end) = (&partition.log, partition.log.end());
-            if committed < end && log.ends_with_marker() && log.records(committed..end).next().is_none() {
+            let (log, end) = (&partition.log, partition.log.end);
+            if committed < end
+                && log.ends_with_marker()
+                && log.entries.range(ids(committed..OFFSET_MAX)).all(|(id, _)| log.is_aborted(id))
+            {
                 findings.warn(
                     Some(Client::Group(group)),
                     Cause::MarkerLag { lag: end.0 - committed.0 }.at(at),

@@ -69,7 +69,7 @@ pub(super) fn explain(cause: Cause) -> String {
              old ones."
             .into(),
 
-        PollIntervalExceeded { interval_ms, .. } => format!(
+        PollIntervalExceeded { interval_ms, .. } | PollIntervalTooShort { interval_ms } => format!(
             "A member went more than {} between polls, so it lost its partitions and couldn't commit its work.",
             duration(interval_ms.into())
         ),
@@ -156,6 +156,74 @@ pub(super) fn explain(cause: Cause) -> String {
         ActiveSegmentNotCompacted { .. } => "Old values haven't been compacted, because they are in the active \
              segment. It only rolls when a write finds it old enough or full."
             .into(),
+        Unexplained => "The lab can't tell why. The story from this event on may show it.".into(),
+        MistakenForDuplicate => {
+            "The leader took the batch for a duplicate, and acknowledged it without writing it.".into()
+        }
+        CrashedWhileRetrying { last_error } => format!(
+            "The producer crashed before it could deliver the batch{}.",
+            last_error.map(|it| format!(", whose last attempt had ended with {}", it.name())).unwrap_or_default()
+        ),
+        CrashedBelowMinInSync { .. } => {
+            "Too few replicas were in sync, so the batch was still in the producer's buffer when it crashed.".into()
+        }
+        Retrying(it) => format!("It keeps retrying after {}.", it.name()),
+        Lingering { .. } => "The batch is still waiting for more records.".into(),
+        RequestUnanswered => "Its request hasn't been answered, and hasn't timed out yet.".into(),
+        StaleMetadata => "It won't learn of the partition or its leader until it refreshes its metadata.".into(),
+        NotYetReplicated => "The high watermark is waiting for a follower.".into(),
+        TopicMissing(it) => format!("Topic {it} doesn't exist."),
+        TopicDeleted => "The topic was deleted before it was read to the end.".into(),
+        TombstoneExpired { .. } => {
+            "It had read a key's value, but the cleaner removed the tombstone first. It never deleted the key.".into()
+        }
+        AbortedWithoutRewind { consumer } => format!(
+            "The transaction with the output was aborted, and consumer {consumer} didn't seek back to its \
+             committed offset."
+        ),
+        CommittedAhead => "The committed offset was ahead of what the group had read.".into(),
+        StoppedMidPoll { consumer } => {
+            format!("Consumer {consumer} stopped partway through one poll's records, before it could commit them.")
+        }
+        CommitFailed { consumer, error } => format!(
+            "Consumer {consumer}'s commit didn't succeed{}.",
+            error.map(|it| format!(" ({})", it.name())).unwrap_or_default()
+        ),
+        CommitForDeletedTopic { consumer } => format!(
+            "Consumer {consumer} keeps retrying a commit for a deleted topic (UNKNOWN_TOPIC_OR_PARTITION). Before a \
+             rebalance, it reads nothing until that times out."
+        ),
+        AssignedOutsideGroup { consumer } => {
+            format!("Consumer {consumer} uses assign(), so the group doesn't know that it reads the partition too.")
+        }
+        CommitOutsideGroup { consumer } => format!(
+            "Consumer {consumer} uses assign(), so its commits are refused while the group has members \
+             (UNKNOWN_MEMBER_ID)."
+        ),
+        MemberRejected { consumer, error, .. } => {
+            let (name, why) = super::consumer::fatal_error(error);
+            format!("Consumer {consumer} is rejected with the fatal error {name}, because {why}.")
+        }
+        NoConsumer => "None of its running consumers reads that partition.".into(),
+        NotPolling { consumer } => format!("Consumer {consumer} only polls on command."),
+        Rebalancing => "The group is still rebalancing.".into(),
+        UnstableOffset => "Its starting offset depends on a transaction that is still open.".into(),
+        TableIncomplete { consumer } => format!(
+            "Consumer {consumer}'s table lacks the records before its starting offset, which another process read."
+        ),
+        ProgramDropsRecords { consumer } => format!("Consumer {consumer}'s program left a refund out of its table."),
+        AllReplicasDown => "There is no leader, because none of the replicas is running.".into(),
+        QuorumLost { running, voters } => format!(
+            "The controllers have no quorum ({running} of {voters} running{}), so no leader or ISR can change.",
+            if running > voters / 2 { ", but cut off from each other" } else { "" }
+        ),
+        ReassignmentStalled { awaited } => format!(
+            "A reassignment is still in progress{}.",
+            awaited.map(|id| format!(", and can't finish until broker {id} is in sync")).unwrap_or_default()
+        ),
+        ShutdownStalled { broker } => {
+            format!("Broker {broker} was asked to stop, and is still waiting for a controller to allow it.")
+        }
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."

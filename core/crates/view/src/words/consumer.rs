@@ -3,6 +3,7 @@
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::event::ConsumerEvent;
+use crate::groups::member::FatalGroupError;
 use crate::state::ErrorCode;
 
 pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
@@ -13,6 +14,12 @@ pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
         ConsumerEvent::CommitQueued(_) => who.say(" has offsets to commit."),
         ConsumerEvent::CommitWillBeRetried { error, .. } => {
             who.say("'s commit failed (").noun(Noun::Danger, error.name()).say("), so it will retry.")
+        }
+        ConsumerEvent::CommitTopicUnknown { .. } => {
+            who.say("'s commit failed (").noun(Noun::Danger, "UNKNOWN_TOPIC_OR_PARTITION").say("), so it will retry.")
+        }
+        ConsumerEvent::AwaitsTopic(topic) => {
+            who.say(" waits for topic ").noun(Noun::Danger, topic).say(", which doesn't exist.")
         }
         ConsumerEvent::CommitAbandoned(_) => who.say(" gives up on a commit."),
         ConsumerEvent::Closing => who.say(" stops polling, and will close once its commit is done."),
@@ -31,6 +38,22 @@ pub(super) fn commit_failed(who: Sentence, error: ErrorCode) -> Sentence {
         }
         ErrorCode::RequestTimedOut => ". It has run out of time to retry, and can't tell whether the commit was saved.",
         ErrorCode::UnknownTopicId => ". The topic has been deleted.",
-        _ => ". The records it just read will be read again.",
+        _ => ". Whoever resumes from the committed offset will read its records again.",
     })
+}
+
+/// The error's name, and what led to it.
+pub(super) fn fatal_error(error: FatalGroupError) -> (&'static str, &'static str) {
+    match error {
+        FatalGroupError::FencedInstanceId => {
+            ("FENCED_INSTANCE_ID", "another consumer has joined with its group.instance.id")
+        }
+        FatalGroupError::UnreleasedInstanceId => {
+            ("UNRELEASED_INSTANCE_ID", "a member with its group.instance.id hasn't left")
+        }
+        FatalGroupError::InconsistentGroupProtocol => {
+            ("INCONSISTENT_GROUP_PROTOCOL", "it has no assignor in common with the other members")
+        }
+        _ => ("INVALID_REQUEST", "the coordinator rejected its heartbeat"),
+    }
 }

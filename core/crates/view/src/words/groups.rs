@@ -47,7 +47,7 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
                 GroupId::Alone(consumer) => says.span(endpoint((*consumer).into())),
                 GroupId::Named(group) => says.say("group ").noun(Noun::Data, group),
             };
-            says.say(", because the offset hasn't been used for 7 days.")
+            says.say(", because the offset hasn't been used within offsets.retention.minutes.")
         }
         _ => return None,
     })
@@ -61,7 +61,9 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
             who.say(" is in generation ").noun(Noun::Data, is.epoch).say(" and is waiting for its partitions.")
         }
         MemberTurn::HasToJoin => who.say(" learns that the group is rebalancing. It will rejoin on its next poll."),
-        MemberTurn::FindsPartitions => who.say(" learns of new partitions. It will rejoin on its next poll."),
+        MemberTurn::FindsPartitions => {
+            who.say(" learns that its topics have changed. It will rejoin on its next poll.")
+        }
         MemberTurn::HasToReconcile => who.say(" learns which partitions it will get."),
         MemberTurn::Settled => match is.owned.len() {
             0 => who.say(" gets no partitions."),
@@ -78,6 +80,9 @@ fn turned(who: Sentence, turn: MemberTurn, is: &Member) -> Sentence {
                 .say("."),
             ExitReason::JoinFailed => who.say(" couldn't join group ").noun(Noun::Data, group).say(", and will retry."),
         },
+        MemberTurn::Ended if let Some((name, why)) = is.fatal_error().map(super::consumer::fatal_error) => {
+            who.say(" stops with the fatal error ").noun(Noun::Danger, name).say(format!(", because {why}."))
+        }
         // Its group is not told, and waits for it.
         MemberTurn::Ended if is.settings.is_static => {
             who.say(" stops reading, but stays a member of group ").noun(Noun::Data, group).say(".")

@@ -56,7 +56,7 @@ pub use refusals::refused;
 pub use space_time::{describe_space_time, line_words};
 pub use standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
 pub use story::story;
-pub use summary::{FindingText, NO_FINDINGS, describe_counts, describe_finding, describe_summary};
+pub use summary::{FindingText, NO_FINDINGS, describe_account, describe_counts, describe_finding, describe_summary};
 pub use time::{clock, duration};
 pub use transactions::promise_words;
 pub use why::{because, question, remedy, why_not};

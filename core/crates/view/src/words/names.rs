@@ -237,6 +237,9 @@ pub(crate) fn label(body: &Body) -> String {
         }
         Body::OffsetCommit { offset, .. } => format!("commit {offset}"),
         Body::OffsetCommitResponse { answer: Ok(offset), .. } => format!("committed {offset}"),
+        Body::OffsetCommitResponse { answer: Err(crate::world::ErrorCode::UnknownTopicId), .. } => {
+            "unknown topic".to_owned()
+        }
         Body::OffsetCommitResponse { answer: Err(error), .. } => error.name().to_owned(),
         Body::OffsetForLeaderEpoch { asked, .. } => format!("end of epoch {asked}?"),
         Body::OffsetForLeaderEpochResponse { answer: Ok(answer), .. } => match answer {

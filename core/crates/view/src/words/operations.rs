@@ -3,6 +3,7 @@
 use super::names::{broker, endpoint};
 use super::time::duration;
 use super::{Noun, Sentence};
+
 use crate::command::{ElectionType, MAX_BROKERS};
 use crate::event::{ClusterEvent, ClusterRefusal};
 use crate::ids::{BrokerId, TopicName};
@@ -108,6 +109,19 @@ pub(super) fn refused(refusal: ClusterRefusal) -> String {
         ClusterRefusal::DiskNotFull(id) => format!("broker {id}'s disk isn't full; `fill-disk {id}` fills it"),
         ClusterRefusal::Connection(error) => error.to_string(),
         ClusterRefusal::NodeIdInUse(id) => format!("broker {id} can't change its node id while clients are connected"),
+        ClusterRefusal::InvalidTimestamp(time) if time.0 < 0 => format!(
+            "a timestamp can't be negative, and the clock starts at 0; `wait {}s` first",
+            time.0.unsigned_abs().div_ceil(1_000)
+        ),
+        ClusterRefusal::InvalidTimestamp(_) => {
+            String::from("a broker rejects a timestamp that is more than an hour ahead (INVALID_TIMESTAMP)")
+        }
+        ClusterRefusal::NotAssigned(id, None) => {
+            format!("consumer {id} has no partitions (IllegalStateException); wait until it is assigned some")
+        }
+        ClusterRefusal::NotAssigned(id, Some(partition)) => {
+            format!("consumer {id} isn't assigned {partition} (IllegalStateException); choose one of its partitions")
+        }
         ClusterRefusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
         ClusterRefusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),
         ClusterRefusal::AmbiguousPartition { topic, count } => {

@@ -41,7 +41,7 @@ pub fn refused(refusal: Refusal) -> String {
             super::transactions::refused(refusal)
         }
         Refusal::ProducerExists(id) => format!("there is already a producer {id}; use another number"),
-        Refusal::ConsumerExists(id) => format!("there is already a consumer {id}; use another number"),
+        Refusal::ConsumerExists(id) => format!("there is already a consumer {id}; close it or use another name"),
         Refusal::LeaderDoesNotFetch(id) => {
             format!("broker {id} is the leader, so it has nobody to fetch from; `fetch` is for followers")
         }

@@ -1,7 +1,9 @@
 //! Each event as a sentence, with its real numbers.
 
-use super::names::{broker, capital, endpoint, error, high_watermark, offset, offsets};
-use super::names::{label_of_parts, message_label, records, records_of};
+use super::names::{
+    broker, capital, endpoint, error, high_watermark, label_of_parts, message_label, offset, offsets, records,
+    records_of,
+};
 use super::refusals::refused;
 use super::roles::roles_in;
 use super::time::duration;
@@ -391,6 +393,10 @@ fn sent(message: &Message) -> Sentence {
             say.say(" replies to ").span(to).say(" with ").span(error(*code)).say(".")
         }
         Body::OffsetCommitResponse { answer: Ok(_), .. } => say.say(" confirms ").span(to).say("'s commit."),
+        // The error's name depends on whether the consumer commits by topic name or by id.
+        Body::OffsetCommitResponse { answer: Err(ErrorCode::UnknownTopicId), .. } => {
+            say.say(" refuses ").span(to).say("'s commit, because the topic doesn't exist.")
+        }
         Body::OffsetCommitResponse { answer: Err(code), .. } => {
             say.say(" refuses ").span(to).say("'s commit: ").span(error(*code)).say(".")
         }

@@ -3,8 +3,9 @@
 use super::partitions::partition_list;
 use super::{count, counted, endpoint_name, sentence_case, story, with_partitions};
 use crate::ids::{GroupId, Names};
-use crate::summary::{Client, Counts, Finding, FindingKind, Summary};
+use crate::summary::{Account, Cause, Client, Counts, Finding, FindingKind, Summary};
 use crate::timeline::Run;
+use kafka_lab_sim::client::EXTERNAL_PRODUCER;
 use std::fmt::Write;
 
 /// What a summary without findings says.
@@ -26,6 +27,9 @@ pub struct FindingText {
 #[must_use]
 pub fn describe_summary(run: &Run, summary: &Summary) -> String {
     let mut out = format!("Summary: {}\n", describe_counts(summary.counts));
+    for line in describe_account(&summary.account, run.end().names()) {
+        let _ = writeln!(out, "  {line}");
+    }
     if summary.findings.is_empty() {
         let _ = writeln!(out, "{NO_FINDINGS}");
     }
@@ -46,8 +50,9 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
 /// "3 records sent, 3 acknowledged, 2 read, 1 lost."
 #[must_use]
 pub fn describe_counts(counts: Counts) -> String {
-    let Counts { sent, acknowledged, pending, read, lost, failed, duplicated } = counts;
-    let unusual = [(pending, "pending"), (lost, "lost"), (failed, "failed"), (duplicated, "duplicated")];
+    let Counts { sent, acknowledged, pending, read, lost, failed, duplicated, replayed } = counts;
+    let unusual =
+        [(pending, "pending"), (lost, "lost"), (failed, "failed"), (duplicated, "duplicated"), (replayed, "replayed")];
     let mut out = format!("{} sent", count(sent, "record"));
     for (number, what) in
         [(acknowledged, "acknowledged"), (read, "read")].iter().chain(unusual.iter().filter(|(number, _)| *number > 0))
@@ -55,6 +60,49 @@ pub fn describe_counts(counts: Counts) -> String {
         let _ = write!(out, ", {} {what}", counted(*number as u64));
     }
     out + "."
+}
+
+/// A line for each client that has records: "Group g1: 7 processed, 3 waiting."
+#[doc(hidden)]
+#[must_use]
+pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
+    let line = |client, states: &[(usize, &str)]| {
+        let states = states.iter().filter(|(records, _)| *records > 0);
+        let states: Vec<_> = states.map(|(records, state)| format!("{} {state}", counted(*records as u64))).collect();
+        (!states.is_empty())
+            .then(|| names.resolve(format!("{}: {}.", sentence_case(client_name(client)), states.join(", "))))
+    };
+    let producers = account.producers.iter().map(|(id, it)| {
+        let states = [
+            (it.stored, "stored"),
+            (it.in_transaction, "in an open transaction"),
+            (it.pending, "pending"),
+            (it.aborted, "aborted"),
+            (it.failed, "failed"),
+            (it.lost, "lost"),
+        ];
+        line(Client::Producer(*id), &states)
+    });
+    let groups = account.groups.iter().map(|(id, it)| {
+        let states = [
+            (it.processed, "processed"),
+            (it.in_progress, "in progress"),
+            (it.waiting, "waiting"),
+            (it.exempt, "not due to be read"),
+            (it.skipped, "skipped"),
+        ];
+        line(Client::Group(*id), &states)
+    });
+    producers.chain(groups).flatten().collect()
+}
+
+fn client_name(client: Client) -> String {
+    match client {
+        Client::Producer(EXTERNAL_PRODUCER) => "external clients".into(),
+        Client::Producer(id) => endpoint_name(id.into()),
+        Client::Group(GroupId::Alone(id)) => endpoint_name(id.into()),
+        Client::Group(GroupId::Named(id)) => format!("group {id}"),
+    }
 }
 
 /// One finding of this run's summary.
@@ -69,7 +117,7 @@ impl FindingText {
     pub fn new(finding: &Finding, names: &Names) -> Self {
         let (label, headline) = headline(finding);
         let text = format!("{headline} {}", super::causes::explain(finding.cause));
-        let settings: Vec<_> = finding.cause.settings().iter().map(ToString::to_string).collect();
+        let settings: Vec<_> = finding.cause.settings().iter().map(|it| names.resolve(it)).collect();
         let settings = match settings.as_slice() {
             [] => None,
             [only] => Some(format!("Setting: {only}")),
@@ -80,12 +128,7 @@ impl FindingText {
 }
 
 fn headline(finding: &Finding) -> (&'static str, String) {
-    let client = match finding.client {
-        Some(Client::Producer(id)) => endpoint_name(id.into()),
-        Some(Client::Group(GroupId::Alone(id))) => endpoint_name(id.into()),
-        Some(Client::Group(GroupId::Named(id))) => format!("group {id}"),
-        None => String::new(),
-    };
+    let client = finding.client.map(client_name).unwrap_or_default();
     let subject = sentence_case(client.clone());
     let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
     let is = if finding.records == 1 { "is" } else { "are" };
@@ -96,6 +139,12 @@ fn headline(finding: &Finding) -> (&'static str, String) {
         }
         FindingKind::LostSilently => {
             ("Lost", format!("{records} from {client} {is} missing from {place}, and no error was reported."))
+        }
+        FindingKind::Skipped if matches!(finding.cause, Cause::AbortedWithoutRewind { .. }) => {
+            ("Skipped", format!("{subject} committed past {records} in {place} without any committed output."))
+        }
+        FindingKind::Stuck if matches!(finding.cause, Cause::AbortedWithoutRewind { .. }) => {
+            ("Stuck", format!("{subject} has no committed output for {records} in {place}."))
         }
         FindingKind::Skipped => ("Skipped", format!("{subject} never processed {records} in {place}.")),
         FindingKind::Failed if place.is_empty() => ("Failed", format!("{subject} couldn't send {records}.")),

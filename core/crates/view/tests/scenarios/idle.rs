@@ -2,7 +2,6 @@
 
 use super::play;
 use kafka_lab_model::ids::TopicName;
-use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::timeline::{EVENTS_MOST, Run};
@@ -36,15 +35,6 @@ mark awake
 send p1 key=cy value=4
 wait 15000";
 
-fn script(seed: u64) -> String {
-    let choose = |(count, piece): (u64, &str)| {
-        let Some((choices, rest)) = piece.split_once('}') else { return piece.to_owned() };
-        let choices: Vec<_> = choices.split('|').collect();
-        format!("{}{rest}", choices[draw(seed, 0, Purpose::Jitter, count, choices.len() as u64) as usize])
-    };
-    (0..).zip(TEMPLATE.split('{')).map(choose).collect()
-}
-
 /// Whether the event is neither routine nor part of an offset commit.
 fn is_news(event: &Event) -> bool {
     match &event.kind {
@@ -75,7 +65,10 @@ fn skipped_and_played_idle_time_have_the_same_outcome() {
     let seeds = std::env::var("IDLE_SEEDS").map_or(30, |seeds| seeds.parse().expect("a number"));
     let mut shortened = 0;
     for seed in 0..seeds {
-        let text = format!("{}\n# seed {seed}", script(seed));
+        // Later gaps in sparse traffic reuse the periods that earlier ones found.
+        let traffic = ["", "", "traffic p1 rate={0.01|0.021} keys=5\n"][seed as usize % 3];
+        let template = TEMPLATE.replace("mark idle", &format!("{traffic}mark idle"));
+        let text = format!("{}\n# seed {seed}", super::choose(&template, seed));
         let skipped = play(&text);
         let played = Run::play_without_skipping(&skipped.script(), EVENTS_MOST);
         shortened += u64::from(skipped.len() < played.len() * 3 / 4);

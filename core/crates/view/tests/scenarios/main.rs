@@ -9,13 +9,17 @@
 //!
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
+mod account;
+mod blame;
 mod cluster;
 mod idle;
 mod language;
 mod producer;
+mod second_count;
 mod statements;
 mod summary;
 
+use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{Moment, Run};
@@ -33,6 +37,16 @@ fn play(script: &str) -> Arc<Run> {
     let run = parsed.scenario.play();
     assert!(!run.is_cut(), "{script}");
     Arc::new(run)
+}
+
+/// Makes each choice `{a|b}` in a template.
+fn choose(template: &str, seed: u64) -> String {
+    let choose = |(count, piece): (u64, &str)| {
+        let Some((choices, rest)) = piece.split_once('}') else { return piece.to_owned() };
+        let choices: Vec<_> = choices.split('|').collect();
+        format!("{}{rest}", choices[draw(seed, 0, Purpose::Jitter, count, choices.len() as u64) as usize])
+    };
+    (0..).zip(template.split('{')).map(choose).collect()
 }
 
 fn story_until(run: &Run, moment: Moment) -> String {
@@ -79,17 +93,19 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
     paths
 }
 
+/// Each script's path and text.
+fn scripts() -> Vec<(String, String)> {
+    let paths = entries(Path::new("tests/scenarios/scripts")).into_iter().flat_map(|folder| entries(&folder));
+    paths.map(|path| (path.display().to_string(), std::fs::read_to_string(&path).expect("a script"))).collect()
+}
+
 #[test]
 fn every_script_meets_its_expectations() {
-    let filter = std::env::var("SCENARIO").unwrap_or_default();
-    let folders = entries(Path::new("tests/scenarios/scripts"));
-    let mut paths: Vec<_> = folders.iter().flat_map(|folder| entries(folder)).collect();
-    paths.retain(|path| path.to_string_lossy().contains(&filter));
-    assert!(!paths.is_empty(), "no script matches `{filter}`");
-
+    let (filter, mut scripts) = (std::env::var("SCENARIO").unwrap_or_default(), scripts());
+    scripts.retain(|(path, _)| path.contains(&filter));
+    assert!(!scripts.is_empty(), "no script matches `{filter}`");
     let mut failed = Vec::new();
-    for path in paths {
-        let (script, path) = (std::fs::read_to_string(&path).expect("a script"), path.display());
+    for (path, script) in scripts {
         let run = play(&script);
         if !filter.is_empty() {
             println!("{path}\n{}", story_until(&run, run.len()));

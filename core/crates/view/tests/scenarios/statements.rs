@@ -95,3 +95,35 @@ fn a_quantity_that_could_mean_several_topics_is_undefined() {
         assert_eq!([run.moment_of_mark("one").unwrap(), run.len()].map(has_value), [true, false], "{text}");
     }
 }
+
+/// `StripedReplicaPlacer` shuffles after as many partitions as there are brokers.
+#[test]
+fn nine_brokers_in_three_zones_share_the_leaders_from_version_4() {
+    let placed = |version: u32, seed: u64| -> Vec<Vec<u8>> {
+        let topics = ["a", "b", "c"].map(|name| format!("topic {name} partitions=48 replication.factor=3\n")).concat();
+        let run = super::play(&format!(
+            "version {version}\nseed {seed}\ncluster brokers=9 racks=a,b,c,a,b,c,a,b,c\n{topics}"
+        ));
+        let created = run.end().partition_views().filter(|it| it.id.topic.as_str().len() == 1);
+        created
+            .map(|it| it.active_controller().unwrap().known.partition.replicas.iter().map(|id| id.0).collect())
+            .collect()
+    };
+    let distinct = |ids: &mut dyn Iterator<Item = u8>| ids.collect::<std::collections::BTreeSet<_>>().len();
+    assert_eq!(distinct(&mut placed(3, 0).iter().map(|replicas| replicas[0])), 3);
+    for all in (0..3).map(|seed| placed(4, seed)) {
+        assert!(all.iter().all(|replicas| distinct(&mut replicas.iter().map(|id| id % 3)) == 3));
+        assert_eq!(distinct(&mut all.iter().map(|replicas| replicas[0])), 9);
+        assert!(distinct(&mut all.iter().filter(|replicas| replicas[0] == 9).map(|replicas| replicas[1])) > 1);
+    }
+}
+
+#[test]
+fn timestamps_print_as_they_parse_and_need_version_4() {
+    let lines =
+        "cluster brokers=1\nsend p1 key=a timestamp=5s\nsend p1 count=2 timestamp=-1h\ntraffic p1 rate=1 timestamp=+0";
+    let parsed = Scenario::parse(&format!("version 4\n{lines}"));
+    assert_eq!(parsed.problems, []);
+    assert!(Scenario::parse(&parsed.scenario.to_string()).scenario.statements().eq(parsed.scenario.statements()));
+    assert_eq!(Scenario::parse(&format!("version 3\n{lines}")).problems.len(), 3);
+}

@@ -110,7 +110,7 @@ fn read_findings_match_the_goals() {
     assert!(!totals.contains(&0), "{totals:?}");
 }
 
-/// Whether `lost` means the same to the goal, which looks at one offset and forgets a loss once that offset is deleted.
+/// Whether the engine's own check counts alike. It looks at one offset, and forgets a loss once that is deleted.
 fn losses_are_comparable(run: &Run) -> bool {
     let mut written: BTreeSet<RecordId> = BTreeSet::new();
     run.events().iter().filter(|event| event.partition.is_none_or(|id| !id.topic.is_internal())).all(|event| {
@@ -125,6 +125,14 @@ fn losses_are_comparable(run: &Run) -> bool {
     })
 }
 
+fn lost_in_pictures(run: &Run) -> Option<usize> {
+    let partitions = run.end().partitions_of_users().into_iter();
+    partitions
+        .map(|id| run.end().partition(id).lost_records())
+        .sum::<Option<_>>()
+        .filter(|_| losses_are_comparable(run))
+}
+
 #[test]
 fn counts_match_the_goals_under_arbitrary_faults() {
     for script in seeds().flat_map(|seed| [sample::script(seed, 40), soak::soak(seed, 200).script]) {
@@ -133,7 +141,7 @@ fn counts_match_the_goals_under_arbitrary_faults() {
         let context = format!("{script}\n{}", describe_summary(&run, &summary));
         assert_eq!(Some(summary.counts.acknowledged), goal(&run, "acknowledged"), "{context}");
         assert!(Some(summary.records(FindingKind::Reprocessed)) <= goal(&run, "done-twice"), "{context}");
-        if let Some(lost) = goal(&run, "lost").filter(|_| losses_are_comparable(&run)) {
+        if let Some(lost) = lost_in_pictures(&run) {
             assert_eq!(summary.records(FindingKind::Lost), lost, "{context}");
         }
     }

@@ -3,10 +3,11 @@
 //! Replicas go round the racks, and round the brokers of each rack. The next partition begins one rack and one broker
 //! further on, so every broker leads about as many as the others. Without racks all brokers are in one.
 //!
-//! Kafka draws where a topic begins, and shuffles the brokers after as many partitions as there are brokers. Here a
-//! topic begins with the first broker of the first rack, and nothing is shuffled.
+//! Kafka draws where a topic begins, and shuffles the brokers after as many partitions as there are brokers. So does
+//! script version 4. In earlier versions a topic begins with the first broker, and nothing is shuffled.
 
 use crate::ids::{BrokerId, Rack};
+use crate::random::{Purpose, draw};
 
 /// A registered broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,14 +36,53 @@ pub fn place_replicas(
     replication_factor: u8,
     count: u16,
 ) -> Placement {
+    place_replicas_with(brokers, existing, replication_factor, count, None)
+}
+
+/// The random part of a placement.
+#[derive(Clone, Copy, Debug)]
+#[doc(hidden)]
+pub struct Shuffle {
+    pub seed: u64,
+    /// Whether the first partition's brokers are drawn too.
+    pub draws_start: bool,
+}
+
+#[doc(hidden)]
+#[must_use]
+pub fn place_replicas_with(
+    brokers: &[UsableBroker],
+    existing: &[Vec<BrokerId>],
+    replication_factor: u8,
+    count: u16,
+    shuffle: Option<Shuffle>,
+) -> Placement {
     if usize::from(replication_factor) > brokers.len() {
         return Placement::TooFewBrokers;
     }
-    if brokers.iter().all(|broker| broker.fenced) {
+    let unfenced = brokers.iter().filter(|broker| !broker.fenced).count();
+    if unfenced == 0 {
         return Placement::AllFenced;
     }
     let mut racks = Racks::after(brokers, existing);
-    Placement::On((0..count).map(|round| racks.place(replication_factor, round.into())).collect())
+    let place = |round: usize| {
+        if let Some(Shuffle { seed, draws_start }) = shuffle
+            && round.is_multiple_of(unfenced)
+        {
+            let mut draws = 0;
+            let mut below = |bound: usize| {
+                draws += 1;
+                usize::try_from(draw(seed, round as u64, Purpose::Partition, draws, bound.max(1) as u64)).unwrap_or(0)
+            };
+            if round > 0 {
+                racks.shuffle(&mut below);
+            } else if draws_start {
+                racks.draw_start(&mut below);
+            }
+        }
+        racks.place(replication_factor, round)
+    };
+    Placement::On((0..count.into()).map(place).collect())
 }
 
 /// Brokers that take turns.
@@ -107,6 +147,22 @@ impl Racks {
         let last_leader = existing.last().and_then(|replicas| replicas.first());
         let last_rack = last_leader.and_then(|id| racks.iter().position(|rack| rack_of(*id) == Some(rack.name)));
         Racks { racks, start: last_rack.map_or(0, |place| place + 1) }
+    }
+
+    fn broker_lists(&mut self) -> impl Iterator<Item = &mut Turns> {
+        self.racks.iter_mut().flat_map(|rack| [&mut rack.fenced, &mut rack.active])
+    }
+
+    fn draw_start(&mut self, below: &mut dyn FnMut(usize) -> usize) {
+        self.broker_lists().for_each(|list| list.start = below(list.brokers.len()));
+        self.start = below(self.racks.len());
+    }
+
+    fn shuffle(&mut self, below: &mut dyn FnMut(usize) -> usize) {
+        (1..self.racks.len()).rev().for_each(|last| self.racks.swap(last, below(last + 1)));
+        for Turns { brokers, .. } in self.broker_lists() {
+            (1..brokers.len()).rev().for_each(|last| brokers.swap(last, below(last + 1)));
+        }
     }
 
     fn place(&mut self, replication_factor: u8, round: usize) -> Vec<BrokerId> {

@@ -31,6 +31,15 @@ pub struct ConsumerSettings {
     pub member: Option<Membership>,
 }
 
+impl ConsumerSettings {
+    /// How it joins its group. With `assign()` it only commits there.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn subscription(&self) -> Option<Membership> {
+        self.member.filter(|_| !self.assigned)
+    }
+}
+
 /// The default of `auto.commit.interval.ms`.
 pub const AUTO_COMMIT_MS: u32 = 5_000;
 

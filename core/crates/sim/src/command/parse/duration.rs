@@ -3,7 +3,7 @@
 const UNITS: [(&str, i64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
 /// A number without a unit is in milliseconds. Fractions of a millisecond are rejected.
-pub(super) fn parse_ms(text: &str) -> Option<i64> {
+pub(crate) fn parse_ms(text: &str) -> Option<i64> {
     let Some(at) = text.find(|c: char| c.is_ascii_alphabetic()) else { return text.parse().ok() };
     let (number, unit) = text.split_at(at);
     let (_, unit_ms) = UNITS.iter().find(|(name, _)| *name == unit)?;

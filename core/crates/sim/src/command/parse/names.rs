@@ -152,8 +152,10 @@ pub(super) fn shorten_topics(verb: &str, rest: &mut Arguments) -> Read<()> {
             _ => continue,
         };
         if let Some(handle) = TopicName::handle(name).filter(|handle| handle.as_str() != name) {
-            let declared = rest.names.declare(NameKind::Topic, name, None);
-            declared.map_err(|expected| rest.wrong(token, expected))?;
+            if rest.names.declared.topic(handle).is_none() {
+                let declared = rest.names.declare(NameKind::Topic, name, None);
+                declared.map_err(|expected| rest.wrong(token, expected))?;
+            }
             let length = name.len();
             rest.tokens[index].text.replace_range(..length, handle.as_str());
         }

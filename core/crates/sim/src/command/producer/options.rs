@@ -103,6 +103,12 @@ pub(crate) const RECORDS: OptionSet = OptionSet {
         option("hot", Described("an even spread"), "The percentage of records that get the key `k1`."),
         option("bytes", Described("no padding"), "Pads or cuts each numbered value to this size."),
         option(
+            "timestamp",
+            Described("the time of the send"),
+            "Each record's timestamp, from version 4. The clock starts at 0, and a timestamp can't be negative or more \
+             than an hour ahead.",
+        ),
+        option(
             "partition",
             Described("chosen by the producer"),
             "Bypasses the partitioner, which hashes the key or, without one, sticks to a partition for a batch.",

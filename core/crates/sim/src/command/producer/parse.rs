@@ -1,22 +1,26 @@
 //! Parses the commands and options of producers.
 
+use super::records::Timestamp;
 use super::{IN_FLIGHT, Keys, MAX_IN_FLIGHT, ProducerSettings, Rate, RecordTemplate, TransactionStep, Values};
-use crate::command::parse::{Arguments, Read, named_consumer, producer, transactional_id};
+use crate::command::parse::{Arguments, NEEDS_VERSION_4, Read, named_consumer, parse_ms, producer, transactional_id};
+use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::command::{Acks, Command, Expected, VERSION_WITH_IDEMPOTENCE};
+use crate::ids::Tick;
 
 const MAX_COUNT: i64 = 1_000_000;
 const MAX_VALUE_BYTES: i64 = 64 << 20;
+const TIMESTAMP: Expected = Expected::Rule("a time such as 90s, or one relative to the send, such as -2h or +10m");
 const RATE: Expected = Expected::Rule("a number from 0 to 1000000, with up to three decimals");
 
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Option<Command>> {
     Ok(Some(match word {
         "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest, version)? },
-        "send" => send(rest)?,
+        "send" => send(rest, version)?,
         "traffic" => Command::Traffic {
             producer: producer(rest)?,
             rate: rest.take("rate", RATE, Rate::parse)?.ok_or_else(|| rest.lacks("rate"))?,
-            records: records(rest)?,
+            records: with_timestamp(records(rest)?, timestamp(rest, version)?),
         },
         "transaction" => Command::Transaction {
             producer: producer(rest)?,
@@ -29,15 +33,37 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32
     }))
 }
 
-fn send(rest: &mut Arguments) -> Read<Command> {
-    let (producer, records) = (producer(rest)?, records(rest)?);
-    Ok(match (rest.number("count", 1, MAX_COUNT)?, records.keys, records.values) {
-        (None, Keys::Fixed(key), Values::Fixed(value)) => Command::Send { producer, key, value },
-        (None, Keys::Fixed(key), Values::Numbered { size_bytes: None }) => Command::Send { producer, key, value: None },
-        (count, keys, values) => {
-            Command::SendMany { producer, count: count.unwrap_or(1), records: RecordTemplate { keys, values } }
+fn send(rest: &mut Arguments, version: u32) -> Read<Command> {
+    let (producer, mut records, timestamp) = (producer(rest)?, records(rest)?, timestamp(rest, version)?);
+    let count = rest.number("count", 1, MAX_COUNT)?;
+    if let (None, Keys::Fixed(_), Values::Numbered { size_bytes: None }) = (count, &records.keys, &records.values) {
+        records.values = Values::Fixed(None);
+    }
+    Ok(match (count, with_timestamp(records, timestamp)) {
+        (None, RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value) }) => {
+            Command::Send { producer, key, value }
         }
+        (count, records) => Command::SendMany { producer, count: count.unwrap_or(1), records },
     })
+}
+
+fn timestamp(rest: &mut Arguments, version: u32) -> Read<Option<Timestamp>> {
+    if version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
+        return rest.take("timestamp", NEEDS_VERSION_4, |_| None);
+    }
+    let ms = |text: &str| parse_ms(text).filter(|_| !text.starts_with(['+', '-']));
+    rest.take("timestamp", TIMESTAMP, |text| {
+        Some(match text.split_at_checked(1)? {
+            ("+", ahead) => Timestamp::Relative(ms(ahead)?),
+            ("-", ago) => Timestamp::Relative(-ms(ago)?),
+            _ => Timestamp::At(Tick(ms(text)?)),
+        })
+    })
+}
+
+fn with_timestamp(records: RecordTemplate, timestamp: Option<Timestamp>) -> RecordTemplate {
+    let Some(timestamp) = timestamp else { return records };
+    RecordTemplate { values: Values::Timestamped(Box::new(records.values), timestamp), ..records }
 }
 
 fn records(rest: &mut Arguments) -> Read<RecordTemplate> {

@@ -1,5 +1,6 @@
 //! Prints a producer's settings as a script spells them.
 
+use super::records::Timestamp;
 use super::{IN_FLIGHT, Keys, ProducerSettings, RecordTemplate, Values};
 use crate::command::print::Value;
 use std::fmt;
@@ -44,9 +45,15 @@ impl fmt::Display for RecordTemplate {
             Keys::Random { count, hot_percent: 0 } => write!(f, " keys={count}")?,
             Keys::Random { count, hot_percent } => write!(f, " keys={count} hot={hot_percent}")?,
         }
-        match &self.values {
-            Values::Fixed(value) => write!(f, " value={}", Value(value.as_deref())),
-            Values::Numbered { size_bytes } => size_bytes.map_or(Ok(()), |size| write!(f, " bytes={size}")),
+        match self.plain_values() {
+            Values::Fixed(value) => write!(f, " value={}", Value(value.as_deref()))?,
+            Values::Numbered { size_bytes: Some(size) } => write!(f, " bytes={size}")?,
+            _ => {}
+        }
+        match self.values {
+            Values::Timestamped(_, Timestamp::At(time)) => write!(f, " timestamp={}", time.0),
+            Values::Timestamped(_, Timestamp::Relative(ms)) => write!(f, " timestamp={ms:+}"),
+            _ => Ok(()),
         }
     }
 }

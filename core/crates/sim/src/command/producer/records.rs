@@ -1,7 +1,7 @@
 //! The records that `traffic` and a bulk `send` generate.
 
-use crate::ids::RecordId;
 use crate::ids::names::NAMED;
+use crate::ids::{RecordId, Tick};
 use crate::random::{Purpose, draw};
 use std::fmt;
 
@@ -32,9 +32,39 @@ pub enum Values {
     Numbered {
         size_bytes: Option<u32>,
     },
+    /// The released [`RecordTemplate`] has no field for a timestamp.
+    #[doc(hidden)]
+    Timestamped(Box<Values>, Timestamp),
+}
+
+/// A timestamp that the application chooses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Timestamp {
+    At(Tick),
+    /// Milliseconds after the `send()`, or before it if negative.
+    Relative(i64),
 }
 
 impl RecordTemplate {
+    /// Its values, without their timestamp.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn plain_values(&self) -> &Values {
+        let mut values = &self.values;
+        while let Values::Timestamped(inner, _) = values {
+            values = inner;
+        }
+        values
+    }
+
+    pub(crate) fn timestamp(&self, now: Tick) -> Tick {
+        match self.values {
+            Values::Timestamped(_, Timestamp::At(time)) => time,
+            Values::Timestamped(_, Timestamp::Relative(ms)) => Tick(now.0.saturating_add(ms)),
+            _ => now,
+        }
+    }
+
     pub(crate) fn key(&self, seed: u64, record: RecordId) -> Option<String> {
         let (count, hot_percent) = match &self.keys {
             Keys::Fixed(key) => return key.clone(),
@@ -50,9 +80,10 @@ impl RecordTemplate {
     }
 
     pub(crate) fn value(&self, record: RecordId) -> Option<String> {
-        let size_bytes = match &self.values {
+        let size_bytes = match self.plain_values() {
             Values::Fixed(value) => return value.clone(),
             Values::Numbered { size_bytes } => size_bytes,
+            Values::Timestamped(..) => &None,
         };
         let label = match record.producer.0 {
             index if NAMED.contains(&index) => format!("#{}", record.count),
@@ -65,10 +96,10 @@ impl RecordTemplate {
 
     /// Doesn't build a large value, which may be about to be rejected.
     pub(crate) fn value_len(&self, record: RecordId) -> Option<usize> {
-        match &self.values {
+        match self.plain_values() {
             Values::Fixed(value) => value.as_ref().map(String::len),
             Values::Numbered { size_bytes: Some(size) } => Some(*size as usize),
-            Values::Numbered { size_bytes: None } => self.value(record).map(|value| value.len()),
+            _ => self.value(record).map(|value| value.len()),
         }
     }
 }

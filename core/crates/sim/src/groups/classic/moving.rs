@@ -6,12 +6,21 @@ use super::{ClassicGroup, GroupError, GroupSettings, GroupState};
 use crate::groups::Subscription;
 use crate::groups::migration::{ClassicSide, Moved, MovedMember};
 use crate::groups::payload::{opaque_bytes, read_assignment};
-use crate::ids::Tick;
+use crate::ids::{Tick, TopicName};
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
 use crate::rules::partition_for_group::java_hash;
 
 impl ClassicGroup {
+    /// Only a stable group of consumers knows that it doesn't (`ClassicGroup.offsetExpirationCondition`).
+    pub(in crate::groups) fn may_subscribe_to(&self, topic: TopicName) -> bool {
+        let protocols = self.members.values().flat_map(|member| &member.protocols);
+        let mut chosen = protocols.filter(|protocol| Some(&protocol.name) == self.protocol.as_ref());
+        self.state != GroupState::Stable
+            || self.protocol_type != "consumer"
+            || chosen.any(|it| Subscription::read(&it.metadata).is_none_or(|it| it.topics.contains(&topic)))
+    }
+
     /// Whether its members are consumers whose assignments have no user data (`validateOnlineUpgrade`).
     pub(crate) fn can_upgrade(&self) -> bool {
         self.members.values().all(|member| {

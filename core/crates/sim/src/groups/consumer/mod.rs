@@ -110,6 +110,10 @@ pub struct ConsumerGroup {
 }
 
 impl ConsumerGroup {
+    pub(super) fn subscribes_to(&self, topic: &str) -> bool {
+        self.members.values().map(|member| &member.topics).chain(self.resolved.values()).any(|it| it.contains(topic))
+    }
+
     #[must_use]
     pub fn new(settings: ConsumerGroupSettings, now: Tick) -> Self {
         ConsumerGroup {

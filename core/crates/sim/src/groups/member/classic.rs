@@ -1,7 +1,7 @@
 //! A member by the classic protocol. It lets go of everything before it joins again, or keeps what it has until it is
 //! told what to give up (KIP-429).
 
-use super::{Act, Member, Step};
+use super::{Act, FatalGroupError, Member, Step};
 use crate::assignors::{self, Assignor, Partition, Topic};
 use crate::groups::classic::{Answer, GroupError, JoinRequest, Joined, MemberProtocol};
 use crate::groups::said::{listed, partitions};
@@ -120,8 +120,9 @@ impl Member {
                 self.fall_out(now);
                 Vec::new()
             }
-            GroupError::FencedInstanceId | GroupError::InconsistentGroupProtocol | GroupError::NonEmptyGroup => {
-                self.give_up()
+            GroupError::FencedInstanceId => self.give_up(FatalGroupError::FencedInstanceId),
+            GroupError::InconsistentGroupProtocol | GroupError::NonEmptyGroup => {
+                self.give_up(FatalGroupError::InconsistentGroupProtocol)
             }
         }
     }

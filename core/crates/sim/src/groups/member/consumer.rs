@@ -1,6 +1,6 @@
 //! A member by the consumer protocol (KIP-848). It only sends heartbeats. What it is to have comes in the answers.
 
-use super::{Act, CONSUMER_HEARTBEAT_MS, Member, Step};
+use super::{Act, CONSUMER_HEARTBEAT_MS, FatalGroupError, Member, Step};
 use crate::groups::GroupRequest;
 use crate::groups::consumer::{ConsumerGroupError, Heartbeat, Reply, TopicPartition};
 use crate::ids::{PartitionId, Tick, TopicName};
@@ -78,11 +78,11 @@ impl Member {
                     self.prepares &= self.wanted.is_some();
                 }
             }
-            Err(
-                ConsumerGroupError::UnreleasedInstanceId
-                | ConsumerGroupError::FencedInstanceId
-                | ConsumerGroupError::InvalidRequest,
-            ) => return self.give_up(),
+            Err(ConsumerGroupError::UnreleasedInstanceId) => {
+                return self.give_up(FatalGroupError::UnreleasedInstanceId);
+            }
+            Err(ConsumerGroupError::FencedInstanceId) => return self.give_up(FatalGroupError::FencedInstanceId),
+            Err(ConsumerGroupError::InvalidRequest) => return self.give_up(FatalGroupError::InvalidRequest),
             Err(_) => self.fall_out(now),
         }
         Vec::new()

@@ -53,6 +53,17 @@ pub enum ExitReason {
     JoinFailed,
 }
 
+/// An error that `poll()` throws, after which the consumer can only be closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+#[doc(hidden)]
+pub enum FatalGroupError {
+    FencedInstanceId,
+    UnreleasedInstanceId,
+    InconsistentGroupProtocol,
+    InvalidRequest,
+}
+
 /// What was new when a member took a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberTurn {
@@ -135,6 +146,7 @@ pub struct Member {
     /// The next heartbeat has every field, because a request failed or the subscription changed (consumer protocol).
     needs_full_heartbeat: bool,
     exit_reason: ExitReason,
+    fatal_error: Option<FatalGroupError>,
     starts: u32,
 }
 
@@ -164,6 +176,7 @@ impl Member {
             group_metadata: Who::default(),
             needs_full_heartbeat: false,
             exit_reason: ExitReason::Fenced,
+            fatal_error: None,
             starts: 0,
         };
         member.start(now);
@@ -179,7 +192,7 @@ impl Member {
 
     /// A new process, which remembers nothing.
     pub fn start(&mut self, now: Tick) {
-        self.starts += 1;
+        (self.starts, self.fatal_error) = (self.starts + 1, None);
         self.id = match self.settings.protocol {
             GroupProtocol::Classic => String::new(),
             GroupProtocol::Consumer => format!("{}-{}", self.name, self.starts),
@@ -189,6 +202,18 @@ impl Member {
         (self.assigned_for, self.prepares) = (None, false);
         self.owned.clear();
         self.group_metadata = Who { member: String::new(), ..self.who() };
+    }
+
+    /// Starts as the next process of a consumer that had other settings.
+    pub(crate) fn succeed(&mut self, previous: &Member, now: Tick) {
+        self.starts = previous.starts;
+        self.start(now);
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fatal_error(&self) -> Option<FatalGroupError> {
+        self.fatal_error
     }
 
     /// Its client has asked for metadata. Of a topic there are never fewer partitions than before.
@@ -426,7 +451,8 @@ impl Member {
     }
 
     /// Another process is in its place, or the group can't have it: Kafka's client throws.
-    fn give_up(&mut self) -> Vec<Act> {
+    fn give_up(&mut self, error: FatalGroupError) -> Vec<Act> {
+        self.fatal_error = Some(error);
         let owned = std::mem::take(&mut self.owned);
         (self.step, self.epoch, self.rejoins, self.wanted) = (Step::Ended, 0, false, None);
         if owned.is_empty() { Vec::new() } else { vec![Act::Lose(owned)] }

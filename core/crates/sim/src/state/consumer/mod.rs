@@ -47,6 +47,8 @@ pub struct Consumer {
     pub(crate) coordinator_unknown: bool,
     /// `close()` is waiting for a commit.
     pub(crate) is_closing: bool,
+    /// While it is frozen: how much processing it has left.
+    paused_work_ms: i64,
 }
 
 /// A consumer's membership of a group.
@@ -95,8 +97,9 @@ impl Consumer {
         names: &Names,
         now: Tick,
     ) -> Self {
-        let member =
-            settings.member.map(|settings| Member::new(settings, topic, names.resolve(id), now).with_names(names));
+        let member = settings
+            .subscription()
+            .map(|settings| Member::new(settings, topic, names.resolve(id), now).with_names(names));
         Consumer {
             id,
             settings,
@@ -114,6 +117,7 @@ impl Consumer {
             commits: CommitManager::default(),
             coordinator_unknown: false,
             is_closing: false,
+            paused_work_ms: 0,
         }
     }
 
@@ -147,7 +151,11 @@ impl Consumer {
         }
     }
 
-    pub(crate) fn set_process(&mut self, process: Process) {
+    pub(crate) fn set_process(&mut self, process: Process, now: Tick) {
+        if process == Process::Up && self.paused_work_ms > 0 {
+            self.busy_until = now.plus_ms(self.paused_work_ms);
+        }
+        self.paused_work_ms = if process == Process::Frozen { (self.busy_until.0 - now.0).max(0) } else { 0 };
         self.process = process;
         if let Some(membership) = &mut self.membership {
             Arc::make_mut(membership).process = process;

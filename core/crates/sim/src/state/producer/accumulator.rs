@@ -245,12 +245,12 @@ impl RecordAccumulator {
         self.reindex(id, entries);
     }
 
-    pub(crate) fn append(&mut self, partition: PartitionId, leader: LeaderKnown, send: &PendingSend) {
+    pub(crate) fn append(&mut self, partition: PartitionId, leader: LeaderKnown, send: &PendingSend, now: Tick) {
         if !self.deques.contains_key(&partition) {
             self.deques.insert_mut(partition, BatchDeque::new(leader.usable(), leader.epoch));
         }
         let (record, batch_size_bytes) = (record(Offset::ZERO, send), self.settings.batch_size_bytes);
-        self.update(partition, |it| it.pool.allocate(it.deque.unsent.append(send.name, record, batch_size_bytes)));
+        self.update(partition, |it| it.pool.allocate(it.deque.unsent.append(send.name, record, batch_size_bytes, now)));
     }
 
     pub(crate) fn set_leader(&mut self, partition: PartitionId, leader: LeaderKnown) {

@@ -36,10 +36,10 @@ pub(crate) struct ProducerBatch {
 }
 
 impl ProducerBatch {
-    pub(super) fn new(id: RecordId, first: Record, batch_size_bytes: u32) -> Self {
+    pub(super) fn new(id: RecordId, first: Record, batch_size_bytes: u32, created: Tick) -> Self {
         let mut batch = ProducerBatch {
             records: VectorSync::new_sync(),
-            created: Tick(first.timestamp_ms),
+            created,
             size_bytes: clamp(HEADER_BYTES),
             buffer_bytes: write_limit(batch_size_bytes, max_bytes_of(&first)),
         };
@@ -53,7 +53,8 @@ impl ProducerBatch {
 
     fn size_with(&self, record: &Record) -> u32 {
         let record = Record { offset: self.next_offset(), ..record.clone() };
-        self.size_bytes.saturating_add(clamp(record.encoded_len_in_batch(Offset::ZERO, self.created.0)))
+        let base_timestamp_ms = self.records.first().map_or(record.timestamp_ms, |(_, first)| first.timestamp_ms);
+        self.size_bytes.saturating_add(clamp(record.encoded_len_in_batch(Offset::ZERO, base_timestamp_ms)))
     }
 
     pub(crate) fn has_room_for(&self, record: &Record) -> bool {
@@ -149,7 +150,7 @@ impl DrainedBatch {
         for (id, record) in names.iter().zip(&whole.records) {
             match parts.last_mut().filter(|last| last.has_room_for(record)) {
                 Some(last) => last.append(*id, record.clone()),
-                None => parts.push(ProducerBatch::new(*id, record.clone(), target_bytes)),
+                None => parts.push(ProducerBatch::new(*id, record.clone(), target_bytes, self.created)),
             }
         }
         let mut sequence = whole.base_sequence;

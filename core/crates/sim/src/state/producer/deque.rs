@@ -40,7 +40,7 @@ impl UnsentBatches {
     }
 
     /// Returns the bytes that it had to allocate.
-    pub(super) fn append(&mut self, id: RecordId, record: Record, batch_size_bytes: u32) -> u32 {
+    pub(super) fn append(&mut self, id: RecordId, record: Record, batch_size_bytes: u32, now: Tick) -> u32 {
         if let Some(open) = self.open.as_mut().filter(|open| open.has_room_for(&record)) {
             open.append(id, record);
             return 0;
@@ -48,7 +48,7 @@ impl UnsentBatches {
         if let Some(full) = self.open.take() {
             self.closed.enqueue_mut(full);
         }
-        self.open.insert(ProducerBatch::new(id, record, batch_size_bytes)).buffer_bytes
+        self.open.insert(ProducerBatch::new(id, record, batch_size_bytes, now)).buffer_bytes
     }
 
     pub(super) fn pop(&mut self) -> Option<ProducerBatch> {

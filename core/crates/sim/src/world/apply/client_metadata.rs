@@ -2,7 +2,7 @@
 
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, PartitionId};
 use crate::rules::produce_retry::retry_backoff_ms;
-use crate::state::{Asking, LeaderKnown, MetadataRefresh};
+use crate::state::{Asking, Body, LeaderKnown, Message, MetadataRefresh};
 use crate::world::World;
 
 impl World {
@@ -34,7 +34,7 @@ impl World {
             } else {
                 (known.asks, known.in_vain) = (Asking::Idle, 0);
             }
-            (known.leader, known.epoch, known.stale, known.answered) = (leader, epoch, false, now);
+            (known.leader, known.epoch, known.stale, known.answered) = (leader, epoch, leader.is_none(), now);
         });
         if let Endpoint::Producer(_) = client {
             self.client_metadata.entry(client).or_default().add_partition(partition);
@@ -44,6 +44,26 @@ impl World {
             && is_new
         {
             self.at_place(partition, id, |place| place.request_validation());
+        }
+    }
+
+    /// A client remembers that a partition which it uses has no leader, and keeps refreshing until there is one
+    /// (`Metadata.handleMetadataResponse`).
+    pub(super) fn forget_lost_leaders(&mut self, response: &Message) {
+        let client = response.id.to;
+        for (partition, body) in response.parts() {
+            let Body::MetadataResponse { request, leader: None, leader_epoch } = *body else { continue };
+            let (view, Some(metadata)) = (self.partition(partition), self.client_metadata.get(&client)) else { return };
+            let is_used = match client {
+                Endpoint::Consumer(id) => view.place(id).is_some_and(|place| place.assigned),
+                _ => metadata.is_used(partition.topic),
+            };
+            let is_newer = leader_epoch > metadata.leader(partition).epoch
+                && view.topic_id_at(client) == view.state.topic_id
+                && view.state.known.get(&response.id.from).is_some_and(|known| known.topic_id == view.state.topic_id);
+            if is_used && is_newer && metadata.refresh.request.waits_for(request) {
+                self.at_client(partition, client, |it| (it.leader, it.epoch, it.stale) = (None, leader_epoch, true));
+            }
         }
     }
 

@@ -19,6 +19,10 @@ impl World {
         id: ConsumerIndex,
         change: impl FnOnce(&mut Place),
     ) {
+        // A consumer can wait for a topic that doesn't exist, which mustn't create it.
+        if !self.partitions.contains_key(&partition) {
+            return;
+        }
         let Some(place) = self.partition_mut(partition).places.get_mut(&id) else { return };
         let (old_key, was_buffered) = (place.index_key(), place.is_buffered());
         change(place);
@@ -132,7 +136,8 @@ impl World {
             }
             ConsumerEvent::CoordinatorUnavailable => self.at_consumer(id, |at| at.coordinator_unknown = true),
             ConsumerEvent::CommitQueued(commit) => self.at_consumer(id, |at| at.commits.enqueue((**commit).clone())),
-            ConsumerEvent::CommitWillBeRetried { retry_at, .. } => {
+            ConsumerEvent::AwaitsTopic(_) => {}
+            ConsumerEvent::CommitWillBeRetried { retry_at, .. } | ConsumerEvent::CommitTopicUnknown { retry_at } => {
                 self.at_consumer(id, |consumer| consumer.commits.retry_failed(*retry_at));
             }
             ConsumerEvent::CommitAbandoned(index) => self.at_consumer(id, |at| _ = at.commits.pending.remove(*index)),
@@ -167,10 +172,18 @@ impl World {
         self.at_consumer(id, |at| (at.auto_committed, at.commits.auto_commit_retry_at) = (now, None));
     }
 
-    /// Does nothing if the consumer exists.
+    /// Replaces a consumer whose process has ended, and does nothing if it is running.
     fn create_consumer(&mut self, partition: PartitionId, id: ConsumerIndex, settings: ConsumerSettings) {
-        if !self.consumers.contains_key(&id) {
-            self.consumers.insert(id, Consumer::new(id, settings, partition.topic, &self.names, self.tick));
+        if self.is_consumer_id_free(id) {
+            let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
+            if let Some(ended) = self.consumers.get(&id) {
+                consumer.read = ended.read;
+                if let Some((new, old)) = consumer.membership.as_mut().zip(ended.member()) {
+                    Arc::make_mut(new).member.succeed(old, self.tick);
+                }
+                self.client_metadata.remove(&id.into());
+            }
+            self.consumers.insert(id, consumer);
             self.for_each_partition(|world, partition| {
                 world.partition_mut(partition).places.insert(id, Place::new(LeaderKnown::UNKNOWN));
             });
@@ -220,7 +233,7 @@ impl World {
 
     /// A member loses its assignment. A consumer without a group will read the same partitions when it starts again.
     pub(super) fn end_consumer(&mut self, id: ConsumerIndex, process: Process) {
-        self.at_consumer(id, |consumer| consumer.set_process(process));
+        self.set_process(id.into(), process);
         self.reset_requests(id);
         self.at_membership(id, |membership| membership.asked = None);
         self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
@@ -234,7 +247,7 @@ impl World {
     pub(super) fn start_consumer(&mut self, id: ConsumerIndex) {
         let Some(topic) = self.consumers.get(&id).map(|consumer| consumer.subscription.topic) else { return };
         let now = self.tick;
-        self.at_consumer(id, |consumer| consumer.set_process(Process::Up));
+        self.set_process(id.into(), Process::Up);
         self.reset_application(id);
         self.at_membership(id, |membership| membership.member.start(now));
         self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);

@@ -68,10 +68,11 @@ impl World {
     }
 
     pub(in crate::world) fn set_process(&mut self, at: Endpoint, process: Process) {
+        let now = self.tick;
         match at {
             Endpoint::Broker(id) => self.at_broker(id, |at| at.process = process),
             Endpoint::Controller(id) => self.at_controller(id, |at| at.process = process),
-            Endpoint::Consumer(id) => self.at_consumer(id, |at| at.set_process(process)),
+            Endpoint::Consumer(id) => self.at_consumer(id, |at| at.set_process(process, now)),
             Endpoint::Producer(_) => {}
         }
     }

@@ -116,8 +116,9 @@ impl World {
         let mut leader = metadata.leader(partition);
         leader.stale |= leader.leader.is_none();
         metadata.set_leader(partition, leader);
-        metadata.mark_used(partition.topic);
-        self.at_accumulator(id, |accumulator| accumulator.append(partition, leader, record));
+        let now = self.tick;
+        metadata.mark_used(partition.topic, now);
+        self.at_accumulator(id, |accumulator| accumulator.append(partition, leader, record, now));
         self.at_producer(id, |producer| {
             producer.finish_send();
             producer.failed = None;

@@ -14,7 +14,7 @@ impl World {
     /// A new producer gets what the running brokers know, without a request.
     pub(super) fn bootstrap_metadata(&mut self, id: ProducerIndex) {
         let mut metadata = ClientMetadata::default();
-        metadata.refresh.last_response = self.tick;
+        (metadata.bootstrapped, metadata.refresh.last_response) = (self.tick, self.tick);
         for partition in self.partition_views().filter(|partition| partition.is_known_to_any_node()) {
             metadata.set_leader(partition.id, partition.first_known());
             if partition.brokers().any(|broker| broker.known.partition.is_known() && !self.is_down(broker.id.into())) {

@@ -124,6 +124,9 @@ impl World {
         if message.id.kind == MessageKind::OffsetCommit && !self.has_offsets_topic() {
             self.store_committed_epochs(message.id);
         }
+        if message.id.kind == MessageKind::MetadataResponse {
+            self.forget_lost_leaders(message);
+        }
         if let (MessageKind::MetadataResponse, Endpoint::Producer(producer)) = (message.id.kind, message.id.to) {
             self.update_topics(producer, message);
         }

@@ -18,7 +18,7 @@ impl Acting<'_> {
             self.emit_then(EventKind::HighWatermarkAdvanced { broker: id, from, to, ends });
             self.serve_waiting_produces(id);
             self.serve_waiting_consumers(id);
-            self.transactions_committed(id, to);
+            self.transactions_committed(id, from, to);
         } else if self.view().is_custom(Part::HandleWrite) {
             // A custom rule may be waiting for something else, such as a number of copies.
             self.serve_waiting_produces(id);

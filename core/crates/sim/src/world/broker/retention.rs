@@ -80,7 +80,8 @@ impl Acting<'_> {
     /// Deletes the segments that are too old or too many.
     pub(in crate::world) fn check_retention(&mut self, id: BrokerId) {
         let Some(broker) = self.view().broker(id) else { return };
-        let Some(settings) = broker.known.log else { return };
+        // A log that is being cleaned is skipped (`LogCleanerManager.deletableLogs`).
+        let Some(settings) = broker.known.log.filter(|_| broker.compaction.running.is_none()) else { return };
         let log_end = broker.log.log_end();
         let segments = broker.log.segments.facts(log_end);
         let by = World::retention(broker.replica, settings, self.world.now_at(broker.node));

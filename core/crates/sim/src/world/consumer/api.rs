@@ -1,9 +1,10 @@
 //! What a script can ask of a consumer, apart from polls and commits (Kafka: `KafkaConsumer`).
 
 use crate::command::ConsumerSettings;
-use crate::event::{ConsumerEvent, EventKind, Refusal};
+use crate::event::{ClusterRefusal, ConsumerEvent, EventKind, Refusal};
 use crate::groups::member::Member;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
+use crate::pairs::InOrder;
 use crate::rules::fold::Program;
 use crate::state::{CommitKind, Place};
 use crate::world::{Acting, Process, World};
@@ -14,6 +15,22 @@ impl World {
     pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
         let assigned = self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned);
         assigned.filter_map(move |partition| Some((*partition, self.place(id, *partition)?)))
+    }
+
+    pub(in crate::world) fn is_consumer_id_free(&self, id: ConsumerIndex) -> bool {
+        !self.consumers.contains_key(&id) || self.is_down(id.into())
+    }
+
+    /// A frozen process will do: “Break my pipeline” sets a zombie's position while it can't heartbeat.
+    fn require_process(&self, id: ConsumerIndex) -> Result<(), Refusal> {
+        self.consumer(id)?;
+        if self.is_down(id.into()) { Err(Refusal::NotRunning(id.into())) } else { Ok(()) }
+    }
+
+    /// The assignment, for a call that throws without one (`SubscriptionState.assignedState`).
+    fn required_assignment(&self, id: ConsumerIndex) -> Result<Vec<PartitionId>, Refusal> {
+        self.require_process(id)?;
+        Some(self.assignment(id)).filter(|it| !it.is_empty()).ok_or(ClusterRefusal::NotAssigned(id, None).into())
     }
 
     pub(in crate::world) fn assignment(&self, id: ConsumerIndex) -> Vec<PartitionId> {
@@ -40,14 +57,21 @@ impl Acting<'_> {
         id: ConsumerIndex,
         settings: ConsumerSettings,
     ) -> Result<(), Refusal> {
-        if self.world.consumers.contains_key(&id) {
+        if !self.world.is_consumer_id_free(id) {
             return Err(Refusal::ConsumerExists(id));
         }
+        let topic = self.partition.topic;
+        let is_missing = !self.world.has_topic(topic) || self.world.infers_topics && self.view().is_deleted();
         if settings.member.is_some() {
             if !self.world.has_offsets_topic() {
                 return Err(Refusal::NoCoordinator);
             }
             self.emit(EventKind::ConsumerAdded { consumer: id, settings, position: Offset::ZERO });
+            if settings.assigned {
+                self.init_positions(id, &[self.partition].into_iter().in_order());
+            }
+        } else if is_missing {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::Created(Box::new(settings))));
         } else if settings.assigned {
             self.start_reading(id, settings);
         } else {
@@ -56,17 +80,23 @@ impl Acting<'_> {
             partitions.retain(|partition| partition.index == 0 || !self.world.partition(*partition).is_deleted());
             self.for_partitions(partitions, |acting| acting.start_reading(id, settings));
         }
+        if is_missing {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::AwaitsTopic(topic)));
+        }
         Ok(())
     }
 
     pub(in crate::world) fn seek_all(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.world.assignment(id).into_iter().try_for_each(|partition| self.on(partition, |acting| acting.seek(id, to)))
+        self.world
+            .required_assignment(id)?
+            .into_iter()
+            .try_for_each(|partition| self.on(partition, |acting| acting.seek(id, to)))
     }
 
     pub(in crate::world) fn seek(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        let from = self.view().place(id).map_or(to, |place| place.position);
+        self.world.require_process(id)?;
+        let place = self.view().place(id).filter(|place| place.assigned);
+        let from = place.ok_or(ClusterRefusal::NotAssigned(id, Some(self.partition)))?.position;
         self.emit(EventKind::PositionSought { consumer: id, from, to });
         Ok(())
     }
@@ -78,8 +108,7 @@ impl Acting<'_> {
     }
 
     pub(in crate::world) fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
-        self.world.consumer(id)?;
-        self.for_partitions(self.world.assignment(id), |acting| {
+        self.for_partitions(self.world.required_assignment(id)?, |acting| {
             let to = acting.view().leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start);
             acting.emit(EventKind::ProgramDeployed { consumer: id, program, to });
         });

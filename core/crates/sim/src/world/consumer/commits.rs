@@ -243,7 +243,12 @@ impl Acting<'_> {
         };
         if is_retriable {
             let retry_at = self.world.tick.plus_ms(retry_backoff_ms(commit.failed_attempts));
-            self.emit(EventKind::Consumer(id, ConsumerEvent::CommitWillBeRetried { error, retry_at }));
+            let commits_by_name = consumer.settings.member.is_none_or(|it| it.protocol == GroupProtocol::Classic);
+            let event = match error {
+                ErrorCode::UnknownTopicId if commits_by_name => ConsumerEvent::CommitTopicUnknown { retry_at },
+                _ => ConsumerEvent::CommitWillBeRetried { error, retry_at },
+            };
+            self.emit(EventKind::Consumer(id, event));
         } else {
             self.fail_commit(id, error);
         }

@@ -44,7 +44,8 @@ impl World {
 
     /// The member id and generation of a plain commit.
     pub(super) fn who_commits(&self, id: ConsumerIndex) -> Option<Arc<Who>> {
-        Some(Arc::new(self.membership(id)?.member.who()))
+        let consumer = self.consumers.get(&id).filter(|consumer| consumer.settings.member.is_some())?;
+        Some(Arc::new(consumer.member().map_or_else(|| Who { generation: -1, ..Who::default() }, Member::who)))
     }
 
     /// The member id and generation of a commit in a transaction.

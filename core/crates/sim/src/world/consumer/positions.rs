@@ -4,7 +4,7 @@
 
 use crate::command::{ConsumerSettings, Link, OffsetReset};
 use crate::event::{ConsumerEvent, EventKind};
-use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, Offset, PartitionId};
+use crate::ids::{BrokerId, ConsumerIndex, GroupId, LeaderEpoch, Offset, PartitionId};
 use crate::rules::list_offsets::Asked;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::state::{Consumer, FetchState, IsolationLevel, ResetCause};
@@ -112,8 +112,9 @@ impl World {
 impl Acting<'_> {
     /// A consumer without a group reads this partition for the first time.
     pub(super) fn start_reading(&mut self, id: ConsumerIndex, settings: ConsumerSettings) {
-        let lookup = self.view().reset_position(id, settings);
-        if lookup == Lookup::Unavailable && !self.world.consumers.contains_key(&id) {
+        let committed = self.view().state.committed.get(&GroupId::Alone(id)).copied();
+        let lookup = committed.map_or_else(|| self.view().reset_position(id, settings), Lookup::Found);
+        if lookup == Lookup::Unavailable && self.world.is_consumer_id_free(id) {
             self.emit(EventKind::Consumer(id, ConsumerEvent::Created(Box::new(settings))));
         }
         let added = EventKind::ConsumerAdded { consumer: id, settings, position: lookup.offset_or_zero() };

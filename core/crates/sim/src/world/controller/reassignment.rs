@@ -5,7 +5,7 @@ use crate::event::{ClusterRefusal, Refusal};
 use crate::ids::{BrokerId, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::reassignment::{Assignment, begin_reassignment};
-use crate::rules::replica_placement::{Placement, place_replicas};
+use crate::rules::replica_placement::{Placement, place_replicas_with};
 use crate::world::{Acting, Controller, MetadataRecord, World};
 
 impl World {
@@ -69,7 +69,13 @@ impl Acting<'_> {
             let replication_factor = u8::try_from(staying).unwrap_or(u8::MAX).max(1);
             let count = u16::try_from(partitions.len()).unwrap_or(u16::MAX);
             // Each topic starts where the last one ended, so that small topics don't pile up on the first brokers.
-            placed = match place_replicas(&brokers, &placed, replication_factor, count) {
+            placed = match place_replicas_with(
+                &brokers,
+                &placed,
+                replication_factor,
+                count,
+                world.replica_shuffle(topic, false),
+            ) {
                 Placement::On(placed) => placed,
                 Placement::TooFewBrokers => {
                     return Err(ClusterRefusal::TooFewTargets { topic, replication_factor }.into());

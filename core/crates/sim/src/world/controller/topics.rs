@@ -5,7 +5,7 @@ use crate::command::{LogChange, TopicChange};
 use crate::event::Refusal;
 use crate::ids::{BrokerId, ControllerId, PartitionId, TopicName};
 use crate::rules::election::Registration;
-use crate::rules::replica_placement::{Placement, UsableBroker, place_replicas};
+use crate::rules::replica_placement::{Placement, Shuffle, UsableBroker, place_replicas_with};
 use crate::world::{Acting, Controller, MetadataRecord, World};
 
 impl Controller {
@@ -16,6 +16,11 @@ impl Controller {
 }
 
 impl World {
+    pub(super) fn replica_shuffle(&self, topic: TopicName, draws_start: bool) -> Option<Shuffle> {
+        let seed = u64::from_be_bytes(*self.topic_id(topic).first_chunk()?);
+        self.topic.config.shuffles_replicas.then_some(Shuffle { seed, draws_start })
+    }
+
     /// A topic's partitions according to this controller.
     pub(super) fn registered_partitions(
         &self,
@@ -46,7 +51,9 @@ impl World {
         let all = u8::try_from(brokers.len()).unwrap_or(u8::MAX);
         let as_first = existing.first().and_then(|replicas| u8::try_from(replicas.len()).ok());
         let factor = as_first.or(replication_factor).unwrap_or(all);
-        let placed = match place_replicas(&brokers, &existing, factor, partitions - now) {
+        // The first topic starts on the first broker, so that a short script can name its leader.
+        let shuffle = self.replica_shuffle(topic, now == 0 && !self.user_topics().is_empty());
+        let placed = match place_replicas_with(&brokers, &existing, factor, partitions - now, shuffle) {
             Placement::On(placed) => placed,
             Placement::TooFewBrokers => return Err(Refusal::TooFewBrokers(all)),
             Placement::AllFenced => return Err(Refusal::AllFenced),

@@ -220,7 +220,8 @@ impl Acting<'_> {
         }
         let known = self.world.coordinated(id, group);
         let Some(mut coordinated) = known.map(|known| (**known).clone()) else {
-            return Err(ErrorCode::UnknownMemberId);
+            let is_standalone = who.generation < 0 && who.member.is_empty();
+            return if is_standalone { Ok(()) } else { Err(ErrorCode::UnknownMemberId) };
         };
         let checked = coordinated.check_commit(who, partition).map_err(code);
         if checked.is_ok() {

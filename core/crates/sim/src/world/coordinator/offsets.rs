@@ -127,7 +127,7 @@ impl Acting<'_> {
         let mut expired: Vec<(PartitionId, GroupId, PartitionId, Offset)> = Vec::new();
         for PartitionView { world, id: partition, state } in self.world.partition_views() {
             for (group, committed) in &state.committed_at {
-                let is_due = world.offset_expires(*group, *committed) == Some((world.tick, id));
+                let is_due = world.offset_expires(*group, partition.topic, *committed) == Some((world.tick, id));
                 let home = world.partition_of_group(*group).filter(|_| is_due);
                 let offset = state.committed.get(group).copied();
                 expired.extend(home.zip(offset).map(|(home, offset)| (home, *group, partition, offset)));
@@ -231,8 +231,9 @@ impl Acting<'_> {
 impl World {
     /// When the next committed offsets are forgotten, and by which coordinator.
     pub(in crate::world) fn offsets_expire(&self) -> Option<(Tick, BrokerId)> {
-        let committed = self.partitions.values().flat_map(|state| &state.committed_at);
-        let offsets = committed.filter_map(|(group, at)| self.offset_expires(*group, *at));
+        let offsets = self.partitions.iter().flat_map(|(id, state)| {
+            state.committed_at.iter().filter_map(|(group, at)| self.offset_expires(*group, id.topic, *at))
+        });
         offsets.chain(self.groups_expire()).min()
     }
 
@@ -260,10 +261,10 @@ impl World {
     }
 
     /// When a coordinator looks and finds that an offset has expired. Only one that runs looks.
-    fn offset_expires(&self, group: GroupId, committed: Tick) -> Option<(Tick, BrokerId)> {
+    fn offset_expires(&self, group: GroupId, topic: TopicName, committed: Tick) -> Option<(Tick, BrokerId)> {
         let retention_ms = i64::from(self.topic.config.broker.offsets_retention_minutes) * 60_000;
         let owner = match group {
-            GroupId::Named(group) => self.owner_of_group(group, committed),
+            GroupId::Named(group) => self.owner_of_group(group, topic, committed),
             GroupId::Alone(consumer) => self.implied_membership(consumer, committed),
         };
         let expires = offset_expires_after(owner?, committed, retention_ms)?;
@@ -273,10 +274,12 @@ impl World {
         Some((self.next_look(broker, home, expires.max(self.tick)), coordinator))
     }
 
-    fn owner_of_group(&self, group: GroupIndex, committed: Tick) -> Option<OffsetOwner> {
+    fn owner_of_group(&self, group: GroupIndex, topic: TopicName, committed: Tick) -> Option<OffsetOwner> {
         let coordinator = self.coordinator(self.partition_of_group(GroupId::Named(group))?)?;
         let coordinated = self.coordinated(coordinator, group);
-        Some(coordinated.map_or(OffsetOwner::EmptyGroup { since: committed }, |coordinated| coordinated.owner()))
+        Some(
+            coordinated.map_or(OffsetOwner::EmptyGroup { since: committed }, |coordinated| coordinated.owner_of(topic)),
+        )
     }
 }
 

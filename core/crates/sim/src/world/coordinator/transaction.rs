@@ -190,11 +190,13 @@ impl Acting<'_> {
         })
     }
 
-    /// The mark of this partition has moved: what was written below it counts.
-    pub(in crate::world) fn transactions_committed(&mut self, at: BrokerId, mark: Offset) {
+    /// Completes the writes that the high watermark has just passed. A follow-up write can advance it again before the
+    /// transaction's new state is recorded, so earlier writes mustn't match.
+    pub(in crate::world) fn transactions_committed(&mut self, at: BrokerId, from: Offset, to: Offset) {
         for id in self.view().coordinated_transactions(at) {
             let known = self.world.coordinated_transaction(at, id);
-            let is_there = |known: &&CoordinatedTransaction| known.awaits.is_some_and(|awaits| awaits <= mark);
+            let is_there =
+                |known: &&CoordinatedTransaction| known.awaits.is_some_and(|awaits| from < awaits && awaits <= to);
             let Some(mut known) = known.filter(is_there).cloned() else { continue };
             known.awaits = None;
             let now = self.world.tick;

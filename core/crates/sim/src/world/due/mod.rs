@@ -315,6 +315,7 @@ impl Acting<'_> {
         let asked = self.trigger;
         let until = self.world.tick.plus_ms(i64::from(ms));
         let last_step = steps.map(|steps| self.recording.steps.len() + steps as usize);
+        let mut periods = super::idle::KnownPeriods::default();
         let mut next_skip = self.world.may_skip(ms).then_some(self.world.tick);
         loop {
             if last_step == Some(self.recording.steps.len()) {
@@ -324,7 +325,7 @@ impl Acting<'_> {
             if self.is_full() {
                 return;
             } else if next_skip.is_some_and(|at| at <= self.world.tick) {
-                next_skip = Some(self.skip_idle_time(until));
+                next_skip = Some(self.skip_idle_time(until, &mut periods));
             } else {
                 self.happen(tick, due, partition);
             }

@@ -4,19 +4,12 @@ use super::connections::Channel;
 use super::dispatch::{Forward, HandlerReply};
 use crate::bytes::{RecordBatch, TimestampType};
 use crate::client::{ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, Response};
-use crate::command::Acks;
-use crate::ids::{BrokerId, Offset, ProducerIndex, RecordId};
+use crate::ids::{BrokerId, Offset, RecordId};
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
 use crate::state::{Body, InTransaction, RequestContext, StoredBatch};
 use crate::transactions::TransactionSupport;
-use crate::world::{Acting, PartitionView, World};
+use crate::world::{Acting, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
-
-/// `message.timestamp.after.max.ms`.
-const TIMESTAMP_AFTER_MAX_MS: i64 = 3_600_000;
-
-/// Records outlive their client's handle, so all external ones are numbered under this index.
-const EXTERNAL_PRODUCER: ProducerIndex = ProducerIndex(100);
 
 fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
     let is_consecutive = batch.base_offset == Offset::ZERO
@@ -72,12 +65,7 @@ impl Acting<'_> {
         request: &ProduceRequest,
         envelope: &Envelope,
     ) -> ApiResult<Forward> {
-        let acks = match request.acks {
-            0 => Acks::None,
-            1 => Acks::Leader,
-            -1 => Acks::All,
-            _ => return Err(Errors::InvalidRequiredAcks.into()),
-        };
+        let (first, acks) = envelope.produces().ok_or(Errors::InvalidRequiredAcks)?;
         let mut context = RequestContext { acks: Some(acks), ..RequestContext::default() };
         if request.partitions.iter().any(|(_, batch)| batch.decoded().attributes.is_transactional()) {
             let name = request.transactional_id.as_deref().ok_or(Errors::TransactionalIdAuthorizationFailed)?;
@@ -85,8 +73,7 @@ impl Acting<'_> {
             context.transaction = Some(InTransaction { id: self.bind_transactional_id(channel, name)?, support });
         }
         let timeout_ms = u32::try_from(request.timeout_ms).unwrap_or(0);
-        let mut ids = (1..)
-            .map(|index| RecordId { producer: EXTERNAL_PRODUCER, count: envelope.records.start.wrapping_add(index) });
+        let mut ids = (0..).map(|index| RecordId { count: first.count.wrapping_add(index), ..first });
         Ok(self.world.forward_partitions(channel.broker, &request.partitions, context, |partition, sent, context| {
             self.world.partition(partition).validate_append(channel.broker, sent)?;
             let mut batch = sent.decoded().clone();

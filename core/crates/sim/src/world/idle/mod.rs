@@ -9,6 +9,8 @@ mod loops;
 mod period;
 mod watcher;
 
+pub(super) use watcher::KnownPeriods;
+
 use super::{Acting, World};
 use crate::event::{EventKind, RoutineEvent};
 use crate::ids::Tick;
@@ -21,6 +23,9 @@ pub const SKIPPING_WAIT_MS_MIN: u32 = 120_000;
 const SKIP_MS_MIN: i64 = 30_000;
 /// How long the cluster gets to settle after real work.
 const SETTLE_MS: i64 = 3_000;
+
+/// The same between the sends of sparse traffic, where it is paid for every record.
+const TRAFFIC_SETTLE_MS: i64 = 100;
 
 enum Attempt {
     Skipped,
@@ -37,6 +42,11 @@ impl World {
         self
     }
 
+    fn next_traffic_at(&self) -> Option<Tick> {
+        let senders = self.producers.values().filter(|producer| !producer.ended && producer.traffic().is_some());
+        senders.filter_map(|producer| self.application_due(producer)).min()
+    }
+
     /// With jitter, no loop has a period.
     pub(super) fn may_skip(&self, wait_ms: u32) -> bool {
         let is_periodic = self.runs_by_itself() && self.network.jitter_ms == 0;
@@ -46,12 +56,14 @@ impl World {
 
 impl Acting<'_> {
     /// Skips towards `until`, as far as the cluster stays quiet, in a single step. Returns when to try again.
-    pub(super) fn skip_idle_time(&mut self, mut until: Tick) -> Tick {
+    pub(super) fn skip_idle_time(&mut self, mut until: Tick, periods: &mut KnownPeriods) -> Tick {
+        let next_send = self.world.next_traffic_at();
+        until = next_send.map_or(until, |at| until.min(at.plus_ms(-1)));
         while until.0 - self.world.tick.0 >= SKIP_MS_MIN {
             let start = self.world.clone();
             let recorded = (self.recording.events.len(), self.recording.steps.len(), self.recording.snapshots.len());
             let (events, steps, snapshots) = recorded;
-            let attempt = self.attempt_skip(&start, until);
+            let attempt = self.attempt_skip(Watcher::new(&start, next_send.map(|_| &mut *periods)), until);
             self.recording.steps.truncate(steps);
             if matches!(attempt, Attempt::Skipped) {
                 self.end_step();
@@ -63,11 +75,11 @@ impl Acting<'_> {
             let Attempt::InterruptedAt(tick) = attempt else { break };
             until = tick.plus_ms(-1);
         }
-        until.plus_ms(SETTLE_MS)
+        until.plus_ms(if next_send.is_some() { TRAFFIC_SETTLE_MS } else { SETTLE_MS })
     }
 
-    fn attempt_skip(&mut self, start: &World, until: Tick) -> Attempt {
-        let (mut watcher, mut attempt) = (Watcher::new(start), Attempt::NothingRepeats);
+    fn attempt_skip(&mut self, mut watcher: Watcher<'_>, until: Tick) -> Attempt {
+        let mut attempt = Attempt::NothingRepeats;
         while let Some((tick, due, partition)) = self.next_due().filter(|(tick, ..)| *tick <= until)
             && !self.is_full()
         {

@@ -5,6 +5,7 @@ use crate::ids::Tick;
 
 /// Bounds the search, and so the longest period that is found.
 const REQUESTS_MAX: usize = 4_096;
+const KNOWN_CYCLES_MAX: usize = 64;
 
 pub(super) struct Request {
     pub sent: Tick,
@@ -12,6 +13,9 @@ pub(super) struct Request {
     /// What the loop wrote between this request and the next.
     pub appends: Vec<Appended>,
 }
+
+/// The requests of one period, each with the time until the next.
+pub(super) type Cycle = Vec<(Route, i64)>;
 
 /// Oldest first.
 #[derive(Default)]
@@ -29,6 +33,26 @@ impl Requests {
         if let Some(last) = self.0.last_mut() {
             last.appends.push(appended);
         }
+    }
+
+    /// Like [`Requests::period`], but a cycle that is `known` only has to occur once. A new one becomes known.
+    pub(super) fn known_period(&self, unit_ms: i64, known: &mut Vec<Cycle>) -> Option<(i64, &[Request])> {
+        let last = |length: usize| self.0.get(self.0.len().checked_sub(length + 1)?..);
+        let step = |pair: &[Request]| (pair[0].route, pair[1].sent.0 - pair[0].sent.0);
+        for cycle in known.iter() {
+            if let Some(seen @ [first, .., next]) = last(cycle.len())
+                && first.route == next.route
+                && (next.sent.0 - first.sent.0) % unit_ms == 0
+                && seen.windows(2).map(step).eq(cycle.iter().copied())
+            {
+                return Some((next.sent.0 - first.sent.0, &seen[..cycle.len()]));
+            }
+        }
+        let (ms, cycle) = self.period(unit_ms)?;
+        if known.len() < KNOWN_CYCLES_MAX {
+            known.push(last(cycle.len())?.windows(2).map(step).collect());
+        }
+        Some((ms, cycle))
     }
 
     /// The shortest period that is a multiple of `unit_ms` and has just occurred twice, with its requests.

@@ -1,7 +1,7 @@
 //! Watches a quiet cluster's events, and decides when each loop is postponed and for how long.
 
 use super::loops::{Loop, Loops};
-use super::period::Requests;
+use super::period::{Cycle, Requests};
 use crate::event::{Appended, Event, EventKind, Postponed, Postponement};
 use crate::groups::GroupTurn;
 use crate::groups::member::MemberTurn;
@@ -17,7 +17,13 @@ struct LoopState {
     resumes: Option<Tick>,
 }
 
+/// The cycle of each loop in earlier gaps of the same wait. One repetition is enough to recognise it.
+#[derive(Default)]
+pub(in crate::world) struct KnownPeriods(LiteMap<Loop, Vec<Cycle>>);
+
 pub(super) struct Watcher<'a> {
+    /// Only between the sends of sparse traffic. Other waits keep their events, which saved links count.
+    known: Option<&'a mut KnownPeriods>,
     /// The world when the watch began.
     start: &'a World,
     loops: Loops,
@@ -27,8 +33,8 @@ pub(super) struct Watcher<'a> {
 }
 
 impl<'a> Watcher<'a> {
-    pub(super) fn new(start: &'a World) -> Self {
-        Watcher { start, loops: Loops::of(start), states: LiteMap::new(), active: Vec::new() }
+    pub(super) fn new(start: &'a World, known: Option<&'a mut KnownPeriods>) -> Self {
+        Watcher { known, start, loops: Loops::of(start), states: LiteMap::new(), active: Vec::new() }
     }
 
     /// Whether the event is routine. Any kind that isn't listed here counts as real work.
@@ -45,7 +51,8 @@ impl<'a> Watcher<'a> {
                 true
             }
             EventKind::OffsetCommitted { consumer, offset, .. } => {
-                self.start.partition(partition).committed(*consumer) == Some(*offset)
+                // Traffic moves the offset in every gap, in a commit that takes as long as any other.
+                self.known.is_some() || self.start.partition(partition).committed(*consumer) == Some(*offset)
             }
             EventKind::BatchAppended { broker, batch } => {
                 let id = Loop::Commits(Some(*broker));
@@ -116,15 +123,20 @@ impl<'a> Watcher<'a> {
         postponements
     }
 
-    fn plan(&self, world: &World, id: Loop, mut span_ms: i64) -> Option<Postponement> {
+    fn plan(&mut self, world: &World, id: Loop, mut span_ms: i64) -> Option<Postponement> {
         let (period_ms, what) = match id {
             Loop::IsrCheck(broker) => (world.isr_check_interval_ms(), Postponed::IsrCheck(broker)),
             Loop::Checkpoint(broker) => (MARK_CHECKPOINT_INTERVAL_MS, Postponed::Checkpoint(broker)),
             _ => {
                 // Between two commits, their replication looks like a shorter loop.
                 let intervals = self.loops.committers(world, id).filter_map(|it| it.settings.auto_commit_ms);
-                let (period_ms, cycle) =
-                    self.states.get(&id)?.requests.period(intervals.max().unwrap_or(1).max(1).into())?;
+                let (requests, unit_ms) = (&self.states.get(&id)?.requests, intervals.max().unwrap_or(1).max(1).into());
+                let (period_ms, cycle) = match &mut self.known {
+                    Some(known) if !matches!(id, Loop::Metadata(_)) => {
+                        requests.known_period(unit_ms, known.0.entry(id).or_default())?
+                    }
+                    _ => requests.period(unit_ms)?,
+                };
                 let routes = cycle.iter().map(|request| request.route).collect();
                 let appends: Vec<Appended> = cycle.iter().flat_map(|request| request.appends.clone()).collect();
                 if !appends.is_empty() {
@@ -134,8 +146,8 @@ impl<'a> Watcher<'a> {
                 (period_ms, Postponed::Requests { routes, appends })
             }
         };
-        // The last two periods are played, which replaces the ids and timestamps that were in use before.
-        let periods = u32::try_from(span_ms / period_ms - 2).ok()?;
+        // The last periods are played, which replaces the ids and timestamps that were in use before.
+        let periods = u32::try_from(span_ms / period_ms - if self.known.is_some() { 1 } else { 2 }).ok()?;
         // With five voters, the leader counts fetches in pairs.
         let periods = if id == Loop::Quorum { periods - periods % 2 } else { periods };
         (periods > 0).then_some(Postponement { period_ms, periods, what })

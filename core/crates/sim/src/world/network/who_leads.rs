@@ -1,5 +1,6 @@
 //! How a client finds out who leads, and whom it can send to (Kafka: `Metadata`, `NetworkClient`).
 
+use crate::command::Link;
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId};
 use crate::rules::produce_retry::retry_backoff_ms;
@@ -106,6 +107,15 @@ impl World {
     /// opens its door when it has caught up with the metadata (`BrokerServer.startup`).
     pub(in crate::world) fn accepts_connections(&self, id: BrokerId) -> bool {
         !self.is_down(id.into()) && self.brokers.get(&id).is_some_and(|broker| broker.duties.caught_up)
+    }
+
+    /// A broker that would answer this client now.
+    pub(in crate::world) fn reachable_broker(&self, client: Endpoint) -> Option<BrokerId> {
+        let is_up = |link: Link| !self.network.cut.contains_key(&link) && !self.network.held.contains_key(&link);
+        self.brokers.keys().copied().find(|id| {
+            let link = Link { from: client, to: (*id).into() };
+            self.accepts_connections(*id) && self.process(link.to) == Process::Up && is_up(link) && is_up(link.back())
+        })
     }
 
     /// Whom a client asks next who leads: one broker after the other, of those that it can connect to, and not first

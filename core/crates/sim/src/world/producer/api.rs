@@ -1,11 +1,11 @@
 //! The calls that an application makes, in order (Kafka: `KafkaProducer`).
 
 use crate::command::{Command, Keys, ProducerSettings, Rate, RecordTemplate, Values};
-use crate::event::{EventKind, ProducerEvent, Refusal};
+use crate::event::{ClusterRefusal, EventKind, ProducerEvent, Refusal};
 use crate::ids::{ProducerIndex, Tick, TopicName};
 use crate::state::{BlockedOn, Call, Destination, SendCall, Traffic};
 use crate::transactions::ProducerStep;
-use crate::world::{Acting, ErrorCode, Producer, World};
+use crate::world::{Acting, ErrorCode, Producer, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
 
 impl World {
@@ -75,6 +75,12 @@ impl Acting<'_> {
 
     /// Carries out a command for which [`Command::sends_records`] holds.
     pub(in crate::world) fn send_command(&mut self, command: &Command, to: Destination) -> Result<(), Refusal> {
+        if let Command::SendMany { records, .. } | Command::Traffic { records, .. } = command {
+            let (now, timestamp) = (self.world.tick, records.timestamp(self.world.tick));
+            if !(Tick::ZERO..=now.plus_ms(TIMESTAMP_AFTER_MAX_MS)).contains(&timestamp) {
+                return Err(ClusterRefusal::InvalidTimestamp(timestamp).into());
+            }
+        }
         let (id, records, count) = match command {
             Command::Send { producer, key, value } => {
                 let record = RecordTemplate { keys: Keys::Fixed(key.clone()), values: Values::Fixed(value.clone()) };

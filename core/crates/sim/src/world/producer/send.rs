@@ -6,6 +6,9 @@ use crate::rules::linger::write_limit;
 use crate::state::{BlockedOn, BlockedSend, Destination, PendingSend, SendCall, max_batch_bytes, record};
 use crate::world::{Acting, ErrorCode, World};
 
+/// `metadata.max.idle.ms`.
+const METADATA_MAX_IDLE_MS: i64 = 300_000;
+
 impl Destination {
     /// What events name before the partitioner has run. It may not exist.
     fn nominal_partition(self) -> PartitionId {
@@ -17,7 +20,15 @@ impl World {
     /// The topic's partition count in the producer's metadata, if that includes the destination.
     pub(super) fn partition_count_for(&self, id: ProducerIndex, to: Destination) -> Option<u16> {
         let count = self.client_metadata.get(&id.into())?.partition_count(to.topic);
-        (to.partition.unwrap_or(0) < count).then_some(count)
+        let is_available = !self.has_forgotten_topic(id, to.topic) || self.reachable_broker(id.into()).is_some();
+        (is_available && to.partition.unwrap_or(0) < count).then_some(count)
+    }
+
+    /// A refresh drops an idle topic (`ProducerMetadata.retainTopic`). Fetching it again takes no message here, but it
+    /// does need a broker that could answer.
+    fn has_forgotten_topic(&self, id: ProducerIndex, topic: TopicName) -> bool {
+        self.client_metadata.get(&id.into()).is_some_and(|it| it.idle_ms_at_refresh(topic) >= METADATA_MAX_IDLE_MS)
+            && self.producer_views(id).all(|view| view.partition.topic != topic)
     }
 
     /// The partitions of a topic that are in a producer's metadata.
@@ -33,6 +44,7 @@ impl Acting<'_> {
     pub(super) fn try_send(&mut self, id: ProducerIndex, call: &SendCall) -> Result<(), BlockedOn> {
         if call.to.partition.is_none() {
             self.look_up_new_topic(id, call.to.topic);
+            self.look_up_offline_partitions(id, call.to.topic);
         }
         let partitions = self.world.partition_count_for(id, call.to).ok_or(BlockedOn::Metadata(call.to))?;
         let Some(producer) = self.world.producers.get(&id) else { return Ok(()) };
@@ -50,7 +62,12 @@ impl Acting<'_> {
             return Ok(());
         }
 
-        let send = PendingSend { name, key, value: call.records.value(name), timestamp: self.world.tick };
+        let send = PendingSend {
+            name,
+            key,
+            value: call.records.value(name),
+            timestamp: call.records.timestamp(self.world.tick),
+        };
         let serialized = record(Offset::ZERO, &send);
         let (partition, sticky) = self.world.choose_partition(producer, call.to, partitions, &serialized);
         let open = producer.accumulator.open_batch(partition).filter(|open| open.has_room_for(&serialized));
@@ -118,6 +135,25 @@ impl Acting<'_> {
         for (partition, leader, epoch) in new.map(leader).collect::<Option<Vec<_>>>().unwrap_or_default() {
             let learnt = EventKind::LeaderLearnt { client: id.into(), leader: Some(leader), epoch };
             self.on(partition, |acting| acting.emit(learnt));
+        }
+    }
+
+    /// That first lookup also shows which partitions have lost their leaders.
+    fn look_up_offline_partitions(&mut self, id: ProducerIndex, topic: TopicName) {
+        let (world, client) = (&*self.world, id.into());
+        let Some(metadata) = world.client_metadata.get(&client) else { return };
+        if metadata.is_used(topic) && !world.has_forgotten_topic(id, topic) || metadata.partition_count(topic) < 2 {
+            return;
+        }
+        let Some(broker) = world.reachable_broker(client) else { return };
+        let offline = world.partitions_of(topic).filter_map(|partition| {
+            let (known, cached) =
+                (&world.partition(partition).broker(broker)?.known.partition, metadata.leader(partition));
+            (known.leader.is_none() && cached.leader.is_some() && known.leader_epoch > cached.epoch)
+                .then_some((partition, known.leader_epoch))
+        });
+        for (partition, epoch) in offline.collect::<Vec<_>>() {
+            self.on(partition, |acting| acting.emit(EventKind::LeaderLearnt { client, leader: None, epoch }));
         }
     }
 

@@ -48,7 +48,7 @@ pub(super) fn batches(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         }
         let in_flight = || context.world.producer_views(id).flat_map(|producer| producer.in_flight());
         let unsent = || context.world.producer_views(id).flat_map(|producer| producer.unsent());
-        if let Some(oldest_ms) = unsent().map(|(_, record)| record.timestamp_ms).min() {
+        if let Some(oldest_ms) = context.world.producer_views(id).filter_map(|it| Some(it.unsent_since()?.0)).min() {
             let linger_ms = i64::from(producer.settings.linger_ms);
             let left_ms = (oldest_ms + linger_ms - context.world.tick.0).max(0);
             draw::gauge(frame, id, "batch waits for", duration(left_ms), (left_ms, linger_ms), Tone::Normal);

@@ -1,0 +1,101 @@
+//! The states that a record can be in, and how many records are in each.
+
+use crate::ids::{GroupId, ProducerIndex};
+
+/// Where a record is for its producer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum WriteState {
+    Pending,
+    InTransaction,
+    Stored,
+    Aborted,
+    Failed,
+    Lost,
+}
+
+/// Every record that a producer was given is in exactly one of these counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WriteCounts {
+    /// In the producer's buffer, on the network, or waiting for an acknowledgement.
+    pub pending: usize,
+    /// In the log, in a transaction that hasn't ended.
+    pub in_transaction: usize,
+    /// In the leader's log, unless retention, compaction or a deletion has since removed it.
+    pub stored: usize,
+    /// Its transaction was aborted, or the write was interrupted before anyone could rely on it.
+    pub aborted: usize,
+    /// The application got an error.
+    pub failed: usize,
+    /// None of the above: the application got no error, and the leader doesn't have it.
+    pub lost: usize,
+}
+
+impl WriteCounts {
+    #[must_use]
+    pub fn total(&self) -> usize {
+        self.pending + self.in_transaction + self.stored + self.aborted + self.failed + self.lost
+    }
+
+    pub(super) fn of(&mut self, state: WriteState) -> &mut usize {
+        match state {
+            WriteState::Pending => &mut self.pending,
+            WriteState::InTransaction => &mut self.in_transaction,
+            WriteState::Stored => &mut self.stored,
+            WriteState::Aborted => &mut self.aborted,
+            WriteState::Failed => &mut self.failed,
+            WriteState::Lost => &mut self.lost,
+        }
+    }
+}
+
+/// Where a record in a log is for a group.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum ReadState {
+    Waiting,
+    InProgress,
+    Processed,
+    Exempt,
+    Skipped(super::finding::Reason),
+}
+
+/// Every record that was stored in a group's partitions is in exactly one of these counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReadCounts {
+    /// The group can still read it.
+    pub waiting: usize,
+    /// It was polled, but its processing or its transaction's output isn't complete.
+    pub in_progress: usize,
+    /// At least once. For an external client, its offset was committed.
+    pub processed: usize,
+    /// It is older than the group's first position, aborted, compacted away, or passed by a seek.
+    pub exempt: usize,
+    /// None of the above: the group has moved past it, or it was deleted first.
+    pub skipped: usize,
+}
+
+impl ReadCounts {
+    #[must_use]
+    pub fn total(&self) -> usize {
+        self.waiting + self.in_progress + self.processed + self.exempt + self.skipped
+    }
+
+    pub(super) fn add(&mut self, state: ReadState) {
+        *match state {
+            ReadState::Waiting => &mut self.waiting,
+            ReadState::InProgress => &mut self.in_progress,
+            ReadState::Processed => &mut self.processed,
+            ReadState::Exempt => &mut self.exempt,
+            ReadState::Skipped(_) => &mut self.skipped,
+        } += 1;
+    }
+}
+
+/// Where every record is, for its producer and for each group that subscribes to it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Account {
+    pub producers: Vec<(ProducerIndex, WriteCounts)>,
+    pub groups: Vec<(GroupId, ReadCounts)>,
+}

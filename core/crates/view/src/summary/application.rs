@@ -1,0 +1,256 @@
+//! A simulated consumer's application: the records that it is working on, and what has interrupted it.
+
+use std::collections::VecDeque;
+
+use rpds::ListSync;
+
+use super::finding::{Reason, Stamp};
+use super::log::EntryId;
+use super::{Cause, partition_of};
+use crate::command::{ConsumerSettings, GroupProtocol};
+use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
+use crate::ids::{ConsumerIndex, GroupId, MessageKind, PartitionId, Tick};
+use crate::rules::fold::Fold;
+use crate::world::ErrorCode;
+
+/// A record that was polled but isn't processed yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Task {
+    pub done_at: Tick,
+    pub partition: PartitionId,
+    pub entry: EntryId,
+    pub is_replay: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Interruption {
+    /// `None` if it had to stop reading every partition.
+    partition: Option<PartitionId>,
+    reason: Reason,
+    last_commit: Option<Stamp>,
+    /// The time of the poll that it was still processing.
+    unfinished_poll: Option<Tick>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Application {
+    pub id: ConsumerIndex,
+    pub settings: ConsumerSettings,
+    /// False once its process has crashed or closed.
+    pub is_alive: bool,
+    /// When its process started, with an empty table.
+    pub started: Stamp,
+    /// When it last closed, or stopped for lack of a position.
+    pub stopped: Stamp,
+    pub assigned: Stamp,
+    pub tasks: VecDeque<Task>,
+    frozen_at: Option<Tick>,
+    /// When one of its processes last went silent without leaving its group.
+    silent_since: Option<Stamp>,
+    last_poll: Tick,
+    /// When it last tried to commit.
+    last_commit: Option<Stamp>,
+    /// Why its commits have been failing, and since when.
+    pub commit_failure: Option<Reason>,
+    pub fatal_error: Option<Reason>,
+    /// When its program first left a record out of its table by mistake.
+    pub dropped_row: Option<Stamp>,
+    /// Newest first.
+    interruptions: ListSync<Interruption>,
+}
+
+impl Application {
+    pub(super) fn new(id: ConsumerIndex, settings: ConsumerSettings, now: Stamp, previous: Option<&Self>) -> Self {
+        Application {
+            id,
+            settings,
+            is_alive: true,
+            started: now,
+            stopped: now,
+            assigned: now,
+            tasks: VecDeque::new(),
+            frozen_at: None,
+            silent_since: previous
+                .and_then(|it| it.silent_since)
+                .filter(|_| !settings.member.is_some_and(|it| it.is_static)),
+            last_poll: now.tick,
+            last_commit: None,
+            commit_failure: None,
+            fatal_error: None,
+            dropped_row: None,
+            interruptions: previous.map(|it| it.interruptions.clone()).unwrap_or_default(),
+        }
+    }
+
+    pub(super) fn group(&self) -> GroupId {
+        self.settings.member.map_or(GroupId::Alone(self.id), |member| GroupId::Named(member.group))
+    }
+
+    pub(super) fn enqueue(&mut self, partition: PartitionId, entry: EntryId, is_replay: bool, now: Tick) {
+        let done_at = self.tasks.back().map_or(now, |task| task.done_at).plus_ms(self.settings.work_ms.into());
+        self.tasks.push_back(Task { done_at, partition, entry, is_replay });
+        self.last_poll = now;
+    }
+
+    /// `None` unless it is working.
+    pub(super) fn next_done_at(&self) -> Option<Tick> {
+        self.tasks.front().filter(|_| self.frozen_at.is_none()).map(|task| task.done_at)
+    }
+
+    /// Takes one of its own events, and returns the warning that it deserves.
+    pub(super) fn push(&mut self, event: &Event) -> Option<Reason> {
+        let (consumer, auto_commit_ms) = (self.id, self.settings.auto_commit_ms);
+        match &event.kind {
+            EventKind::Started { .. } => *self = Application::new(consumer, self.settings, event.into(), Some(self)),
+            EventKind::Crashed { .. } if self.frozen_at.is_none() => self.silent_since = Some(event.into()),
+            EventKind::Consumer(_, ConsumerEvent::Closed) if self.settings.member?.is_static => {
+                self.silent_since = Some(event.into())
+            }
+            EventKind::Froze { .. } => (self.frozen_at, self.silent_since) = (Some(event.tick), Some(event.into())),
+            EventKind::Thawed { .. } => {
+                self.silent_since = None;
+                let paused_ms = event.tick.0 - self.frozen_at.take()?.0;
+                self.tasks.iter_mut().for_each(|task| task.done_at.0 += paused_ms);
+            }
+            EventKind::Consumer(_, ConsumerEvent::WorkTimeSet { ms }) => self.settings.work_ms = *ms,
+            EventKind::ConsumerStopped { .. } => self.stopped = event.into(),
+            EventKind::RowLeft { why: Fold::DropRefund, .. } => _ = self.dropped_row.get_or_insert(event.into()),
+            EventKind::MemberTurned { turn: MemberTurn::Ended, member, .. } => {
+                self.fatal_error = member.fatal_error().and_then(|error| Some(self.rejected(error)?.at(event)));
+                // Closing revokes its partitions next, which isn't a rebalance.
+                let closed = Cause::StoppedBeforeCommit { consumer, auto_commit_ms }.at(event);
+                self.interrupt(None, self.fatal_error.unwrap_or(closed));
+                return self.fatal_error;
+            }
+            EventKind::MemberTurned { turn: MemberTurn::FellOut, member, .. }
+                if member.exit_reason() == ExitReason::PollTimeout =>
+            {
+                let reason = self.missed_poll(member.settings.max_poll_interval_ms).at(event);
+                self.interrupt(None, reason);
+                return Some(reason);
+            }
+            EventKind::PartitionRevoked { lost, .. } => {
+                let cause = if *lost { self.expelled() } else { Cause::RevokedBeforeCommit { auto_commit_ms } };
+                self.interrupt(Some(partition_of(event)), cause.at(event));
+            }
+            _ => self.track_commits(event),
+        }
+        None
+    }
+
+    fn track_commits(&mut self, event: &Event) {
+        let consumer = self.id;
+        let failure = match event.kind {
+            EventKind::MessageSent { ref message, .. } if message.id.kind != MessageKind::OffsetCommit => return,
+            EventKind::MessageSent { .. } | EventKind::Consumer(_, ConsumerEvent::CommitQueued(_)) => {
+                return self.last_commit = Some(event.into());
+            }
+            EventKind::CommitConfirmed { .. } => return self.commit_failure = None,
+            EventKind::Consumer(_, ConsumerEvent::CommitTopicUnknown { .. }) => {
+                Cause::CommitForDeletedTopic { consumer }
+            }
+            EventKind::CommitRefused { error: ErrorCode::UnknownMemberId, .. } if self.settings.assigned => {
+                Cause::CommitOutsideGroup { consumer }
+            }
+            EventKind::CommitRefused { error, .. }
+            | EventKind::Consumer(_, ConsumerEvent::CommitWillBeRetried { error, .. }) => {
+                self.last_commit = Some(event.into());
+                Cause::CommitFailed { consumer, error: Some(error) }
+            }
+            _ => return,
+        };
+        self.commit_failure = self.commit_failure.filter(|it| it.cause == failure).or(Some(failure.at(event)));
+    }
+
+    /// Its process ends or is replaced. Returns the work that it leaves unfinished.
+    pub(super) fn stop(&mut self, at: Stamp) -> VecDeque<Task> {
+        let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
+        self.interrupt(None, cause.at(at));
+        (self.started, self.stopped, self.dropped_row) = (at, at, None);
+        std::mem::take(&mut self.tasks)
+    }
+
+    fn interrupt(&mut self, partition: Option<PartitionId>, reason: Reason) {
+        let unfinished_poll = (!self.tasks.is_empty()).then_some(self.last_poll);
+        self.interruptions.push_front_mut(Interruption {
+            partition,
+            reason,
+            last_commit: self.last_commit,
+            unfinished_poll,
+        });
+    }
+
+    fn interruption_after(&self, at: Stamp, partition: PartitionId) -> Option<&Interruption> {
+        let later = self.interruptions.iter().take_while(|it| it.reason.at >= at);
+        later.filter(|it| it.partition.is_none_or(|only| only == partition)).last()
+    }
+
+    /// Fewer records per poll only help if it is busy, and one record fits into the interval.
+    fn missed_poll(&self, interval_ms: u32) -> Cause {
+        let ConsumerSettings { max_poll_records, work_ms, .. } = self.settings;
+        match !self.tasks.is_empty() && max_poll_records > 1 && work_ms < interval_ms {
+            true => Cause::PollIntervalExceeded { interval_ms, max_poll_records },
+            false => Cause::PollIntervalTooShort { interval_ms },
+        }
+    }
+
+    /// When its group stops waiting for a process that has gone silent.
+    pub(super) fn awaited_until(&self) -> Option<(Tick, Reason)> {
+        let (since, member) = (self.silent_since?, self.settings.subscription()?);
+        let cause = Cause::OwnerGone { consumer: self.id, session_ms: self.session_ms() };
+        Some((since.tick.plus_ms(member.session_ms.into()), cause.at(since)))
+    }
+
+    fn session_ms(&self) -> Option<u32> {
+        self.settings.subscription().filter(|it| it.protocol == GroupProtocol::Classic).map(|it| it.session_ms)
+    }
+
+    fn expelled(&self) -> Cause {
+        Cause::MemberExpelled { consumer: self.id, session_ms: self.session_ms() }
+    }
+
+    fn rejected(&self, error: FatalGroupError) -> Option<Cause> {
+        let member = self.settings.member?;
+        Some(Cause::MemberRejected {
+            consumer: self.id,
+            error,
+            instance_id: member.instance_id,
+            strategies: member.strategies,
+        })
+    }
+
+    /// Why `next` got a record that this consumer had already polled.
+    pub(super) fn why_uncommitted(&self, polled: Stamp, partition: PartitionId, next: &Application) -> Reason {
+        let (consumer, instance_id) = (self.id, |it: &Application| it.settings.member?.instance_id);
+        let Some(interruption) = self.interruption_after(polled, partition) else {
+            let is_replaced = instance_id(self).is_some() && instance_id(self) == instance_id(next);
+            let cause = match [self, next].into_iter().find(|it| it.settings.assigned) {
+                _ if next.id == consumer => Cause::PositionRewound,
+                Some(outsider) => Cause::AssignedOutsideGroup { consumer: outsider.id },
+                // It hasn't noticed yet.
+                None => {
+                    self.rejected(FatalGroupError::FencedInstanceId).filter(|_| is_replaced).unwrap_or(self.expelled())
+                }
+            };
+            return cause.at(next.assigned.max(self.assigned));
+        };
+        let Reason { cause, at } = interruption.reason;
+        match cause {
+            Cause::StoppedBeforeCommit { .. } | Cause::RevokedBeforeCommit { .. }
+                if interruption.last_commit > Some(polled) =>
+            {
+                Cause::CommitFailed { consumer, error: None }.at(at)
+            }
+            Cause::StoppedBeforeCommit { .. } if interruption.unfinished_poll == Some(polled.tick) => {
+                Cause::StoppedMidPoll { consumer }.at(at)
+            }
+            _ => interruption.reason,
+        }
+    }
+
+    /// Why it no longer reads a partition that it was the last to own.
+    pub(super) fn why_unassigned(&self, partition: PartitionId) -> Option<Reason> {
+        self.interruptions.iter().find(|it| it.partition.is_none_or(|only| only == partition)).map(|it| it.reason)
+    }
+}

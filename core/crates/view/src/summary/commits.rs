@@ -1,0 +1,151 @@
+//! Committed offsets, with and without transactions.
+
+use std::ops::Range;
+
+use kafka_lab_sim::client::ConnectionEventKind;
+use litemap::LiteMap;
+
+use super::cluster::Cluster;
+use super::consumers::Consumers;
+use super::finding::Stamp;
+use super::log::OFFSET_MAX;
+use super::{Cause, partition_of};
+use crate::command::{Command, OffsetReset};
+use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
+use crate::frame::is_abort_marker;
+use crate::ids::{
+    ConsumerIndex, GroupId, GroupIndex, NameKind, Offset, PartitionId, ProducerId, TopicName, TransactionalId,
+};
+use crate::state::TxnOffsets;
+use crate::world::{Body, StoredBatch};
+
+/// The records whose offsets a consumer has added to a transaction.
+#[derive(Clone, Debug)]
+struct Claim {
+    producer: ProducerId,
+    consumer: ConsumerIndex,
+    group: GroupId,
+    partition: PartitionId,
+    offsets: Range<Offset>,
+    sent: Stamp,
+    /// The partition of `__consumer_offsets` that has it, whose next marker decides it.
+    stored_in: Option<PartitionId>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct PendingCommits {
+    /// The last offset that each consumer's application chose itself.
+    explicit: LiteMap<ConsumerIndex, Offset>,
+    claims: Vec<Claim>,
+}
+
+impl Consumers {
+    pub(super) fn track_commits(&mut self, event: &Event, cluster: &Cluster) {
+        let (partition, at) = (partition_of(event), Stamp::from(event));
+        let (group, offset, if_lower) = match event.kind {
+            EventKind::OffsetCommitted { consumer, offset, .. } if let Some(it) = self.applications.get(&consumer) => {
+                (it.group(), Some(offset), Cause::CommitRewound)
+            }
+            EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, offset, .. }) => {
+                let log = cluster.log(partition);
+                self.group(group).track(partition, log, at, OFFSET_MAX).assume_processed(log, offset, at);
+                (group, Some(offset), Cause::CommitRewound)
+            }
+            EventKind::OffsetLoaded { group, committed, .. } => {
+                (group, committed.map(|(offset, _)| offset), Cause::CommitRewound)
+            }
+            EventKind::OffsetExpired { group, .. } => {
+                // The consumer that next resumes fills in its own reset policy.
+                let (retention_minutes, reset) = (cluster.offsets_retention_minutes, OffsetReset::Latest);
+                (group, None, Cause::OffsetsExpired { retention_minutes, reset })
+            }
+            _ => return self.track_pending_commits(event),
+        };
+        let Some(progress) = self.groups.get_mut(&group).and_then(|it| it.progress.get_mut(&partition)) else { return };
+        if let EventKind::OffsetCommitted { consumer, offset, .. } = event.kind
+            && self.commits.explicit.get(&consumer) == Some(&offset)
+        {
+            progress.commit_explicitly(cluster.log(partition), offset);
+        }
+        progress.set_commit(offset, at, if_lower);
+    }
+
+    fn track_pending_commits(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::Commanded(command) if let Command::CommitOffset { consumer, offset } = *command.unscoped() => {
+                self.commits.explicit.insert(consumer, offset);
+            }
+            EventKind::MessageSent { message, .. } if let Body::TxnOffsetCommit { id, said } = &message.body => {
+                self.claim(*id, said, event.into());
+            }
+            EventKind::BatchAppended { batch, .. } if partition_of(event).topic == TopicName::OFFSETS => {
+                self.offsets_written(batch, partition_of(event), event.into());
+            }
+            // The handle now stands for another group.
+            EventKind::Producer { event, .. }
+                if let ProducerEvent::External(event) = &**event
+                    && let ConnectionEventKind::NameBound { id, .. } = event.kind
+                    && id.kind == NameKind::Group =>
+            {
+                self.groups.remove(&GroupId::Named(GroupIndex(id.index)));
+            }
+            _ => {}
+        }
+    }
+
+    fn claim(&mut self, id: TransactionalId, request: &TxnOffsets, sent: Stamp) {
+        let (producer, consumer) = (request.producer.id, request.consumer);
+        let Some(group) = self.applications.get(&consumer).and_then(|it| self.groups.get_mut(&it.group())) else {
+            return;
+        };
+        if !group.transactional_ids.contains(&id) {
+            group.transactional_ids.push(id);
+        }
+        self.commits.claims.retain(|claim| claim.producer != producer || claim.stored_in.is_some());
+        for &(partition, end) in &request.offsets {
+            let Some(reader) = group.progress.get(&partition).and_then(|it| it.readers.get(&consumer)) else {
+                continue;
+            };
+            let offsets = reader.uncommitted_from..end;
+            self.commits.claims.push(Claim {
+                producer,
+                consumer,
+                group: group.id,
+                partition,
+                offsets,
+                sent,
+                stored_in: None,
+            });
+        }
+    }
+
+    fn offsets_written(&mut self, batch: &StoredBatch, home: PartitionId, at: Stamp) {
+        let (producer, claims) = (batch.batch.producer_id, &mut self.commits.claims);
+        if !batch.batch.attributes.is_control() {
+            let own = claims.iter_mut().filter(|claim| claim.producer == producer);
+            return own.for_each(|claim| _ = claim.stored_in.get_or_insert(home));
+        }
+        while let Some(index) = claims.iter().position(|it| (it.producer, it.stored_in) == (producer, Some(home))) {
+            let Claim { consumer, group, partition, offsets, sent, .. } = claims.remove(index);
+            let Some(group) = self.groups.get_mut(&group) else { continue };
+            let Some(progress) = group.progress.get_mut(&partition) else { continue };
+            let commits = !is_abort_marker(batch);
+            progress.update_polled(offsets.clone(), &mut |delivery| {
+                delivery.claimed = Some(if commits { sent } else { at });
+                if commits && delivery.committed.add(delivery.is_replay) {
+                    group.committed_twice.add_duplicate(group.id, partition, delivery, at);
+                }
+            });
+            if commits {
+                let reader = progress.readers.get_mut(&consumer).filter(|reader| reader.positioned < sent);
+                let overlaps = |it: &&mut Claim| {
+                    (it.consumer, it.partition, it.offsets.start) == (consumer, partition, offsets.start)
+                };
+                let starts = claims.iter_mut().filter(overlaps).map(|claim| &mut claim.offsets.start);
+                starts
+                    .chain(reader.map(|it| &mut it.uncommitted_from))
+                    .for_each(|start| *start = offsets.end.max(*start));
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! One group's side of the account: its partitions, and the records that have become counts.
+
+use litemap::LiteMap;
+
+use super::account::{ReadCounts, ReadState};
+use super::cluster::Cluster;
+use super::finding::{Findings, Stamp};
+use super::log::{EntryId, Log};
+use super::outputs::Outputs;
+use super::progress::{Delivery, Progress};
+use super::{Cause, Client, FindingKind};
+use crate::ids::{GroupId, Offset, PartitionId, TopicName, TransactionalId};
+
+/// Records that wait for a client in one partition.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Backlog {
+    pub partition: PartitionId,
+    pub records: usize,
+    pub first: Offset,
+    /// Since when the first has waited without the client making progress.
+    pub since: Stamp,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Group {
+    pub id: GroupId,
+    pub progress: LiteMap<PartitionId, Progress>,
+    /// The topics whose new partitions it should read too, and since when. `None` is every topic.
+    pub subscriptions: Vec<(Option<TopicName>, Stamp)>,
+    /// If there are any, its work only takes effect when a transaction commits.
+    pub transactional_ids: Vec<TransactionalId>,
+    pub processed_twice: Findings,
+    pub committed_twice: Findings,
+    settled: ReadCounts,
+    settled_findings: Findings,
+}
+
+impl Group {
+    pub(super) fn new(id: GroupId) -> Self {
+        let (progress, subscriptions, transactional_ids, settled) = Default::default();
+        let [processed_twice, committed_twice, settled_findings] = Default::default();
+        Group {
+            id,
+            progress,
+            subscriptions,
+            transactional_ids,
+            processed_twice,
+            committed_twice,
+            settled,
+            settled_findings,
+        }
+    }
+
+    /// Opens its account of a partition, unless it has one.
+    pub(super) fn track(
+        &mut self,
+        partition: PartitionId,
+        log: &Log,
+        since: Stamp,
+        first_position: Offset,
+    ) -> &mut Progress {
+        self.progress.entry(partition).or_insert_with(|| {
+            self.settled.exempt += log.settled;
+            Progress::new(since, first_position)
+        })
+    }
+
+    pub(super) fn subscribed_at(&self, topic: TopicName) -> Option<Stamp> {
+        self.subscriptions.iter().find(|(of, _)| of.is_none_or(|of| of == topic)).map(|(_, at)| *at)
+    }
+
+    pub(super) fn duplicates(&self) -> &Findings {
+        if self.transactional_ids.is_empty() { &self.processed_twice } else { &self.committed_twice }
+    }
+
+    fn state(&self, progress: &Progress, log: &Log, id: &EntryId, outputs: &Outputs) -> ReadState {
+        progress.state(log, id, &|delivery| outputs.discarded_result(&self.transactional_ids, delivery))
+    }
+
+    /// Turns a record that has left every log into a count.
+    pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: &Outputs) {
+        let Some(state) = self.progress.get(&partition).map(|progress| self.state(progress, log, id, outputs)) else {
+            return;
+        };
+        self.settled.add(state);
+        if let ReadState::Skipped(reason) = state {
+            self.settled_findings.add(FindingKind::Skipped, Client::Group(self.id), reason, (partition, 1));
+        }
+        self.progress.get_mut(&partition).into_iter().for_each(|progress| _ = progress.deliveries.remove_mut(id));
+    }
+
+    /// Counts every record, reports the harmed ones, and returns those that wait.
+    pub(super) fn balance(
+        &self,
+        cluster: &Cluster,
+        outputs: &Outputs,
+        findings: &mut Findings,
+    ) -> (ReadCounts, Vec<Backlog>) {
+        let (mut counts, mut backlogs) = (self.settled, Vec::new());
+        findings.merge(&self.settled_findings);
+        findings.merge(self.duplicates());
+        for (&partition, progress) in &self.progress {
+            let (log, mut backlog) = (cluster.log(partition), None);
+            for (id, entry) in &log.entries {
+                let state = self.state(progress, log, id, outputs);
+                counts.add(state);
+                match state {
+                    ReadState::Skipped(reason) => {
+                        findings.add(FindingKind::Skipped, Client::Group(self.id), reason, (partition, 1))
+                    }
+                    ReadState::Waiting | ReadState::InProgress => {
+                        let since = entry.written.max(progress.advanced);
+                        backlog.get_or_insert(Backlog { partition, records: 0, first: id.0, since }).records += 1;
+                    }
+                    ReadState::Processed | ReadState::Exempt => {}
+                }
+            }
+            backlogs.extend(backlog);
+        }
+        (counts, backlogs)
+    }
+}
+
+impl Findings {
+    pub(super) fn add_duplicate(&mut self, group: GroupId, partition: PartitionId, delivery: &Delivery, at: Stamp) {
+        let reason = delivery.redelivered.as_deref().copied().unwrap_or(Cause::Unexplained.at(at));
+        self.add(FindingKind::Reprocessed, Client::Group(group), reason, (partition, 1));
+    }
+}
