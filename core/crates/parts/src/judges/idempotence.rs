@@ -241,7 +241,7 @@ impl<'a> Ledger<'a> {
             }
             EventKind::Acknowledged { producer, records, .. } => {
                 self.acknowledged.extend(records);
-                let lost = self.label(*records.iter().find(|id| !self.stored.contains(id))?)?;
+                let lost = self.label(*records.iter().find(|id| self.summary.is_lost(**id))?)?;
                 return Some((
                     DURABLE,
                     format!("Producer {producer} was told that {lost} is stored, but it isn't in the log."),

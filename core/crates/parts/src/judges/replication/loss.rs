@@ -42,8 +42,10 @@ impl<'a> LossDetector<'a> {
         if self.is_loss_accepted || leading.epoch != registered.leader_epoch {
             return None;
         }
-        let mut retained = self.safe.iter().filter(|(_, record)| record.offset >= leader.log.log_start);
-        let (id, record) = retained.find(|(id, record)| record_at(&leader.log, record.offset) != Some(**id))?;
+        let (id, record) = self
+            .safe
+            .iter()
+            .find(|(id, record)| !now.summarizer.is_stored_at(now.partition.id, record.offset, **id))?;
         let label = label(self.run, *id)?;
         let promised = if now.uses_acks_all(id.producer) && now.partition.state.ledger.acknowledged.contains_key(id) {
             format!("The record {label} was acknowledged to {}.", id.producer)

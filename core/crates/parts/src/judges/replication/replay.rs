@@ -7,6 +7,7 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::state::Known;
 use kafka_lab_sim::timeline::{Moment, Run, Walk};
 use kafka_lab_sim::world::{Body, Decision, PartitionView};
+use kafka_lab_view::summary::Summarizer;
 use std::sync::Arc;
 
 /// Progress is only expected at the end of a wait that is at least this long.
@@ -17,6 +18,7 @@ pub(super) struct Observation<'a> {
     pub moment: Moment,
     pub event: &'a EventKind,
     pub partition: PartitionView<'a>,
+    pub summarizer: &'a Summarizer,
     /// Whether a wait of [`SETTLE_MS`] or more ends here.
     pub is_settled: bool,
     /// The code's calls so far. There are none under Kafka's rule.
@@ -51,14 +53,16 @@ pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
         run.performed().iter().filter(|done| matches!(done.line.command, Command::Wait { ms: SETTLE_MS.. }));
     let mut settled = long_waits.map(|done| done.to).peekable();
     let (mut walk, decisions) = (Walk::along(Arc::new(run.clone())), run.end().decisions());
+    let mut summarizer = Summarizer::default();
     for (moment, event) in (1..).zip(run.events()) {
+        summarizer.push(event);
         let is_settled = settled.next_if_eq(&moment).is_some();
         if !is_settled && !is_relevant(&event.kind) {
             continue;
         }
         let decisions = &decisions[..decisions.partition_point(|call| call.moment < moment)];
         let partition = walk.to(moment).partition(PartitionId::FIRST);
-        observe(&Observation { moment, event: &event.kind, partition, is_settled, decisions });
+        observe(&Observation { moment, event: &event.kind, partition, summarizer: &summarizer, is_settled, decisions });
     }
 }
 
