@@ -2,7 +2,9 @@
 
 use kafka_lab::summary::{Finding, Summary};
 use kafka_lab::timeline::Run;
-use kafka_lab::words::{FindingText, describe_counts, describe_finding, describe_limit, story, with_partitions};
+use kafka_lab::words::{
+    FindingText, describe_account, describe_counts, describe_finding, describe_limit, story, with_partitions,
+};
 use leptos::prelude::*;
 
 use crate::drawing::sentence::{seconds, sentence};
@@ -23,6 +25,7 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
                     <summary>{format!("{} ({problems})", say::WHAT_WENT_WRONG)}</summary>
                     <ul tabindex="0">
                         <li>{describe_counts(summary.counts)}</li>
+                        <li>{describe_account(&summary.account, run.end().names()).join(" ")}</li>
                         {limit.map(|limit| view! { <li>{limit}</li> })}
                         {findings}
                     </ul>

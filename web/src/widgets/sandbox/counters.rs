@@ -1,7 +1,7 @@
 //! The line of totals, and the explanation behind each one.
 
 use kafka_lab::summary::{Client, Counts, Finding, FindingKind};
-use kafka_lab::words::{FindingText, describe_counts};
+use kafka_lab::words::{FindingText, describe_account, describe_counts};
 use leptos::prelude::*;
 
 use super::popup::Popup;
@@ -78,6 +78,8 @@ pub(super) fn explanation(sandbox: Sandbox, counter: Counter) -> (String, AnyVie
         }
     });
     let findings = findings.collect_view();
-    let body = view! { <p>{definition}</p> <p class="note">{describe_counts(summary.counts)}</p> {findings} };
+    let account = describe_account(&summary.account, session.live().world().names());
+    let account = account.into_iter().map(|line| view! { <br/>{line} }).collect_view();
+    let body = view! { <p>{definition}</p> {findings} <p class="note">{describe_counts(summary.counts)}{account}</p> };
     (format!("{} {name}", counter.value(summary.counts)), body.into_any())
 }
