@@ -5,6 +5,7 @@ use crate::facts::{Facts, facts};
 use crate::recorded::{self, KnownDifferences};
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
+use kafka_lab::ids::PartitionId;
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::MetadataRecord;
 use serde::{Deserialize, Serialize};
@@ -210,7 +211,9 @@ fn led(run: &Run, moment: Moment) -> Option<Led> {
         }
         _ => false,
     };
-    let elected = events.iter().rposition(|event| elects(&event.kind))?;
+    let elected = events
+        .iter()
+        .rposition(|event| elects(&event.kind) && event.partition.is_none_or(|id| id == PartitionId::FIRST))?;
     let act = |kind: &EventKind| match kind {
         EventKind::Commanded(command) if is_act(command) => Some(command.to_string()),
         _ => None,

@@ -23,9 +23,9 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** Carries out a script's topic commands. Scripts share a cluster, so their names are prefixed with the script's. */
 final class ScriptTopics implements AutoCloseable {
-    /** Options of `cluster` and `topic` that aren't topic settings. */
+    /** Options of `cluster` and `topic` that are neither topic nor broker settings. */
     private static final Set<String> NOT_SETTINGS = Set.of("brokers", "controllers", "partitions", "replication.factor",
-        "replica.lag.time.max.ms", "offsets.topic.num.partitions", "transaction.state.log.num.partitions",
+        "offsets.topic.num.partitions", "transaction.state.log.num.partitions",
         "transaction.state.log.min.isr", "transaction.version");
     private static final String HIGH_WATERMARK = "-1";
 
@@ -113,6 +113,7 @@ final class ScriptTopics implements AutoCloseable {
         }
         var settings = line.options();
         settings.keySet().removeAll(NOT_SETTINGS);
+        settings.keySet().removeAll(Story.BROKER_SETTINGS);
         admin.createTopics(List.of(new NewTopic(topic, replicas).configs(settings))).all().get();
         sizes.put(topic, partitions);
         Await.until(() -> endOffsets(IsolationLevel.READ_UNCOMMITTED));

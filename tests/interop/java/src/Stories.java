@@ -1,7 +1,9 @@
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -11,6 +13,7 @@ final class Stories implements Verb {
     private final String mode;
     private final Lab interop;
     private final List<Path> files;
+    private final List<JsonNode> seen = new ArrayList<>();
 
     private Stories(Path work, String mode, Lab interop, List<Path> files) {
         this.work = work;
@@ -30,17 +33,21 @@ final class Stories implements Verb {
 
     @Override
     public void run() throws Exception {
-        var settings = Story.ofBrokers(files.get(0));
+        var bySettings = new LinkedHashMap<Map<String, String>, List<Path>>();
         for (Path file : files) {
-            if (!Story.ofBrokers(file).equals(settings)) {
-                throw new Wrong(file + " needs other brokers than " + files.get(0) + ": all stories share a cluster");
-            }
+            bySettings.computeIfAbsent(Story.ofBrokers(file), settings -> new ArrayList<>()).add(file);
         }
-        var seen = new ArrayList<JsonNode>();
         Path noted = work.resolve("seen.jsonl");
-        try (var cluster = new Cluster(work.resolve("cluster"), 3, settings)) {
+        for (var group : bySettings.entrySet()) {
+            playOnOneCluster(group.getKey(), group.getValue(), noted);
+        }
+        System.out.print(interop.run("stories", mode, noted));
+    }
+
+    private void playOnOneCluster(Map<String, String> settings, List<Path> stories, Path noted) throws Exception {
+        try (var cluster = new Cluster(work.resolve("cluster-" + seen.size()), 3, settings)) {
             Verb.say("a cluster of three brokers and three controllers has started");
-            for (Path file : files) {
+            for (Path file : stories) {
                 long began = System.nanoTime();
                 try (var story = new Story(cluster, file)) {
                     story.play();
@@ -50,6 +57,5 @@ final class Stories implements Verb {
                 Verb.say(file.getFileName() + " was played, " + (System.nanoTime() - began) / 1_000_000_000 + " s");
             }
         }
-        System.out.print(interop.run("stories", mode, noted));
     }
 }

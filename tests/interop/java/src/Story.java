@@ -25,6 +25,9 @@ import org.apache.kafka.metadata.PartitionRegistration;
 /** A script of the lab's, played on a real cluster with a topic of its own. At each mark it notes what is there. */
 final class Story implements AutoCloseable {
     static final int RETENTION_CHECK_MS = 1_000;
+    /** The options of `cluster` that brokers are started with. Stories that agree on them share a cluster. */
+    static final Set<String> BROKER_SETTINGS =
+        Set.of("replica.lag.time.max.ms", "offsets.retention.minutes", "offsets.retention.check.interval.ms");
     /** Something is to happen meanwhile, so it is waited for in full. */
     private static final long SHORT_WAIT_MS = 1_000;
     /**
@@ -75,7 +78,7 @@ final class Story implements AutoCloseable {
     /** The settings of the brokers that the story needs. */
     static Map<String, String> ofBrokers(Path file) throws IOException {
         var settings = ScriptLine.cluster(file).options();
-        settings.keySet().retainAll(Set.of("replica.lag.time.max.ms"));
+        settings.keySet().retainAll(BROKER_SETTINGS);
         return settings;
     }
 
@@ -215,7 +218,7 @@ final class Story implements AutoCloseable {
     private void tellGroup(String name, String id, Map<String, String> facts)
         throws ExecutionException, InterruptedException {
         var saved = admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata().get();
-        var offsets = topics.partitions(partition.topic()).stream().map(saved::get)
+        var offsets = topics.partitions().stream().map(saved::get)
             .map(offset -> offset == null ? "-" : String.valueOf(offset.offset()));
         facts.put(name + " committed", offsets.collect(Collectors.joining(" ")));
         if (name.startsWith("group ")) {
