@@ -51,6 +51,11 @@ fn what_is_left_to_do_names_who_will() {
 }
 
 #[test]
+fn no_test_is_ignored() {
+    expect_clean("ignored tests; run a sample instead", text::ignored_tests);
+}
+
+#[test]
 fn markup_has_no_style_attribute() {
     expect_clean("style attributes, which the content security policy forbids", text::style_attributes);
 }

@@ -66,6 +66,12 @@ fn what_is_left_to_do_needs_a_name() {
 }
 
 #[test]
+fn an_ignored_test_is_found() {
+    assert_eq!(text::ignored_tests("a.rs", "#[test]\n#[ignore = \"slow\"]\nfn a() {}").len(), 1);
+    assert_eq!(text::ignored_tests("a.rs", "#[test]\nfn ignores() {}").len(), 0);
+}
+
+#[test]
 fn style_attributes_are_found_in_markup() {
     let attribute = spelt(&[r#"<p sty"#, r#"le="x">"#]);
     assert_eq!(text::style_attributes("web/src/a.rs", &attribute).len(), 1);

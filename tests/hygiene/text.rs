@@ -70,6 +70,11 @@ pub(crate) fn nameless_todos(path: &str, text: &str) -> Vec<String> {
     if is_code(path) || has_ending(path, &["md"]) { lines_with(&pattern, path, text) } else { Vec::new() }
 }
 
+/// CI counts an ignored test as skipped, and fails.
+pub(crate) fn ignored_tests(path: &str, text: &str) -> Vec<String> {
+    if has_ending(path, &["rs"]) { lines_with(r"^\s*#\[ignore\b", path, text) } else { Vec::new() }
+}
+
 /// `style="…"` in markup, and Leptos' `style:` directive, which renders as one.
 pub(crate) fn style_attributes(path: &str, text: &str) -> Vec<String> {
     let markup = path.starts_with("web/") && has_ending(path, &["rs", "html", "md", "svg"]) || path == "index.html";

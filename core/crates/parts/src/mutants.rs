@@ -1,6 +1,6 @@
 //! Tests the attacks themselves: a small change to a reference part must be rejected, or be listed as harmless.
 
-use crate::attack::testing::compile;
+use crate::attack::testing::{EXHAUSTIVE, compile};
 use crate::attack::{Attack, Verdict};
 use crate::tokens::{integer, tokens};
 use crate::{Part, describe};
@@ -100,18 +100,13 @@ fn check(mutants: impl Iterator<Item = Mutant>) {
 }
 
 #[test]
-fn a_sample_is_rejected() {
-    check(mutants().into_iter().filter(|mutant| listed().all(|name| name != mutant.name)).step_by(16));
+fn mutants_are_rejected_or_listed() {
+    let (mutants, step) = (mutants().into_iter(), if EXHAUSTIVE { 1 } else { 16 });
+    check(mutants.filter(|mutant| EXHAUSTIVE || listed().all(|name| name != mutant.name)).step_by(step));
 }
 
 #[test]
 fn every_listed_survivor_exists() {
     let mutants = mutants();
     listed().for_each(|name| assert!(mutants.iter().any(|mutant| mutant.name == name), "{name}"));
-}
-
-#[test]
-#[ignore = "slow: ./lab mutants --parts"]
-fn all_are_rejected_or_listed() {
-    check(mutants().into_iter());
 }

@@ -1,6 +1,6 @@
 //! Attacks the solutions in `tests/solutions`, whose faults only show in rare situations or with unusual values.
 
-use crate::attack::testing::{assert_passes, assert_refuted, refutation};
+use crate::attack::testing::{EXHAUSTIVE, assert_passes, assert_refuted, refutation};
 use crate::{Code, Part, describe};
 
 /// Each file comes with the index of the promise that it breaks.
@@ -38,17 +38,18 @@ fn source(part: Part, line: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow: ./lab mutants --parts"]
-fn every_variant_gets_its_verdict() {
+fn variants_get_their_verdicts() {
     let mut misjudged = Vec::new();
-    for block in include_str!("../tests/solutions/variants.txt").split("\n\n").skip(1) {
+    let blocks = include_str!("../tests/solutions/variants.txt").split("\n\n").skip(1);
+    for block in blocks.filter(|block| EXHAUSTIVE || block.starts_with("wrong")) {
         let (label, name) = block.lines().next().unwrap().split_once(' ').unwrap();
         let part = Part::named(name).unwrap();
         let check = |line| match label {
             "right" => drop(assert_passes(part, &source(part, line))),
             _ => drop(refutation(part, &source(part, line))),
         };
-        misjudged.extend(block.lines().skip(1).filter(|line| std::panic::catch_unwind(|| check(line)).is_err()));
+        let lines = block.lines().skip(1).take(if EXHAUSTIVE { usize::MAX } else { 1 });
+        misjudged.extend(lines.filter(|line| std::panic::catch_unwind(|| check(line)).is_err()));
     }
     assert!(misjudged.is_empty(), "{misjudged:#?}");
 }

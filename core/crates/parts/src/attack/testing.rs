@@ -8,6 +8,9 @@ use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 
+/// Set by `./lab mutants --parts`. Otherwise the slow tests only check a sample.
+pub(crate) const EXHAUSTIVE: bool = option_env!("EXHAUSTIVE").is_some();
+
 pub(crate) fn compile(part: Part, source: &str) -> Code {
     Code::compile_part(part, source).unwrap_or_else(|error| panic!("{error}\n{source}"))
 }

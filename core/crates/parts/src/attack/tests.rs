@@ -1,5 +1,5 @@
 use super::metered::SLICE_OPERATIONS;
-use super::testing::{assert_refuted, compile, summary};
+use super::testing::{EXHAUSTIVE, assert_refuted, compile, summary};
 use super::*;
 use crate::{Question, Value};
 use kafka_lab_sim::event::{Event, EventKind};
@@ -125,17 +125,8 @@ fn a_fault_that_is_too_far_away_to_play_is_a_warning() {
 }
 
 #[test]
-fn a_few_generated_inputs_occur_in_their_scripts() {
-    assert_reachable(8);
-}
-
-#[test]
-#[ignore = "slow: ./lab mutants --parts"]
-fn many_generated_inputs_occur_in_their_scripts() {
-    assert_reachable(200);
-}
-
-fn assert_reachable(per_part: i64) {
+fn generated_inputs_occur_in_their_scripts() {
+    let per_part: i64 = if EXHAUSTIVE { 200 } else { 8 };
     let mut missing = Vec::new();
     for part in Part::ALL {
         let code = Code::reference().only(part);
