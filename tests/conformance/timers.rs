@@ -84,6 +84,8 @@ const DUE: &[(&str, &str)] = &[
     ("SendAgain", "RecordAccumulator"),
     ("DeliveryOver", "RecordAccumulator"),
     ("ProducerCall", "KafkaProducer"),
+    ("Handler", "the application"),
+    ("Relay", "the application"),
     ("MaxBlock", "KafkaProducer"),
     ("InitProducerId", "TransactionManager"),
     ("WaitOver", "DelayedOperation"),

@@ -2,6 +2,7 @@
 //!
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
+pub mod application;
 pub mod client;
 pub mod command;
 pub mod deployment;

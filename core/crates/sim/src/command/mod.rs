@@ -2,6 +2,7 @@
 //!
 //! One command a line. [`Display`](std::fmt::Display) prints a command as [`parse`] reads it.
 
+mod application;
 mod cluster;
 mod complete;
 mod consumer;

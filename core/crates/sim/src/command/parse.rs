@@ -19,7 +19,7 @@ pub use aliases::aliases;
 pub use duration::format_ms;
 pub(super) use duration::parse_ms;
 pub(super) use line::{Arguments, Read};
-pub(super) use names::{consumer, group, name_option, named_consumer, producer, transactional_id};
+pub(super) use names::{consumer, group, name_option, named_consumer, named_producer, producer, transactional_id};
 use names::{link, machine, message, oldest_message, process};
 pub use problem::{Expected, Problem};
 pub(crate) use script::Parser;
@@ -42,6 +42,9 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
         "deliver" if let Some((kind, link)) = oldest_message(rest) => Statement::DeliverOldest { kind, link },
         "drop" if let Some((kind, link)) = oldest_message(rest) => Statement::DropOldest { kind, link },
         "node-ids" => Statement::NodeIds(rest.fits(NODE_IDS, |text| text.parse().ok())?),
+        "process" => super::application::parse::process(rest)?,
+        "save" => super::application::parse::save(rest)?,
+        "relay" => super::application::parse::relay(rest)?,
         _ => scoped_command(word, rest, version)?,
     })
 }

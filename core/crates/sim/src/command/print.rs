@@ -43,6 +43,10 @@ impl fmt::Display for Statement {
         match self {
             Statement::Command(command) => command.fmt(f),
             Statement::NodeIds(ids) => write!(f, "node-ids {ids}"),
+            Statement::Process { consumer, settings } => write!(f, "process {consumer}{settings}"),
+            Statement::UseDatabase { producer, database, role } => {
+                write!(f, "{} {producer} database={database} {role}", self.word())
+            }
             // The parser rejects this line, so a script never loses a request unnoticed.
             Statement::External(_) => f.write_str(self.word()),
             Statement::InPartition { index, command } => write!(f, "{command} partition={index}"),

@@ -4,6 +4,7 @@
 
 use super::Command;
 use super::reference::{CommandDoc, Section, options};
+use crate::application::DatabaseRole;
 use crate::scenario::Statement;
 
 /// One command, for people.
@@ -394,5 +395,22 @@ commands! {
         example: "node-ids 1001,1002,1003",
         summary: "sets the ids by which external clients know brokers 1, 2, 3…",
         details: "Needs version 4. Later brokers count on from the last id. Scripts and pictures keep their numbers.",
+    }
+    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_DATABASE {
+        example: "process c1 fail.on=bad",
+        session: "process c1 database=ledger write=upsert",
+        summary: "gives a consumer a handler that writes each record to a topic or a database",
+        details: "Needs version 4. A second `process` replaces the settings. See [Pipelines](pipelines.md).",
+    }
+    [Statement::UseDatabase { role: DatabaseRole::Saves(_), .. }] => "save" in Applications with SAVE {
+        example: "save p1 database=shop",
+        summary: "makes a producer's application save each record in its database first",
+        details: "Needs version 4.",
+    }
+    [Statement::UseDatabase { role: DatabaseRole::Relays(_), .. }] => "relay" in Applications with RELAY {
+        example: "relay p2 database=shop",
+        session: "save p1 database=shop mode=outbox\nproducer outbox\nrelay outbox database=shop",
+        summary: "makes a producer send the records in a database's outbox",
+        details: "Needs version 4. It deletes up to 100 rows at a time, once all of them are acknowledged.",
     }
 }

@@ -1,6 +1,7 @@
 //! Events and refusals of cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
 use super::{EventKind, Refusal, Subject};
+use crate::application::ApplicationRefusal;
 use crate::client::{ConnectionError, NodeIds};
 use crate::command::{ElectionType, Link};
 use crate::ids::{
@@ -169,6 +170,8 @@ pub enum ClusterRefusal {
     },
     #[doc(hidden)]
     Connection(ConnectionError),
+    #[doc(hidden)]
+    Application(ApplicationRefusal),
     /// A broker keeps its `node.id` while an external client is connected.
     #[doc(hidden)]
     NodeIdInUse(BrokerId),

@@ -1,6 +1,7 @@
 //! The events in [`EventKind::Consumer`](super::EventKind::Consumer).
 
 use super::Subject;
+use crate::application::{HandlerEvent, Phase};
 use crate::command::ConsumerSettings;
 use crate::ids::{ConsumerIndex, Tick, TopicName};
 use crate::state::{ErrorCode, PendingCommit, ResetCause};
@@ -33,13 +34,15 @@ pub enum ConsumerEvent {
     /// `CommitWillBeRetried` for `UNKNOWN_TOPIC_OR_PARTITION`, which the released [`ErrorCode`] lacks.
     #[doc(hidden)]
     CommitTopicUnknown { retry_at: Tick },
+    #[doc(hidden)]
+    Handler(Box<HandlerEvent>),
 }
 
 impl ConsumerEvent {
     pub(super) fn subject(&self, id: ConsumerIndex) -> Subject {
         match self {
             Self::Created(_) | Self::Closing | Self::Closed | Self::WorkTimeSet { .. } => Subject::Process(id.into()),
-            Self::AwaitsReset(_) => Subject::Position(id),
+            Self::AwaitsReset(_) | Self::Handler(_) => Subject::Position(id),
             Self::CoordinatorUnavailable
             | Self::AwaitsTopic(_)
             | Self::CommitTopicUnknown { .. }
@@ -49,6 +52,13 @@ impl ConsumerEvent {
     }
 
     pub(super) fn is_bookkeeping(&self) -> bool {
-        matches!(self, Self::CommitQueued(_) | Self::CommitAbandoned(_))
+        match self {
+            Self::Handler(event) => match **event {
+                HandlerEvent::PhaseEntered(phase) => phase != Phase::Aborting,
+                HandlerEvent::Restored { to } => to.is_none(),
+                _ => false,
+            },
+            _ => matches!(self, Self::CommitQueued(_) | Self::CommitAbandoned(_)),
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Events of a producer's application and connections.
 
 use super::Subject;
+use crate::application::{DatabaseEvent, DatabaseName};
 use crate::client::{ConnectionEvent, ConnectionEventKind};
 use crate::ids::{BrokerId, ProducerIndex, RecordId};
 use crate::state::{BlockedSend, BlockingCall, Call, ErrorCode, StoredBatch, Traffic};
@@ -39,6 +40,8 @@ pub enum ProducerEvent {
     /// The index is that of an external client, which may consume as well.
     #[doc(hidden)]
     External(ConnectionEvent),
+    #[doc(hidden)]
+    Database(DatabaseName, DatabaseEvent),
 }
 
 impl ProducerEvent {
@@ -64,6 +67,12 @@ impl ProducerEvent {
                 ClosedByClient | NameBound { .. } | RequestCompleted { .. } | RequestValidated(..)
             );
         }
-        matches!(self, ProducerEvent::CallQueued(_) | ProducerEvent::CallDequeued | ProducerEvent::TrafficDue)
+        matches!(
+            self,
+            ProducerEvent::CallQueued(_)
+                | ProducerEvent::CallDequeued
+                | ProducerEvent::TrafficDue
+                | ProducerEvent::Database(_, DatabaseEvent::OutboxPolled { .. })
+        )
     }
 }

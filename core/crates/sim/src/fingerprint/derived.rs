@@ -99,6 +99,18 @@ fingerprinted_by_hash! {
     Topic, TopicSettings, Transacting, TransactionError, TransactionRequest, TxnOffsets, Verification, Waiting, Written,
 }
 
+/// A value that leaves a hash unchanged while it is the default, so that runs which don't use it keep theirs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct HashedIfSet<T>(pub T);
+
+impl<T: Default + PartialEq + Hash> Hash for HashedIfSet<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if self.0 != T::default() {
+            self.0.hash(state);
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,6 +2,8 @@
 
 mod derived;
 
+pub(crate) use derived::HashedIfSet;
+
 /// Takes words in, gives 64 bits out. Not for secrets.
 #[derive(Clone, Debug)]
 pub struct Fingerprint {

@@ -10,11 +10,13 @@ pub use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 pub use crate::command::words::HELP;
 pub use examples::example;
 
+use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
 use crate::command::{Command, Link, Problem, VERSION};
-use crate::ids::{MessageKind, Names};
+use crate::ids::{ConsumerIndex, MessageKind, Names, ProducerIndex};
 use crate::timeline::Moment;
+use std::sync::Arc;
 
 /// What one line of a script says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +39,16 @@ pub enum Statement {
         link: Link,
     },
     NodeIds(NodeIds),
+    Process {
+        consumer: ConsumerIndex,
+        settings: Arc<HandlerSettings>,
+    },
+    /// `save` or `relay`.
+    UseDatabase {
+        producer: ProducerIndex,
+        database: DatabaseName,
+        role: DatabaseRole,
+    },
     /// An input from outside the simulation. It has no text form.
     External(ExternalInput),
 }
@@ -56,6 +68,8 @@ impl Statement {
             Statement::DeliverOldest { .. }
             | Statement::DropOldest { .. }
             | Statement::NodeIds(_)
+            | Statement::Process { .. }
+            | Statement::UseDatabase { .. }
             | Statement::External(_) => None,
         }
     }

@@ -1,8 +1,8 @@
 //! Compares and hashes the state of a cluster, regardless of the events that led to it.
 
 use super::World;
-use crate::fingerprint::{Fingerprint, Fingerprinted};
-use std::hash::{Hash, Hasher};
+use crate::fingerprint::{Fingerprint, Fingerprinted, HashedIfSet};
+use std::hash::Hash;
 
 impl World {
     /// Whether the two clusters are in the same state. Unlike `==`, this ignores their histories: the number of events,
@@ -39,25 +39,14 @@ impl World {
             shown,
             partitions,
             client_metadata,
+            stores,
             copies: _,
             due_queue: _,
             history: _,
         } = self;
-        let nodes = (brokers, controllers, producers, consumers, names);
+        let nodes = (brokers, controllers, producers, consumers, names, stores);
         let schedule = (schedule, HashedIfSet(*infers_topics));
         (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
-    }
-}
-
-/// A flag that leaves the hashes of runs that don't use it unchanged.
-#[derive(PartialEq, Eq)]
-struct HashedIfSet(bool);
-
-impl Hash for HashedIfSet {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 {
-            state.write_u8(1);
-        }
     }
 }
 

@@ -65,6 +65,9 @@ impl Acting<'_> {
         }
         self.emit_then(EventKind::Crashed { at, log_end, lost_power: keep.is_some() });
         self.connections_break(at);
+        if let Endpoint::Consumer(id) = at {
+            self.end_handler_producer(id, false);
+        }
         Ok(())
     }
 
@@ -124,7 +127,10 @@ impl Acting<'_> {
                         self.on_each(|acting| acting.take_up_role(id))
                     }
                     Endpoint::Controller(id) => self.controller_started(id),
-                    Endpoint::Consumer(id) => self.resume_reading(id),
+                    Endpoint::Consumer(id) => {
+                        self.resume_reading(id);
+                        self.start_handler_producer(id);
+                    }
                     Endpoint::Broker(_) | Endpoint::Producer(_) => {}
                 }
                 Ok(())

@@ -9,6 +9,7 @@
 //! A world changes in one place only, [`World::apply_event`]; handlers read it and emit events.
 
 mod acting;
+mod application;
 mod apply;
 mod broker;
 mod compat;
@@ -64,6 +65,7 @@ pub use seam::Decision;
 
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, Names, PartitionId, ProducerId, ProducerIndex, Tick,
 };
@@ -110,6 +112,7 @@ pub struct World {
     pub next_producer_id: ProducerId,
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
+    stores: HashedIfSet<application::Stores>,
     names: Names,
     shown: compat::Shown,
     copies: compat::Copies,
@@ -177,6 +180,7 @@ impl World {
             next_producer_id: ProducerId(0),
             partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
+            stores: HashedIfSet::default(),
             names: Names::default(),
             shown: compat::Shown::FIRST,
             copies: compat::Copies::default(),

@@ -1,7 +1,8 @@
 //! What is kept of a run, and how much of it may be.
 
 use super::{Acting, Body, World};
-use crate::event::{ClusterEvent, Event, EventKind, RoutineEvent};
+use crate::application::{DatabaseEvent, HandlerEvent};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent, RoutineEvent};
 use crate::ids::PartitionId;
 use crate::state::PartitionState;
 use std::sync::Arc;
@@ -117,7 +118,7 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
         EventKind::BatchAppended { batch, .. } => batch.names.len() * RECORD,
         EventKind::RecordsRead { records, .. } => records.len() * 32,
         EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => 4_000,
-        _ => 0,
+        _ => stored_bytes(event),
     };
     u64::try_from(EVENT + payload).unwrap_or(u64::MAX)
 }
@@ -129,9 +130,26 @@ pub(super) fn retained_bytes(event: &EventKind) -> u64 {
         EventKind::LogCleaned { cleaned, .. } => cleaned.gone.len() * 40,
         EventKind::RecordsRead { records, .. } => records.len() * 150,
         EventKind::SendFailed { records, .. } => records.len() * 400,
-        _ => 0,
+        _ => stored_bytes(event),
     };
     u64::try_from(bytes).unwrap_or(u64::MAX)
+}
+
+/// What an event adds to the databases and the table of origins, which nothing deletes.
+fn stored_bytes(event: &EventKind) -> usize {
+    const ENTRY: usize = 300;
+    match event {
+        EventKind::Consumer(_, ConsumerEvent::Handler(event)) => match **event {
+            HandlerEvent::Processed { row: Some(_), size_bytes, .. } => ENTRY + size_bytes,
+            HandlerEvent::Processed { output: Some(_), .. } | HandlerEvent::DeadLettered { .. } => ENTRY,
+            _ => 0,
+        },
+        EventKind::Producer { event, .. } => match &**event {
+            ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, .. }) => 2 * (ENTRY + row.size_bytes()),
+            _ => 0,
+        },
+        _ => 0,
+    }
 }
 
 impl Acting<'_> {

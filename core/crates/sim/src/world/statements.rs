@@ -13,6 +13,12 @@ impl World {
         let resolved = match *statement {
             Statement::Command(ref command) => return self.perform(command, recording),
             Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
+            Statement::Process { consumer, ref settings } => {
+                return self.handle(statement, recording, |acting| acting.set_handler(consumer, settings));
+            }
+            Statement::UseDatabase { producer, database, role } => {
+                return self.handle(statement, recording, |acting| acting.use_database(producer, database, role));
+            }
             Statement::External(ref input) => return self.handle_external_input(input, recording),
             Statement::InPartition { index, ref command } => self.infer_topic(command, Some(index)).map(|topic| {
                 Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) }

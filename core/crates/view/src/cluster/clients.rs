@@ -9,6 +9,7 @@ use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset,
 use crate::state::Place;
 use crate::summary::Summarizer;
 use crate::world::{Consumer, Process, Producer, World};
+use kafka_lab_sim::application::{DatabaseRole, SaveMode};
 
 const DELAYED_MS: i64 = 1_000;
 /// Under the consumer protocol the coordinator sets the interval, so no heartbeat counts as overdue before this.
@@ -69,8 +70,10 @@ impl Source<'_> {
         node.notes.extend(producer.traffic().map(|traffic| Note::Rate(traffic.rate)));
         node.notes.extend(producer.blocked_send().map(|_| Note::Blocked));
         node.notes.extend((producer.given_up > 0).then_some(Note::Failed(producer.given_up)));
+        node.notes.extend(self.application_notes(producer));
+        let saves_only = matches!(producer.database_role(), Some((_, DatabaseRole::Saves(SaveMode::Outbox))));
         let is_used = |partition: &PartitionId| {
-            let to = producer.traffic().map(|traffic| traffic.to).filter(|to| to.topic == partition.topic);
+            let to = producer.traffic().map(|it| it.to).filter(|to| to.topic == partition.topic && !saves_only);
             to.is_some_and(|to| to.partition.is_none_or(|index| index == partition.index))
                 || backlog.delayed.contains(partition)
                 || self.activity.transfers.is_sending(producer.id.into(), *partition, self.now)
@@ -161,6 +164,7 @@ impl Source<'_> {
             });
             node.notes.extend((consumer.busy_until > self.now.plus_ms(DELAYED_MS)).then_some(Note::Busy));
         }
+        node.notes.extend(consumer.handler().into_iter().flat_map(|handler| self.handler_notes(handler)));
         Client { node, connections, backlog, queues: Vec::new() }
     }
 

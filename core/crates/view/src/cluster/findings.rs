@@ -61,6 +61,7 @@ fn reason(cause: Cause) -> Option<&'static str> {
         Cause::HangingTransaction { .. } => "hanging transaction",
         Cause::TransactionTimeout { .. } => "transaction timed out",
         Cause::TransactionalIdExpired { .. } => "id expired",
+        Cause::BadRecordCrash { .. } | Cause::BadRecordSkipped { .. } | Cause::DeadLettered { .. } => "bad record",
         Cause::CallTimedOut { .. } => "call timed out",
         Cause::FatalError(_) | Cause::MemberRejected { .. } => "fatal error",
         _ => return None,

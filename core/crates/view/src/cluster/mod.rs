@@ -3,6 +3,7 @@
 //! A frame only reads the end of each log, so its cost doesn't grow with the logs.
 
 mod activity;
+mod applications;
 mod brokers;
 mod caption;
 mod clients;

@@ -5,6 +5,7 @@ use crate::command::{Acks, Rate};
 use crate::frame::Term;
 use crate::ids::{BrokerId, PartitionId, Rack};
 use crate::words::{count, duration, sentence_case};
+use kafka_lab_sim::application::DatabaseName;
 use std::fmt;
 
 pub const LABEL: &str = "The cluster";
@@ -49,6 +50,12 @@ pub enum Note {
     NotInGroup,
     NoOffset,
     Busy,
+    Retrying(u32),
+    WritesTo(String),
+    Rows(DatabaseName, usize),
+    DuplicateRows(usize),
+    InOutbox(usize),
+    PartOf(String),
     Finding(String),
 }
 
@@ -68,6 +75,7 @@ impl Note {
             Note::Isr { in_sync, replicas } if in_sync < replicas => Tone::Warning,
             Note::Isr { .. } | Note::Leads { .. } | Note::NotDrawn(_) | Note::Active | Note::Standby => Tone::Quiet,
             Note::Acks(_) | Note::Rate(_) | Note::Stable | Note::Empty | Note::Assigned(_) => Tone::Quiet,
+            Note::WritesTo(_) | Note::Rows(..) | Note::InOutbox(_) | Note::PartOf(_) => Tone::Quiet,
             Note::NewLeader | Note::Closing | Note::Health(Health::Frozen | Health::Stopped) => Tone::Notice,
             Note::SlowLink(_) | Note::SlowDisk(_) | Note::Behind(_) | Note::Busy | Note::Unread(_) => Tone::Warning,
             Note::Rebalancing | Note::Joining | Note::WaitingFor(_) | Note::Role(ReplicaRole::OutOfSync) => {
@@ -126,6 +134,12 @@ impl fmt::Display for Note {
             Note::NoOffset => f.write_str("no valid offset"),
             Note::Finding(text) => f.write_str(text),
             Note::Busy => f.write_str("busy"),
+            Note::Retrying(failures) => write!(f, "record failed {failures}×"),
+            Note::WritesTo(topic) => write!(f, "writes {topic}"),
+            Note::Rows(database, rows) => write!(f, "{database}: {}", count(*rows, "row")),
+            Note::DuplicateRows(rows) => write!(f, "{}", count(*rows, "duplicate")),
+            Note::InOutbox(rows) => write!(f, "{rows} in outbox"),
+            Note::PartOf(consumer) => write!(f, "part of {consumer}"),
         }
     }
 }

@@ -60,7 +60,15 @@ fn the_reference_is_current_and_the_examples_hold() {
     let text = page().data();
     let (guide, _) = text.split_once(MARKER).expect("docs/scripts.md has the marker");
     page().assert_eq(&format!("{guide}{MARKER}\n{}", render::reference()));
+    check_examples(guide);
+}
 
+#[test]
+fn the_pipeline_examples_hold() {
+    check_examples(&expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/pipelines.md")].data());
+}
+
+fn check_examples(guide: &str) {
     let mut last_run = None;
     for block in guide.split("```").skip(1).step_by(2) {
         match block.split_once('\n') {

@@ -1,5 +1,7 @@
 //! The states that a record can be in, and how many records are in each.
 
+use kafka_lab_sim::application::DatabaseName;
+
 use crate::ids::{GroupId, ProducerIndex};
 
 /// Where a record is for its producer.
@@ -92,10 +94,22 @@ impl ReadCounts {
     }
 }
 
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RowCounts {
+    /// Including the duplicates.
+    pub rows: usize,
+    pub duplicates: usize,
+    pub outbox: usize,
+}
+
 /// Where every record is, for its producer and for each group that subscribes to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Account {
     pub producers: Vec<(ProducerIndex, WriteCounts)>,
     pub groups: Vec<(GroupId, ReadCounts)>,
+    #[doc(hidden)]
+    pub databases: Vec<(DatabaseName, RowCounts)>,
 }

@@ -17,7 +17,8 @@ use crate::world::ErrorCode;
 /// A record that was polled but isn't processed yet.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Task {
-    pub done_at: Tick,
+    /// `None` if a handler will say when.
+    pub done_at: Option<Tick>,
     pub partition: PartitionId,
     pub entry: EntryId,
     pub is_replay: bool,
@@ -45,6 +46,9 @@ pub(super) struct Application {
     pub stopped: Stamp,
     pub assigned: Stamp,
     pub tasks: VecDeque<Task>,
+    pub has_handler: bool,
+    /// Since when its handler has been retrying a record.
+    pub bad_record: Option<Reason>,
     frozen_at: Option<Tick>,
     /// When one of its processes last went silent without leaving its group.
     silent_since: Option<Stamp>,
@@ -70,6 +74,8 @@ impl Application {
             stopped: now,
             assigned: now,
             tasks: VecDeque::new(),
+            has_handler: previous.is_some_and(|it| it.has_handler),
+            bad_record: None,
             frozen_at: None,
             silent_since: previous
                 .and_then(|it| it.silent_since)
@@ -88,14 +94,16 @@ impl Application {
     }
 
     pub(super) fn enqueue(&mut self, partition: PartitionId, entry: EntryId, is_replay: bool, now: Tick) {
-        let done_at = self.tasks.back().map_or(now, |task| task.done_at).plus_ms(self.settings.work_ms.into());
+        let done_at =
+            self.tasks.back().and_then(|task| task.done_at).unwrap_or(now).plus_ms(self.settings.work_ms.into());
+        let done_at = (!self.has_handler).then_some(done_at);
         self.tasks.push_back(Task { done_at, partition, entry, is_replay });
         self.last_poll = now;
     }
 
     /// `None` unless it is working.
     pub(super) fn next_done_at(&self) -> Option<Tick> {
-        self.tasks.front().filter(|_| self.frozen_at.is_none()).map(|task| task.done_at)
+        self.tasks.front().filter(|_| self.frozen_at.is_none())?.done_at
     }
 
     /// Takes one of its own events, and returns the warning that it deserves.
@@ -111,7 +119,7 @@ impl Application {
             EventKind::Thawed { .. } => {
                 self.silent_since = None;
                 let paused_ms = event.tick.0 - self.frozen_at.take()?.0;
-                self.tasks.iter_mut().for_each(|task| task.done_at.0 += paused_ms);
+                self.tasks.iter_mut().flat_map(|task| &mut task.done_at).for_each(|at| at.0 += paused_ms);
             }
             EventKind::Consumer(_, ConsumerEvent::WorkTimeSet { ms }) => self.settings.work_ms = *ms,
             EventKind::ConsumerStopped { .. } => self.stopped = event.into(),
@@ -167,7 +175,7 @@ impl Application {
     pub(super) fn stop(&mut self, at: Stamp) -> VecDeque<Task> {
         let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
         self.interrupt(None, cause.at(at));
-        (self.started, self.stopped, self.dropped_row) = (at, at, None);
+        (self.started, self.stopped, self.dropped_row, self.bad_record) = (at, at, None, None);
         std::mem::take(&mut self.tasks)
     }
 

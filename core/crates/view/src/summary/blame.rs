@@ -151,7 +151,21 @@ impl Cause {
                 }
                 _ => Vec::new(),
             },
+            BadRecordSkipped { .. } => settings!["on.error" = "skip"],
+            AbortedRecordInserted { .. } => settings!["isolation.level" = "read_uncommitted"],
             UncleanElection { .. }
+            | BadRecordRetried { .. }
+            | BadRecordCrash { .. }
+            | DeadLettered { .. }
+            | OutputFailed { .. }
+            | AwaitingOutput { .. }
+            | OutputMissing { .. }
+            | OutputRepeated { .. }
+            | InsertedAgain { .. }
+            | StoredOffsetAhead
+            | DualWrite
+            | RelayResent { .. }
+            | InOutbox { .. }
             | NotRetriable(_)
             | Unexplained
             | MistakenForDuplicate

@@ -14,74 +14,149 @@ use crate::world::{ErrorCode, NoOffset};
 #[non_exhaustive]
 pub enum Cause {
     /// A replica outside the ISR was elected, because unclean elections are `enabled` or by an operator.
-    UncleanElection { leader: BrokerId, enabled: bool },
+    UncleanElection {
+        leader: BrokerId,
+        enabled: bool,
+    },
     /// Leadership moved before the new leader had copied the record.
-    NotReplicated { acks: Acks },
+    NotReplicated {
+        acks: Acks,
+    },
     /// The record counted as committed, but the new leader never had it.
-    CommittedTooEarly { rule: CommitRule, min_in_sync: u8 },
+    CommittedTooEarly {
+        rule: CommitRule,
+        min_in_sync: u8,
+    },
     /// A broker lost its unflushed records, and then led the partition.
-    PowerLoss { broker: BrokerId, acks: Acks, min_in_sync: u8, replicas: usize },
+    PowerLoss {
+        broker: BrokerId,
+        acks: Acks,
+        min_in_sync: u8,
+        replicas: usize,
+    },
     /// A broker's replica was erased, and then it led the partition.
-    ReplicaErased { broker: BrokerId, acks: Acks, min_in_sync: u8, replicas: usize },
+    ReplicaErased {
+        broker: BrokerId,
+        acks: Acks,
+        min_in_sync: u8,
+        replicas: usize,
+    },
     /// A broker truncated its log, and then led the partition.
-    Truncated { broker: BrokerId, rule: TruncationRule },
+    Truncated {
+        broker: BrokerId,
+        rule: TruncationRule,
+    },
     /// An `acks=0` request didn't arrive.
     RequestDropped,
     /// An `acks=0` request arrived, but the broker didn't append it.
-    RequestRejected { broker: BrokerId, error: ErrorCode },
+    RequestRejected {
+        broker: BrokerId,
+        error: ErrorCode,
+    },
     /// The record was still lingering in the producer's buffer.
-    ProducerCrashed { linger_ms: u32 },
+    ProducerCrashed {
+        linger_ms: u32,
+    },
 
     /// The batch expired. `last_error` is that of its last failed attempt.
-    DeliveryTimeout { timeout_ms: u32, was_sent: bool, last_error: Option<ErrorCode> },
+    DeliveryTimeout {
+        timeout_ms: u32,
+        was_sent: bool,
+        last_error: Option<ErrorCode>,
+    },
     /// The producer had no retries left.
-    RetriesExhausted { retries: u32, error: ErrorCode },
+    RetriesExhausted {
+        retries: u32,
+        error: ErrorCode,
+    },
     /// The ISR was too small for as long as the producer tried.
-    NotEnoughReplicas { min_in_sync: u8 },
+    NotEnoughReplicas {
+        min_in_sync: u8,
+    },
     /// The leader expected another sequence number.
-    OutOfSequence { sent: i32, expected: i32 },
+    OutOfSequence {
+        sent: i32,
+        expected: i32,
+    },
     /// A compacted topic got a record without a key.
     MissingKey,
     /// The producer rejected a record for its size.
-    RequestTooLarge { max_bytes: u32 },
+    RequestTooLarge {
+        max_bytes: u32,
+    },
     /// The broker rejected a batch for its size.
-    BatchTooLarge { max_bytes: u32 },
+    BatchTooLarge {
+        max_bytes: u32,
+    },
     /// The record's batch wouldn't fit even into an empty buffer.
-    LargerThanBuffer { buffer_memory_bytes: u64 },
+    LargerThanBuffer {
+        buffer_memory_bytes: u64,
+    },
     /// `send()` timed out waiting for memory.
-    BufferFull { buffer_memory_bytes: u64, max_block_ms: i64 },
+    BufferFull {
+        buffer_memory_bytes: u64,
+        max_block_ms: i64,
+    },
     /// `send()` timed out waiting for metadata.
-    NoMetadata { topic: TopicName, max_block_ms: i64 },
+    NoMetadata {
+        topic: TopicName,
+        max_block_ms: i64,
+    },
     /// The record was still unsent when its transaction failed.
     TransactionFailed,
     /// An error that can't be retried.
     NotRetriable(ErrorCode),
 
     /// The producer retried a batch that was, or would be, written anyway.
-    Retried { idempotence: bool },
+    Retried {
+        idempotence: bool,
+    },
     /// A later batch was written while this one was delayed or waiting for its retry.
-    Overtaken { idempotence: bool, max_in_flight: u32 },
+    Overtaken {
+        idempotence: bool,
+        max_in_flight: u32,
+    },
     /// A key went to another partition after the topic had grown.
     KeyMoved,
 
     /// A member took too long to process what one poll returned.
-    PollIntervalExceeded { interval_ms: u32, max_poll_records: u32 },
+    PollIntervalExceeded {
+        interval_ms: u32,
+        max_poll_records: u32,
+    },
     /// A consumer crashed, closed or restarted between processing and committing.
-    StoppedBeforeCommit { consumer: ConsumerIndex, auto_commit_ms: Option<u32> },
+    StoppedBeforeCommit {
+        consumer: ConsumerIndex,
+        auto_commit_ms: Option<u32>,
+    },
     /// A rebalance revoked the partition between processing and committing.
-    RevokedBeforeCommit { auto_commit_ms: Option<u32> },
+    RevokedBeforeCommit {
+        auto_commit_ms: Option<u32>,
+    },
     /// The group moved on without a member. The classic protocol's timeout is the member's own.
-    MemberExpelled { consumer: ConsumerIndex, session_ms: Option<u32> },
+    MemberExpelled {
+        consumer: ConsumerIndex,
+        session_ms: Option<u32>,
+    },
     /// A consumer stopped between committing and processing.
-    CommittedBeforeProcessing { consumer: ConsumerIndex },
+    CommittedBeforeProcessing {
+        consumer: ConsumerIndex,
+    },
     /// The committed offset was overwritten by a lower one, or lost with its coordinator.
     CommitRewound,
     /// The coordinator deleted an unused committed offset.
-    OffsetsExpired { retention_minutes: u32, reset: OffsetReset },
+    OffsetsExpired {
+        retention_minutes: u32,
+        reset: OffsetReset,
+    },
     /// A consumer got a partition without a committed offset.
-    NoCommittedOffset { reset: OffsetReset },
+    NoCommittedOffset {
+        reset: OffsetReset,
+    },
     /// A consumer's position wasn't in the log.
-    OffsetOutOfRange { reset: OffsetReset },
+    OffsetOutOfRange {
+        reset: OffsetReset,
+    },
     /// The log was rewritten below a consumer's position.
     UndetectedTruncation,
     /// A consumer went back after a truncation.
@@ -89,24 +164,46 @@ pub enum Cause {
     /// A consumer kept its position while its topic was deleted and created again.
     TopicRecreated,
     /// Deleted by `retention.ms`.
-    RetentionTime { ms: i64 },
+    RetentionTime {
+        ms: i64,
+    },
     /// Deleted by `retention.bytes`.
-    RetentionSize { bytes: i64 },
+    RetentionSize {
+        bytes: i64,
+    },
     /// Deleted on request, or by a queue's storage rule.
     RecordsDeleted,
 
     /// The controller found nobody to elect.
-    NoLeader { replicas: usize, unclean_elections: bool },
+    NoLeader {
+        replicas: usize,
+        unclean_elections: bool,
+    },
     /// The ISR is too small for writes to be committed.
-    BelowMinInSync { in_sync: usize, min_in_sync: usize },
+    BelowMinInSync {
+        in_sync: usize,
+        min_in_sync: usize,
+    },
     /// The client's partition of an internal topic has no leader.
-    NoCoordinator { partition: PartitionId, replicas: usize },
+    NoCoordinator {
+        partition: PartitionId,
+        replicas: usize,
+    },
     /// The client's partition of an internal topic takes no writes.
-    CoordinatorBelowMinInSync { partition: PartitionId, in_sync: usize, min_in_sync: usize },
+    CoordinatorBelowMinInSync {
+        partition: PartitionId,
+        in_sync: usize,
+        min_in_sync: usize,
+    },
     /// The cluster has too few brokers to create an internal topic.
-    InternalTopicMissing { topic: TopicName, replication_factor: u8 },
+    InternalTopicMissing {
+        topic: TopicName,
+        replication_factor: u8,
+    },
     /// A broker halted because it couldn't append.
-    DiskFull { broker: BrokerId },
+    DiskFull {
+        broker: BrokerId,
+    },
     /// An idempotent producer can't get its id without an active controller.
     NoProducerId,
     /// A process that the client depends on is down or frozen.
@@ -114,44 +211,76 @@ pub enum Cause {
     /// A link that the client depends on is cut or held.
     LinkDown(Link),
     /// The group hasn't reassigned the partitions of a member that stopped.
-    OwnerGone { consumer: ConsumerIndex, session_ms: Option<u32> },
+    OwnerGone {
+        consumer: ConsumerIndex,
+        session_ms: Option<u32>,
+    },
     /// A rebalance is waiting for a member.
-    SlowRebalance { interval_ms: u32 },
+    SlowRebalance {
+        interval_ms: u32,
+    },
     /// `auto.offset.reset=none` stopped the consumer.
     NoPosition(NoOffset),
     /// A transaction holds back the last stable offset.
-    OpenTransaction { timeout_ms: i32 },
+    OpenTransaction {
+        timeout_ms: i32,
+    },
     /// The same, but its coordinator doesn't know about it (KIP-664).
-    HangingTransaction { verification: bool, version: i8 },
+    HangingTransaction {
+        verification: bool,
+        version: i8,
+    },
 
     /// The coordinator aborted a transaction.
-    TransactionTimeout { timeout_ms: i32 },
+    TransactionTimeout {
+        timeout_ms: i32,
+    },
     /// An `EndTxn` request ended a later transaction than it was sent for (KIP-890).
-    DelayedEndTxn { version: i8 },
+    DelayedEndTxn {
+        version: i8,
+    },
     /// A producer came back after its coordinator had forgotten it.
-    TransactionalIdExpired { expiration_ms: u32 },
+    TransactionalIdExpired {
+        expiration_ms: u32,
+    },
     /// A transactional call timed out waiting for a coordinator.
-    CallTimedOut { max_block_ms: i64 },
+    CallTimedOut {
+        max_block_ms: i64,
+    },
     /// A transactional producer has to be closed.
     FatalError(TransactionError),
     /// The range assignor left members idle while another has several partitions.
-    IdleMembers { idle: usize, protocol: GroupProtocol },
+    IdleMembers {
+        idle: usize,
+        protocol: GroupProtocol,
+    },
     /// Superseded records are in the active segment, which the cleaner never touches.
-    ActiveSegmentNotCompacted { segment_ms: i64, segment_bytes: u64 },
+    ActiveSegmentNotCompacted {
+        segment_ms: i64,
+        segment_bytes: u64,
+    },
     /// Only transaction markers and aborted records follow the committed offset.
-    MarkerLag { lag: i64 },
+    MarkerLag {
+        lag: i64,
+    },
     /// The count shows the harm, but none of the other causes fits.
     Unexplained,
     /// The leader acknowledged a batch as a retry of one that it had.
     MistakenForDuplicate,
     /// The producer crashed with a record that it had been unable to deliver.
-    CrashedWhileRetrying { last_error: Option<ErrorCode> },
+    CrashedWhileRetrying {
+        last_error: Option<ErrorCode>,
+    },
     /// The same, while the ISR was too small.
-    CrashedBelowMinInSync { min_in_sync: u8 },
+    CrashedBelowMinInSync {
+        min_in_sync: u8,
+    },
     /// The producer keeps retrying after this error.
     Retrying(ErrorCode),
     /// The batch is waiting for more records.
-    Lingering { linger_ms: u32 },
+    Lingering {
+        linger_ms: u32,
+    },
     /// The client is waiting for a response, or for its request to time out.
     RequestUnanswered,
     /// The client doesn't know the partition or its leader yet.
@@ -163,23 +292,40 @@ pub enum Cause {
     /// Deleted with their topic.
     TopicDeleted,
     /// The cleaner removed a tombstone whose key's value the group had read.
-    TombstoneExpired { delete_retention_ms: i64 },
+    TombstoneExpired {
+        delete_retention_ms: i64,
+    },
     /// A transaction's output was discarded, and its input wasn't read again.
-    AbortedWithoutRewind { consumer: ConsumerIndex },
+    AbortedWithoutRewind {
+        consumer: ConsumerIndex,
+    },
     /// A consumer resumed at a committed offset beyond what the group had read.
     CommittedAhead,
     /// A consumer stopped partway through one poll's records, which are only committed together.
-    StoppedMidPoll { consumer: ConsumerIndex },
+    StoppedMidPoll {
+        consumer: ConsumerIndex,
+    },
     /// A member missed its poll deadline, and smaller polls wouldn't have helped.
-    PollIntervalTooShort { interval_ms: u32 },
+    PollIntervalTooShort {
+        interval_ms: u32,
+    },
     /// A consumer tried to commit its work, but couldn't.
-    CommitFailed { consumer: ConsumerIndex, error: Option<ErrorCode> },
+    CommitFailed {
+        consumer: ConsumerIndex,
+        error: Option<ErrorCode>,
+    },
     /// A consumer keeps retrying a commit for a topic that is gone.
-    CommitForDeletedTopic { consumer: ConsumerIndex },
+    CommitForDeletedTopic {
+        consumer: ConsumerIndex,
+    },
     /// A consumer with `assign()` reads a partition that another consumer of its group reads too.
-    AssignedOutsideGroup { consumer: ConsumerIndex },
+    AssignedOutsideGroup {
+        consumer: ConsumerIndex,
+    },
     /// A consumer with `assign()` can't commit while its group has members.
-    CommitOutsideGroup { consumer: ConsumerIndex },
+    CommitOutsideGroup {
+        consumer: ConsumerIndex,
+    },
     /// A consumer's `poll()` threw an error that it can't recover from.
     MemberRejected {
         consumer: ConsumerIndex,
@@ -190,23 +336,86 @@ pub enum Cause {
     /// Every consumer that read the partition has been closed.
     NoConsumer,
     /// The application hasn't called `poll()`.
-    NotPolling { consumer: ConsumerIndex },
+    NotPolling {
+        consumer: ConsumerIndex,
+    },
     /// The group hasn't assigned the partition yet.
     Rebalancing,
     /// An open transaction has offsets for the partition.
     UnstableOffset,
     /// A consumer's table is in memory, but it resumed at a later offset than the table needs.
-    TableIncomplete { consumer: ConsumerIndex },
+    TableIncomplete {
+        consumer: ConsumerIndex,
+    },
     /// A bug in a consumer's program keeps records out of its table.
-    ProgramDropsRecords { consumer: ConsumerIndex },
+    ProgramDropsRecords {
+        consumer: ConsumerIndex,
+    },
     /// None of the partition's several replicas is running.
     AllReplicasDown,
     /// There is no active controller, and none can be elected.
-    QuorumLost { running: usize, voters: usize },
+    QuorumLost {
+        running: usize,
+        voters: usize,
+    },
     /// A reassignment is waiting for a replica to join the ISR.
-    ReassignmentStalled { awaited: Option<BrokerId> },
+    ReassignmentStalled {
+        awaited: Option<BrokerId>,
+    },
     /// A broker is still waiting for the controller's permission to stop.
-    ShutdownStalled { broker: BrokerId },
+    ShutdownStalled {
+        broker: BrokerId,
+    },
+    /// A handler keeps retrying a record that always fails.
+    BadRecordRetried {
+        consumer: ConsumerIndex,
+    },
+    /// Such a record crashed its consumer.
+    BadRecordCrash {
+        consumer: ConsumerIndex,
+    },
+    BadRecordSkipped {
+        consumer: ConsumerIndex,
+    },
+    DeadLettered {
+        topic: TopicName,
+    },
+    /// A handler exited because it couldn't write its output.
+    OutputFailed {
+        consumer: ConsumerIndex,
+    },
+    /// A handler is waiting for its producer.
+    AwaitingOutput {
+        consumer: ConsumerIndex,
+    },
+    /// A handler's output never reached its topic, or was lost there.
+    OutputMissing {
+        consumer: ConsumerIndex,
+    },
+    /// A handler without a transaction sent a record's output again.
+    OutputRepeated {
+        consumer: ConsumerIndex,
+    },
+    /// A handler inserted a second row for a record.
+    InsertedAgain {
+        consumer: ConsumerIndex,
+    },
+    /// The same, where the first row came from an aborted transaction.
+    AbortedRecordInserted {
+        consumer: ConsumerIndex,
+    },
+    /// The offset in a handler's database is past records that have no row.
+    StoredOffsetAhead,
+    /// A service saved a row, and crashed before its record was written.
+    DualWrite,
+    /// A relay sent an outbox record that it had sent before.
+    RelayResent {
+        topic: TopicName,
+    },
+    /// Records aren't leaving an outbox.
+    InOutbox {
+        has_relay: bool,
+    },
     /// Custom code has replaced the rule that would explain it.
     #[doc(hidden)]
     CustomRule(Part),

@@ -7,9 +7,13 @@ use super::cluster::Cluster;
 use super::finding::{Findings, Stamp};
 use super::log::{EntryId, Log};
 use super::outputs::Outputs;
+use super::producers::Producers;
 use super::progress::{Delivery, Progress};
 use super::{Cause, Client, FindingKind};
 use crate::ids::{GroupId, Offset, PartitionId, TopicName, TransactionalId};
+
+/// Who knows what became of a record's output: that of a script's transaction, and that of a handler.
+type Results<'a> = (&'a Outputs, &'a Producers);
 
 /// Records that wait for a client in one partition.
 #[derive(Clone, Copy, Debug)]
@@ -73,12 +77,18 @@ impl Group {
         if self.transactional_ids.is_empty() { &self.processed_twice } else { &self.committed_twice }
     }
 
-    fn state(&self, progress: &Progress, log: &Log, id: &EntryId, outputs: &Outputs) -> ReadState {
-        progress.state(log, id, &|delivery| outputs.discarded_result(&self.transactional_ids, delivery))
+    fn state(&self, progress: &Progress, log: &Log, id: &EntryId, (scripted, handled): Results<'_>) -> ReadState {
+        progress.state(log, id, &|delivery| match delivery.polled.filter(|_| !delivery.outputs.is_empty()) {
+            Some((consumer, at)) => {
+                let is_missing = delivery.outputs.iter().all(|output| handled.is_discarded(*output));
+                is_missing.then(|| Cause::OutputMissing { consumer }.at(delivery.claimed.unwrap_or(at)))
+            }
+            None => scripted.discarded_result(&self.transactional_ids, delivery),
+        })
     }
 
     /// Turns a record that has left every log into a count.
-    pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: &Outputs) {
+    pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: Results<'_>) {
         let Some(state) = self.progress.get(&partition).map(|progress| self.state(progress, log, id, outputs)) else {
             return;
         };
@@ -93,7 +103,7 @@ impl Group {
     pub(super) fn balance(
         &self,
         cluster: &Cluster,
-        outputs: &Outputs,
+        outputs: Results<'_>,
         findings: &mut Findings,
     ) -> (ReadCounts, Vec<Backlog>) {
         let (mut counts, mut backlogs) = (self.settled, Vec::new());

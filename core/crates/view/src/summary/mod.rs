@@ -15,8 +15,10 @@ mod commits;
 mod consumers;
 mod finding;
 mod group;
+mod handlers;
 mod log;
 mod obstacles;
+mod outboxes;
 mod outputs;
 mod producers;
 mod progress;
@@ -25,13 +27,15 @@ mod stuck;
 mod transactions;
 mod warnings;
 
+#[doc(hidden)]
+pub use account::RowCounts;
 pub use account::{Account, ReadCounts, WriteCounts};
 pub use blame::Setting;
 pub use cause::Cause;
 pub use finding::{Client, Finding, FindingKind};
 
 use crate::command::Acks;
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick};
 use crate::timeline::{Moment, Run};
 use crate::world::World;
@@ -90,6 +94,7 @@ pub struct Summarizer {
     cluster: cluster::Cluster,
     producers: producers::Producers,
     consumers: consumers::Consumers,
+    outboxes: outboxes::Outboxes,
     transactions: transactions::Transactions,
 }
 
@@ -112,6 +117,10 @@ impl Summarizer {
             self.consumers.log_changed(event, &change, self.cluster.log(partition));
         }
         self.consumers.push(event, &self.cluster, &self.transactions.outputs);
+        if let EventKind::Consumer(id, ConsumerEvent::Handler(detail)) = &event.kind {
+            self.consumers.track_handler(event, (*id, detail), &self.cluster, &self.producers);
+        }
+        self.outboxes.push(event, &self.producers);
         self.transactions.push(event);
         if let EventKind::SegmentsDeleted { .. }
         | EventKind::LogStartMoved { .. }
@@ -127,7 +136,7 @@ impl Summarizer {
         let Some(log) = self.cluster.partitions.get_mut(&partition).map(|it| &mut it.log) else { return };
         for id in log.gone_everywhere(self.consumers.first_unsettled(partition)) {
             for (_, group) in self.consumers.groups.iter_mut() {
-                group.settle(partition, log, &id, &self.transactions.outputs);
+                group.settle(partition, log, &id, (&self.transactions.outputs, &self.producers));
             }
             self.producers.settle(id.1);
             log.settle(&id);
@@ -146,7 +155,7 @@ impl Summarizer {
             read: self.consumers.read,
             lost: sum(|it| it.lost),
             failed: sum(|it| it.failed),
-            duplicated: self.producers.duplicated + reprocessed,
+            duplicated: self.producers.duplicated + self.outboxes.duplicated() + reprocessed,
             replayed: self.consumers.replayed,
         }
     }
@@ -197,15 +206,20 @@ impl Summarizer {
     pub fn summary(&self, world: &World) -> Summary {
         let mut findings = Findings::default();
         let producers = self.producers.counts.iter().map(|(id, counts)| (*id, *counts)).collect();
-        let mut account = Account { producers, groups: Vec::new() };
+        let databases = world.databases().iter().map(|(name, it)| {
+            (*name, RowCounts { rows: it.rows.len(), duplicates: it.duplicates(), outbox: it.outbox.size() })
+        });
+        let mut account = Account { producers, groups: Vec::new(), databases: databases.collect() };
         let backlogs = self.producers.balance(&mut findings);
         self.report_stuck_producers(world, &backlogs, &mut findings);
         for group in self.consumers.groups.values() {
-            let (counts, backlogs) = group.balance(&self.cluster, &self.transactions.outputs, &mut findings);
+            let (counts, backlogs) =
+                group.balance(&self.cluster, (&self.transactions.outputs, &self.producers), &mut findings);
             account.groups.push((group.id, counts));
             self.report_stuck_group(world, group, &backlogs, &mut findings);
         }
         findings.merge(&self.consumers.warnings);
+        self.outboxes.report(world, &mut findings);
         self.transactions.report(&mut findings);
 
         self.report_warnings(world, &mut findings);

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use kafka_lab_sim::application::{DatabaseEvent, HandlerEvent};
 use kafka_lab_sim::client::{ConnectionEventKind, EXTERNAL_PRODUCER};
 use litemap::LiteMap;
-use rpds::RedBlackTreeMapSync;
+use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 use super::account::{WriteCounts, WriteState};
 use super::cluster::Cluster;
@@ -14,7 +15,7 @@ use super::log::{LogChange, fingerprint, ids};
 use super::send::{Outcome, SentRecord, Visibility};
 use super::{Cause, partition_of};
 use crate::command::{Acks, ProducerSettings};
-use crate::event::{ClusterEvent, Event, EventKind, PendingSend, ProducerEvent};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, PendingSend, ProducerEvent};
 use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::world::{Body, ErrorCode, Message, StoredBatch};
 
@@ -37,6 +38,17 @@ pub(super) struct Producers {
     latest: RedBlackTreeMapSync<(PartitionId, ProducerIndex), (RecordId, i32)>,
     /// Each key's first partition, and when it was sent there.
     keys: RedBlackTreeMapSync<u64, (u16, Stamp)>,
+    sources: LiteMap<ProducerIndex, Source>,
+    /// The records of handlers and relays for which [`SentRecord::is_discarded`] holds.
+    discarded: RedBlackTreeSetSync<RecordId>,
+}
+
+/// Where a producer's records come from, if they are also kept outside it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    /// A topic or an outbox, from which they can be sent again.
+    Durable,
+    DualWrite,
 }
 
 impl Producers {
@@ -90,6 +102,12 @@ impl Producers {
                     records.first().and_then(|id| self.sends.get(id)?.why_failed(event, *error, expected, cluster));
                 self.complete(records, &reason.map_or(Outcome::Abandoned, |reason| Outcome::Failed(Arc::new(reason))));
             }
+            EventKind::Consumer(_, ConsumerEvent::Handler(detail))
+                if let HandlerEvent::Configured(settings) = &**detail
+                    && let Some(producer) = settings.producer =>
+            {
+                self.sources.insert(producer, Source::Durable);
+            }
             EventKind::ProducerEnded { producer, .. } => self.crashed(event, *producer, cluster),
             _ => {}
         }
@@ -98,6 +116,12 @@ impl Producers {
     fn push_detail(&mut self, event: &Event, producer: ProducerIndex, detail: &ProducerEvent) {
         match *detail {
             ProducerEvent::SendBlocked(blocked) => self.create(event, blocked.record),
+            ProducerEvent::Database(_, DatabaseEvent::OutboxPolled { .. }) => {
+                self.sources.insert(producer, Source::Durable);
+            }
+            ProducerEvent::Database(_, DatabaseEvent::RowSaved { outbox: None, .. }) => {
+                self.sources.insert(producer, Source::DualWrite);
+            }
             ProducerEvent::ProducerIdUnavailable => _ = self.id_unavailable.insert(producer, event.into()),
             ProducerEvent::RejectedSilently { broker, ref records, error } => {
                 self.explain(event, records, Cause::RequestRejected { broker, error })
@@ -123,6 +147,10 @@ impl Producers {
             .unwrap_or_default()
     }
 
+    pub(super) fn is_discarded(&self, id: RecordId) -> bool {
+        self.discarded.contains(&id)
+    }
+
     fn create(&mut self, event: &Event, id: RecordId) {
         let given = self.given.entry(id.producer).or_default();
         *given = id.count.max(*given);
@@ -144,6 +172,13 @@ impl Producers {
         if (before == WriteState::Lost) != (after == WriteState::Lost) {
             let lost = self.lost_by_partition.entry(send.partition).or_default();
             *lost = if after == WriteState::Lost { *lost + 1 } else { *lost - 1 };
+        }
+        if self.sources.get(&id.producer) == Some(&Source::Durable) {
+            if send.is_discarded() {
+                self.discarded.insert_mut(id);
+            } else {
+                self.discarded.remove_mut(&id);
+            }
         }
         if send.is_unharmed() || send.sequence.is_none() && after != WriteState::Pending {
             self.settle(id);
@@ -190,12 +225,20 @@ impl Producers {
             {
                 below_min_isr.push(send.partition);
             }
-            if below_min_isr.contains(&send.partition) {
+            let source = self.sources.get(&producer).copied();
+            if source == Some(Source::DualWrite) {
+                self.explain(event, &[*id], Cause::DualWrite);
+            } else if below_min_isr.contains(&send.partition) {
                 let min_in_sync = cluster.topic(send.partition.topic).settings.min_in_sync;
                 self.explain(event, &[*id], Cause::CrashedBelowMinInSync { min_in_sync });
             }
-            let is_relied_on = send.accumulated && send.settings.transactional_id.is_none();
-            self.complete(&[*id], &if is_relied_on { Outcome::Orphaned(event.into()) } else { Outcome::Abandoned });
+            let outcome = match source {
+                _ if send.settings.transactional_id.is_some() => Outcome::Abandoned,
+                Some(Source::Durable) => Outcome::Interrupted,
+                None if !send.accumulated => Outcome::Abandoned,
+                None | Some(Source::DualWrite) => Outcome::Orphaned(event.into()),
+            };
+            self.complete(&[*id], &outcome);
         }
     }
 

@@ -10,7 +10,7 @@ use super::Cause;
 use super::account::ReadState;
 use super::finding::{Reason, Stamp};
 use super::log::{Cleanup, Entry, EntryId, EntryKind, Log, OFFSET_MAX, ids};
-use crate::ids::{ConsumerIndex, Offset};
+use crate::ids::{ConsumerIndex, Offset, RecordId};
 use crate::world::StoredBatch;
 
 /// What a group has done with one record.
@@ -35,6 +35,8 @@ pub(super) struct Delivery {
     pub passed: Option<Arc<Reason>>,
     /// Why it was polled again.
     pub redelivered: Option<Arc<Reason>>,
+    /// The records that handlers have sent for it.
+    pub outputs: Vec<RecordId>,
 }
 
 /// How often something was done to a record, not counting replays.

@@ -19,6 +19,8 @@ pub(super) enum Outcome {
     Failed(Arc<Reason>),
     /// Nobody relies on it: its transaction can't commit, or its `send()` never returned.
     Abandoned,
+    /// Its producer crashed while it was pending, but a handler or a relay will send it again.
+    Interrupted,
     /// It was sent with `acks=0`.
     Forgotten,
     /// Its producer crashed while it was pending.
@@ -108,9 +110,18 @@ impl SentRecord {
             (Outcome::Abandoned | Outcome::Unreplicated, ..) | (_, Visibility::Aborted, _) => WriteState::Aborted,
             (_, Visibility::InTransaction, 1..) => WriteState::InTransaction,
             _ if self.copies > 0 || self.is_in_deleted_topic => WriteState::Stored,
-            (Outcome::Forgotten | Outcome::Orphaned(_), ..) if self.in_transit > 0 => WriteState::Pending,
+            (Outcome::Forgotten | Outcome::Orphaned(_) | Outcome::Interrupted, ..) if self.in_transit > 0 => {
+                WriteState::Pending
+            }
+            (Outcome::Interrupted, ..) => WriteState::Aborted,
             _ => WriteState::Lost,
         }
+    }
+
+    /// Whether it is settled that no `read_committed` consumer gets it.
+    pub(super) fn is_discarded(&self) -> bool {
+        let is_absent = self.copies == 0 && self.in_transit == 0 && !self.is_in_deleted_topic;
+        self.visibility == Visibility::Aborted || is_absent && !matches!(self.outcome, Outcome::Pending)
     }
 
     pub(super) fn is_duplicated(&self) -> bool {
@@ -149,7 +160,7 @@ impl SentRecord {
         let linger_ms = self.settings.linger_ms;
         let was_lingering = self.sequence.is_none() && crash.tick < self.created.tick.plus_ms(linger_ms.into());
         match self.missing.as_deref().map(|reason| reason.cause) {
-            Some(cause @ Cause::CrashedBelowMinInSync { .. }) => cause.at(crash),
+            Some(cause @ (Cause::CrashedBelowMinInSync { .. } | Cause::DualWrite)) => cause.at(crash),
             _ if was_lingering => Cause::ProducerCrashed { linger_ms }.at(crash),
             _ => Cause::CrashedWhileRetrying { last_error: self.retry.map(|(error, _)| error) }.at(crash),
         }

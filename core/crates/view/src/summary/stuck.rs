@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 
-use super::finding::{Findings, Reason};
+use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::obstacles::{is_overdue, metadata};
 use super::progress::Progress;
@@ -89,7 +89,12 @@ impl Summarizer {
         for backlog in backlogs {
             let (view, progress) = (world.partition(backlog.partition), &group.progress[&backlog.partition]);
             let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));
+            let retrying = self.consumers.applications.values().find_map(|it| {
+                let blocks = progress.owner == Some(it.id) && it.group() == group.id;
+                it.bad_record.filter(|reason| blocks && is_overdue(world, reason.at))
+            });
             let reason = match owners.min_by_key(|owner| owner.process() != Process::Up) {
+                _ if retrying.is_some() => retrying,
                 Some(owner) => self.no_position(owner).or_else(|| self.why_unread(view, owner, progress, backlog)),
                 None => members.iter().find_map(|member| self.no_coordinator(world, member)).or_else(|| {
                     let reason = || self.why_unowned(view, group.id, progress, backlog);
@@ -129,6 +134,12 @@ impl Summarizer {
             (partition.world, partition.place(owner.id)?, self.consumers.applications.get(&owner.id)?);
         if application.next_done_at().is_some() {
             return None;
+        }
+        if owner.is_handling() && owner.process() == Process::Up {
+            let cause = Cause::AwaitingOutput { consumer: owner.id };
+            let is_blocked = is_overdue(world, Stamp { tick: owner.busy_until, ..backlog.since });
+            let commit_failure = || self.no_coordinator(world, owner).or(application.commit_failure);
+            return is_blocked.then(|| commit_failure().unwrap_or(cause.at(backlog.since)));
         }
         let needs_replication = partition.leader().is_some_and(|(leader, _)| backlog.first >= leader.high_watermark);
         let transaction = self
@@ -219,7 +230,9 @@ impl Summarizer {
             }
             Some(GroupPhase::PreparingRebalance | GroupPhase::CompletingRebalance | GroupPhase::Reconciling) => {
                 let at = last_owner.map_or(backlog.since, |reason| reason.at);
-                let is_busy = |it: &&Consumer| it.busy_until > world.tick || it.settings.polls == Polls::ByHand;
+                let is_busy = |it: &&Consumer| {
+                    it.busy_until > world.tick || it.is_handling() || it.settings.polls == Polls::ByHand
+                };
                 let slow = live_members(world, group).into_iter().find(is_busy).and_then(|it| it.settings.member);
                 Some(
                     slow.map_or(Cause::Rebalancing, |it| Cause::SlowRebalance { interval_ms: it.max_poll_interval_ms })

@@ -224,6 +224,34 @@ pub(super) fn explain(cause: Cause) -> String {
         ShutdownStalled { broker } => {
             format!("Broker {broker} was asked to stop, and is still waiting for a controller to allow it.")
         }
+        BadRecordRetried { consumer } => {
+            format!("Consumer {consumer} keeps retrying a record that always fails, and the others wait behind it.")
+        }
+        BadRecordCrash { consumer } => format!(
+            "A record that always fails crashed consumer {consumer}. Whoever resumes there will get that record again."
+        ),
+        BadRecordSkipped { consumer } => format!("Consumer {consumer} drops a record that keeps failing."),
+        DeadLettered { topic } => format!("A record that keeps failing went to the dead-letter topic {topic}."),
+        OutputFailed { consumer } => format!("Consumer {consumer} exited, because it couldn't write its output."),
+        AwaitingOutput { consumer } => format!("Consumer {consumer} is waiting for its producer."),
+        OutputMissing { consumer } => format!("Consumer {consumer}'s output isn't in its topic."),
+        OutputRepeated { consumer } => format!(
+            "The first output was written, but its offset wasn't committed. Consumer {consumer} uses no transaction, \
+             so its output is a duplicate."
+        ),
+        InsertedAgain { consumer } => {
+            format!("Consumer {consumer} got the same record again, and inserted a second row. An upsert adds none.")
+        }
+        AbortedRecordInserted { consumer } => {
+            format!("Consumer {consumer} inserted a row from an aborted transaction, and another from its retry.")
+        }
+        StoredOffsetAhead => "The offset in its database was already past them.".into(),
+        DualWrite => "Its row is in the database, but the service crashed before the record reached Kafka. An outbox \
+                      would have kept it."
+            .into(),
+        RelayResent { .. } => "The relay stopped or failed before it had deleted what it had sent.".into(),
+        InOutbox { has_relay: false } => "No relay is running.".into(),
+        InOutbox { has_relay: true } => "The relay hasn't finished a batch recently.".into(),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."

@@ -21,6 +21,7 @@ pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
         ConsumerEvent::AwaitsTopic(topic) => {
             who.say(" waits for topic ").noun(Noun::Danger, topic).say(", which doesn't exist.")
         }
+        ConsumerEvent::Handler(event) => super::applications::handler_event(who, event),
         ConsumerEvent::CommitAbandoned(_) => who.say(" gives up on a commit."),
         ConsumerEvent::Closing => who.say(" stops polling, and will close once its commit is done."),
         ConsumerEvent::Closed => who.say(" stops cleanly."),

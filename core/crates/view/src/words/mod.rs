@@ -3,6 +3,7 @@
 //! A [`Sentence`] is a list of spans, so that a noun keeps its colour wherever it is printed.
 
 mod aging;
+mod applications;
 mod captions;
 mod causes;
 mod cluster;

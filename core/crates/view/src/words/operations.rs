@@ -122,6 +122,7 @@ pub(super) fn refused(refusal: ClusterRefusal) -> String {
         ClusterRefusal::NotAssigned(id, Some(partition)) => {
             format!("consumer {id} isn't assigned {partition} (IllegalStateException); choose one of its partitions")
         }
+        ClusterRefusal::Application(refusal) => super::applications::refusal(refusal),
         ClusterRefusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
         ClusterRefusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),
         ClusterRefusal::AmbiguousPartition { topic, count } => {

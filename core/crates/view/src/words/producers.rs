@@ -144,6 +144,7 @@ fn describe(producer: ProducerIndex, event: &ProducerEvent) -> Option<Sentence> 
         }
         ProducerEvent::Closing => who.say(" calls close(), which waits for its remaining records."),
         ProducerEvent::External(event) => super::connections::sentence(who, event)?,
+        ProducerEvent::Database(name, event) => super::applications::database_event(who, *name, event),
         ProducerEvent::Closed => who.say(" closes."),
         ProducerEvent::TrafficSet(None) => who.say(" stops its traffic."),
         ProducerEvent::TrafficSet(Some(traffic)) => who

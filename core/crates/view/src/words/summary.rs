@@ -62,15 +62,14 @@ pub fn describe_counts(counts: Counts) -> String {
     out + "."
 }
 
-/// A line for each client that has records: "Group g1: 7 processed, 3 waiting."
+/// A line for each client or database that has records: "Group g1: 7 processed, 3 waiting."
 #[doc(hidden)]
 #[must_use]
 pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
-    let line = |client, states: &[(usize, &str)]| {
+    let line = |subject: String, states: &[(usize, &str)]| {
         let states = states.iter().filter(|(records, _)| *records > 0);
         let states: Vec<_> = states.map(|(records, state)| format!("{} {state}", counted(*records as u64))).collect();
-        (!states.is_empty())
-            .then(|| names.resolve(format!("{}: {}.", sentence_case(client_name(client)), states.join(", "))))
+        (!states.is_empty()).then(|| names.resolve(format!("{}: {}.", sentence_case(subject), states.join(", "))))
     };
     let producers = account.producers.iter().map(|(id, it)| {
         let states = [
@@ -81,7 +80,7 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             (it.failed, "failed"),
             (it.lost, "lost"),
         ];
-        line(Client::Producer(*id), &states)
+        line(client_name(Client::Producer(*id)), &states)
     });
     let groups = account.groups.iter().map(|(id, it)| {
         let states = [
@@ -91,9 +90,16 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             (it.exempt, "not due to be read"),
             (it.skipped, "skipped"),
         ];
-        line(Client::Group(*id), &states)
+        line(client_name(Client::Group(*id)), &states)
     });
-    producers.chain(groups).flatten().collect()
+    let databases = account.databases.iter().map(|(name, it)| {
+        let rows = if it.rows == 1 { "row" } else { "rows" };
+        line(
+            format!("database {name}"),
+            &[(it.rows, rows), (it.duplicates, "duplicated"), (it.outbox, "in its outbox")],
+        )
+    });
+    producers.chain(groups).chain(databases).flatten().collect()
 }
 
 fn client_name(client: Client) -> String {
@@ -145,6 +151,15 @@ fn headline(finding: &Finding) -> (&'static str, String) {
         }
         FindingKind::Stuck if matches!(finding.cause, Cause::AbortedWithoutRewind { .. }) => {
             ("Stuck", format!("{subject} has no committed output for {records} in {place}."))
+        }
+        FindingKind::Skipped if matches!(finding.cause, Cause::OutputMissing { .. }) => {
+            ("Skipped", format!("{subject} committed past {records} in {place} without any output."))
+        }
+        FindingKind::Stuck if matches!(finding.cause, Cause::InOutbox { .. }) => {
+            ("Stuck", format!("{records} from {client} {is} still in its outbox."))
+        }
+        FindingKind::Duplicated if let Cause::RelayResent { topic } = finding.cause => {
+            ("Duplicated", format!("{subject} sent {records} to {topic} more than once."))
         }
         FindingKind::Skipped => ("Skipped", format!("{subject} never processed {records} in {place}.")),
         FindingKind::Failed if place.is_empty() => ("Failed", format!("{subject} couldn't send {records}.")),

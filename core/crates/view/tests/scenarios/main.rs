@@ -14,6 +14,7 @@ mod blame;
 mod cluster;
 mod idle;
 mod language;
+mod pipelines;
 mod producer;
 mod second_count;
 mod statements;

@@ -127,6 +127,13 @@ pub(crate) fn named_consumer(rest: &mut Arguments) -> Read<ConsumerIndex> {
     id.map(|id| ConsumerIndex(id.index)).ok_or_else(|| rest.wrong(&token, Expected::ConsumerName))
 }
 
+/// As in `producer=p1`.
+pub(crate) fn named_producer(rest: &mut Arguments) -> Read<Option<ProducerIndex>> {
+    let Some(token) = rest.named("producer", Expected::ProducerName) else { return Ok(None) };
+    let id = rest.names.find(NameKind::Producer, &token.text);
+    id.map(|id| Some(ProducerIndex(id.index))).ok_or_else(|| rest.wrong(&token, Expected::ProducerName))
+}
+
 /// An option whose value is a name, new or not.
 pub(crate) fn name_option(rest: &mut Arguments, option: &'static str, kind: NameKind) -> Read<Option<NameId>> {
     let Some(token) = rest.named(option, Expected::NewName(kind)) else { return Ok(None) };
@@ -147,7 +154,7 @@ pub(super) fn shorten_topics(verb: &str, rest: &mut Arguments) -> Read<()> {
         let token = &rest.tokens[index];
         let name = match token.name.as_deref() {
             None if matches!(verb, "topic" | "delete-topic") => &token.text,
-            Some("topic") => &token.text,
+            Some("topic" | "output.topic" | "dead.letter.topic") => &token.text,
             Some("partition") => token.text.rsplit_once('-').map_or("", |(topic, _)| topic),
             _ => continue,
         };

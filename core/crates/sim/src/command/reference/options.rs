@@ -2,6 +2,7 @@
 
 use super::DefaultValue::{self, Described, Required, Value};
 use super::{OptionDoc, OptionSet};
+pub(crate) use crate::command::application::options::*;
 pub(crate) use crate::command::cluster::options::*;
 pub(crate) use crate::command::consumer::options::*;
 use crate::command::parse::DEFAULT_LATENCY_MS;

@@ -11,7 +11,9 @@ pub(crate) use subscription::{FetchState, SubscriptionState};
 pub use subscription::{Place, ResetCause};
 
 use super::{Asked, Asking, LeaderKnown, Process};
+use crate::application::Handler;
 use crate::command::{ConsumerSettings, Polls};
+use crate::fingerprint::HashedIfSet;
 use crate::groups::member::Member;
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, MessageId, Names, Offset, PartitionId, Tick, TopicName};
 use litemap::LiteMap;
@@ -49,6 +51,7 @@ pub struct Consumer {
     pub(crate) is_closing: bool,
     /// While it is frozen: how much processing it has left.
     paused_work_ms: i64,
+    pub(crate) handler: HashedIfSet<Option<Arc<Handler>>>,
 }
 
 /// A consumer's membership of a group.
@@ -118,6 +121,7 @@ impl Consumer {
             coordinator_unknown: false,
             is_closing: false,
             paused_work_ms: 0,
+            handler: HashedIfSet(None),
         }
     }
 
@@ -162,6 +166,20 @@ impl Consumer {
         }
     }
 
+    /// What its application does with each record, if `process` has said.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn handler(&self) -> Option<&Handler> {
+        self.handler.0.as_deref()
+    }
+
+    /// Whether its handler keeps it from polling, for a time that isn't known yet.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_handling(&self) -> bool {
+        self.handler().is_some_and(Handler::is_busy)
+    }
+
     pub(crate) fn member(&self) -> Option<&Member> {
         self.membership.as_ref().map(|membership| &membership.member)
     }
@@ -173,7 +191,7 @@ impl Consumer {
 
     /// When the application's loop next calls `poll()`. An idle loop is always inside it.
     pub(crate) fn next_poll_at(&self) -> Option<Tick> {
-        (self.settings.polls == Polls::InALoop).then_some(self.busy_until)
+        (self.settings.polls == Polls::InALoop && !self.is_handling()).then_some(self.busy_until)
     }
 
     /// The leader to send the next request to, and its first partition. It has no request in flight.

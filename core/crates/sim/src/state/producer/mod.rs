@@ -16,8 +16,10 @@ pub(crate) use deque::{BatchDeque, UnsentBatches};
 use super::compat::Queue;
 use super::message::ErrorCode;
 use super::transaction::Transacting;
+use crate::application::{DatabaseName, DatabaseRole, Relay};
 use crate::bytes::Record;
 use crate::command::ProducerSettings;
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, TopicName};
 use litemap::LiteMap;
 use std::sync::Arc;
@@ -45,6 +47,7 @@ pub struct Producer {
     pub transacting: Option<Arc<Transacting>>,
     pub(crate) accumulator: Arc<RecordAccumulator>,
     pub(crate) application: Arc<Application>,
+    pub(crate) database_role: HashedIfSet<Option<(DatabaseName, DatabaseRole)>>,
 }
 
 impl Producer {
@@ -88,6 +91,26 @@ impl Producer {
     #[must_use]
     pub fn needs_producer_id(&self) -> bool {
         !self.ended && self.settings.idempotence && self.accumulator.identity() == ProducerIdAndEpoch::NONE
+    }
+
+    /// What its application does with a database, if `save` or `relay` has said.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn database_role(&self) -> Option<(DatabaseName, DatabaseRole)> {
+        self.database_role.0
+    }
+
+    pub(crate) fn relay(&self) -> Option<(DatabaseName, Relay)> {
+        if let (name, DatabaseRole::Relays(relay)) = self.database_role()? { Some((name, relay)) } else { None }
+    }
+
+    pub(crate) fn relay_mut(&mut self) -> Option<&mut Relay> {
+        if let (_, DatabaseRole::Relays(relay)) = self.database_role.0.as_mut()? { Some(relay) } else { None }
+    }
+
+    /// Whether its application can make a call now: it is running, and isn't inside another.
+    pub(crate) fn is_free(&self) -> bool {
+        !self.ended && !self.application.close_called && self.application.calls.is_empty()
     }
 
     /// The record of the `send()` that is blocked, or else of the next one.

@@ -1,5 +1,6 @@
 //! Applies a consumer's events.
 
+use crate::application::Phase;
 use crate::command::ConsumerSettings;
 use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::member::{Member, MemberTurn};
@@ -100,11 +101,12 @@ impl World {
                     }
                 }
                 let count = u32::try_from(records.len()).unwrap_or(u32::MAX);
+                let is_handled = self.enqueue_tasks(partition, id, records);
                 self.at_consumer(id, |consumer| {
                     consumer.read += u64::from(count);
-                    consumer.busy_until = *busy_until;
+                    consumer.busy_until = if is_handled { now } else { *busy_until };
                     let capacity = &mut consumer.fetcher.poll_capacity;
-                    *capacity = if *busy_until > now { 0 } else { capacity.saturating_sub(count) };
+                    *capacity = if is_handled || *busy_until > now { 0 } else { capacity.saturating_sub(count) };
                 });
                 self.at_place(partition, id, |place| {
                     place.advance(*position);
@@ -137,6 +139,7 @@ impl World {
             ConsumerEvent::CoordinatorUnavailable => self.at_consumer(id, |at| at.coordinator_unknown = true),
             ConsumerEvent::CommitQueued(commit) => self.at_consumer(id, |at| at.commits.enqueue((**commit).clone())),
             ConsumerEvent::AwaitsTopic(_) => {}
+            ConsumerEvent::Handler(event) => self.apply_to_handler(partition, id, event),
             ConsumerEvent::CommitWillBeRetried { retry_at, .. } | ConsumerEvent::CommitTopicUnknown { retry_at } => {
                 self.at_consumer(id, |consumer| consumer.commits.retry_failed(*retry_at));
             }
@@ -177,7 +180,7 @@ impl World {
         if self.is_consumer_id_free(id) {
             let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
             if let Some(ended) = self.consumers.get(&id) {
-                consumer.read = ended.read;
+                (consumer.read, consumer.handler) = (ended.read, ended.handler.clone());
                 if let Some((new, old)) = consumer.membership.as_mut().zip(ended.member()) {
                     Arc::make_mut(new).member.succeed(old, self.tick);
                 }
@@ -211,10 +214,14 @@ impl World {
                 place.request_validation();
             }
         });
+        if state != FetchState::Initializing {
+            self.at_handler(id, |handler| handler.assigned(partition));
+        }
     }
 
-    /// Forgets the requests in flight and the commits that were to be retried.
+    /// Forgets the requests in flight, the commits that were to be retried and the handler's records.
     fn reset_requests(&mut self, id: ConsumerIndex) {
+        self.at_handler(id, |handler| handler.enter(Phase::Idle));
         self.at_consumer(id, |consumer| {
             consumer.fetcher = Fetcher { buffer: std::mem::take(&mut consumer.fetcher.buffer), ..Fetcher::default() };
             consumer.commits.pending.clear();

@@ -1,5 +1,6 @@
 //! The one place where a world changes. A replay of a run is nothing but this, event after event.
 
+mod application;
 mod changes;
 mod client_metadata;
 mod cluster;

@@ -2,6 +2,7 @@
 
 use crate::command::{Acks, ProducerSettings};
 use crate::event::{EventKind, ProducerEvent};
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, Tick};
 use crate::state::{
     Application, Asking, ErrorCode, LeaderKnown, PendingSend, Producer, Queue, RecordAccumulator, Transacting,
@@ -56,6 +57,9 @@ impl World {
             EventKind::Producer { producer, event } if let ProducerEvent::External(event) = &**event => {
                 self.apply_to_connection(*producer, event)
             }
+            EventKind::Producer { producer, event } if let ProducerEvent::Database(name, event) = &**event => {
+                self.apply_to_database(*producer, *name, event)
+            }
             EventKind::Producer { producer, event } => {
                 self.at_producer(*producer, |it| it.apply(partition, event, now));
                 if matches!(**event, ProducerEvent::Closed) {
@@ -97,6 +101,7 @@ impl World {
                 transacting: None,
                 accumulator,
                 application: Arc::default(),
+                database_role: HashedIfSet(None),
             },
         };
         self.producers.insert(id, producer);
@@ -150,7 +155,8 @@ impl Producer {
             ProducerEvent::BatchSplit(parts) => Arc::make_mut(&mut self.accumulator).reenqueue_split(partition, parts),
             ProducerEvent::ProducerIdUnavailable
             | ProducerEvent::RejectedSilently { .. }
-            | ProducerEvent::External(_) => {}
+            | ProducerEvent::External(_)
+            | ProducerEvent::Database(..) => {}
         }
     }
 
@@ -158,11 +164,12 @@ impl Producer {
     fn crash(&mut self) {
         (self.ended, self.failed, self.transacting) = (true, None, None);
         self.sticky.clear();
+        self.relay_mut().into_iter().for_each(|relay| relay.batch = None);
         self.accumulator = Arc::new(RecordAccumulator::new(self.settings));
         self.application = Arc::new(Application { traffic: self.traffic().cloned(), ..Application::default() });
     }
 
-    fn finish_send(&mut self) {
+    pub(super) fn finish_send(&mut self) {
         self.given = self.current_record().count;
         if !self.application.calls.is_empty() {
             self.application_mut().finish_send();

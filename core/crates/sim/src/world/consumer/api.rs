@@ -83,6 +83,7 @@ impl Acting<'_> {
         if is_missing {
             self.emit(EventKind::Consumer(id, ConsumerEvent::AwaitsTopic(topic)));
         }
+        self.start_handler_producer(id);
         Ok(())
     }
 
@@ -118,7 +119,8 @@ impl Acting<'_> {
     /// Kills the process and starts a new one. If that can resume at once, the story shows only the restart.
     pub(in crate::world) fn restart(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         let consumer = self.world.consumer(id)?;
-        if consumer.membership.is_none() && consumer.process() == Process::Up && self.world.can_resume(consumer) {
+        let is_plain = consumer.membership.is_none() && consumer.handler().is_none();
+        if is_plain && consumer.process() == Process::Up && self.world.can_resume(consumer) {
             self.resume_reading(id);
             return Ok(());
         }
@@ -131,6 +133,9 @@ impl Acting<'_> {
     /// Auto-commits, leaves the group and ends the process. It only waits for commits that can't be sent yet.
     pub(in crate::world) fn close(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         self.world.running(id.into())?;
+        if self.defer_close(id) {
+            return Ok(());
+        }
         let consumer = self.world.consumer(id)?;
         if consumer.settings.auto_commit_ms.is_some() && consumer.local_commit_error().is_none() {
             self.commit_positions(id, CommitKind::OnClose);
@@ -159,5 +164,6 @@ impl Acting<'_> {
     fn finish_close(&mut self, id: ConsumerIndex) {
         self.step_member(id, Member::close);
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Closed));
+        self.end_handler_producer(id, true);
     }
 }

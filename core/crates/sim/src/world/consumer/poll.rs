@@ -3,6 +3,7 @@
 //! A poll rebalances if it has to, auto-commits if that is due, and returns buffered records. If there are none, it
 //! sends fetches and waits for them. Positions only advance here.
 
+use crate::application::ApplicationRefusal;
 use crate::command::Polls;
 use crate::event::{EventKind, Refusal};
 use crate::format::readable;
@@ -45,6 +46,9 @@ impl Acting<'_> {
         let (now, consumer) = (self.world.tick, self.world.consumer(id)?);
         if let Some(why) = consumer.stopped {
             return Err(Refusal::ConsumerStopped(id, why));
+        }
+        if consumer.is_handling() {
+            return Err(ApplicationRefusal::Busy(id).into());
         }
         let is_manual = consumer.settings.polls == Polls::ByHand;
         let first_event = self.world.history.next_event;

@@ -11,6 +11,7 @@ impl World {
         }
         let id = consumer.id;
         self.due_metadata(id.into(), soonest);
+        soonest.offer_if(self.handler_due(consumer), Due::Handler(id));
         for fetch in consumer.fetcher.in_flight.values() {
             if let Some(first) = fetch.partitions.first() {
                 soonest.offer_in(*first, fetch.request.give_up, Due::TimeOut(fetch.request.request));

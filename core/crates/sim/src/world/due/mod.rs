@@ -40,6 +40,8 @@ pub(super) enum Due {
     DeliveryOver(ProducerIndex),
     /// A producer's application sends its traffic, or returns from a blocked `send()`.
     ProducerCall(ProducerIndex),
+    /// An outbox relay takes its next step.
+    Relay(ProducerIndex),
     /// A transactional call has waited for `max.block.ms`.
     MaxBlock(ProducerIndex),
     /// A broker can now give an idempotent producer its id.
@@ -53,6 +55,8 @@ pub(super) enum Due {
     BackOff(BrokerId),
     /// A follower that is idle fetches.
     FollowerFetch(BrokerId),
+    /// A consumer's handler takes its next step. It may free the consumer to poll at the same tick.
+    Handler(ConsumerIndex),
     /// A member of a group joins, says that it is alive, or gets to its partitions: a poll does that before it returns
     /// records (`ConsumerCoordinator.poll`).
     Member(ConsumerIndex),
@@ -253,7 +257,7 @@ impl World {
         let Body::GroupResponse { answer, .. } = &message.body else { return Tick::ZERO };
         let Endpoint::Consumer(id) = message.id.to else { return Tick::ZERO };
         let consumer = self.consumers.get(&id).filter(|_| matches!(**answer, GroupAnswer::Classic(_)));
-        consumer.map_or(Tick::ZERO, |consumer| consumer.busy_until)
+        consumer.map_or(Tick::ZERO, |it| if it.is_handling() { Tick(i64::MAX) } else { it.busy_until })
     }
 
     /// What a broker owes the controller. Without one, or by hand, it owes nothing unless told to.
@@ -361,6 +365,8 @@ impl Acting<'_> {
         match due {
             Due::Delivery { message, .. } => self.deliver(message),
             Due::ProducerCall(producer) => self.run_application(producer),
+            Due::Relay(producer) => self.run_relay(producer),
+            Due::Handler(consumer) => self.run_handler(consumer),
             Due::MaxBlock(producer) => self.time_out_call(producer),
             Due::InitProducerId(producer) => self.init_producer_id(producer),
             Due::Linger(producer) | Due::SendAgain(producer) => self.send_ready_batches(producer),
@@ -438,7 +444,7 @@ impl PartitionView<'_> {
                 Subject::Message(request)
             }
             Due::BackOff(broker) | Due::FollowerFetch(broker) => Subject::Fetcher(broker),
-            Due::Poll(consumer) => Subject::Position(consumer),
+            Due::Poll(consumer) | Due::Handler(consumer) => Subject::Position(consumer),
             Due::AskLeader(client) | Due::RefreshMetadata(client) => Subject::Leader(client),
             Due::Register(broker) | Due::Heartbeat(broker) | Due::Learn(broker) | Due::RegularWork(broker) => {
                 Subject::Duties(broker)
@@ -451,6 +457,7 @@ impl PartitionView<'_> {
             Due::GroupTime { group, .. } => Subject::Group(group),
             Due::Transacting(producer)
             | Due::ProducerCall(producer)
+            | Due::Relay(producer)
             | Due::MaxBlock(producer)
             | Due::Connection(producer, _)
             | Due::InitProducerId(producer) => Subject::Producer(producer),

@@ -11,6 +11,7 @@ impl World {
         let id = producer.id;
         self.due_metadata(id.into(), soonest);
         soonest.offer_if(self.application_due(producer), Due::ProducerCall(id));
+        soonest.offer_if(self.relay_due(producer), Due::Relay(id));
         if let Some(transacting) = &producer.transacting {
             soonest.offer_time_out(transacting.asking.asked());
             soonest.offer_if(self.transaction_request_due(producer), Due::Transacting(id));

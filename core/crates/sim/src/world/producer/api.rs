@@ -1,5 +1,6 @@
 //! The calls that an application makes, in order (Kafka: `KafkaProducer`).
 
+use crate::application::ApplicationRefusal;
 use crate::command::{Command, Keys, ProducerSettings, Rate, RecordTemplate, Values};
 use crate::event::{ClusterRefusal, EventKind, ProducerEvent, Refusal};
 use crate::ids::{ProducerIndex, Tick, TopicName};
@@ -44,6 +45,9 @@ impl Acting<'_> {
             || self.world.external_handler(id.into()).is_some()
         {
             return Err(Refusal::ProducerExists(id));
+        }
+        if settings.transactional_id.is_some() && self.world.producer(id).is_ok_and(|it| it.database_role().is_some()) {
+            return Err(ApplicationRefusal::Transactional(id).into());
         }
         if settings.transactional_id.is_some() && !self.world.expects_topic(TopicName::TRANSACTIONS) {
             return Err(Refusal::NoTransactions);

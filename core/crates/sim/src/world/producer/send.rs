@@ -11,7 +11,7 @@ const METADATA_MAX_IDLE_MS: i64 = 300_000;
 
 impl Destination {
     /// What events name before the partitioner has run. It may not exist.
-    fn nominal_partition(self) -> PartitionId {
+    pub(in crate::world) fn nominal_partition(self) -> PartitionId {
         PartitionId { topic: self.topic, index: self.partition.unwrap_or(0) }
     }
 }
@@ -42,6 +42,9 @@ impl World {
 impl Acting<'_> {
     /// Appends or rejects the call's next record, unless it has to wait.
     pub(super) fn try_send(&mut self, id: ProducerIndex, call: &SendCall) -> Result<(), BlockedOn> {
+        if self.save_row(id, call) {
+            return Ok(());
+        }
         if call.to.partition.is_none() {
             self.look_up_new_topic(id, call.to.topic);
             self.look_up_offline_partitions(id, call.to.topic);

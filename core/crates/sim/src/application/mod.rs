@@ -1,0 +1,29 @@
+//! The programs around simulated clients: record handlers, the databases that they write, and outbox relays.
+//!
+//! None of this is part of Kafka. `kafka-lab` doesn't re-export this module.
+
+mod database;
+mod handler;
+
+pub(crate) use database::RelayBatch;
+pub use database::{
+    Database, DatabaseEvent, DatabaseName, DatabaseRole, OutboxRow, Relay, Row, RowWrite, SaveMode, WriteMode,
+};
+pub use handler::{CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, Task};
+
+use crate::ids::{ConsumerIndex, ProducerIndex};
+
+/// Why `process`, `save` or `relay` can't be carried out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ApplicationRefusal {
+    /// Its handler hasn't finished the last poll's records.
+    Busy(ConsumerIndex),
+    /// The producer belongs to another handler, or already saves or relays.
+    ProducerInUse(ProducerIndex),
+    /// `save` and `relay` need a producer without a `transactional.id`.
+    Transactional(ProducerIndex),
+    /// A transaction commits the offsets itself.
+    CommitsOutsideTransaction(ProducerIndex),
+    NoOutbox(DatabaseName),
+    AlreadyRelayed(DatabaseName, ProducerIndex),
+}

@@ -1,0 +1,68 @@
+//! Reference rows for `process`, `save` and `relay`.
+
+use crate::application::{HandlerSettings, Relay, SaveMode, WriteMode};
+use crate::command::reference::DefaultValue::{Described, Required, Value};
+use crate::command::reference::OptionSet;
+use crate::command::reference::options::{option, untitled};
+
+pub(crate) const PROCESS: OptionSet = untitled(&[
+    option(
+        "producer",
+        Described("none"),
+        "Writes the output and the dead letters, in the consumer's process. With a `transactional.id`, each poll is \
+         one transaction.",
+    ),
+    option(
+        "commit",
+        Value(|| HandlerSettings::default().commit.to_string()),
+        "Commits `after` a poll's output is acknowledged, or `before` the work. `auto` leaves it to \
+         `enable.auto.commit`.",
+    ),
+    option("database", Described("none"), "Writes a row for each record. The database is created on first use."),
+    option("fail.on", Described("none"), "A record whose value contains this text always fails."),
+    option("retries", Value(|| HandlerSettings::default().retries.to_string()), "How often a record is tried again."),
+    option(
+        "retry.backoff.ms",
+        Value(|| HandlerSettings::default().retry_backoff_ms.to_string()),
+        "The pause before each retry, during which the consumer doesn't poll.",
+    ),
+    option("on.error", Value(|| "crash".into()), "What to do after a record's last attempt."),
+    option("dead.letter.topic", Described("none"), "Sends the record here after its last attempt instead."),
+    option("output.topic", Described("none"), "Sends each record on to this topic, with the same value."),
+]);
+
+pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
+    requires: "output.topic=out producer=p1",
+    ..untitled(&[
+        option(
+            "key.field",
+            Described("the input's key"),
+            "Takes the output's key from this comma-separated field of the value.",
+        ),
+        option("keys", Described("the input's key"), "Gives the output one of this many keys, by the value's hash."),
+    ])
+};
+
+pub(crate) const PROCESS_DATABASE: OptionSet = OptionSet {
+    requires: "database=ledger",
+    ..untitled(&[option(
+        "write",
+        Value(|| WriteMode::default().to_string()),
+        "`upsert` goes by the id of the original record. `with-offset` stores the offset with the row, and resumes \
+         from there.",
+    )])
+};
+
+pub(crate) const SAVE: OptionSet = untitled(&[
+    option("database", Required, "It is created on first use."),
+    option(
+        "mode",
+        Value(|| SaveMode::DualWrite.to_string()),
+        "`dual-write` saves the row and then calls `send()`. `outbox` saves the record with the row, for a `relay`.",
+    ),
+]);
+
+pub(crate) const RELAY: OptionSet = untitled(&[
+    option("database", Required, "The database whose outbox it reads."),
+    option("interval.ms", Value(|| Relay::INTERVAL_MS.to_string()), "How long it waits before each batch."),
+]);

@@ -1,0 +1,87 @@
+//! Parses `process`, `save` and `relay`.
+
+use crate::application::{
+    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, SaveMode, WriteMode,
+};
+use crate::command::Expected;
+use crate::command::parse::{Arguments, Read, consumer, named_producer, producer};
+use crate::ids::TopicName;
+use crate::scenario::Statement;
+use std::sync::Arc;
+
+const DATABASE: Expected = Expected::Rule("a name of up to 32 letters, digits, `.`, `_` and `-`");
+const DAY_MS: i64 = 86_400_000;
+
+pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
+    let (consumer, default) = (consumer(rest)?, HandlerSettings::default());
+    let output = topic(rest, "output.topic")?;
+    let settings = HandlerSettings {
+        producer: named_producer(rest)?,
+        output,
+        rekey: if output.is_some() { rekey(rest)? } else { None },
+        database: database(rest)?.map(|name| write_mode(rest).map(|mode| (name, mode))).transpose()?,
+        commit: choice(rest, "commit", CommitMode::WORDS, CommitMode::ALL)?.unwrap_or(default.commit),
+        fail_on: rest.text("fail.on")?,
+        retries: rest.number("retries", 0, i32::MAX.into())?.unwrap_or(default.retries),
+        retry_backoff_ms: rest.number("retry.backoff.ms", 1, DAY_MS)?.unwrap_or(default.retry_backoff_ms),
+        on_error: on_error(rest)?.unwrap_or(default.on_error),
+    };
+    let writes = settings.output.is_some() || matches!(settings.on_error, OnError::DeadLetter(_));
+    if writes && settings.producer.is_none() {
+        return Err(rest.lacks("producer"));
+    }
+    if settings.offset_store().is_some() && settings.commit == CommitMode::Before {
+        return Err(rest.problem_at_verb(Expected::Rule("`commit=after` or `commit=auto` with `write=with-offset`")));
+    }
+    Ok(Statement::Process { consumer, settings: Arc::new(settings) })
+}
+
+pub(in crate::command) fn save(rest: &mut Arguments) -> Read<Statement> {
+    let (producer, database) = (producer(rest)?, database(rest)?.ok_or_else(|| rest.lacks("database"))?);
+    let mode = choice(rest, "mode", SaveMode::WORDS, SaveMode::ALL)?.unwrap_or(SaveMode::DualWrite);
+    Ok(Statement::UseDatabase { producer, database, role: DatabaseRole::Saves(mode) })
+}
+
+pub(in crate::command) fn relay(rest: &mut Arguments) -> Read<Statement> {
+    let (producer, database) = (producer(rest)?, database(rest)?.ok_or_else(|| rest.lacks("database"))?);
+    let relay = Relay::new(rest.number("interval.ms", 1, DAY_MS)?.unwrap_or(Relay::INTERVAL_MS));
+    Ok(Statement::UseDatabase { producer, database, role: DatabaseRole::Relays(relay) })
+}
+
+fn choice<T: Copy>(
+    rest: &mut Arguments,
+    name: &'static str,
+    words: &'static [&'static str],
+    values: &[T],
+) -> Read<Option<T>> {
+    rest.option(name, words, |word| values.get(words.iter().position(|known| *known == word)?).copied())
+}
+
+fn topic(rest: &mut Arguments, name: &'static str) -> Read<Option<TopicName>> {
+    rest.take(name, Expected::TopicName, |text| TopicName::read(text).filter(|topic| !topic.is_internal()))
+}
+
+fn database(rest: &mut Arguments) -> Read<Option<DatabaseName>> {
+    rest.take("database", DATABASE, DatabaseName::read)
+}
+
+fn write_mode(rest: &mut Arguments) -> Read<WriteMode> {
+    Ok(choice(rest, "write", WriteMode::WORDS, WriteMode::ALL)?.unwrap_or_default())
+}
+
+fn rekey(rest: &mut Arguments) -> Read<Option<Rekey>> {
+    match (rest.number("key.field", 1, 99)?, rest.number("keys", 1, 1_000_000)?) {
+        (Some(_), Some(_)) => Err(rest.problem_at_verb(Expected::Rule("only one of `key.field` and `keys`"))),
+        (field, keys) => Ok(field.map(Rekey::Field).or(keys.map(Rekey::Hashed))),
+    }
+}
+
+fn on_error(rest: &mut Arguments) -> Read<Option<OnError>> {
+    let action = choice(rest, "on.error", &["crash", "skip"], &[OnError::Crash, OnError::Skip])?;
+    match (action, topic(rest, "dead.letter.topic")?) {
+        (Some(_), Some(_)) => {
+            Err(rest.problem_at_verb(Expected::Rule("only one of `on.error` and `dead.letter.topic`")))
+        }
+        (action, topic) => Ok(action.or(topic.map(OnError::DeadLetter))),
+    }
+}

@@ -1,0 +1,72 @@
+//! Prints the options of `process`, `save` and `relay`, leaving out the defaults.
+
+use crate::application::{CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, SaveMode, WriteMode};
+use crate::command::print::Value;
+use std::fmt;
+
+/// Gives an enum the words by which scripts know its variants.
+macro_rules! spelled {
+    ($type:ident: $($variant:ident = $word:literal),+) => {
+        impl $type {
+            pub(super) const ALL: &[Self] = &[$(Self::$variant),+];
+            pub(super) const WORDS: &[&str] = &[$($word),+];
+        }
+
+        impl fmt::Display for $type {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str(match self { $(Self::$variant => $word),+ })
+            }
+        }
+    };
+}
+
+spelled!(CommitMode: After = "after", Before = "before", Auto = "auto");
+spelled!(SaveMode: DualWrite = "dual-write", Outbox = "outbox");
+spelled!(WriteMode: Insert = "insert", Upsert = "upsert", WithOffset = "with-offset");
+
+/// Each option starts with a space.
+impl fmt::Display for HandlerSettings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let default = HandlerSettings::default();
+        if let Some(producer) = self.producer {
+            write!(f, " producer={producer}")?;
+        }
+        if let Some(topic) = self.output {
+            write!(f, " output.topic={topic}")?;
+        }
+        match self.rekey {
+            Some(Rekey::Field(field)) => write!(f, " key.field={field}")?,
+            Some(Rekey::Hashed(keys)) => write!(f, " keys={keys}")?,
+            None => {}
+        }
+        if let Some((database, mode)) = self.database {
+            write!(f, " database={database} write={mode}")?;
+        }
+        if self.commit != default.commit {
+            write!(f, " commit={}", self.commit)?;
+        }
+        if self.fail_on.is_some() {
+            write!(f, " fail.on={}", Value(self.fail_on.as_deref()))?;
+        }
+        if self.retries != default.retries {
+            write!(f, " retries={}", self.retries)?;
+        }
+        if self.retry_backoff_ms != default.retry_backoff_ms {
+            write!(f, " retry.backoff.ms={}", self.retry_backoff_ms)?;
+        }
+        match self.on_error {
+            OnError::Crash => Ok(()),
+            OnError::Skip => f.write_str(" on.error=skip"),
+            OnError::DeadLetter(topic) => write!(f, " dead.letter.topic={topic}"),
+        }
+    }
+}
+
+impl fmt::Display for DatabaseRole {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            DatabaseRole::Saves(mode) => write!(f, "mode={mode}"),
+            DatabaseRole::Relays(relay) => write!(f, "interval.ms={}", relay.interval_ms),
+        }
+    }
+}

@@ -1,0 +1,278 @@
+//! A handler's loop, one step at a time. With a transaction it follows Kafka's `ExactlyOnceMessageProcessor`: begin,
+//! send, send the offsets, commit, and seek back after an abort.
+
+use crate::application::{
+    ApplicationRefusal, CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Row, Task,
+};
+use crate::command::TransactionStep;
+use crate::event::{ConsumerEvent, EventKind, Refusal};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick, TopicName};
+use crate::state::{Call, Consumer, Destination, Producer, TxnOffsets};
+use crate::transactions::ProducerStep;
+use crate::world::{Acting, World};
+use std::sync::Arc;
+
+#[derive(Clone, Copy)]
+enum Step {
+    Restore(PartitionId),
+    CommitFirst,
+    Begin,
+    Attempt,
+    /// Stops retrying, because the consumer is closing.
+    Interrupt,
+    Flush,
+    Commit,
+    Abort,
+    Rewind,
+    Finish,
+    Throw(Exception),
+}
+
+impl World {
+    fn handler(&self, id: ConsumerIndex) -> Option<&Handler> {
+        self.consumers.get(&id)?.handler()
+    }
+
+    /// The producer that runs in a consumer's process.
+    fn handler_producer(&self, id: ConsumerIndex) -> Option<&Producer> {
+        self.producers.get(&self.handler(id)?.settings.producer?)
+    }
+
+    pub(in crate::world) fn handler_due(&self, consumer: &Consumer) -> Option<Tick> {
+        Some(match self.next_handler_step(consumer)? {
+            Step::Attempt => consumer.busy_until,
+            _ => self.tick,
+        })
+    }
+
+    /// `None` while it is idle, or blocked in a call.
+    fn next_handler_step(&self, consumer: &Consumer) -> Option<Step> {
+        use ProducerStep::{AbortableError, FatalError, InTransaction, Ready};
+        let (handler, producer) = (consumer.handler()?, self.handler_producer(consumer.id));
+        let transaction = producer.and_then(|it| it.transacting.as_ref()).map(|it| it.step());
+        let (commit, is_committing) = (handler.settings.commit, !consumer.commits.pending.is_empty());
+        let waits_for_output = transaction.is_some() || commit == CommitMode::After;
+        Some(match (handler.phase, transaction) {
+            _ if producer.is_some_and(|it| it.ended || it.is_closing()) => Step::Throw(Exception::ProducerGone),
+            (_, Some(FatalError(_))) => Step::Throw(Exception::ProducerGone),
+            (Phase::Idle, _) => Step::Restore(*handler.unrestored.first()?),
+            _ if producer.is_some_and(|it| !it.is_free()) => return None,
+            (_, Some(AbortableError(_))) => Step::Abort,
+            (_, Some(step)) if step != Ready && step != InTransaction => return None,
+
+            (Phase::Polled, None) if commit == CommitMode::Before => Step::CommitFirst,
+            (Phase::CommittingFirst | Phase::Committing, None) if is_committing => return None,
+            (Phase::Polled | Phase::CommittingFirst, _) => Step::Begin,
+            (Phase::Committing, _) => Step::Finish,
+            (Phase::Aborting, _) | (_, Some(Ready)) => Step::Rewind,
+            (Phase::Processing, _) if handler.close_requested && handler.failed_attempts > 0 => Step::Interrupt,
+            (Phase::Processing, _) if !handler.tasks.is_empty() => Step::Attempt,
+            _ if !waits_for_output => Step::Finish,
+            (Phase::Processing, _) => Step::Flush,
+            (Phase::Flushing, _) => match producer {
+                Some(producer) if producer.accumulator.has_incomplete() => return None,
+                Some(producer) if producer.given_up > handler.failures_before => Step::Throw(Exception::SendFailed),
+                _ => Step::Commit,
+            },
+        })
+    }
+}
+
+impl Acting<'_> {
+    fn emit_handler(&mut self, id: ConsumerIndex, event: HandlerEvent) {
+        self.emit_then(EventKind::Consumer(id, ConsumerEvent::Handler(Box::new(event))));
+    }
+
+    fn enter(&mut self, id: ConsumerIndex, phase: Phase) {
+        self.emit_handler(id, HandlerEvent::PhaseEntered(phase));
+    }
+
+    /// The `process` command. New settings apply to the next attempt.
+    pub(in crate::world) fn set_handler(
+        &mut self,
+        id: ConsumerIndex,
+        settings: &Arc<HandlerSettings>,
+    ) -> Result<(), Refusal> {
+        let running = self.world.consumer(id)?.handler().filter(|it| it.phase != Phase::Idle);
+        if let Some(producer) = settings.producer.map(|id| self.world.producer(id)).transpose()? {
+            let is_taken = self.world.handler_with(producer.id).is_some_and(|owner| owner != id);
+            if is_taken || producer.database_role().is_some() {
+                return Err(ApplicationRefusal::ProducerInUse(producer.id).into());
+            }
+            if producer.settings.transactional_id.is_some() && settings.commit != CommitMode::After {
+                return Err(ApplicationRefusal::CommitsOutsideTransaction(producer.id).into());
+            }
+        }
+        if running.is_some_and(|it| it.settings.producer.is_some_and(|old| Some(old) != settings.producer)) {
+            return Err(ApplicationRefusal::Busy(id).into());
+        }
+        self.emit_handler(id, HandlerEvent::Configured(Arc::clone(settings)));
+        Ok(())
+    }
+
+    /// Handles [`World::handler_due`].
+    pub(in crate::world) fn run_handler(&mut self, id: ConsumerIndex) {
+        let Some(consumer) = self.world.consumers.get(&id) else { return };
+        let Some((step, handler)) = self.world.next_handler_step(consumer).zip(consumer.handler().cloned()) else {
+            return;
+        };
+        match step {
+            Step::Restore(partition) => self.restore(id, &handler, partition),
+            Step::CommitFirst => {
+                self.enter(id, Phase::CommittingFirst);
+                _ = self.commit_now(id);
+            }
+            Step::Begin => {
+                self.enter(id, Phase::Processing);
+                self.call_if_transactional(id, Call::Transaction(TransactionStep::Begin));
+            }
+            Step::Attempt => {
+                let Some(task) = handler.tasks.peek() else { return };
+                self.on(task.partition, |acting| acting.attempt_task(id, &handler, task));
+            }
+            Step::Interrupt => {
+                self.rewind(id, &handler, |(_, unhandled)| unhandled);
+                self.flush_output(id, &handler);
+            }
+            Step::Flush => self.flush_output(id, &handler),
+            Step::Commit => self.commit_poll(id, &handler),
+            Step::Abort => {
+                self.enter(id, Phase::Aborting);
+                self.call_if_transactional(id, Call::Transaction(TransactionStep::Abort));
+            }
+            Step::Rewind => {
+                self.rewind(id, &handler, |(first, _)| first);
+                self.finish_poll(id, &handler);
+            }
+            Step::Finish => self.finish_poll(id, &handler),
+            Step::Throw(exception) => self.throw(id, exception),
+        }
+    }
+
+    /// Returns whether there is a transaction. A refused call shows in the producer's state, which the next step reads.
+    fn call_if_transactional(&mut self, id: ConsumerIndex, call: Call) -> bool {
+        let producer = self.world.handler_producer(id).filter(|it| it.transacting.is_some()).map(|it| it.id);
+        producer.inspect(|producer| _ = self.call_producer(*producer, call)).is_some()
+    }
+
+    fn restore(&mut self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) {
+        let to = self.stored_offset(id, handler, partition).filter(|_| self.position(id, partition).is_some());
+        self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::Restored { to }));
+    }
+
+    fn stored_offset(&self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) -> Option<Offset> {
+        let database = self.world.databases().get(&handler.settings.offset_store()?)?;
+        database.offsets.get(&(self.world.group_of(id), partition)).copied()
+    }
+
+    /// `None` if the consumer has lost the partition.
+    fn position(&self, id: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
+        self.world.place(id, partition).filter(|place| place.assigned).map(|place| place.position)
+    }
+
+    fn attempt_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task) {
+        let (settings, offset) = (&handler.settings, task.offset);
+        let next_record = self.world.handler_producer(id).map(Producer::current_record);
+        if !settings.fails_on(&task.row) {
+            let is_stale = self.stored_offset(id, handler, task.partition).is_some_and(|stored| offset < stored);
+            let row = settings.database.and_then(|(name, mode)| {
+                Some((name, self.world.databases().get(&name)?.write_outcome(mode, task.row.origin, is_stale)))
+            });
+            let output = next_record.zip(settings.output);
+            self.emit_handler(id, HandlerEvent::Processed { offset, output, row, size_bytes: task.row.size_bytes() });
+            let key = settings.rekey.map_or(task.row.key.clone(), |rekey| rekey.key(task.row.value.as_deref()?));
+            return self.send_output(output, Row { key, ..task.row.clone() });
+        }
+        match (settings.on_error, next_record) {
+            _ if handler.failed_attempts < settings.retries => {
+                self.emit_handler(id, HandlerEvent::WillRetry { offset, failed_attempts: handler.failed_attempts + 1 });
+            }
+            (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),
+            (OnError::DeadLetter(topic), Some(record)) => {
+                self.emit_handler(id, HandlerEvent::DeadLettered { offset, output: (record, topic) });
+                self.send_output(Some((record, topic)), task.row.clone());
+            }
+            (OnError::Crash | OnError::DeadLetter(_), _) => self.throw(id, Exception::BadRecord(offset)),
+        }
+    }
+
+    fn send_output(&mut self, output: Option<(RecordId, TopicName)>, row: Row) {
+        if let Some((record, topic)) = output {
+            self.send_row(record.producer, Destination { topic, partition: None }, row);
+        }
+    }
+
+    fn flush_output(&mut self, id: ConsumerIndex, handler: &Handler) {
+        self.enter(id, Phase::Flushing);
+        if let Some(producer) = handler.settings.producer {
+            _ = self.call_producer(producer, Call::Flush);
+        }
+    }
+
+    fn commit_poll(&mut self, id: ConsumerIndex, handler: &Handler) {
+        self.enter(id, Phase::Committing);
+        let Some(producer) = self.world.handler_producer(id).filter(|it| it.transacting.is_some()) else {
+            _ = self.commit_now(id);
+            return;
+        };
+        // A zombie still sends the offsets of the partitions that it has lost, which is what gets it fenced.
+        let offsets = handler.offsets.iter().map(|(at, (_, next))| (*at, self.position(id, *at).unwrap_or(*next)));
+        let offsets = TxnOffsets {
+            producer: producer.accumulator.identity(),
+            consumer: id,
+            who: self.world.group_metadata(id),
+            offsets: offsets.collect(),
+        };
+        self.call_if_transactional(id, Call::SendOffsets(Arc::new(offsets)));
+        self.call_if_transactional(id, Call::Transaction(TransactionStep::Commit));
+    }
+
+    /// `choose` picks one of the two [`Handler::offsets`] of each partition.
+    fn rewind(&mut self, id: ConsumerIndex, handler: &Handler, choose: fn((Offset, Offset)) -> Offset) {
+        for (partition, offsets) in &handler.offsets {
+            let to = choose(*offsets);
+            if self.position(id, *partition).is_some_and(|position| position > to) {
+                self.on(*partition, |acting| acting.emit_handler(id, HandlerEvent::Rewound { to }));
+            }
+        }
+    }
+
+    fn finish_poll(&mut self, id: ConsumerIndex, handler: &Handler) {
+        self.enter(id, Phase::Idle);
+        if handler.close_requested {
+            _ = self.close(id);
+        }
+    }
+
+    fn throw(&mut self, id: ConsumerIndex, exception: Exception) {
+        self.emit_handler(id, HandlerEvent::Threw(exception));
+        _ = self.crash(id.into(), None);
+    }
+
+    /// Returns whether `close()` has to wait for the handler.
+    pub(in crate::world) fn defer_close(&mut self, id: ConsumerIndex) -> bool {
+        let is_working = self.world.handler(id).is_some_and(|it| it.phase != Phase::Idle);
+        if is_working {
+            self.emit_handler(id, HandlerEvent::CloseRequested);
+        }
+        is_working
+    }
+
+    /// A handler's producer ends with its consumer.
+    pub(in crate::world) fn end_handler_producer(&mut self, id: ConsumerIndex, is_clean: bool) {
+        if let Some(producer) = self.world.handler_producer(id).filter(|it| !it.ended).map(|it| it.id)
+            && !(is_clean && self.call_producer(producer, Call::Close).is_ok())
+        {
+            _ = self.crash_producer(producer);
+        }
+    }
+
+    pub(in crate::world) fn start_handler_producer(&mut self, id: ConsumerIndex) {
+        if self.world.handler_producer(id).is_some_and(Producer::is_closing) {
+            self.end_handler_producer(id, false);
+        }
+        if let Some(producer) = self.world.handler_producer(id).filter(|it| it.ended) {
+            _ = self.add_producer(producer.id, producer.settings);
+        }
+    }
+}

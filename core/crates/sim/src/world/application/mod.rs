@@ -1,0 +1,60 @@
+//! Runs the programs around simulated clients. They only make the calls that a script could make.
+
+mod database;
+mod handler;
+
+use crate::application::{ApplicationRefusal, Database, DatabaseName, Row};
+use crate::command::{Keys, RecordTemplate, Values};
+use crate::event::{ClusterRefusal, Refusal};
+use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
+use crate::state::{Call, Destination, SendCall};
+use crate::world::{Acting, World};
+use litemap::LiteMap;
+use rpds::RedBlackTreeMapSync;
+use std::sync::Arc;
+
+/// What outlives every client's process.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Stores {
+    pub databases: LiteMap<DatabaseName, Database>,
+    /// The origin of each record that a handler or a relay sent.
+    pub origins: RedBlackTreeMapSync<RecordId, RecordId>,
+}
+
+impl World {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn databases(&self) -> &LiteMap<DatabaseName, Database> {
+        &self.stores.0.databases
+    }
+
+    /// The record that this one was made from, through any number of handlers and relays.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn origin_of(&self, record: RecordId) -> RecordId {
+        self.stores.0.origins.get(&record).copied().unwrap_or(record)
+    }
+
+    /// The consumer whose handler writes with this producer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn handler_with(&self, producer: ProducerIndex) -> Option<ConsumerIndex> {
+        let mut consumers = self.consumers.values();
+        consumers.find(|it| it.handler().is_some_and(|it| it.settings.producer == Some(producer))).map(|it| it.id)
+    }
+}
+
+impl Acting<'_> {
+    /// The callers have checked that the producer can send.
+    fn send_row(&mut self, producer: ProducerIndex, to: Destination, Row { key, value, .. }: Row) {
+        let records = Arc::new(RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value) });
+        let result = self.call_producer(producer, Call::Send(SendCall { to, records, count: 1 }));
+        debug_assert_eq!(result, Ok(()));
+    }
+}
+
+impl From<ApplicationRefusal> for Refusal {
+    fn from(refusal: ApplicationRefusal) -> Self {
+        ClusterRefusal::Application(refusal).into()
+    }
+}

@@ -1,0 +1,165 @@
+//! Applies the events of handlers, databases and relays.
+
+use crate::application::{
+    Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings, OutboxRow, Phase,
+    Relay, RelayBatch, Row, RowWrite, Task,
+};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId};
+use crate::state::Producer;
+use crate::world::World;
+use std::sync::Arc;
+
+impl World {
+    pub(super) fn at_handler(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Handler)) {
+        if let Some(handler) = self.consumers.get_mut(&id).and_then(|consumer| consumer.handler.0.as_mut()) {
+            change(Arc::make_mut(handler));
+        }
+    }
+
+    fn database_mut(&mut self, name: DatabaseName) -> &mut Database {
+        self.stores.0.databases.entry(name).or_default()
+    }
+
+    /// Gives a poll's records to the consumer's handler. Returns whether it has one.
+    pub(super) fn enqueue_tasks(
+        &mut self,
+        partition: PartitionId,
+        id: ConsumerIndex,
+        polled: &[(Offset, RecordId)],
+    ) -> bool {
+        let has_handler = self.consumers.get(&id).is_some_and(|it| it.handler().is_some());
+        let Some(place) = self.place(id, partition).filter(|_| has_handler) else { return false };
+        let text = |bytes: Option<&[u8]>| bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned());
+        let mut buffered = place.buffer.iter().flat_map(|batch| &batch.batch.records);
+        let tasks = polled.iter().filter_map(|&(offset, record)| {
+            let found = buffered.find(|it| it.offset == offset)?;
+            let (key, value) = (text(found.key.as_deref()), text(found.value.as_deref()));
+            Some(Task { partition, offset, record, row: Row { origin: self.origin_of(record), key, value } })
+        });
+        let tasks: Vec<_> = tasks.collect();
+        self.at_handler(id, |handler| tasks.into_iter().for_each(|task| handler.enqueue(task)));
+        true
+    }
+
+    pub(super) fn apply_to_handler(&mut self, partition: PartitionId, id: ConsumerIndex, event: &HandlerEvent) {
+        match *event {
+            HandlerEvent::Configured(ref settings) => self.configure_handler(id, settings),
+            HandlerEvent::PhaseEntered(phase) => self.enter_phase(id, phase),
+            HandlerEvent::Processed { output, row, .. } => self.finish_task(id, output.map(|(record, _)| record), row),
+            HandlerEvent::DeadLettered { output: (record, _), .. } => self.finish_task(id, Some(record), None),
+            HandlerEvent::Skipped { .. } => self.finish_task(id, None, None),
+            HandlerEvent::WillRetry { failed_attempts, .. } => {
+                self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
+                self.schedule_attempt(id);
+            }
+            HandlerEvent::Rewound { to } => self.at_place(partition, id, |place| place.seek(to)),
+            HandlerEvent::Restored { to } => {
+                self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
+                to.into_iter().for_each(|to| self.at_place(partition, id, |place| place.seek(to)));
+            }
+            HandlerEvent::CloseRequested => self.at_handler(id, |handler| handler.close_requested = true),
+            HandlerEvent::Threw(_) => {}
+        }
+    }
+
+    fn configure_handler(&mut self, id: ConsumerIndex, settings: &Arc<HandlerSettings>) {
+        settings.database.into_iter().for_each(|(name, _)| _ = self.database_mut(name));
+        let (assignment, failures) = (self.assignment(id), self.failures_of(settings.producer));
+        self.at_consumer(id, |consumer| {
+            let handler = consumer.handler.0.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
+            let handler = Arc::make_mut(handler);
+            let old = std::mem::replace(&mut handler.settings, Arc::clone(settings));
+            if old.producer != settings.producer {
+                handler.failures_before = failures;
+            }
+            if old.offset_store() != settings.offset_store() {
+                assignment.into_iter().for_each(|partition| handler.assigned(partition));
+            }
+        });
+    }
+
+    fn failures_of(&self, producer: Option<ProducerIndex>) -> usize {
+        producer.and_then(|id| self.producers.get(&id)).map_or(0, |producer| producer.given_up)
+    }
+
+    fn enter_phase(&mut self, id: ConsumerIndex, phase: Phase) {
+        let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
+        // A batch that keeps failing must not spin.
+        let is_aborted = (handler.phase, phase) == (Phase::Aborting, Phase::Idle);
+        let free_at = self.tick.plus_ms(if is_aborted { handler.settings.retry_backoff_ms.into() } else { 0 });
+        let failures = self.failures_of(handler.settings.producer);
+        self.at_consumer(id, |consumer| consumer.busy_until = free_at);
+        self.at_handler(id, |handler| handler.enter(phase));
+        if phase == Phase::Processing {
+            self.at_handler(id, |handler| handler.failures_before = failures);
+            self.schedule_attempt(id);
+        }
+    }
+
+    fn schedule_attempt(&mut self, id: ConsumerIndex) {
+        let now = self.tick;
+        self.at_consumer(id, |consumer| {
+            if let Some(handler) = consumer.handler().filter(|it| !it.tasks.is_empty()) {
+                let backoff_ms = if handler.failed_attempts > 0 { handler.settings.retry_backoff_ms } else { 0 };
+                consumer.busy_until = now.plus_ms(i64::from(backoff_ms) + i64::from(consumer.settings.work_ms));
+            }
+        });
+    }
+
+    fn finish_task(&mut self, id: ConsumerIndex, output: Option<RecordId>, row: Option<(DatabaseName, RowWrite)>) {
+        let mut finished = None;
+        self.at_handler(id, |handler| finished = handler.finish_task().zip(Some(handler.settings.offset_store())));
+        let Some((task, offset_store)) = finished else { return };
+        if let Some(output) = output {
+            self.stores.0.origins.insert_mut(output, task.row.origin);
+        }
+        if let Some(name) = offset_store {
+            let key = (self.group_of(id), task.partition);
+            let offsets = &mut self.database_mut(name).offsets;
+            offsets.insert_mut(key, task.offset.plus(1).max(offsets.get(&key).copied().unwrap_or_default()));
+        }
+        if let Some((name, RowWrite::Inserted | RowWrite::Duplicated { .. })) = row {
+            self.database_mut(name).insert(task.row, task.record);
+        }
+        self.schedule_attempt(id);
+    }
+
+    pub(super) fn apply_to_database(&mut self, id: ProducerIndex, name: DatabaseName, event: &DatabaseEvent) {
+        let (now, failures_before) = (self.tick, self.failures_of(Some(id)));
+        let database = self.database_mut(name);
+        match *event {
+            DatabaseEvent::RoleSet(role) => self.at_producer(id, |producer| match (producer.relay_mut(), role) {
+                (Some(relay), DatabaseRole::Relays(new)) => relay.interval_ms = new.interval_ms,
+                _ => producer.database_role.0 = Some((name, role)),
+            }),
+            DatabaseEvent::RowSaved { ref row, outbox } => {
+                let number = database.rows.len() as u64;
+                database.insert(row.clone(), row.origin);
+                if let Some(to) = outbox {
+                    database
+                        .outbox
+                        .insert_mut(number, OutboxRow { row: row.clone(), to, saved_at: now, sent_as: None });
+                    self.at_producer(id, Producer::finish_send);
+                }
+            }
+            DatabaseEvent::OutboxPolled { end } => {
+                self.at_relay(id, |relay| relay.batch = Some(RelayBatch { next: 0, end, failures_before }));
+            }
+            DatabaseEvent::RowRelayed { number, origin, record, .. } => {
+                database.outbox.get_mut(&number).into_iter().for_each(|row| row.sent_as = Some(record));
+                self.stores.0.origins.insert_mut(record, origin);
+                self.at_relay(id, |relay| relay.batch.iter_mut().for_each(|batch| batch.next = number + 1));
+            }
+            DatabaseEvent::RelayBatchEnded { deleted } => {
+                database.outbox.clone().keys().take(deleted).for_each(|number| _ = database.outbox.remove_mut(number));
+                self.at_relay(id, |relay| (relay.batch, relay.idle_since) = (None, now));
+            }
+        }
+    }
+
+    fn at_relay(&mut self, id: ProducerIndex, change: impl FnOnce(&mut Relay)) {
+        if let Some(relay) = self.producers.get_mut(&id).and_then(Producer::relay_mut) {
+            change(relay);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The account of a record that a handler takes: it is only done once its output or its row exists.
+
+use std::sync::Arc;
+
+use kafka_lab_sim::application::{Exception, HandlerEvent, RowWrite};
+
+use super::application::Task;
+use super::cluster::Cluster;
+use super::consumers::Consumers;
+use super::finding::Stamp;
+use super::producers::Producers;
+use super::progress::Repeats;
+use super::{Cause, Client, FindingKind, partition_of};
+use crate::event::Event;
+use crate::ids::{ConsumerIndex, RecordId};
+
+impl Consumers {
+    pub(super) fn track_handler(
+        &mut self,
+        event: &Event,
+        (id, detail): (ConsumerIndex, &HandlerEvent),
+        cluster: &Cluster,
+        producers: &Producers,
+    ) {
+        let (partition, at) = (partition_of(event), Stamp::from(event));
+        let Some(application) = self.applications.get_mut(&id) else { return };
+        let Some(group) = self.groups.get_mut(&application.group()) else { return };
+        match *detail {
+            HandlerEvent::Configured(_) => application.has_handler = true,
+            HandlerEvent::PhaseEntered(phase) if !phase.has_tasks() => {
+                application.bad_record = None;
+                for task in application.tasks.drain(..) {
+                    group.progress.get_mut(&task.partition).into_iter().for_each(|it| it.abandon(task.entry));
+                }
+            }
+            HandlerEvent::WillRetry { .. } => {
+                application.bad_record.get_or_insert(Cause::BadRecordRetried { consumer: id }.at(at));
+            }
+            HandlerEvent::Threw(exception) => {
+                let cause = match exception {
+                    Exception::BadRecord(_) => Cause::BadRecordCrash { consumer: id },
+                    Exception::SendFailed | Exception::ProducerGone => Cause::OutputFailed { consumer: id },
+                };
+                (application.bad_record, application.fatal_error) = (None, Some(cause.at(at)));
+                self.warnings.warn(Some(Client::Group(group.id)), cause.at(at), None);
+            }
+            HandlerEvent::Rewound { to } | HandlerEvent::Restored { to: Some(to) } => {
+                let Some(progress) = group.progress.get_mut(&partition) else { return };
+                progress.set_position(cluster.log(partition), id, to, at, Cause::StoredOffsetAhead.at(at));
+            }
+            HandlerEvent::Skipped { .. } => self.drop_task(id, Cause::BadRecordSkipped { consumer: id }, at),
+            HandlerEvent::Processed { row: Some((_, RowWrite::Rejected)), .. } => {
+                self.drop_task(id, Cause::StoredOffsetAhead, at);
+            }
+            HandlerEvent::Processed { output, row, .. } => {
+                let effects = (output.map(|(record, _)| record), row.map(|(_, write)| write));
+                self.finish_handled_task(id, effects, producers, at);
+            }
+            HandlerEvent::DeadLettered { output: (record, topic), .. } => {
+                let reason = Cause::DeadLettered { topic }.at(at);
+                self.warnings.warn(Some(Client::Group(group.id)), reason, Some(partition));
+                self.finish_handled_task(id, (Some(record), None), producers, at);
+            }
+            HandlerEvent::PhaseEntered(_) | HandlerEvent::Restored { to: None } | HandlerEvent::CloseRequested => {}
+        }
+    }
+
+    fn take_task(&mut self, id: ConsumerIndex) -> Option<Task> {
+        let application = self.applications.get_mut(&id)?;
+        application.bad_record = None;
+        application.tasks.pop_front()
+    }
+
+    /// The handler moves on, and the record has had no effect.
+    fn drop_task(&mut self, id: ConsumerIndex, cause: Cause, at: Stamp) {
+        let Some(task) = self.take_task(id) else { return };
+        let group = self.applications[&id].group();
+        if let Some(progress) = self.group(group).progress.get_mut(&task.partition) {
+            progress.update(task.entry, |delivery| {
+                delivery.in_progress = delivery.in_progress.saturating_sub(1);
+                delivery.passed = Some(Arc::new(cause.at(at)));
+            });
+        }
+    }
+
+    /// Handling a record again is only a duplicate if that repeats one of its effects.
+    fn finish_handled_task(
+        &mut self,
+        id: ConsumerIndex,
+        (output, row): (Option<RecordId>, Option<RowWrite>),
+        producers: &Producers,
+        at: Stamp,
+    ) {
+        let Some(task) = self.take_task(id) else { return };
+        self.history.iter_mut().for_each(|history| history.push((id, task.partition, task.entry.0)));
+        let application = &self.applications[&id];
+        let Some(group) = self.groups.get_mut(&application.group()) else { return };
+        let Some(delivery) = group.progress.get_mut(&task.partition).and_then(|it| it.deliveries.get_mut(&task.entry))
+        else {
+            return;
+        };
+        let is_repeat = delivery.processed != Repeats::Never;
+        let had_output = delivery.outputs.iter().any(|it| !producers.is_discarded(*it));
+        // The commit of a transaction decides whether its output is a duplicate.
+        let transactional_id = output.and_then(|it| producers.settings_of(it).transactional_id);
+        let cause = match (row, output) {
+            (Some(RowWrite::Duplicated { first }), _)
+                if !application.settings.reads_committed && producers.is_discarded(first) =>
+            {
+                Some(Cause::AbortedRecordInserted { consumer: id })
+            }
+            (Some(RowWrite::Duplicated { .. }), _) => Some(Cause::InsertedAgain { consumer: id }),
+            _ if task.is_replay || !is_repeat => None,
+            (_, Some(_)) => {
+                (had_output && transactional_id.is_none()).then_some(Cause::OutputRepeated { consumer: id })
+            }
+            (None, None) => Some(delivery.redelivered.as_ref().map_or(Cause::Unexplained, |it| it.cause)),
+            (Some(_), None) => None,
+        };
+        self.replayed += usize::from(task.is_replay && is_repeat);
+        delivery.in_progress -= 1;
+        delivery.outputs.extend(output);
+        if let Some(cause) = cause.filter(|_| delivery.processed != Repeats::Several) {
+            let reason = cause.at(delivery.redelivered.as_ref().map_or(at, |it| it.at));
+            for findings in [&mut group.processed_twice, &mut group.committed_twice] {
+                findings.add(FindingKind::Reprocessed, Client::Group(group.id), reason, (task.partition, 1));
+            }
+            delivery.processed = Repeats::Several;
+        }
+        delivery.processed.add(true);
+        let new_id = transactional_id.filter(|it| !group.transactional_ids.contains(it));
+        group.transactional_ids.extend(new_id);
+    }
+}

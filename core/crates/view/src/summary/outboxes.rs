@@ -1,0 +1,60 @@
+//! Records that a service has left in an outbox: they wait there, and a relay may send them more than once.
+
+use kafka_lab_sim::application::{DatabaseEvent, DatabaseName};
+use litemap::LiteMap;
+use rpds::RedBlackTreeSetSync;
+
+use super::finding::{Findings, Stamp};
+use super::obstacles::is_overdue;
+use super::producers::Producers;
+use super::{Cause, Client, FindingKind, partition_of};
+use crate::event::{Event, EventKind, ProducerEvent};
+use crate::ids::RecordId;
+use crate::world::World;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Outboxes {
+    /// How many rows wait in each, and since when none has left.
+    backlogs: LiteMap<DatabaseName, (usize, Stamp)>,
+    /// The origins of the rows in `duplicates`.
+    resent: RedBlackTreeSetSync<RecordId>,
+    duplicates: Findings,
+}
+
+impl Outboxes {
+    pub(super) fn push(&mut self, event: &Event, producers: &Producers) {
+        let EventKind::Producer { producer, event: detail } = &event.kind else { return };
+        let ProducerEvent::Database(database, detail) = &**detail else { return };
+        let (rows, since) = self.backlogs.entry(*database).or_insert((0, event.into()));
+        match *detail {
+            DatabaseEvent::RowSaved { outbox: Some(_), .. } => {
+                (*rows, *since) = (*rows + 1, if *rows == 0 { event.into() } else { *since });
+            }
+            DatabaseEvent::RelayBatchEnded { deleted: deleted @ 1.. } => {
+                (*rows, *since) = (rows.saturating_sub(deleted), event.into());
+            }
+            DatabaseEvent::RowRelayed { origin, earlier: Some(earlier), .. }
+                if !producers.is_discarded(earlier) && !self.resent.contains(&origin) =>
+            {
+                self.resent.insert_mut(origin);
+                let reason = Cause::RelayResent { topic: partition_of(event).topic }.at(event);
+                self.duplicates.entry(FindingKind::Duplicated, Some(Client::Producer(*producer)), reason).records += 1;
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn duplicated(&self) -> usize {
+        self.resent.size()
+    }
+
+    pub(super) fn report(&self, world: &World, findings: &mut Findings) {
+        findings.merge(&self.duplicates);
+        for (database, (rows, since)) in self.backlogs.iter().filter(|(_, (_, since))| is_overdue(world, *since)) {
+            let Some((_, oldest)) = world.databases().get(database).and_then(|it| it.outbox.first()) else { continue };
+            let has_relay = world.relay_of(*database).is_some_and(|relay| !relay.ended);
+            let (client, reason) = (Client::Producer(oldest.row.origin.producer), Cause::InOutbox { has_relay });
+            findings.entry(FindingKind::Stuck, Some(client), reason.at(*since)).records += rows;
+        }
+    }
+}
