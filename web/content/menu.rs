@@ -55,6 +55,7 @@ pub(crate) const EVEN: &str = "No hot key";
 pub(crate) const ACKS: &str = "acks (restarts the producer)";
 pub(crate) const LINGER: &str = "linger.ms (restarts the producer)";
 pub(crate) const WORK: &str = "Work per record";
+pub(crate) const WRITE_ROWS: &str = "Write rows by";
 pub(crate) const ADD_MEMBER: &str = "Add a member";
 pub(crate) const REMOVE_MEMBER: &str = "Remove a member";
 pub(crate) const REMOVE_GROUP: &str = "Remove this group";

@@ -10,7 +10,7 @@ pub(crate) struct Start {
 }
 
 /// The sandbox opens at the end of the first one's script.
-pub(crate) const STARTS: [Start; 5] = [
+pub(crate) const STARTS: [Start; 6] = [
     Start {
         name: "An online shop",
         note: "Kafka's defaults, and a topic with four partitions and three replicas.",
@@ -35,6 +35,12 @@ pub(crate) const STARTS: [Start; 5] = [
         name: "Settings that can lose records",
         note: "The shop, with acks=1 and unclean leader elections.",
         script: include_str!("sandbox-unsafe.lab"),
+    },
+    Start {
+        name: "A pipeline with a transaction",
+        note: "A processor checks each order in a transaction, and a read_committed consumer inserts it into a \
+               database. Both commit their own offsets.",
+        script: include_str!("sandbox-pipeline.lab"),
     },
 ];
 

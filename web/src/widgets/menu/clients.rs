@@ -1,8 +1,12 @@
 //! Menus for producers, consumers and groups.
 
+use std::fmt::Display;
+use std::sync::Arc;
+
 use kafka_lab::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
 use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
 use kafka_lab::world::{Consumer, Process, Producer, World};
+use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::servers::{network, process, restore};
 use super::{Row, action, choice, duration, lines, row, words};
@@ -36,6 +40,10 @@ pub(super) fn new_group(world: &World) -> Vec<Row> {
 pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     let Some(producer) = world.producers.get(&id) else { return Vec::new() };
     let (current, remove) = (producer.settings, action(words::REMOVE_PRODUCER, format!("remove-producer {id}")));
+    // It starts and stops with its consumer, and only sends that consumer's output.
+    if world.handler_with(id).is_some() {
+        return vec![network(world, id.into())];
+    }
     if producer.ended {
         return vec![row("", [action(words::START, start_producer(id, current)), remove])];
     }
@@ -47,8 +55,11 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     };
     let linger = |ms| choice(ms, ms == current.linger_ms, restart(ProducerSettings { linger_ms: ms, ..current }));
     let mut rows = traffic(world, producer);
+    // A transaction needs acks=all.
+    rows.extend(
+        current.transactional_id.is_none().then(|| row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks))),
+    );
     rows.extend([
-        row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks)),
         row(words::LINGER, [5, 500, 2_000].map(linger)),
         network(world, id.into()),
         row("", [action(words::CRASH, format!("crash {id}")), remove]),
@@ -56,7 +67,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     rows
 }
 
-pub(super) fn start_producer(id: ProducerIndex, settings: ProducerSettings) -> String {
+pub(super) fn start_producer(id: impl Display, settings: ProducerSettings) -> String {
     // Settings print relative to version 1, where these two are off by default.
     let idempotence = if settings.idempotence { "" } else { " enable.idempotence=false" };
     let retries = if settings.retries > 0 { "" } else { " retries=0" };
@@ -97,19 +108,50 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
     let settings = ConsumerSettings { member, assigned: false, ..model.settings };
     let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
     let name = member_name(world, &world.names().resolve(id));
+    let add = format!("consumer {name} {settings}{auto_commit} topic={}", model.topic());
     let closes: Vec<_> = members.iter().filter(|member| !is_removed(member)).map(|it| remove(world, it.id)).collect();
     let actions = [
-        action(words::ADD_MEMBER, format!("consumer {name} {settings}{auto_commit} topic={}", model.topic())),
+        action(words::ADD_MEMBER, lines([add].into_iter().chain(copy_handler(world, model, &name)))),
         action(words::REMOVE_MEMBER, closes.last().cloned().unwrap_or_default()),
         action(words::REMOVE_GROUP, lines(closes)),
     ];
-    vec![row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)]
+    [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)].into_iter().chain(writes(&members)).collect()
+}
+
+/// A new member does what the others do, with a producer and a transactional id of its own.
+fn copy_handler(world: &World, model: &Consumer, name: &str) -> Option<String> {
+    let settings = &model.handler()?.settings;
+    let process = format!("process {name}{}", HandlerSettings { producer: None, ..(**settings).clone() });
+    let Some(producer) = settings.producer.and_then(|id| world.producers.get(&id)) else { return Some(process) };
+    let own = ProducerSettings { transactional_id: None, ..producer.settings };
+    let id = producer.settings.transactional_id.map(|_| format!(" transactional.id={name}")).unwrap_or_default();
+    Some(format!("{}{id}\n{process} producer={name}-out", start_producer(format!("{name}-out"), own)))
+}
+
+/// How these consumers write their database, if they have one.
+fn writes(consumers: &[&Consumer]) -> Option<Row> {
+    let handlers = || consumers.iter().filter_map(|it| Some((it.id, &it.handler()?.settings)));
+    let (_, current) = handlers().find_map(|(_, settings)| settings.database)?;
+    let set = |mode| {
+        let line = |(id, settings): (_, &Arc<HandlerSettings>)| {
+            let database = Some((settings.database?.0, mode));
+            Some(format!("process {id}{}", HandlerSettings { database, ..(**settings).clone() }))
+        };
+        choice(mode, mode == current, lines(handlers().filter_map(line)))
+    };
+    let commits_first = handlers().any(|(_, settings)| settings.commit == CommitMode::Before);
+    let with_offset = (!commits_first).then_some(WriteMode::WithOffset);
+    Some(row(words::WRITE_ROWS, [WriteMode::Insert, WriteMode::Upsert].into_iter().chain(with_offset).map(set)))
 }
 
 pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
     let Some(consumer) = world.consumers.get(&id) else { return Vec::new() };
     let actions = process(id.into()).into_iter().chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
-    vec![row("", actions), work(&[consumer]), network(world, id.into())]
+    [row("", actions), work(&[consumer])]
+        .into_iter()
+        .chain(writes(&[consumer]))
+        .chain([network(world, id.into())])
+        .collect()
 }
 
 /// Only a running consumer can be closed.
