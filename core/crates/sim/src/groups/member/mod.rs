@@ -378,7 +378,7 @@ impl Member {
     /// Does what the heartbeat thread has to do by now.
     pub(crate) fn run_heartbeat(&mut self, now: Tick, free_at: Tick) -> Vec<Act> {
         if self.poll_timeout_at(free_at).is_some_and(|at| at <= now) {
-            return self.leave_for_now();
+            return self.leave_for_now(now);
         }
         if self.step == Step::Member && !self.beats && self.next <= now {
             self.beats = true;
@@ -404,13 +404,13 @@ impl Member {
 
     /// `max.poll.interval.ms` is over, and its program still works on what it was given. It leaves the group, and
     /// learns at its next poll what that means.
-    fn leave_for_now(&mut self) -> Vec<Act> {
+    fn leave_for_now(&mut self, now: Tick) -> Vec<Act> {
         let says = self.says_that_it_leaves();
         if self.is_classic() {
             self.id.clear();
         }
         (self.step, self.epoch, self.rejoins, self.wanted, self.beats) = (Step::Outside, 0, false, None, false);
-        self.exit_reason = ExitReason::PollTimeout;
+        (self.exit_reason, self.next) = (ExitReason::PollTimeout, now);
         says.into_iter().map(Act::Ask).collect()
     }
 
