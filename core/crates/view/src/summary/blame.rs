@@ -152,8 +152,13 @@ impl Cause {
                 _ => Vec::new(),
             },
             BadRecordSkipped { .. } => settings!["on.error" = "skip"],
-            AbortedRecordInserted { .. } => settings!["isolation.level" = "read_uncommitted"],
+            CommittedOutsideTransaction { auto_commit: true, .. } => settings!["enable.auto.commit" = true],
+            ChangeCompacted => settings!["cleanup.policy" = "compact"],
+            AbortedRecordInserted { .. } | AbortedRecordKept { .. } => {
+                settings!["isolation.level" = "read_uncommitted"]
+            }
             UncleanElection { .. }
+            | CommittedOutsideTransaction { .. }
             | BadRecordRetried { .. }
             | BadRecordCrash { .. }
             | DeadLettered { .. }

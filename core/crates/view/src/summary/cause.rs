@@ -366,6 +366,17 @@ pub enum Cause {
     ShutdownStalled {
         broker: BrokerId,
     },
+    /// A consumer committed an input itself, and the transaction with its output was then aborted.
+    CommittedOutsideTransaction {
+        consumer: ConsumerIndex,
+        auto_commit: bool,
+    },
+    /// A consumer's table or database has a record whose transaction was aborted.
+    AbortedRecordKept {
+        consumer: ConsumerIndex,
+    },
+    /// Compaction removed a record before a program that adds records up had read it.
+    ChangeCompacted,
     /// A handler keeps retrying a record that always fails.
     BadRecordRetried {
         consumer: ConsumerIndex,

@@ -74,7 +74,8 @@ impl Consumers {
                 application.is_alive = false;
                 group.progress.iter_mut().for_each(|(_, progress)| _ = progress.readers.remove(&id));
             }
-            EventKind::ConsumerRestarted { .. } | EventKind::ProgramDeployed { .. } => {}
+            EventKind::ProgramDeployed { program, .. } => group.table = Some(program.into()),
+            EventKind::ConsumerRestarted { .. } => {}
             _ => return,
         }
         for task in application.stop(event.into()) {
@@ -86,6 +87,7 @@ impl Consumers {
         let application = Application::new(id, settings, event.into(), self.applications.get(&id));
         let (group, named) = (self.group(application.group()), partition_of(event));
         let topic = Some(named.topic).filter(|_| !settings.subscription().is_some_and(|it| it.every_topic));
+        group.table = group.table.max(settings.program.map(Into::into));
         let mut partitions = vec![named];
         if !settings.assigned {
             group.subscriptions.push((topic, event.into()));
@@ -137,6 +139,7 @@ impl Consumers {
         let (log, compacts) = (cluster.log(partition), cluster.topic(partition.topic).log.cleanup.compacts());
         let Some(group) = self.applications.get(&id).and_then(|it| self.groups.get_mut(&it.group())) else { return };
         self.next_done_at = Some(event.tick);
+        let auto_commits = self.applications[&id].settings.auto_commit_ms.is_some();
         for record in records {
             let mut is_replay = false;
             if let Some(progress) = group.progress.get_mut(&partition) {
@@ -153,9 +156,17 @@ impl Consumers {
                     });
                     delivery.in_progress += 1;
                     (delivery.passed, delivery.claimed, delivery.is_excused) = (None, None, false);
+                    (delivery.first_commit, delivery.auto_commits) = (None, auto_commits);
                     delivery.is_replay = std::mem::take(&mut delivery.expects_replay);
                     delivery.is_replay
                 });
+                match &progress.deliveries[record] {
+                    it if it.processed == Repeats::Never || is_replay => progress.livelock = None,
+                    it if it.processed == Repeats::Several => {
+                        progress.livelock = progress.livelock.or(it.redelivered.as_deref().copied());
+                    }
+                    _ => {}
+                }
                 // A deposed leader's record says nothing about the position in the current log.
                 if let Some(entry) = log.entries.get(record) {
                     progress.pass(log, record.0.plus(1), Cause::Unexplained.at(at));

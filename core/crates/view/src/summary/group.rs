@@ -8,7 +8,7 @@ use super::finding::{Findings, Stamp};
 use super::log::{EntryId, Log};
 use super::outputs::Outputs;
 use super::producers::Producers;
-use super::progress::{Delivery, Progress};
+use super::progress::{Delivery, Progress, Table};
 use super::{Cause, Client, FindingKind};
 use crate::ids::{GroupId, Offset, PartitionId, TopicName, TransactionalId};
 
@@ -33,6 +33,7 @@ pub(super) struct Group {
     pub subscriptions: Vec<(Option<TopicName>, Stamp)>,
     /// If there are any, its work only takes effect when a transaction commits.
     pub transactional_ids: Vec<TransactionalId>,
+    pub table: Option<Table>,
     pub processed_twice: Findings,
     pub committed_twice: Findings,
     settled: ReadCounts,
@@ -48,6 +49,7 @@ impl Group {
             progress,
             subscriptions,
             transactional_ids,
+            table: None,
             processed_twice,
             committed_twice,
             settled,
@@ -87,15 +89,28 @@ impl Group {
         })
     }
 
+    fn report(&self, partition: PartitionId, log: &Log, (id, state): (&EntryId, ReadState), findings: &mut Findings) {
+        let client = Client::Group(self.id);
+        match (state, self.table) {
+            (ReadState::Skipped(reason), _) => findings.add(FindingKind::Skipped, client, reason, (partition, 1)),
+            (ReadState::Processed | ReadState::Exempt, Some(table))
+                if let Some(reason) = self.progress[&partition].table_damage(log, id, table) =>
+            {
+                findings.warn(Some(client), reason, Some(partition));
+            }
+            _ => {}
+        }
+    }
+
     /// Turns a record that has left every log into a count.
     pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: Results<'_>) {
         let Some(state) = self.progress.get(&partition).map(|progress| self.state(progress, log, id, outputs)) else {
             return;
         };
         self.settled.add(state);
-        if let ReadState::Skipped(reason) = state {
-            self.settled_findings.add(FindingKind::Skipped, Client::Group(self.id), reason, (partition, 1));
-        }
+        let mut findings = std::mem::take(&mut self.settled_findings);
+        self.report(partition, log, (id, state), &mut findings);
+        self.settled_findings = findings;
         self.progress.get_mut(&partition).into_iter().for_each(|progress| _ = progress.deliveries.remove_mut(id));
     }
 
@@ -114,15 +129,10 @@ impl Group {
             for (id, entry) in &log.entries {
                 let state = self.state(progress, log, id, outputs);
                 counts.add(state);
-                match state {
-                    ReadState::Skipped(reason) => {
-                        findings.add(FindingKind::Skipped, Client::Group(self.id), reason, (partition, 1))
-                    }
-                    ReadState::Waiting | ReadState::InProgress => {
-                        let since = entry.written.max(progress.advanced);
-                        backlog.get_or_insert(Backlog { partition, records: 0, first: id.0, since }).records += 1;
-                    }
-                    ReadState::Processed | ReadState::Exempt => {}
+                self.report(partition, log, (id, state), findings);
+                if matches!(state, ReadState::Waiting | ReadState::InProgress) {
+                    let since = entry.written.max(progress.advanced);
+                    backlog.get_or_insert(Backlog { partition, records: 0, first: id.0, since }).records += 1;
                 }
             }
             backlogs.extend(backlog);

@@ -9,7 +9,7 @@ use super::cluster::Cluster;
 use super::consumers::Consumers;
 use super::finding::Stamp;
 use super::producers::Producers;
-use super::progress::Repeats;
+use super::progress::{Repeats, Table};
 use super::{Cause, Client, FindingKind, partition_of};
 use crate::event::Event;
 use crate::ids::{ConsumerIndex, RecordId};
@@ -120,6 +120,7 @@ impl Consumers {
         self.replayed += usize::from(task.is_replay && is_repeat);
         delivery.in_progress -= 1;
         delivery.outputs.extend(output);
+        group.table = group.table.max(row.map(|_| Table::Values));
         if let Some(cause) = cause.filter(|_| delivery.processed != Repeats::Several) {
             let reason = cause.at(delivery.redelivered.as_ref().map_or(at, |it| it.at));
             for findings in [&mut group.processed_twice, &mut group.committed_twice] {

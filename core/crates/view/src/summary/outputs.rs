@@ -76,7 +76,11 @@ impl Outputs {
         let (consumer, polled) = delivery.polled.filter(|_| !ids.is_empty() && !delivery.has_earlier_result)?;
         let mut later =
             self.discarded.range(polled..).take_while(|(sent, _)| delivery.claimed.is_none_or(|at| **sent < at));
-        later.find(|(_, (id, _))| ids.contains(id)).map(|(_, (_, at))| Cause::AbortedWithoutRewind { consumer }.at(*at))
+        let (_, (_, aborted)) = later.find(|(_, (id, _))| ids.contains(id))?;
+        Some(match delivery.first_commit.filter(|at| at < aborted) {
+            Some(at) => Cause::CommittedOutsideTransaction { consumer, auto_commit: delivery.auto_commits }.at(at),
+            None => Cause::AbortedWithoutRewind { consumer }.at(*aborted),
+        })
     }
 
     /// Whether a transaction has committed a result of this record.

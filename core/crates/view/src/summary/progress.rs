@@ -11,6 +11,7 @@ use super::account::ReadState;
 use super::finding::{Reason, Stamp};
 use super::log::{Cleanup, Entry, EntryId, EntryKind, Log, OFFSET_MAX, ids};
 use crate::ids::{ConsumerIndex, Offset, RecordId};
+use crate::rules::fold::Program;
 use crate::world::StoredBatch;
 
 /// What a group has done with one record.
@@ -26,6 +27,10 @@ pub(super) struct Delivery {
     pub has_earlier_result: bool,
     /// Since its last poll, when it was last part of a commit.
     pub claimed: Option<Stamp>,
+    /// Since its last poll, when the group's offset first moved past it.
+    pub first_commit: Option<Stamp>,
+    /// The consumer that last polled it has `enable.auto.commit`.
+    pub auto_commits: bool,
     /// The application went back on purpose, so its next poll is a replay.
     pub expects_replay: bool,
     pub is_replay: bool,
@@ -57,6 +62,21 @@ impl Repeats {
     }
 }
 
+/// What a group keeps of its records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Table {
+    /// Rows, or each key's last value.
+    Values,
+    /// Sums or counts, which need every record.
+    Totals,
+}
+
+impl From<Program> for Table {
+    fn from(program: Program) -> Self {
+        if program == Program::Latest { Table::Values } else { Table::Totals }
+    }
+}
+
 /// A consumer that has a position in the partition.
 #[derive(Clone, Debug)]
 pub(super) struct Reader {
@@ -84,6 +104,8 @@ pub(super) struct Progress {
     pub setback: Option<(Offset, Reason)>,
     /// The last time that offsets which the group had passed became free again, and how far it had got.
     pub rewritten: Option<(Offset, Reason)>,
+    /// Why it keeps getting the same records, if it has neither reached a new one nor committed since.
+    pub livelock: Option<Reason>,
     /// The consumer that was last assigned the partition.
     pub owner: Option<ConsumerIndex>,
     /// In a compacted topic: the keys whose last polled record was a value, with its offset.
@@ -102,6 +124,7 @@ impl Progress {
             commit: None,
             setback: None,
             rewritten: None,
+            livelock: None,
             owner: None,
             live_keys: RedBlackTreeMapSync::default(),
         }
@@ -144,6 +167,20 @@ impl Progress {
             (None, None) => {
                 self.committed_early(id).filter(|_| is_behind).map_or(ReadState::Waiting, ReadState::Skipped)
             }
+        }
+    }
+
+    /// Why a record that counts as processed or exempt has made a table wrong, if it has.
+    pub(super) fn table_damage(&self, log: &Log, id: &EntryId, table: Table) -> Option<Reason> {
+        let (entry, delivery) = (&log.entries[id], self.deliveries.get(id));
+        let polled = delivery.filter(|it| it.processed != Repeats::Never).and_then(|it| it.polled);
+        match (polled, log.cleanup(id)) {
+            (Some((consumer, at)), _) => log.is_aborted(id).then(|| Cause::AbortedRecordKept { consumer }.at(at)),
+            (None, Some(Cleanup::Compacted)) if table == Table::Totals && self.should_read(id, entry) => {
+                let is_due = !log.is_aborted(id) && delivery.is_none_or(|it| it.in_progress == 0);
+                is_due.then(|| Cause::ChangeCompacted.at(entry.written))
+            }
+            (None, _) => None,
         }
     }
 
@@ -232,10 +269,10 @@ impl Progress {
         }
     }
 
-    /// Rewinding the committed offset, or moving it past what was read, is as deliberate as a seek.
+    /// Rewinding the committed offset is as deliberate as a seek. Committing too far is a common mistake.
     pub(super) fn commit_explicitly(&mut self, log: &Log, offset: Offset) {
-        if self.commit.is_some_and(|(before, _)| offset < before) || self.frontier < offset {
-            self.allow_jump(log, self.frontier, offset);
+        if self.commit.is_some_and(|(before, _)| offset < before) {
+            self.allow_jump(log, offset, offset);
         }
     }
 
@@ -247,7 +284,11 @@ impl Progress {
         if offset != before {
             self.commit = offset.map(|offset| (offset, at));
             let covered = before.unwrap_or_default()..offset.unwrap_or_default();
-            self.update_polled(covered, &mut |delivery| _ = delivery.claimed.get_or_insert(at));
+            self.update_polled(covered, &mut |delivery| {
+                delivery.claimed.get_or_insert(at);
+                delivery.first_commit.get_or_insert(at);
+            });
+            self.livelock = None;
         }
     }
 

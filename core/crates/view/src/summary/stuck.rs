@@ -95,6 +95,7 @@ impl Summarizer {
             });
             let reason = match owners.min_by_key(|owner| owner.process() != Process::Up) {
                 _ if retrying.is_some() => retrying,
+                _ if progress.livelock.is_some() && !members.is_empty() => progress.livelock,
                 Some(owner) => self.no_position(owner).or_else(|| self.why_unread(view, owner, progress, backlog)),
                 None => members.iter().find_map(|member| self.no_coordinator(world, member)).or_else(|| {
                     let reason = || self.why_unowned(view, group.id, progress, backlog);

@@ -61,7 +61,9 @@ pub(super) fn explain(cause: Cause) -> String {
         NotRetriable(error) => format!("The write failed with {}, which can't be retried.", error.name()),
 
         Retried { idempotence: false } => {
-            "The producer retried a batch, and without idempotence the broker wrote both attempts.".into()
+            "The producer retried a batch, and without idempotence (which needs acks=all) the broker wrote both \
+             attempts."
+                .into()
         }
         Retried { .. } => "The producer retried a batch, and the broker didn't recognise it as a duplicate.".into(),
         Overtaken { .. } => "A later batch was written while an earlier one was delayed or awaiting its retry.".into(),
@@ -223,6 +225,13 @@ pub(super) fn explain(cause: Cause) -> String {
         ),
         ShutdownStalled { broker } => {
             format!("Broker {broker} was asked to stop, and is still waiting for a controller to allow it.")
+        }
+        CommittedOutsideTransaction { consumer, .. } => {
+            format!("Consumer {consumer} committed the offset outside the transaction, which was then aborted.")
+        }
+        AbortedRecordKept { consumer } => format!("Consumer {consumer}'s table has a record that was aborted."),
+        ChangeCompacted => {
+            "Its table adds records up, and is wrong because compaction removed one before it was read.".into()
         }
         BadRecordRetried { consumer } => {
             format!("Consumer {consumer} keeps retrying a record that always fails, and the others wait behind it.")

@@ -146,14 +146,18 @@ fn headline(finding: &Finding) -> (&'static str, String) {
         FindingKind::LostSilently => {
             ("Lost", format!("{records} from {client} {is} missing from {place}, and no error was reported."))
         }
-        FindingKind::Skipped if matches!(finding.cause, Cause::AbortedWithoutRewind { .. }) => {
+        FindingKind::Skipped
+            if matches!(
+                finding.cause,
+                Cause::AbortedWithoutRewind { .. }
+                    | Cause::CommittedOutsideTransaction { .. }
+                    | Cause::OutputMissing { .. }
+            ) =>
+        {
             ("Skipped", format!("{subject} committed past {records} in {place} without any committed output."))
         }
         FindingKind::Stuck if matches!(finding.cause, Cause::AbortedWithoutRewind { .. }) => {
             ("Stuck", format!("{subject} has no committed output for {records} in {place}."))
-        }
-        FindingKind::Skipped if matches!(finding.cause, Cause::OutputMissing { .. }) => {
-            ("Skipped", format!("{subject} committed past {records} in {place} without any output."))
         }
         FindingKind::Stuck if matches!(finding.cause, Cause::InOutbox { .. }) => {
             ("Stuck", format!("{records} from {client} {is} still in its outbox."))

@@ -16,6 +16,7 @@ fn remedy(setting: &Setting) -> (&'static str, &'static str) {
         ("enable.idempotence", _) => ("producer", "true"),
         ("auto.offset.reset", "earliest") => ("consumer", "latest"),
         ("auto.offset.reset", _) => ("consumer", "earliest"),
+        ("enable.auto.commit", "true") => ("consumer", "false"),
         ("enable.auto.commit", _) => ("consumer", "true auto.commit.interval.ms=100"),
         ("auto.commit.interval.ms", _) => ("consumer", "100"),
         ("max.poll.records", _) => ("consumer", "1"),
