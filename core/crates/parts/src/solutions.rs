@@ -23,6 +23,7 @@ refuted! {
     key_times_17: "key-times-17", 0;
     lead_ids_from_count: "lead-ids-from-count", 1;
     lead_last_blocks_unclean: "lead-last-blocks-unclean", 2;
+    seg_count_expired: "seg-count-expired", 0;
     seg_hw_first_only: "seg-hw-first-only", 2;
     seg_whole_hours: "seg-whole-hours", 0;
     trunc_sum_lengths: "trunc-sum-lengths", 1;

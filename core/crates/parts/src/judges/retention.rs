@@ -60,12 +60,15 @@ impl Judge for Retention {
     }
 
     fn case_count(&self) -> usize {
-        SCENARIOS.len() + RANDOM_CASES
+        SCENARIOS.len() + RANDOM_CASES + 1
     }
 
     fn case(&self, index: usize) -> Case {
         if let Some((options, steps)) = SCENARIOS.get(index) {
             return case(options, steps.iter().map(ToString::to_string).collect());
+        }
+        if index == SCENARIOS.len() + RANDOM_CASES {
+            return backfill();
         }
         let mut random = Random::new(index as u64);
         let (time, size) = (random.pick(&["-1", "6h", "2d", "3d", "7d"]), random.pick(&[-1, -1, 80, 200, 400, 1_000]));
@@ -93,7 +96,7 @@ impl Judge for Retention {
                 "{} runs with a time limit, a size limit, both or neither, and with broker crashes.",
                 self.case_count()
             ),
-            "Segments just under, exactly at and just over each limit.".to_owned(),
+            "Segments just under, exactly at and just over each limit, and old records after new ones.".to_owned(),
         ]
     }
 
@@ -122,6 +125,17 @@ fn case(options: &str, steps: Vec<String>) -> Case {
         setup: format!("cluster {options} segment.ms=1d\nproducer p1 acks=1"),
         steps,
         ending: format!("wait 3h\n{CHECK}"),
+    }
+}
+
+/// Records with their own timestamps, so that an expired segment follows one that must stay. Each fills a segment.
+fn backfill() -> Case {
+    let topic = "topic t1 retention.ms=1d internal.segment.bytes=100";
+    let old = "send p1 key=bo value=+20 timestamp=-2d\nwait 40";
+    Case {
+        setup: format!("version 4\ncluster brokers=1\n{topic}\nproducer p1 acks=1\nwait 3d"),
+        steps: [old, ORDER, old, ORDER].map(String::from).into(),
+        ending: CHECK.to_owned(),
     }
 }
 
