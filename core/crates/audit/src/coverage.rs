@@ -96,6 +96,9 @@ pub(crate) fn checks(model: &Model, findings: &[Risk], is_complete: bool) -> Vec
             ("", "", "", None) => (CheckStatus::NotChecked, remedy.to_owned()),
             ("", "", ..) if !is_complete => (CheckStatus::NotChecked, "Part of the input wasn't read.".to_owned()),
             ("", "", "", Some(why)) => (CheckStatus::NotApplicable, why.to_owned()),
+            ("", "", ..) if rule == "replicas-behind" && findings.iter().any(|risk| risk.rule == "broker-down") => {
+                (CheckStatus::NotApplicable, "broker-down covers the replicas that are out of sync.".to_owned())
+            }
             ("", "", ..) => (CheckStatus::Passed, format!("Checked for {passed}.")),
             ("", _, "", _) => (CheckStatus::NotChecked, remedy.to_owned()),
             ("", ..) => (CheckStatus::NotChecked, format!("Unknown for {open}. {remedy}")),

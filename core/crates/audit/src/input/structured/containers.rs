@@ -350,7 +350,13 @@ impl Reader<'_> {
             .iter()
             .filter_map(|it| get(&properties, it))
             .any(|id| id.value.parse::<u32>().is_ok());
-        if self.broker(properties, slots, platform, place) {
+        let other_ids = (container.replicas == Some(0)).then(|| self.facts.broker_ids.clone());
+        let is_broker = self.broker(properties, slots, platform, place);
+        // A service that is scaled to zero has an id, but no broker.
+        if let Some(ids) = other_ids {
+            self.facts.broker_ids = ids;
+        }
+        if is_broker {
             let count_site = container.count_site.filter(|_| !has_fixed_id);
             self.facts.pools.push(Pool {
                 place,
