@@ -69,10 +69,21 @@ fn hundred_busy_seconds(bencher: Bencher) {
     play(bencher, &script, |world| records_read(world) > 3_990);
 }
 
-/// One record every 100 seconds, with and without a group that commits them.
-#[divan::bench(args = ["", "group=g1"], sample_count = 3)]
-fn sparse_day(bencher: Bencher, group: &str) {
-    let clients = format!("producer p1\nconsumer c1 {group}\ntraffic p1 rate=0.01");
-    let script = format!("version 3\ncluster brokers=3 default.replication.factor=3\n{clients}\nwait 1d\nwait 1s");
-    play(bencher, &script, |world| records_read(world) == 864);
+/// One record every 100 seconds.
+fn sparse(bencher: Bencher, consumer: &str, hours: u64) {
+    let clients = format!("producer p1\n{consumer}\ntraffic p1 rate=0.01");
+    let script =
+        format!("version 3\ncluster brokers=3 default.replication.factor=3\n{clients}\nwait {hours}h\nwait 1s");
+    play(bencher, &script, |world| records_read(world) == 36 * hours);
+}
+
+#[divan::bench(sample_count = 3)]
+fn sparse_day(bencher: Bencher) {
+    sparse(bencher, "consumer c1", 24);
+}
+
+/// A whole day of a group's commits doesn't fit in a run's history.
+#[divan::bench(sample_count = 3)]
+fn sparse_half_day_with_a_group(bencher: Bencher) {
+    sparse(bencher, "consumer c1 group=g1", 12);
 }
