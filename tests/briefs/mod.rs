@@ -1,17 +1,43 @@
 //! Every brief of the course is a fair problem, as judged by the engine.
 
+mod hints;
+mod launch;
+
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 use std::sync::{LazyLock, Mutex};
 
 use expect_test::expect_file;
-use kafka_lab::design::{Attack, Brief, Check, Design, Outcome, Promise, SearchCache, Sizing, Verdict, trade_offs};
+use kafka_lab::design::{
+    Attack, Brief, Check, Design, Finding, Outcome, Promise, SearchCache, Sizing, Verdict, trade_offs,
+};
+
+/// Drives a job to its end. All tests share their searches.
+fn finish<T>(mut work: impl FnMut(&mut SearchCache) -> Option<T>) -> T {
+    static SEARCHED: LazyLock<Mutex<SearchCache>> = LazyLock::new(Mutex::default);
+    let mut searched = SEARCHED.lock().expect("no search panics");
+    std::iter::repeat_with(|| work(&mut searched)).flatten().next().expect("a result")
+}
+
+fn find(sizing: &Sizing, check: &Check, launched: Option<&Sizing>) -> Finding {
+    let mut attack = Attack::since_launch(sizing, check, launched);
+    finish(|searched| searched.find(&mut attack))
+}
 
 fn attack(sizing: &Sizing, check: &Check) -> Verdict {
-    static SEARCHED: LazyLock<Mutex<SearchCache>> = LazyLock::new(Mutex::default);
-    let (mut attack, mut searched) = (Attack::new(sizing, check), SEARCHED.lock().expect("no search panics"));
-    std::iter::repeat_with(|| searched.work(&mut attack)).flatten().next().expect("a verdict")
+    find(sizing, check, None).verdict
+}
+
+fn brief(title: &str) -> Brief {
+    briefs().into_iter().find(|brief| brief.title == title).expect("a brief with this title")
+}
+
+/// A design with some settings changed, written as `[topic];partitions=3`.
+fn changed(brief: &Brief, design: &Design, changes: &str, is_surprised: bool) -> Sizing {
+    let workload = brief.workload(is_surprised);
+    let design = design.with(&changes.replace(';', "\n"), &workload).expect("a design");
+    Sizing::new(design, workload)
 }
 
 fn briefs() -> Vec<Brief> {

@@ -8,6 +8,7 @@ pub(super) const NEEDS_SCRIPT: &str = "Changing the settings needs JavaScript.";
 pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
 pub(super) const SOLVED_MARK: &str = " (solved)";
 pub(super) const FIRST_BRIEF: &str = "Open the first brief";
+pub(super) const TO_AUDIT: &str = "Audit a real cluster";
 pub(super) const FROM_LINK: &str = "This design came from a link. Undo brings back the one you had.";
 pub(super) const FROM_PASTE: &str = "This design isn't saved, because it may contain what you pasted.";
 
@@ -20,6 +21,7 @@ pub(super) fn unreadable(what: &str, why: &dyn std::fmt::Display) -> String {
 }
 
 pub(super) const PROMISES: &str = "Promises";
+pub(super) const VERDICTS: &str = "Verdicts";
 pub(super) const FIRST_STEP: &str = "This design has to keep the promises below. Attack it to see which ones break.";
 pub(super) const CHANGED: &str = "The design has changed. Attack it again when you're ready.";
 pub(super) const ATTACK: &str = "Attack this design";
@@ -32,6 +34,8 @@ pub(super) const HOW_CHECKED: &str = "How it was checked";
 pub(super) const WATCH: &str = "Watch it happen";
 pub(super) const TO_KNOB: &str = "Show the setting";
 pub(super) const SHIP: &str = "Put it into production";
+pub(super) const IN_PRODUCTION: &str = "The topic now has records in it, so every change is a migration.";
+pub(super) const UNLAUNCH: &str = "Go back to before launch";
 pub(super) const TO_RECORD: &str = "Write the decision record";
 pub(super) const NEXT_BRIEF: &str = "Next brief";
 pub(super) const REALLY: &str = "Something like this really happened";
@@ -39,6 +43,14 @@ pub(super) const SOURCE: &str = "Source";
 
 pub(super) fn score(kept: usize, promises: usize, points: usize, total: usize) -> String {
     format!("{kept} of {} kept ({points} of {total} points).", count(promises, "promise"))
+}
+
+pub(super) fn badge(number: usize, outcome: &str) -> String {
+    format!("Promise {number}, {outcome}")
+}
+
+pub(super) fn pin(number: usize, outcome: &str, says: &str) -> String {
+    format!("{}: {says}", badge(number, outcome))
 }
 
 pub(super) const ALL_KEPT: &str = "Every promise is kept.";
@@ -65,6 +77,16 @@ pub(super) fn peak(records: &str) -> String {
 
 pub(super) fn average(records: &str) -> String {
     format!("average {records}/s")
+}
+
+pub(super) fn speed(records: &str) -> String {
+    format!("each handles {records}/s")
+}
+
+pub(super) const CALCULATED: &str = "(calculated)";
+
+pub(super) fn against_limit(total: &str, limit: &str, is_over: bool) -> String {
+    if is_over { format!("{total}, over {limit}") } else { format!("{total} of {limit}") }
 }
 
 pub(super) fn idle(consumers: usize) -> String {
@@ -118,14 +140,6 @@ pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
 }
 
 pub(super) const BACK: &str = "Back to the design";
-pub(super) const RUN: &str = "The run that breaks this promise";
-pub(super) const SCALED_DOWN: &str = "This run is a small model of your design. It uses a few example records, and \
-                                      only the partitions and brokers that matter here, so the numbering may differ.";
-pub(super) const SANDBOX: &str = "Open in the sandbox";
-
-pub(super) fn received(records: &[String]) -> String {
-    format!("By the end, the consumer has received: {}", records.join(", "))
-}
 
 pub(super) const PANELS: &str = "More about this design";
 pub(super) const FIGURES: &str = "Consequences";
@@ -189,55 +203,6 @@ pub(super) const COPY: &str = "Copy";
 pub(super) const SAVE: &str = "Save";
 pub(super) const COPIED: &str = "Copied.";
 pub(super) const NOT_COPIED: &str = "The browser didn't allow that. Select the text and copy it.";
-
-pub(super) const PASTE_ELSEWHERE: &str =
-    "A real cluster gets its own canvas, so that your work on this brief stays as it is.";
-pub(super) const TO_OWN: &str = "Open the canvas for your own system";
-pub(super) const PASTE_LABEL: &str = "Paste or drop one cluster's settings: the output of kafka-topics.sh --describe \
-                                      or kcat -L, properties, client logs, or Strimzi, Kubernetes, Compose, Helm, \
-                                      Terraform or Spring files. Nothing leaves this page.";
-pub(super) const PASTED: &str = "pasted text";
-pub(super) const READ: &str = "Check this cluster";
-pub(super) const CHOOSE_FILES: &str = "Choose files";
-pub(super) const REMOVE_FILES: &str = "Remove the files";
-pub(super) const TRY_EXAMPLE: &str = "Try an example";
-pub(super) const AUDIT_EXAMPLE: &str = "\
-Topic: orders  TopicId: a1  PartitionCount: 1  ReplicationFactor: 3  Configs: min.insync.replicas=1
-  Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3  Elr:
-# producer.properties
-acks=1
-";
-pub(super) const OVERRIDE: &str = "Versions, provider and exclusions";
-/// Each field's label and choices. A field without choices takes text.
-pub(super) const OVERRIDES: [(&str, &[(&str, &str)]); 5] = [
-    ("Kafka version", &[]),
-    (
-        "Provider",
-        &[("", "Detect"), ("apache", "Apache Kafka"), ("msk", "Amazon MSK"), ("confluent-cloud", "Confluent Cloud")],
-    ),
-    ("Client library", &[("", "Detect"), ("java", "Java"), ("librdkafka", "librdkafka")]),
-    ("Java client version", &[]),
-    ("Exclude topics, as in test-*", &[]),
-];
-pub(super) const BAD_VERSION: &str = "Enter a version such as 3.6, or leave the field empty.";
-pub(super) const NO_INPUT: &str = "Paste some settings or choose a file.";
-pub(super) const READING: &str = "Reading the input…";
-pub(super) const CANCEL: &str = "Cancel";
-pub(super) const CANCELLED: &str = "The audit was cancelled.";
-pub(super) const AUDIT_FAILED: &str = "The audit couldn't run, so nothing was checked. Please try again.";
-pub(super) const FIX: &str = "Fix: ";
-pub(super) const FIX_COST: &str = "Cost: ";
-pub(super) const ON_CANVAS: &str = "Topic on the canvas";
-pub(super) const SHOW_TOPIC: &str = "Show it on the canvas";
-pub(super) const NOT_READ: &str = "Not read";
-pub(super) const JUDGED_AS: &str = "Judged as";
-pub(super) const ASSUMED: &str = "Assumptions";
-pub(super) const INPUT_NOTES: &str = "Notes on the input";
-pub(super) const CANVAS_ASSUMES: &str = "What the canvas assumes about this topic";
-
-pub(super) fn proving(done: usize, total: usize) -> String {
-    format!("Proved {done} of {}…", count(total, "finding"))
-}
 
 pub(super) const EDIT_LABEL: &str = "Change the traffic, the promises or the surprise, or write a new problem for \
                                      your class. Rates are in records per second, and a group's rate is what one \

@@ -58,7 +58,7 @@ pub(crate) fn score(right: usize, answered: usize) -> String {
 pub(crate) const SUGGESTIONS: [(&str, &str, &str); 5] = [
     ("#/sandbox", "Break a running cluster", "Predict what a crash will do, then try it."),
     ("#/09", "Design another system", "Each brief calls for different trade-offs."),
-    ("#/09/own", "Audit your own cluster", "Paste its settings and see which failures it survives."),
+    ("#/audit", "Audit your own cluster", "Paste its settings and see which failures it survives."),
     ("#/segments", "Open a real log file", "Find the batches, offsets and epochs in a broker's files."),
     ("#/01a/connect", "Write a client", "Start from scene 01a's programs, and point them at a real broker."),
 ];

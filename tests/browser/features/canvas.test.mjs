@@ -1,4 +1,4 @@
-// The canvas by touch and keyboard: designs as text and links, a real cluster's settings, a teacher's brief.
+// The canvas by touch and keyboard: designs as text and links, blame, the launch, a teacher's brief.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -63,24 +63,111 @@ test("by keyboard, a broken promise leads to its knob and back", async () => {
   await closeClean(page);
 });
 
-test("a real cluster's worst setting comes first, and nothing leaves the page", async () => {
+const row = (page, id) => page.locator(`[data-promise=${id}]`);
+
+for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", (it) => it.tap(), 390]]) {
+  test(`by ${input}, a setting is blamed on the drawing, and only one that helps is confirmed`, async () => {
+    const page = await openCanvas(lab, "#/09/order-matching", { width });
+    await attack(page);
+    await press(button(row(page, "latency"), "Name the cause"));
+    await page.locator(".canvas-guess:focus").waitFor();
+    await press(knob(page, "linger.ms"));
+    await page.getByText("Changing “linger 5 ms” alone doesn't help").waitFor();
+    await axeFindsNothing(page, "a guess");
+    await press(knob(page, "zones"));
+    await page.locator(".design-dial", { hasText: "Yes, it's the zones setting. With 1 zone, this promise" }).waitFor();
+    const gauge = page.locator(".canvas-gauge", { hasText: "Write latency (calculated)" });
+    assert.match(await gauge.innerText(), /13 ms, over 10 ms.*batch 5 ms.*queue 0 ms.*replication 8 ms/s);
+    await press(button(page.locator(".design-dial"), "1"));
+    await gauge.getByText("9 ms of 10 ms").waitFor();
+    await attack(page, "Attack now", press);
+    assert.match(await row(page, "latency").innerText(), /Fixed by your last change/);
+    await closeClean(page);
+  });
+}
+
+test("on a phone, attacking leaves the design and every verdict in view", async () => {
+  const page = await openCanvas(lab, "#/09", { width: 390 });
+  await knob(page, "partitions").evaluate((it) => it.scrollIntoView({ block: "center" }));
+  const top = async () => Math.round((await knob(page, "partitions").boundingBox()).y);
+  const before = await top();
+  await attack(page, "Attack this design", (it) => it.tap());
+  assert.ok(Math.abs((await top()) - before) <= 2, "the design hasn't moved on the screen");
+  const strip = page.getByRole("group", { name: "Verdicts" });
+  assert.equal(await strip.getByRole("button", { name: /broken/ }).count(), 4);
+  const { y, height } = await strip.boundingBox();
+  assert.ok(y > before && y + height <= page.viewportSize().height);
+  await strip.getByRole("button", { name: /^Promise 2/ }).tap();
+  await page.locator("[data-promise=ordered]:focus").waitFor();
+  await closeClean(page);
+});
+
+test("after launch a change is a migration, also after a reload, and going back is the way out", async () => {
+  const page = await openCanvas(lab, "#/09/order-matching");
+  const solution = { key: "symbol", partitions: "24", "min.insync.replicas": "2", zones: "1", consumers: "24" };
+  for (const [name, position] of Object.entries(solution)) await turn(page, name, position);
+  await attack(page);
+  assert.deepEqual(await attack(page, "Put it into production"), ["ordered"]);
+  await turn(page, "partitioner", "murmur2_random");
+  await turn(page, "commit", "before the work");
+  assert.deepEqual(await attack(page), ["no-gaps"]);
+  await turn(page, "commit", "after the work");
+
+  await turn(page, "partitions", "18");
+  await attack(page);
+  assert.match(await row(page, "keeps-up").innerText(), /can't remove partitions, and this topic launched with 24/);
+  for (const name of ["partitions", "consumers"]) await turn(page, name, "36");
+  await page.reload();
+  assert.deepEqual(await attack(page), ["ordered"]);
+  await button(page, "Watch it happen").click();
+  await page.locator(".canvas-watch", { hasText: /has received: \w+ 2nd, \w+ 1st/ }).waitFor();
+  await button(page, "Back to the design").click();
+  await button(page, "Show the setting").click();
+  await page.locator(".design-dial", { hasText: /from 24 to 36 partitions.*go back to before launch/s }).waitFor();
+
+  assert.deepEqual(await attack(page, "Go back to before launch"), []);
+  await page.reload();
+  await attack(page);
+  await attack(page, "Put it into production");
+  await page.getByText("Solved: every promise is kept").waitFor();
+  await closeClean(page);
+});
+
+test("a design that an earlier release saved after its surprise counts as the launched one", async () => {
   const page = await openCanvas(lab, "#/09/own");
-  const described = "Topic: mail\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n" +
-    "\tTopic: mail\tPartition: 0\tLeader: 101\tReplicas: 101,207\tIsr: 101,207\n";
-  await page.locator("#cluster-text").fill(described);
-  const buffer = Buffer.from("\ufeffacks=1\r\n", "utf16le");
-  await page.locator("input[type=file]").setInputFiles({ name: "producer.properties", mimeType: "text/plain", buffer });
-  const worst = page.locator(".canvas-findings li").first();
-  await worst.filter({ hasText: /^Critical acks=1.*producer.properties, line 1.*Watch it happen/s }).waitFor();
-  assert.match(await page.locator(".design").innerText(), /topic mail.*broker 101.*broker 207/s);
-  await axeFindsNothing(page, "findings");
-  assert.deepEqual(page.diary.requests.filter((to) => !to.startsWith(lab.address) || to.includes("mail")), []);
+  await page.evaluate(() => void Object.assign(localStorage, {
+    "kafka-lab.canvas.order-matching.design":
+      "[producer]\nkey=symbol\npartitioner=murmur2_random\n[topic]\npartitions=24",
+    "kafka-lab.canvas.order-matching.surprised": "1",
+  }));
+  await page.goto(`${lab.address}#/09/order-matching`);
+  await page.getByText("A second gateway").waitFor();
+  assert.ok(!(await attack(page)).includes("ordered"));
+  await turn(page, "partitions", "36");
+  await page.reload();
+  assert.ok((await attack(page)).includes("ordered"));
+  await closeClean(page);
+});
+
+test("Back closes a replay, and the verdicts outlast a visit to a lesson", async () => {
+  const page = await openCanvas(lab, "#/09");
+  await attack(page);
+  await page.locator("#watch-0").click();
+  await page.locator(".canvas-watch").waitFor();
+  await page.goBack();
+  await page.locator("#watch-0:focus").waitFor();
+  await page.locator("#blame-0").click();
+  await page.locator(".design-dial .step-link").click();
+  await page.locator(".canvas").waitFor({ state: "detached" });
+  await page.goBack();
+  await page.locator(".canvas-status", { hasText: "3 of 7 promises kept" }).waitFor();
+  assert.match(await page.locator(".is-blamed").textContent(), /acks=1/);
   await closeClean(page);
 });
 
 test("a teacher's brief is embedded, and tells its host of promises and the decision record", async (t) => {
   const teacher = await openCanvas(lab, "#/09");
-  await tab(teacher, "Edit the brief");
+  await button(teacher, "Edit the brief").click();
   const [, example] = readFileSync(join(ROOT, "docs/briefs.md"), "utf8").match(/```toml\n(.*?)```/s);
   await teacher.locator("#brief-text").fill(example);
   await button(teacher, "Share this brief").click();

@@ -58,7 +58,7 @@ for (const look of LOOKS) {
     const [menu, links] = [page.locator(".site-menu summary"), page.locator(".header-nav a:visible")];
     await menu.click();
     assert.deepEqual(await links.evaluateAll((all) => all.map((link) => link.hash.slice(2))),
-      ["contents", "glossary", "sandbox", "incidents", "09/own", "checker", "segments", "teachers", "conformance"]);
+      ["contents", "glossary", "sandbox", "incidents", "audit", "checker", "segments", "teachers", "conformance"]);
     await axeFindsNothing(page, "the menu");
     await links.last().press("Escape");
     await page.locator(".site-menu:not([open]) summary:focus").press("Enter");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { appRuns, closeClean, useLab } from "../harness.mjs";
-import { button, knob, turn } from "../support/canvas.mjs";
+import { button, knob, showOnCanvas, turn } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { openFork } from "../support/stage.mjs";
 import { animationFrames } from "../support/waiting.mjs";
@@ -191,7 +191,7 @@ test("two tabs keep their own code and designs", async () => {
 });
 
 test("a paste survives navigation without being stored, and Back closes its replay", async () => {
-  const page = await open("#/09/own");
+  const page = await open("#/audit");
   const [before, text] = [await stored(page), "Topic: payroll Partition: 0 Leader: 1 Replicas: 1 Isr: 1"];
   await page.locator("#cluster-text").fill(text);
   await press(page, "Check this cluster");
@@ -202,8 +202,9 @@ test("a paste survives navigation without being stored, and Back closes its repl
   await glossaryAndBack(page);
   await page.locator("#watch-finding-0").waitFor();
   assert.equal(await page.locator("#cluster-text").inputValue(), text);
+  await showOnCanvas(page);
   await turn(page, "acks", "0");
-  assert.equal(await stored(page), before);
+  assert.equal(await stored(page), before.replaceAll("#/audit", "#/09/own"));
   await closeClean(page);
 });
 

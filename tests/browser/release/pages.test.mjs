@@ -18,6 +18,7 @@ const LIMITS_KIB = {
   "": 659,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 775])),
   "09": 1215,
+  audit: 1215,
   author: 1390,
   checker: 1314,
   conformance: 783,

@@ -9,29 +9,34 @@ import { attack, button, knob, openCanvas, turn } from "../support/canvas.mjs";
 
 const lab = await useLab();
 
-async function guess(page, label, feedback) {
-  await page.getByRole("combobox", { name: "Which setting is to blame?" }).selectOption({ label });
-  await button(page, "Check").click();
-  await page.getByText(feedback).waitFor();
+async function guess(page, setting, feedback) {
+  await knob(page, setting).click();
+  await page.getByText(feedback).first().waitFor();
 }
 
 test("scene 09: the first brief is solved, surprise and all, and ends in a one-page decision record", async () => {
   const page = await openCanvas(lab, "#/09", { theme: "dark" });
   assert.deepEqual(await attack(page), ["durable", "ordered", "once", "keeps-up"]);
   assert.equal(await page.locator(".is-blamed").count(), 0, "the learner gets to think first");
+  const pins = (box) => page.locator(`${box} > .design-pins`).first().getByRole("button").allTextContents();
+  assert.deepEqual(await Promise.all([".design-machines", ".design-group", ".design-sink"].map(pins)),
+    [["1"], ["2", "4"], ["3"]]);
   await axeFindsNothing(page, "attacked");
 
   await button(page, "Watch it happen").first().click();
   await page.locator(".canvas-watch svg", { hasText: "payments-0" }).first().waitFor();
   assert.match(await page.locator(".canvas-watch").innerText(), /1\s+lost.*payment-service.*3 of your 6 brokers/s);
   await axeFindsNothing(page, "a run");
-  await guess(page, "no compression", "alone doesn't fix it");
-  await guess(page, "acks=1", "Yes, it's the acks setting");
-  await button(page, "Back to the design").click();
+  await button(page, "Name the cause").click();
+  await guess(page, "compression.type", "alone doesn't help");
+  await guess(page, "acks", "Yes, it's the acks setting");
+  await button(page, "Done").click();
   assert.match(await page.locator(".is-blamed").textContent(), /acks=1, breaks a promise/);
   await button(page, "Name the cause").first().click();
   await button(page, "Just tell me").click();
+  await page.locator(".design-dial", { hasText: "key: account" }).waitFor();
   await page.locator("#blame-3").click();
+  await page.locator(".design-dial", { hasText: "With 12 consumers, this promise is kept" }).waitFor();
   assert.equal(await page.locator(".is-blamed").count(), 3);
   assert.equal(await page.locator(".design-dial .step-link").getAttribute("href"), "#/03/hot");
   await button(page, "Done").click();
@@ -43,6 +48,8 @@ test("scene 09: the first brief is solved, surprise and all, and ends in a one-p
   for (const [name, position] of Object.entries(repairs)) await turn(page, name, position);
   assert.equal(await knob(page, "acks").innerText(), "acks=all", "idempotence has taken acks along");
   assert.deepEqual(await attack(page), ["durable"]);
+  assert.deepEqual(await page.locator(".canvas-effect").allTextContents(),
+    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed by your last change.")]);
   await turn(page, "min.insync.replicas", "2");
   assert.deepEqual(await attack(page), []);
   assert.match(await page.locator("[data-promise=durable]").textContent(), /all [\d,]+ states.*Limits: 2 failures/);
@@ -70,5 +77,10 @@ test("scene 09: the first brief is solved, surprise and all, and ends in a one-p
   assert.equal(printed.toString("latin1").match(/\/Type \/Page\b/g).length, 1);
   await page.getByRole("link", { name: "Finish the course" }).click();
   await page.locator(".review").getByRole("link", { name: "A payments ledger" }).waitFor();
+  await page.getByRole("link", { name: "Design another system" }).click();
+  assert.notEqual(await page.locator(".canvas-title").innerText(), "A payments ledger");
+  await page.goto(`${lab.address}#/09/payments`);
+  await page.reload();
+  await page.getByText("Solved: every promise is kept").waitFor();
   await closeClean(page);
 });

@@ -7,6 +7,18 @@ export async function openCanvas(lab, address, options = {}) {
   return page;
 }
 
+export async function openAudit(lab, options = {}) {
+  const page = await lab.open("#/audit", { reducedMotion: true, ...options });
+  await page.locator("#cluster-text").waitFor();
+  return page;
+}
+
+/** Follows the audit's first link to the canvas. */
+export async function showOnCanvas(page) {
+  await page.getByRole("link", { name: "Show it on the canvas" }).first().click();
+  await page.getByText("may contain what you pasted").waitFor();
+}
+
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 export const tab = (page, name) => page.getByRole("tab", { name }).click();
 export const knob = (page, name) => page.locator(`#knob-${name.replaceAll(".", "-")}-0`);

@@ -18,6 +18,7 @@ use leptos::prelude::*;
 use crate::app::embed::Embed;
 use crate::app::shell::StorageNotice;
 use crate::app::shell::{Header, Help, HelpOpen};
+use crate::pages::audit::AuditPage;
 use crate::pages::author::AuthorPage;
 use crate::pages::canvas::CanvasPage;
 use crate::pages::checker::CheckerPage;
@@ -80,6 +81,7 @@ pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoVie
         route @ (Route::Glossary { .. } | Route::Review { .. }) => view! { <ReferencePage route/> }.into_any(),
         Route::Author { .. } => view! { <AuthorPage route/> }.into_any(),
         Route::Teachers => view! { <TeachersPage/> }.into_any(),
+        Route::Audit => view! { <AuditPage/> }.into_any(),
         Route::Conformance => view! { <Conformance/> }.into_any(),
         // The page reloads on the way into a frame's address.
         Route::Embed { .. } => ().into_any(),
@@ -114,6 +116,7 @@ pub fn title_of(route: &Route) -> String {
         Route::Review { .. } => words::page_title(crate::platform::course::words::REVIEW),
         Route::Author { .. } => words::page_title(crate::pages::author::words::HEADING),
         Route::Teachers => words::page_title(crate::pages::teachers::words::HEADING),
+        Route::Audit => words::page_title(crate::widgets::audit::words::HEADING),
         Route::Conformance => words::page_title(crate::pages::conformance::words::HEADING),
         Route::Embed { .. } => words::LAB.to_owned(),
         Route::Unknown { .. } => words::page_title(words::not_found::HEADING),

@@ -5,7 +5,7 @@ use crate::pages::incidents;
 use crate::platform::content::{Content, file_for, packed};
 use crate::platform::course::SceneId;
 use crate::platform::links::Depth;
-use crate::platform::route::{AUTHOR, CHECKER, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS};
+use crate::platform::route::{AUDIT, AUTHOR, CHECKER, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS};
 use crate::platform::words;
 use leptos::prelude::RenderHtml;
 use leptos::prelude::*;
@@ -41,7 +41,7 @@ pub fn pages() -> Vec<Page> {
     });
     std::iter::once(page(&Route::Front))
         .chain(scenes)
-        .chain([sandbox, segments, checker, page(&Route::Conformance)])
+        .chain([sandbox, segments, checker, page(&Route::Audit), page(&Route::Conformance)])
         .chain([page(&Route::Glossary { query: Query::default() }), page(&Route::review()), page(&Route::Teachers)])
         .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
         .chain(incidents)
@@ -58,6 +58,7 @@ fn page(route: &Route) -> Page {
         Route::Author { .. } => AUTHOR.to_owned(),
         Route::Teachers => TEACHERS.to_owned(),
         Route::Review { .. } => REVIEW.to_owned(),
+        Route::Audit => AUDIT.to_owned(),
         Route::Conformance => CONFORMANCE.to_owned(),
         Route::Incidents { .. } => route.to_string().trim_start_matches("#/").to_owned(),
         Route::Front | Route::Contents | Route::Embed { .. } | Route::Unknown { .. } => String::new(),
@@ -81,6 +82,7 @@ fn page(route: &Route) -> Page {
             Route::Author { .. } => crate::pages::author::words::LEAD.to_owned(),
             Route::Teachers => crate::pages::teachers::words::LEAD.to_owned(),
             Route::Review { .. } => crate::platform::course::words::REVIEW_LEAD.to_owned(),
+            Route::Audit => crate::widgets::audit::words::LEAD.to_owned(),
             Route::Conformance => crate::pages::conformance::words::LEAD.to_owned(),
             _ => words::SITE_DESCRIPTION.to_owned(),
         };
@@ -91,6 +93,7 @@ fn page(route: &Route) -> Page {
         route,
         Route::Sandbox { .. }
             | Route::Segments { .. }
+            | Route::Audit
             | Route::Conformance
             | Route::Glossary { .. }
             | Route::Review { .. }

@@ -1,5 +1,6 @@
 //! One module for each page. No page imports another.
 
+pub(crate) mod audit;
 pub(crate) mod author;
 pub(crate) mod canvas;
 pub(crate) mod checker;

@@ -86,6 +86,7 @@ fn page_address(route: &Route, depth: usize) -> String {
         Route::Author { .. } => format!("{root}{}/", crate::platform::route::AUTHOR),
         Route::Teachers => format!("{root}{}/", crate::platform::route::TEACHERS),
         Route::Review { .. } => format!("{root}{}/", crate::platform::route::REVIEW),
+        Route::Audit => format!("{root}{}/", crate::platform::route::AUDIT),
         Route::Conformance => format!("{root}{}/", crate::platform::route::CONFORMANCE),
         Route::Contents | Route::Embed { .. } | Route::Unknown { .. } => format!("{root}{route}"),
     }

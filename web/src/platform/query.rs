@@ -7,6 +7,8 @@ pub(crate) const DESIGN: &str = "design";
 pub(crate) const SURPRISE: &str = "surprise";
 /// The canvas's own names in a query.
 pub(crate) const IN_LINKS: [&str; 3] = [BRIEF, DESIGN, SURPRISE];
+/// The canvas's brief for the reader's own system.
+pub(crate) const OWN_BRIEF: &str = "own";
 /// The query parameter for a script from the sandbox, in which blank lines separate the setup and the steps.
 pub(crate) const RECORDING: &str = "recording";
 /// Marks the address of a question that was opened from this page.

@@ -35,6 +35,8 @@ pub enum Route {
     Checker {
         query: Query,
     },
+    /// The audit of a real cluster's configuration.
+    Audit,
     /// What was compared with a real Kafka.
     Conformance,
     /// The glossary, optionally with a search: `#/glossary?q=epoch`.
@@ -121,6 +123,7 @@ pub const SEGMENTS: &str = "segments";
 pub const CHECKER: &str = "checker";
 /// The name of the page about conformance, in addresses and as its folder.
 pub const CONFORMANCE: &str = "conformance";
+pub(crate) const AUDIT: &str = "audit";
 pub(crate) const GLOSSARY: &str = "glossary";
 const CONTENTS: &str = "contents";
 pub(crate) const INCIDENTS: &str = "incidents";
@@ -165,6 +168,7 @@ impl Route {
             _ if rest.is_some() || beat == Some("") => unknown(),
             ("", None) if is_bare => Route::Front,
             (TEACHERS, None) if is_bare => Route::Teachers,
+            (AUDIT, None) if is_bare => Route::Audit,
             (CONFORMANCE, None) if is_bare => Route::Conformance,
             (CONTENTS, None) => Route::Contents,
             (SANDBOX, None) => Route::Sandbox { query },
@@ -194,6 +198,7 @@ impl Route {
             Route::Front
             | Route::Contents
             | Route::Incidents { .. }
+            | Route::Audit
             | Route::Conformance
             | Route::Teachers
             | Route::Unknown { .. } => None,
@@ -252,6 +257,7 @@ impl fmt::Display for Route {
             Route::Author { query } => write!(f, "#/{AUTHOR}{query}"),
             Route::Teachers => write!(f, "#/{TEACHERS}"),
             Route::Review { query } => write!(f, "#/{REVIEW}{query}"),
+            Route::Audit => write!(f, "#/{AUDIT}"),
             Route::Conformance => write!(f, "#/{CONFORMANCE}"),
             Route::Unknown { wanted } => write!(f, "#{wanted}"),
             Route::Sandbox { query } => write!(f, "#/{SANDBOX}{query}"),
@@ -371,7 +377,9 @@ mod tests {
                 assert_eq!(Route::parse(&route.to_string()), route, "{route}");
             }
         }
-        for fragment in ["#/", "#/02", "#/tracer/x", "#/nowhere", "#/02/a?x=1", "#/sandbox", "#/sandbox?run=1.a.t"] {
+        for fragment in
+            ["#/", "#/02", "#/audit", "#/tracer/x", "#/nowhere", "#/02/a?x=1", "#/sandbox", "#/sandbox?run=1.a.t"]
+        {
             assert_eq!(Route::parse(fragment).to_string(), fragment);
         }
         for fragment in

@@ -48,7 +48,7 @@ impl LazyWorker {
         }
     }
 
-    pub(crate) fn is_started(self) -> bool {
+    fn is_started(self) -> bool {
         self.client.read_value().is_some()
     }
 

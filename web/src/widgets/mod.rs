@@ -1,6 +1,8 @@
 //! The components that pages are built from.
 
 pub(crate) mod acting;
+pub(crate) mod attack_replay;
+pub(crate) mod audit;
 pub(crate) mod checker;
 pub(crate) mod cluster_player;
 pub(crate) mod code_editor;

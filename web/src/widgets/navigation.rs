@@ -5,7 +5,6 @@ mod words;
 
 use leptos::prelude::*;
 
-use crate::platform::course::SceneId;
 use crate::platform::links::href;
 use crate::platform::route::{Query, Route};
 use crate::widgets::dropdown::Dropdown;
@@ -24,7 +23,7 @@ pub(crate) fn experiments() -> [Destination; 2] {
 
 pub(crate) fn tools() -> Vec<Destination> {
     vec![
-        (Route::beat(SceneId::CANVAS, "own"), words::AUDIT),
+        (Route::Audit, words::AUDIT),
         (Route::Checker { query: Query::default() }, words::CHECKER),
         (Route::Segments { query: Query::default() }, words::SEGMENTS),
         (Route::Teachers, words::TEACHERS),

@@ -6,11 +6,9 @@ use kafka_lab::link::{read_document, write_document};
 use super::words;
 use crate::platform::content::CanvasText;
 use crate::platform::course::SceneId;
+pub(super) use crate::platform::query::OWN_BRIEF as OWN;
 use crate::platform::query::{BRIEF, DESIGN, IN_LINKS, SURPRISE};
 use crate::platform::route::{Query, Route};
-
-/// The name of the brief for a reader's own system.
-pub(super) const OWN: &str = "own";
 
 /// A brief that an address has opened.
 #[derive(Clone, Debug)]

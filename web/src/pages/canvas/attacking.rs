@@ -3,46 +3,88 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use kafka_lab::design::{Attack, IsrSnapshot, Promise, SearchCache, Sizing, Verdict};
+use kafka_lab::design::{Attack, Case, Finding, Fix, IsrSnapshot, Promise, SearchCache, Sizing, Verdict};
 use leptos::prelude::*;
 
 use crate::platform::slices::Slices;
+use crate::platform::work::in_memory;
 
 thread_local!(pub(super) static SEARCHED: RefCell<SearchCache> = RefCell::default());
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Target {
+    pub sizing: Arc<Sizing>,
+    pub launched: Option<Arc<Sizing>>,
+}
+
+/// What the learner was told about the setting that breaks a promise.
+#[derive(Clone, PartialEq)]
+pub(super) struct Cause {
+    pub promise: usize,
+    pub fix: Option<Fix>,
+    pub says: String,
+}
 
 /// A handle that is copied freely.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Attacking {
     /// What was attacked last.
-    pub target: RwSignal<Option<Arc<Sizing>>>,
+    pub target: RwSignal<Option<Target>>,
     /// So far, in the order of the promises.
-    pub verdicts: RwSignal<Vec<(Promise, Verdict)>>,
+    pub findings: RwSignal<Vec<(Promise, Finding)>>,
+    /// The findings for the design that was attacked before this one.
+    pub earlier: RwSignal<Vec<(Promise, Finding)>>,
+    pub causes: RwSignal<Vec<Cause>>,
+    /// The reasons that the learner has been shown, in any attack.
+    pub explained: RwSignal<Vec<String>>,
     pub is_running: RwSignal<bool>,
     /// How many states the search that is under way has seen.
     pub states: RwSignal<usize>,
     slices: Slices,
 }
 
+#[derive(Clone, Copy, Default)]
+struct AttacksByBrief(StoredValue<Vec<(String, Owner, Attacking)>>);
+
 impl Attacking {
-    pub(super) fn begin(self, sizing: Arc<Sizing>, promises: Vec<Promise>, isr: Option<IsrSnapshot>) {
-        self.target.set(Some(Arc::clone(&sizing)));
-        self.verdicts.set(Vec::new());
+    /// The attacks on this brief, which survive a visit to another page.
+    pub(super) fn of_brief(name: String) -> Attacking {
+        let AttacksByBrief(all) = in_memory();
+        let known = all.read_value().iter().find(|(brief, ..)| *brief == name).map(|(.., attacking)| *attacking);
+        known.unwrap_or_else(|| {
+            let owner = Owner::default();
+            let attacking = owner.with(Attacking::default);
+            all.write_value().push((name, owner, attacking));
+            attacking
+        })
+    }
+
+    pub(super) fn begin(self, target: Target, promises: Vec<Promise>, isr: Option<IsrSnapshot>) {
+        let (last, findings) = (self.target.get_untracked(), self.findings.get_untracked());
+        if last.as_ref() != Some(&target) {
+            // The surprise changes the workload, so only attacks on the same side of the launch are compared.
+            let is_comparable = last.is_some_and(|last| last.launched == target.launched);
+            self.earlier.set(if is_comparable { findings } else { Vec::new() });
+            self.causes.set(Vec::new());
+        }
+        self.target.set(Some(target.clone()));
+        self.findings.set(Vec::new());
         self.is_running.set(true);
-        let target = Arc::clone(&sizing);
-        let mut attacks =
-            promises.into_iter().map(move |promise| (Attack::new(&sizing, &promise.check), promise)).peekable();
+        let Target { sizing, launched } = target;
+        let design = sizing.design.clone();
+        let attack = move |it: Promise| (Attack::since_launch(&sizing, &it.check, launched.as_deref()), it);
+        let mut attacks = promises.into_iter().map(attack).peekable();
         self.slices.run(move || {
             let Some((attack, promise)) = attacks.peek_mut() else {
                 self.is_running.set(false);
                 return false;
             };
             self.states.set(attack.states());
-            if let Some(verdict) = SEARCHED.with_borrow_mut(|searched| searched.work(attack)) {
-                let verdict = match &isr {
-                    Some(isr) => isr.qualify(&target.design, &promise.check, verdict),
-                    None => verdict,
-                };
-                self.verdicts.update(|verdicts| verdicts.push((promise.clone(), verdict)));
+            if let Some(mut finding) = SEARCHED.with_borrow_mut(|searched| searched.find(attack)) {
+                if let Some(isr) = &isr {
+                    finding.verdict = isr.qualify(&design, &promise.check, finding.verdict);
+                }
+                self.findings.update(|findings| findings.push((promise.clone(), finding)));
                 attacks.next();
             }
             true
@@ -54,8 +96,30 @@ impl Attacking {
         self.is_running.set(false);
     }
 
+    pub(super) fn clear(self) {
+        self.stop();
+        self.findings.set(Vec::new());
+        self.earlier.set(Vec::new());
+        self.causes.set(Vec::new());
+        self.target.set(None);
+    }
+
     /// Of the promise in this place.
     pub(super) fn verdict(self, place: usize) -> Option<Verdict> {
-        self.verdicts.with(|verdicts| verdicts.get(place).map(|(_, verdict)| verdict.clone()))
+        self.findings.read().get(place).map(|(_, finding)| finding.verdict.clone())
+    }
+
+    pub(super) fn verdicts(self) -> Vec<(Promise, Verdict)> {
+        self.findings.get().into_iter().map(|(promise, finding)| (promise, finding.verdict)).collect()
+    }
+
+    pub(super) fn cause(self, place: usize) -> Option<Cause> {
+        self.causes.read().iter().find(|cause| cause.promise == place).cloned()
+    }
+
+    pub(super) fn case(self, place: usize) -> Option<Case> {
+        let Target { sizing, launched } = self.target.get_untracked()?;
+        let (promise, finding) = self.findings.read_untracked().get(place).cloned()?;
+        Some(Case { sizing, launched, check: promise.check, finding })
     }
 }

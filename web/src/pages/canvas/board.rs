@@ -3,22 +3,25 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::design::{Design, Figure, IsrSnapshot, Knob, Outcome, Part, Promise, Sizing, Verdict};
+use kafka_lab::design::{Design, Figure, IsrSnapshot, Knob, Migration, Part, Promise, Sizing, Verdict};
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
-use super::attacking::Attacking;
+use super::attacking::{Attacking, Target};
+use super::blame::Blaming;
 use super::panels::Tab;
-use super::watch::Watched;
 use super::{Notice, Score, Scored};
 use crate::platform::content::CanvasText;
-use crate::platform::focus::focus_soon;
+use crate::platform::dom::find;
+use crate::platform::focus::{focus, focus_soon, focus_without_scrolling};
 use crate::platform::links::whole_address;
 use crate::platform::storage::{Area, Keep};
 use crate::platform::work::in_memory;
 
 const DESIGN: &str = "design";
 const SURPRISED: &str = "surprised";
+/// The design that went into production, in the same format as [`DESIGN`].
+const LAUNCHED: &str = "launched";
 
 /// A handle that is copied freely.
 #[derive(Clone, Copy)]
@@ -27,21 +30,23 @@ pub(super) struct Board {
     pub text: StoredValue<Arc<CanvasText>>,
     pub host: Option<Callback<Notice>>,
     history: RwSignal<History>,
-    pub is_surprised: RwSignal<bool>,
+    /// The design that went into production, under the workload of that time.
+    launched: RwSignal<Option<Arc<Sizing>>>,
+    pub is_surprised: Memo<bool>,
     pub sizing: Memo<Arc<Sizing>>,
     pub figures: Memo<Vec<Figure>>,
     pub promises: Memo<Vec<Promise>>,
     pub attacking: Attacking,
+    pub blaming: Blaming,
     /// Whether the last attack was on the design as it is now.
     pub is_current: Memo<bool>,
     pub tab: RwSignal<Tab>,
     /// The knob that is open.
     pub knob: RwSignal<Option<(Part, Knob)>>,
-    pub watched: RwSignal<Option<Watched>>,
-    /// The causes that the learner has named or asked for, each with its promise's index.
-    revealed: RwSignal<Vec<(usize, Outcome)>>,
-    /// The id of what opened the knob or the run, which gets the focus back.
-    opener: StoredValue<String>,
+    /// The index of the promise whose run is playing.
+    pub watched: RwSignal<Option<usize>>,
+    /// The id of what opened the knob, the question or the run, which gets the focus back.
+    pub opener: StoredValue<String>,
     keep: Keep,
     pasted: PastedDesign,
 }
@@ -79,6 +84,13 @@ fn stored_as(opened: &Opened, what: &str) -> String {
     format!("canvas.{}.{what}", opened.name())
 }
 
+/// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
+fn stored_launch(keep: Keep, opened: &Opened, saved: Option<&Design>) -> Option<Design> {
+    keep.read_own(&stored_as(opened, SURPRISED)).filter(|flag| !flag.is_empty())?;
+    let text = keep.read_own(&stored_as(opened, LAUNCHED));
+    text.and_then(|text| Design::parse(&text, &opened.brief.workload(false)).ok()).or_else(|| saved.cloned())
+}
+
 impl Board {
     /// It begins with the link's design, or else with the one that the browser has kept, or else with the brief's.
     pub(super) fn new(opened: Opened, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> Board {
@@ -95,30 +107,37 @@ impl Board {
         if versions.is_empty() {
             versions.push(opened.brief.start());
         }
+        let launched = match is_surprised {
+            Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
+            None => stored_launch(keep, &opened, versions.last()),
+        };
+        let launched = RwSignal::new(launched.map(|it| Arc::new(Sizing::new(it, opened.brief.workload(false)))));
+        let is_surprised = Memo::new(move |_| launched.read().is_some());
         let history = RwSignal::new(History { now: versions.len() - 1, versions });
-        let is_surprised =
-            RwSignal::new(is_surprised.unwrap_or_else(|| keep.read(&stored_as(&opened, SURPRISED)).is_some()));
-        let (tab, opened) = (RwSignal::new(Tab::first(&opened)), StoredValue::new(opened));
+        // A host would hear of restored verdicts as if they were a new attack.
+        let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(opened.name()) };
+        let (tab, opened) = (RwSignal::new(Tab::first(&opened, host.is_some())), StoredValue::new(opened));
         let sizing = Memo::new(move |_| {
             let design = history.with(|history| history.versions[history.now].clone());
             Arc::new(Sizing::new(design, opened.read_value().brief.workload(is_surprised.get())))
         });
-        let attacking = Attacking::default();
+        let target = move || Target { sizing: sizing.get(), launched: launched.get() };
         Board {
             opened,
             text: StoredValue::new(text),
             host,
             history,
+            launched,
             is_surprised,
             sizing,
             figures: Memo::new(move |_| pasted.figures(&sizing.get())),
             promises: Memo::new(move |_| opened.read_value().brief.promises(is_surprised.get())),
             attacking,
-            is_current: Memo::new(move |_| attacking.target.get() == Some(sizing.get())),
+            blaming: Blaming::default(),
+            is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
             tab,
             knob: RwSignal::new(None),
             watched: RwSignal::new(None),
-            revealed: RwSignal::new(Vec::new()),
             opener: StoredValue::new(String::new()),
             keep,
             pasted,
@@ -153,9 +172,7 @@ impl Board {
     pub(super) fn change_to_pasted(self, design: Design, isr: Option<IsrSnapshot>) {
         // The same design may have been attacked with other ISRs.
         if self.pasted.isrs.write().insert(design.topic.name.clone(), isr.clone()).flatten() != isr {
-            self.attacking.stop();
-            self.attacking.verdicts.set(Vec::new());
-            self.attacking.target.set(None);
+            self.attacking.clear();
         }
         self.pasted.text.set(Some(design.to_string()));
         self.change(design);
@@ -173,23 +190,42 @@ impl Board {
     pub(super) fn travel(self, steps: isize) {
         if untrack(|| self.can_travel(steps)) {
             self.attacking.stop();
+            self.blaming.stop();
             self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
             let design = self.sizing.get_untracked().design.to_string();
-            if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.store(DESIGN, &design) }
+            if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
+        }
+    }
+
+    /// A design is saved with its launch, because its verdicts depend on both.
+    fn save(self, design: &str) {
+        self.store(DESIGN, design);
+        match self.launched.get_untracked() {
+            Some(launched) => {
+                self.store(LAUNCHED, &launched.design.to_string());
+                self.store(SURPRISED, "1");
+            }
+            None if self.stored(SURPRISED).is_some() => self.store(SURPRISED, ""),
+            None => {}
         }
     }
 
     pub(super) fn attack(self) {
         let sizing = self.sizing.get_untracked();
         let isr = untrack(|| self.isr_of(&sizing.design));
-        self.attacking.begin(sizing, self.promises.get_untracked(), isr);
+        let target = Target { sizing, launched: self.launched.get_untracked() };
+        self.blaming.stop();
+        self.attacking.begin(target, self.promises.get_untracked(), isr);
     }
 
-    /// The same, and takes the reader to the promises.
+    /// The same, and moves the focus to the verdicts. A narrow screen has them in a strip, so the design stays in view.
     pub(super) fn attack_in_view(self) {
         self.knob.set(None);
         self.attack();
-        focus_soon(".canvas-status");
+        request_animation_frame(|| match find(".canvas-strip").filter(|strip| strip.client_width() > 0) {
+            Some(strip) => focus_without_scrolling(&strip),
+            None => focus(".canvas-status"),
+        });
     }
 
     /// For a panel that needs verdicts: attacks each new version of the design for as long as the panel is there.
@@ -206,15 +242,28 @@ impl Board {
         !self.is_surprised.get() && self.opened.read_value().brief.surprise.is_some()
     }
 
-    pub(super) fn surprise(self) {
-        self.is_surprised.set(true);
-        self.store(SURPRISED, "1");
+    /// Puts the design into production, which brings the surprise. With `false`, goes back to before that.
+    pub(super) fn set_launched(self, is_launched: bool) {
+        let sizing = self.sizing.get_untracked();
+        self.knob.set(None);
+        self.launched.set(is_launched.then(|| Arc::clone(&sizing)));
+        if !untrack(|| self.is_pasted()) {
+            self.save(&sizing.design.to_string());
+        }
         self.attack();
+    }
+
+    /// Why Kafka can't turn the launched design into this one, if it can't.
+    pub(super) fn refusal(self) -> Option<String> {
+        match Migration::between(&*self.launched.get()?, &self.sizing.get()) {
+            Migration::Refused(why) => Some(why),
+            Migration::InPlace | Migration::MovesKeys(_) => None,
+        }
     }
 
     /// None until every promise of the design as it is now has its verdict.
     pub(super) fn score(self) -> Option<Score> {
-        let verdicts = self.attacking.verdicts.get();
+        let verdicts = self.attacking.verdicts();
         if !self.is_current.get() || verdicts.len() < self.promises.with(Vec::len) {
             return None;
         }
@@ -241,43 +290,24 @@ impl Board {
         opened.brief.promises(false).into_iter().chain(second_round).map(|promise| usize::from(promise.weight)).sum()
     }
 
-    /// Why the last attack blamed this knob, unless it has been turned since.
-    pub(super) fn blame(self, part: Part, knob: Knob) -> Vec<String> {
-        let now = self.sizing.get().design.get(part, knob);
-        let is_unmoved = self.attacking.target.get().is_some_and(|target| target.design.get(part, knob) == now);
-        let verdicts = self.attacking.verdicts.read();
-        let blaming = verdicts.iter().enumerate().filter(|(index, (_, verdict))| {
-            is_unmoved && verdict.outcome == Outcome::Broken(part, knob) && self.is_revealed(*index)
-        });
-        blaming.map(|(_, (_, verdict))| verdict.says.clone()).collect()
-    }
-
-    /// Whether the cause of this promise's verdict may be shown. The reader's own system isn't a quiz.
-    pub(super) fn is_revealed(self, index: usize) -> bool {
-        self.opened.read_value().name() == OWN
-            || self.attacking.verdict(index).is_some_and(|it| self.revealed.read().contains(&(index, it.outcome)))
-    }
-
-    pub(super) fn reveal(self, index: usize) {
-        let verdict = untrack(|| self.attacking.verdict(index));
-        self.revealed.write().extend(verdict.map(|verdict| (index, verdict.outcome)));
-    }
-
     pub(super) fn open_knob(self, part: Part, knob: Knob, opener: String) {
         self.opener.set_value(opener);
         self.knob.set(Some((part, knob)));
     }
 
-    pub(super) fn watch(self, watched: Watched, opener: String) {
-        self.opener.set_value(opener);
+    pub(super) fn watch(self, promise: usize) {
+        self.opener.set_value(format!("watch-{promise}"));
         self.knob.set(None);
-        self.watched.set(Some(watched));
+        self.blaming.stop();
+        self.watched.set(Some(promise));
     }
 
-    /// Closes the knob or the run.
+    /// Closes the knob, the question or the run.
     pub(super) fn close(self) {
-        if self.knob.get_untracked().is_some() || self.watched.with_untracked(Option::is_some) {
+        let is_open = self.watched.get_untracked().or(self.blaming.asked.get_untracked()).is_some();
+        if is_open || self.knob.get_untracked().is_some() {
             self.knob.set(None);
+            self.blaming.stop();
             self.watched.set(None);
             focus_soon(format!("#{}", self.opener.get_value()));
         }

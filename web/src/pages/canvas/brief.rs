@@ -3,10 +3,10 @@
 use kafka_lab::design::{Brief, Surprise};
 use leptos::prelude::*;
 
-use super::address::{briefs, slugs};
+use super::address::{OWN, briefs, slugs};
 use super::board::Board;
 use super::panels::Tab;
-use super::promises::Promises;
+use super::promises::{Promises, Strip};
 use super::{attack_words, words};
 use crate::platform::course::SceneId;
 use crate::platform::focus::focus_soon;
@@ -18,11 +18,14 @@ use crate::platform::route::Route;
 pub(super) fn BriefColumn(board: Board) -> impl IntoView {
     let Brief { title, lead, surprise, .. } = board.opened.get_value().brief;
     let surprise = move || surprise.clone().filter(|_| board.is_surprised.get()).map(|told| surprised(board, told));
+    let audit = (board.host.is_none() && board.opened.read_value().slug == OWN)
+        .then(|| view! { <p><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
     view! {
         <article class="canvas-brief">
             {board.host.is_none().then(|| view! { <Picker board/> })}
             <h2 class="canvas-title" tabindex="-1">{title}</h2>
             <p class="lead">{lead}</p>
+            {audit}
             {move || surprise()}
             <p class="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
             <Promises board/>
@@ -35,10 +38,13 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
 fn Picker(board: Board) -> impl IntoView {
     let (progress, text, here) = (Progress::use_context(), board.text.get_value(), board.opened.read_value().name());
     let items = briefs(&text).filter_map(|(slug, source)| {
-        let (title, address) = (Brief::parse(source).ok()?.title, href(&Route::beat(SceneId::CANVAS, slug)));
-        let (current, slug) = ((slug == here).then_some("step"), slug.to_owned());
+        let Brief { title, lead, .. } = Brief::parse(source).ok()?;
+        let (address, current) = (href(&Route::beat(SceneId::CANVAS, slug)), (slug == here).then_some("step"));
+        let (slug, summary) = (slug.to_owned(), lead.split_inclusive(". ").next().map(str::to_owned));
         let solved = move || progress.is_solved(SceneId::CANVAS, &slug).then_some(words::SOLVED_MARK);
-        Some(view! { <li><a href=address aria-current=current>{title}</a>{move || solved()}</li> })
+        Some(view! {
+            <li><a href=address aria-current=current>{title}</a>{move || solved()}<p class="note">{summary}</p></li>
+        })
     });
     let items = items.collect_view();
     view! { <details class="canvas-picker"><summary>{words::OTHER_BRIEFS}</summary><ol>{items}</ol></details> }
@@ -51,7 +57,18 @@ fn surprised(board: Board, Surprise { title, says, story, source, .. }: Surprise
         None => view! { <a href=address target="_blank" rel="noreferrer">{words::SOURCE}</a> }.into_any(),
     });
     let story = story.map(|story| view! { <details><summary>{words::REALLY}</summary>{story} " " {source}</details> });
-    view! { <div class="canvas-surprise"><h3 tabindex="-1">{title}</h3><p>{says}</p>{story}</div> }.into_any()
+    let go_back = move |_| {
+        board.set_launched(false);
+        focus_soon(".canvas-status");
+    };
+    view! {
+        <div class="canvas-surprise"><h3 tabindex="-1">{title}</h3><p>{says}</p>{story}</div>
+        <p class="canvas-reason">
+            {words::IN_PRODUCTION} " " <span class="canvas-bad">{move || board.refusal()}</span> " "
+            <button class="canvas-link" type="button" on:click=go_back>{words::UNLAUNCH}</button>
+        </p>
+    }
+    .into_any()
 }
 
 fn status(board: Board) -> String {
@@ -96,7 +113,7 @@ fn NextStep(board: Board) -> impl IntoView {
         Step::Attack => board.attack_in_view(),
         Step::Stop => board.attacking.stop(),
         Step::Ship => {
-            board.surprise();
+            board.set_launched(true);
             focus_soon(".canvas-surprise h3");
         }
         Step::Record => {
@@ -119,6 +136,7 @@ fn NextStep(board: Board) -> impl IntoView {
     });
     view! {
         <div class="canvas-next">
+            <Strip board/>
             <button class="button primary" type="button" on:click=press>{move || label()}</button>
             {next}
             {finish}

@@ -6,9 +6,10 @@ mod address;
 #[path = "../../../content/attack.rs"]
 mod attack_words;
 mod attacking;
+mod blame;
 mod board;
 mod brief;
-mod diagnosis;
+mod gauges;
 mod page;
 mod panels;
 mod picture;

@@ -5,9 +5,11 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened, slugs};
+use super::blame::Guess;
 use super::board::Board;
 use super::brief::BriefColumn;
-use super::panels::Panels;
+use super::gauges::Gauges;
+use super::panels::{Editor, Panels};
 use super::picture::Picture;
 use super::watch::Watch;
 use super::{Notice, words};
@@ -19,6 +21,7 @@ use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::route::{Query, Route};
 use crate::platform::words::notices;
+use crate::widgets::audit::take_chosen_topic;
 use crate::widgets::controls::guarded_button;
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 
@@ -68,6 +71,16 @@ fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option
 #[component]
 fn Canvas(board: Board) -> impl IntoView {
     report(board);
+    let is_own = board.opened.read_value().slug == OWN;
+    // A link's own design wins over a topic that was audited earlier.
+    if is_own && (board.host.is_some() || board.opened.read_value().linked.is_none()) {
+        Effect::new(move |_| {
+            let workload = board.opened.read_value().brief.workload(false);
+            if let Some((design, isr)) = take_chosen_topic(&workload) {
+                untrack(|| board.change_to_pasted(design, isr));
+            }
+        });
+    }
     use_window_event(leptos::ev::keydown, move |event| {
         let is_in_text = event_target::<web_sys::Element>(&event).tag_name() == "TEXTAREA";
         match event.key().as_str() {
@@ -91,12 +104,16 @@ fn Canvas(board: Board) -> impl IntoView {
                 <section class="canvas-stage" aria-label=words::PICTURE>
                     <Tools board/>
                     {move || isr_warning()}
+                    {move || board.blaming.asked.get().map(|promise| view! { <Guess board promise/> })}
                     <Picture board is_live=true/>
+                    <Gauges board/>
                 </section>
                 <Panels board/>
+                // An embedded canvas stays with the brief that its teacher chose.
+                {board.host.is_none().then(|| view! { <Editor board/> })}
             </div>
         </div>
-        {move || board.watched.get().map(|watched| view! { <Watch board watched/> })}
+        {move || board.watched.get().map(|promise| view! { <Watch board promise/> })}
     }
 }
 
@@ -110,6 +127,16 @@ fn report(board: Board) {
     }
     let (brief, title) = board.opened.with_value(|opened| (opened.name(), opened.brief.title.clone()));
     board.tell(Notice::Started { brief, title, max: board.score_max() });
+    // A solved brief opens with its verdicts.
+    Effect::new(move |_| {
+        untrack(|| {
+            let is_solved = progress.is_solved(SceneId::CANVAS, &board.opened.read_value().slug);
+            let is_fresh = board.host.is_none() && board.attacking.target.with(Option::is_none);
+            if is_of_course && is_solved && is_fresh && board.is_surprised.get() {
+                board.attack();
+            }
+        });
+    });
     let score = Memo::new(move |_| board.score());
     Effect::new(move |_| {
         let Some(score) = score.get() else { return };

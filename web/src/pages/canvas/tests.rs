@@ -1,16 +1,14 @@
 //! Checks what the canvas shows for the course's briefs.
 
-use kafka_lab::design::{
-    Attack, Brief, Check, Diagnosis, Judgement, Knob, Part, Replay, SearchCache, Sizing, answered_trade_offs,
-};
+use kafka_lab::design::{Attack, Brief, Check, Knob, Part, Replay, SearchCache, Sizing, answered_trade_offs};
 use kafka_lab::event::EventKind;
 use kafka_lab::groups::member::MemberTurn;
 use kafka_lab::summary::{FindingKind, Summary};
 use kafka_lab_sim::scenario::Scenario;
 
-use super::watch::received;
 use crate::platform::content::{CanvasText, packed};
 use crate::playback::synced::{Side, SyncedRuns};
+use crate::widgets::attack_replay::received;
 
 fn content() -> CanvasText {
     postcard::from_bytes(packed::file(CanvasText::FILE).unwrap()).unwrap()
@@ -112,26 +110,12 @@ fn a_run_without_a_check_gets_names_but_no_zones() {
 }
 
 #[test]
-fn a_guess_is_judged_by_trying_the_settings_other_values() {
-    let brief = payments();
-    let (mut design, check) = (brief.design_of(&brief.references[0]), Check::Ordered { by: "account".to_owned() });
-    design.set(Part::Producer, Knob::Key, "payment").unwrap();
-    let sizing = Sizing::new(design, brief.workload(false));
-    let judge = |guess| {
-        let mut diagnosis = Diagnosis::new(&sizing, &check, Attack::new(&sizing, &check).finish().outcome, guess);
-        finish(|| diagnosis.work(&mut SearchCache::default()))
-    };
-    assert_eq!(judge((Part::Producer, Knob::Key)), Judgement::Cause);
-    assert_eq!(judge((Part::Topic, Knob::Partitions)), Judgement::AlsoFixes("1".to_owned()));
-    assert_eq!(judge((Part::Topic, Knob::Retention)), Judgement::NoFix);
-}
-
-#[test]
-fn every_setting_links_to_a_step() {
+fn every_setting_that_the_course_teaches_links_to_a_step() {
     let lessons = content().lessons;
-    for knob in payments().start().parts().flat_map(Part::knobs) {
-        assert!(lessons.iter().any(|(name, _)| name == knob.name()), "{knob:?}");
-    }
+    let mut unlinked: Vec<_> = payments().start().parts().flat_map(Part::knobs).copied().collect();
+    unlinked.retain(|knob| lessons.iter().all(|(name, _)| name != knob.name()));
+    unlinked.dedup();
+    assert_eq!(unlinked, [Knob::MaxInFlight, Knob::BrokerSize, Knob::RackAware, Knob::Upserts]);
 }
 
 #[test]

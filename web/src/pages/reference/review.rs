@@ -11,7 +11,7 @@ use crate::platform::content::with_file;
 use crate::platform::course::{SceneId, words};
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
-use crate::platform::query::FROM;
+use crate::platform::query::{FROM, OWN_BRIEF};
 use crate::platform::route::{Query, REVIEW, Route};
 use crate::widgets::contents::{ContinueButton, summary};
 
@@ -27,8 +27,7 @@ pub(crate) fn page(query: Query) -> AnyView {
             <MyKafka query=query.clone()/>
             <div class="review">
                 <div class="review-tasks">
-                    {move || vec![missed(&text, progress), designs(&text, progress)]}
-                    {next_steps()}
+                    {move || vec![missed(&text, progress), designs(&text, progress), next_steps(&text, progress)]}
                 </div>
                 {cards}
             </div>
@@ -102,9 +101,15 @@ fn designs(text: &ReviewText, progress: Progress) -> AnyView {
     (!links.is_empty()).then(|| view! { <section><h2>{words::DESIGNS}</h2><ul>{links}</ul></section> }).into_any()
 }
 
-fn next_steps() -> AnyView {
+fn next_steps(text: &ReviewText, progress: Progress) -> AnyView {
+    let mut slugs = text.briefs.iter().map(|(slug, _)| slug.as_str());
+    let unsolved = slugs.find(|slug| !progress.is_solved(SceneId::CANVAS, slug)).unwrap_or(OWN_BRIEF);
     let items = words::SUGGESTIONS.into_iter().map(|(address, label, about)| {
-        view! { <li><a href=href(&Route::parse(address))>{label}</a><p class="note">{about}</p></li> }
+        let route = match Route::parse(address) {
+            Route::Scene { scene: SceneId::CANVAS, .. } => Route::beat(SceneId::CANVAS, unsolved),
+            route => route,
+        };
+        view! { <li><a href=href(&route)>{label}</a><p class="note">{about}</p></li> }
     });
     view! {
         <section>

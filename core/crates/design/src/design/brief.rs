@@ -187,6 +187,13 @@ impl Brief {
         self.read(example).unwrap_or_default()
     }
 
+    /// The designs of its references.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn solutions(&self) -> Vec<Design> {
+        self.references.iter().map(|example| self.design_of(example)).collect()
+    }
+
     fn read(&self, example: &Example) -> Result<Design, Vec<Problem>> {
         let mut changes = self.references.first().into_iter().chain([example]);
         changes.try_fold(self.start(), |design, example| design.with(&example.design, &self.workload))

@@ -11,6 +11,7 @@ mod conflict;
 mod decision;
 mod isr;
 mod knob;
+mod migration;
 mod model;
 mod model_answer;
 mod placement;
@@ -21,7 +22,7 @@ mod workload;
 
 pub use attack::{Attack, Outcome, SearchCache, Verdict};
 #[doc(hidden)]
-pub use attack::{Diagnosis, Judgement, Replay};
+pub use attack::{Case, Change, Diagnosis, Effect, Finding, Fix, Replay};
 pub use brief::{Brief, Check, Example, Promise, Surprise};
 pub use configuration::{ConfigFile, configuration};
 pub use conflict::Conflict;
@@ -31,11 +32,15 @@ pub use decision::{DecisionRecord, TradeOff, trade_offs};
 #[doc(hidden)]
 pub use isr::{IsrSnapshot, PartitionIsr, stop_warning};
 pub use knob::{Difference, Knob, Part};
+#[doc(hidden)]
+pub use migration::{KeyMove, Migration};
 pub use model::{
     BROKERS_MOST, Broker, BrokerSize, Cluster, Commit, Compression, Design, GROUPS_MOST, Group, PARTITIONS_MOST,
     Partitioner, Producer, Rebalance, Topic,
 };
 pub use placement::{Outage, Placement};
+#[doc(hidden)]
+pub use sizing::Gauge;
 pub use sizing::{Basis, Figure, Reading, Sizing};
 pub use text::Problem;
 pub use workload::{Key, Reader, SinkKind, Workload};

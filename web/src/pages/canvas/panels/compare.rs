@@ -6,7 +6,7 @@ use kafka_lab::design::{Brief, Design, Difference, Example, Figure, Sizing};
 use leptos::prelude::*;
 
 use super::figures::reading;
-use crate::pages::canvas::attacking::Attacking;
+use crate::pages::canvas::attacking::{Attacking, Target};
 use crate::pages::canvas::board::Board;
 use crate::pages::canvas::promises::mark;
 use crate::pages::canvas::words;
@@ -66,7 +66,11 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
         Arc::new(Sizing::new(design.clone(), board.opened.read_value().brief.workload(board.is_surprised.get())))
     });
     let attacking = Attacking::default();
-    Effect::new(move |_| attacking.begin(theirs.get(), board.promises.get(), board.isr_of(&theirs.get().design)));
+    // The other design is judged as if it had been launched as it is.
+    Effect::new(move |_| {
+        let target = Target { sizing: theirs.get(), launched: None };
+        attacking.begin(target, board.promises.get(), board.isr_of(&theirs.get().design));
+    });
     board.keep_attacking();
     let knobs = move || {
         let both = [board.sizing.get(), theirs.get()];

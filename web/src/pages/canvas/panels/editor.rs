@@ -10,7 +10,20 @@ use crate::pages::canvas::words;
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 
 #[component]
-pub(super) fn Editor(board: Board, draft: RwSignal<String>) -> impl IntoView {
+pub(in crate::pages::canvas) fn Editor(board: Board) -> impl IntoView {
+    let (is_open, draft) = (RwSignal::new(false), RwSignal::new(board.opened.read_value().source.clone()));
+    // The text gives the solutions away, so it isn't in the page until it is asked for.
+    view! {
+        <div class="canvas-editor">
+            <button class="canvas-link" type="button" aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.update(|is_open| *is_open = !*is_open)>{words::EDIT}</button>
+            {move || is_open.get().then(|| view! { <div class="canvas-panel"><Form board draft/></div> })}
+        </div>
+    }
+}
+
+#[component]
+fn Form(board: Board, draft: RwSignal<String>) -> impl IntoView {
     let read = Memo::new(move |_| Brief::parse(&draft.get()));
     let edited = move || Opened { packed: Some(write_document(&draft.get())), ..board.opened.get_value() };
     // The design comes along, unless the new brief begins with another one. A pasted one needs no address.

@@ -18,10 +18,7 @@ const ACK_TIMEOUT_MS: u32 = 2_000;
 pub(super) fn Record(board: Board) -> impl IntoView {
     board.keep_attacking();
     let questions = Memo::new(move |_| {
-        board
-            .score()
-            .map(|_| answered_trade_offs(&board.sizing.get(), &board.attacking.verdicts.read()))
-            .unwrap_or_default()
+        board.score().map(|_| answered_trade_offs(&board.sizing.get(), &board.attacking.verdicts())).unwrap_or_default()
     });
     let typed = Trigger::new();
     let answers = Memo::new(move |_| {
@@ -85,7 +82,7 @@ fn question(board: Board, asked: TradeOff, model: String, typed: Trigger) -> Any
 fn Taking(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
     let markdown = Signal::derive(move || {
         let Brief { title, lead, .. } = &board.opened.get_value().brief;
-        let (sizing, verdicts) = (&board.sizing.get(), &board.attacking.verdicts.get());
+        let (sizing, verdicts) = (&board.sizing.get(), &board.attacking.verdicts());
         DecisionRecord { title, lead, sizing, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
     });
     let sent = RwSignal::new(None::<String>);
@@ -127,7 +124,7 @@ fn Taking(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
 fn Sheet(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
     let Brief { title, lead, .. } = board.opened.get_value().brief;
     let promises = move || {
-        let rows = board.attacking.verdicts.get().into_iter().map(|(promise, verdict)| {
+        let rows = board.attacking.verdicts().into_iter().map(|(promise, verdict)| {
             let reason = (!verdict.is_kept()).then_some(verdict.says);
             view! { <li>{mark(Some(verdict.outcome))} {promise.says} " " <span class="canvas-bad">{reason}</span></li> }
         });

@@ -14,7 +14,7 @@ const DRAWN_MOST: usize = 216;
 #[component]
 pub(super) fn Brokers(board: Board, is_live: bool) -> impl IntoView {
     let down = Memo::new(move |_| {
-        let verdicts = board.attacking.verdicts.read();
+        let verdicts = board.attacking.verdicts();
         let outage = verdicts.iter().map(|(_, verdict)| &verdict.down).find(|down| !down.is_empty());
         outage.filter(|_| is_live && board.is_current.get()).cloned().unwrap_or_default()
     });

@@ -12,7 +12,7 @@ use crate::widgets::glossary::step_link;
 /// So many changed figures are shown at the knob. The rest are under the picture.
 const CHANGES_SHOWN: usize = 4;
 
-pub(super) fn id_of(part: Part, knob: Knob) -> String {
+pub(in crate::pages::canvas) fn id_of(part: Part, knob: Knob) -> String {
     let place = if let Part::Group(place) | Part::Sink(place) = part { place } else { 0 };
     format!("knob-{}-{place}", knob.name().replace('.', "-"))
 }
@@ -40,13 +40,14 @@ fn setting(board: Board, is_live: bool, part: Part, knob: Knob) -> AnyView {
     let is_open = Memo::new(move |_| board.knob.get() == Some((part, knob)));
     let blame = Memo::new(move |_| board.blame(part, knob));
     let is_blamed = move || !blame.with(Vec::is_empty);
-    let toggle =
-        move |_| if is_open.get_untracked() { board.close() } else { board.open_knob(part, knob, id_of(part, knob)) };
+    let toggle = move |_| if is_open.get_untracked() { board.close() } else { board.select(part, knob) };
+    let is_guessing = move || board.blaming.asked.get().is_some();
     view! {
         <div class="design-knob" class:is-open=move || is_open.get()>
             <button type="button" id=id_of(part, knob) class:is-blamed=move || is_blamed()
                 title=move || is_blamed().then(|| blame.get().join(" "))
-                aria-expanded=move || is_open.get().to_string() on:click=toggle>
+                aria-describedby=move || is_guessing().then_some("guess-question")
+                aria-expanded=move || (!is_guessing()).then(|| is_open.get().to_string()) on:click=toggle>
                 {move || says()}
                 <span class="unseen">{move || is_blamed().then_some(words::BREAKS)}</span>
             </button>
@@ -93,6 +94,7 @@ fn Dial(board: Board, part: Part, knob: Knob, blame: Memo<Vec<String>>) -> impl 
             <p class="canvas-choices">{choices}</p>
             <div role="status">
                 {move || lines("design-says canvas-bad", blame.get())}
+                {move || lines("design-says canvas-bad", board.refusal().into_iter().collect())}
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}
             </div>

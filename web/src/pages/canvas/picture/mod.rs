@@ -5,13 +5,15 @@
 mod brokers;
 mod knob;
 
-use kafka_lab::design::{Group, Knob, Part, Sizing};
+use kafka_lab::design::{Group, Knob, Outcome, Part, Sizing};
 use kafka_lab::words::counted;
 use leptos::prelude::*;
 
 use self::brokers::Brokers;
-use self::knob::{Knobs, id_of};
+use self::knob::Knobs;
+pub(super) use self::knob::id_of;
 use super::board::Board;
+use super::promises::pin;
 use super::words;
 
 /// More consumers than this are only counted.
@@ -27,7 +29,7 @@ pub(super) fn Picture(board: Board, is_live: bool) -> impl IntoView {
         others => Some(words::other_groups(others)),
     };
     view! {
-        <div class="design" class:is-live=is_live>
+        <div class="design" class:is-live=is_live class:is-guessing=move || board.blaming.asked.get().is_some()>
             <div class="design-part design-producer">
                 <h3 on:click=opens(board, is_live, Part::Producer, Knob::Key)>
                     {move || sizing.get().workload.source.clone()}
@@ -35,6 +37,7 @@ pub(super) fn Picture(board: Board, is_live: bool) -> impl IntoView {
                 <p class="design-fact">{move || words::peak(&counted(sizing.get().workload.peak_rate()))}</p>
                 <p class="design-fact">{move || words::average(&counted(sizing.get().workload.rate.into()))}</p>
                 <Knobs board is_live part=Part::Producer/>
+                {pins(board, is_live, Part::Producer)}
             </div>
             <div class="design-kafka">
                 <div class="design-part design-topic">
@@ -42,8 +45,12 @@ pub(super) fn Picture(board: Board, is_live: bool) -> impl IntoView {
                         {move || sizing.get().design.name_of(Part::Topic)}
                     </h3>
                     <Knobs board is_live part=Part::Topic/>
+                    {pins(board, is_live, Part::Topic)}
                 </div>
-                <Brokers board is_live/>
+                <div class="design-part design-machines">
+                    <Brokers board is_live/>
+                    {pins(board, is_live, Part::Cluster)}
+                </div>
                 <div class="design-part design-cluster"><Knobs board is_live part=Part::Cluster/></div>
             </div>
             <div class="design-readers">
@@ -55,12 +62,28 @@ pub(super) fn Picture(board: Board, is_live: bool) -> impl IntoView {
     }
 }
 
-/// A click on a drawing opens the knob that shapes it. The keyboard goes to the knobs themselves.
+/// The promises that the last attack broke, on the box where the harm shows.
+fn pins(board: Board, is_live: bool, part: Part) -> Option<AnyView> {
+    is_live.then(|| {
+        let broken = move || {
+            let Some(target) = board.attacking.target.get() else { return Vec::new() };
+            let findings = board.attacking.findings.read();
+            let here = findings.iter().enumerate().filter(|(_, (promise, finding))| {
+                matches!(finding.verdict.outcome, Outcome::Broken(..)) && promise.check.shows_at(&target.sizing) == part
+            });
+            here.map(|(place, _)| place).collect()
+        };
+        let children = move |place| pin(board, place);
+        view! { <div class="design-pins"><For each=broken key=|place| *place children/></div> }.into_any()
+    })
+}
+
+/// A click on a drawing selects the knob that shapes it. The keyboard goes to the knobs themselves.
 fn opens(board: Board, is_live: bool, part: Part, knob: Knob) -> impl Fn(web_sys::MouseEvent) {
     move |event| {
         event.stop_propagation();
         if is_live {
-            board.open_knob(part, knob, id_of(part, knob));
+            board.select(part, knob);
         }
     }
 }
@@ -76,11 +99,14 @@ fn reader(board: Board, is_live: bool, place: usize) -> AnyView {
                 <div class="design-members" on:click=opens(board, is_live, Part::Group(place), Knob::Consumers)>
                     {move || of_group(members)}
                 </div>
+                <p class="design-fact">{move || of_group(speed)}</p>
                 <Knobs board is_live part=Part::Group(place)/>
+                {pins(board, is_live, Part::Group(place))}
             </div>
             <div class="design-part design-sink">
                 <p on:click=opens(board, is_live, Part::Group(place), Knob::Commit)>{move || of_group(sink)}</p>
                 <Knobs board is_live part=Part::Sink(place)/>
+                {pins(board, is_live, Part::Sink(place))}
             </div>
         </div>
     }
@@ -95,6 +121,10 @@ fn members(sizing: &Sizing, group: &Group) -> AnyView {
         view! { <i class:is-idle=is_idle></i> }
     });
     view! { <h3>{group.name.clone()}</h3><span aria-hidden="true">{dots.collect_view()}</span> }.into_any()
+}
+
+fn speed(sizing: &Sizing, group: &Group) -> AnyView {
+    words::speed(&counted(sizing.consumer_speed(group))).into_any()
 }
 
 fn sink(sizing: &Sizing, group: &Group) -> AnyView {

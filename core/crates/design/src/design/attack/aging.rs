@@ -1,7 +1,7 @@
 //! A consumer stays away while retention and the log cleaner do their work.
 
-use super::Verdict;
 use super::trial::{Played, Trial, judge, script, wait, writer};
+use super::{Failure, Finding, consumers};
 use crate::design::knob::{Knob, Part};
 use crate::design::sizing::Sizing;
 use crate::design::units::{HOUR_MS, time};
@@ -56,7 +56,7 @@ fn shared<'a>(sizing: &'a Sizing, by: &str) -> Option<&'a Key> {
     sizing.key().filter(|key| key.name != by && key.values.is_some())
 }
 
-pub(super) fn replay(sizing: &Sizing, hours: u16) -> Verdict {
+pub(super) fn replay(sizing: &Sizing, hours: u16) -> Finding {
     let (long, margin) = (in_words(hours), margin(sizing, Knob::Retention, hours));
     judge(vec![absence(sizing, hours)], &format!("A consumer that came back after {long} got every record.{margin}"))
 }
@@ -77,17 +77,21 @@ pub(super) fn absence(sizing: &Sizing, hours: u16) -> Trial {
         true => (Knob::Retention, format!("Records are deleted after {}, read or not", retention(sizing))),
         false => (Knob::Cleanup, "Compaction deletes each key's older records".to_owned()),
     };
-    let verdict =
-        Verdict::broken(Part::Topic, knob, format!("{why}, so a consumer that is away for {long} misses some."));
+    let finding = Finding::broken(
+        Failure::Removed,
+        Part::Topic,
+        knob,
+        format!("{why}, so a consumer that is away for {long} misses some."),
+    );
     let steps = [
         "Four records arrive while the consumer is away.",
         "The broker cleans up its log without waiting for anyone.",
         "The consumer is back, but it never gets the first record, ada 50.",
     ];
-    Trial { verdict: verdict.shown_by(script, &steps), breaks: Played::misses_one }
+    Trial { finding: finding.shown_by(script, &steps), breaks: Played::misses_one }
 }
 
-pub(super) fn rebuild(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
+pub(super) fn rebuild(sizing: &Sizing, by: &str, hours: u16) -> Finding {
     let (set_up, away, long, shared) = (set_up(sizing), away(hours), in_words(hours), shared(sizing, by));
     let second = if shared.is_some() { "ada" } else { "bo" };
     let script = script![
@@ -115,13 +119,15 @@ pub(super) fn rebuild(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
         "In between, the broker cleans up its log.",
         "A new consumer has read the whole log, but it didn't get all four.",
     ];
-    let trial =
-        Trial { verdict: Verdict::broken(part, knob, why).shown_by(script, &steps), breaks: Played::misses_one };
+    let trial = Trial {
+        finding: Finding::broken(Failure::Removed, part, knob, why).shown_by(script, &steps),
+        breaks: Played::misses_one,
+    };
     let margin = margin(sizing, Knob::Retention, hours);
     judge(vec![trial], &format!("After {long}, a new consumer still found the last value of each {by}.{margin}"))
 }
 
-pub(super) fn deletes(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
+pub(super) fn deletes(sizing: &Sizing, by: &str, hours: u16) -> Finding {
     let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
     let compacts = sizing.design.topic.cleanup.compacts() && !expires(sizing, hours);
     let shared = shared(sizing, by).filter(|_| compacts);
@@ -152,9 +158,14 @@ pub(super) fn deletes(sizing: &Sizing, by: &str, hours: u16) -> Verdict {
         "The tombstone itself is removed from the log.",
         "The consumer is back, but it never learns that ada 50 was deleted.",
     ];
-    let verdict = Verdict::broken(part, knob, says).shown_by(script, &steps);
+    let finding = Finding::broken(Failure::Removed, part, knob, says).shown_by(script, &steps);
     // The tombstone is the second record.
-    let trial = Trial { verdict, breaks: |played| played.read().iter().all(|record| record.count != 2) };
+    let trial = Trial { finding, breaks: |played| played.read().iter().all(|record| record.count != 2) };
     let margin = margin(sizing, limit, hours);
-    judge(vec![trial], &format!("A consumer that came back after {long} still found the tombstone.{margin}"))
+    // A consumer can skip a tombstone like any other record.
+    let crashes = (0..sizing.design.groups.len()).flat_map(|group| consumers::skips_on_crash(sizing, group));
+    judge(
+        crashes.chain([trial]).collect(),
+        &format!("A consumer that came back after {long} still found the tombstone.{margin}"),
+    )
 }

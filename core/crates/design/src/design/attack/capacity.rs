@@ -1,7 +1,7 @@
 //! Promises about amounts. The formulas of [`Sizing`] judge them, and a world shows those that it can.
 
-use super::Verdict;
 use super::trial::{READER, producer, script, writer};
+use super::{Failure, Finding};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
@@ -10,8 +10,8 @@ use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, ti
 use crate::words::count;
 use crate::words::counted;
 
-fn calculated(says: &str) -> Verdict {
-    Verdict::kept(format!("{says} This is a calculation, not a run."))
+fn calculated(says: &str) -> Finding {
+    Finding::kept(format!("{says} This is a calculation, not a run."))
 }
 
 /// How busy a group's busiest consumer is at the peak, in millionths.
@@ -24,7 +24,19 @@ pub(super) fn busiest_group(sizing: &Sizing) -> Option<usize> {
     (0..sizing.design.groups.len()).max_by_key(|group| utilisation(sizing, *group))
 }
 
-pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
+/// Why a group falls behind, starting with the cause that is hardest to remove.
+fn overloads(sizing: &Sizing, place: usize) -> impl Iterator<Item = Failure> {
+    let group = &sizing.design.groups[place];
+    let loads = [
+        (Failure::HotKey(place), sizing.key().map_or(0, |key| sizing.at_peak(key.hottest()))),
+        (Failure::HotPartition(place), sizing.at_peak(sizing.fullest())),
+        (Failure::Lagging(place), sizing.consumer_load(group)),
+    ];
+    let speed = sizing.consumer_speed(group);
+    loads.into_iter().filter(move |(_, load)| *load > speed).map(|(failure, _)| failure)
+}
+
+pub(super) fn keeps_up(sizing: &Sizing) -> Finding {
     let groups = &sizing.design.groups;
     let Some(place) = busiest_group(sizing) else { return calculated("No group reads this topic.") };
     let (group, name) = (&groups[place], &groups[place].name);
@@ -35,16 +47,17 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
         ));
     }
     let (load, speed) = (sizing.consumer_load(group), sizing.consumer_speed(group));
-    let (part, knob, why) = match sizing.key().filter(|key| sizing.at_peak(key.hottest()) > speed) {
-        Some(key) => (
+    let failure = overloads(sizing, place).next().unwrap_or(Failure::Lagging(place));
+    let (part, knob, why) = match (failure, sizing.key()) {
+        (Failure::HotKey(_), Some(key)) => (
             Part::Producer,
             Knob::Key,
             format!("One {} alone sends more than that, and a key can't be split.", key.name),
         ),
-        None if sizing.at_peak(sizing.fullest()) > speed => {
+        (Failure::HotPartition(_), _) => {
             (Part::Topic, Knob::Partitions, "Even a single partition is too much for it.".to_owned())
         }
-        None => (
+        _ => (
             Part::Group(place),
             Knob::Consumers,
             format!("It has to read {}.", count(sizing.partitions_each(group), "partition")),
@@ -72,7 +85,10 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
          and takes {} to process.",
         time(work_ms)
     );
-    Verdict::broken(part, knob, says).shown_by(
+    let finding = Finding::broken(failure, part, knob, says)
+        .hiding((0..groups.len()).flat_map(|place| overloads(sizing, place)))
+        .measured("the busiest consumer's load", utilisation(sizing, place), percent);
+    finding.shown_by(
         script,
         &[
             &slowed,
@@ -82,49 +98,57 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Verdict {
 }
 
 /// More brokers only help if there are partitions for them.
-fn too_small(sizing: &Sizing, says: String) -> Verdict {
+fn too_small(sizing: &Sizing, failure: Failure, says: String) -> Finding {
     match sizing.partitions_in_use() < sizing.design.cluster.brokers.len() {
-        true => Verdict::broken(Part::Topic, Knob::Partitions, format!("{says} Some brokers lead no partition.")),
-        false => Verdict::broken(Part::Cluster, Knob::Brokers, says),
+        true => {
+            Finding::broken(failure, Part::Topic, Knob::Partitions, format!("{says} Some brokers lead no partition."))
+        }
+        false => Finding::broken(failure, Part::Cluster, Knob::Brokers, says),
     }
 }
 
-fn keeps_growing(sizing: &Sizing) -> Verdict {
-    let knob = if sizing.design.topic.cleanup.deletes() { Knob::Retention } else { Knob::Cleanup };
-    Verdict::broken(Part::Topic, knob, "No record is ever removed, so the disks fill up.".to_owned())
+fn network_full(sizing: &Sizing, used: u64, says: String) -> Finding {
+    let share = scaled(used, MILLION, sizing.design.cluster.size.network());
+    too_small(sizing, Failure::NetworkFull, says).measured("network use", share, percent)
 }
 
-pub(super) fn fits(sizing: &Sizing) -> Verdict {
+fn keeps_growing(sizing: &Sizing) -> Finding {
+    let knob = if sizing.design.topic.cleanup.deletes() { Knob::Retention } else { Knob::Cleanup };
+    Finding::broken(Failure::UnboundedLog, Part::Topic, knob, "No record is ever removed, so the disks fill up.".into())
+        .hiding([Failure::DiskFull, Failure::NetworkFull, Failure::OverLimit])
+}
+
+pub(super) fn fits(sizing: &Sizing) -> Finding {
     let size = sizing.design.cluster.size;
     let Some(used) = sizing.disk_bytes() else { return keeps_growing(sizing) };
     let [needs, disk, moves, network] = [used, size.disk_bytes(), sizing.network(), size.network()].map(bytes);
+    let is_network_full = sizing.network() > size.network();
     if used > size.disk_bytes() {
-        return too_small(
-            sizing,
-            format!("The fullest broker needs {needs} of disk but has {disk}. Add capacity, or store less."),
-        );
+        let says = format!("The fullest broker needs {needs} of disk but has {disk}. Add capacity, or store less.");
+        return too_small(sizing, Failure::DiskFull, says)
+            .hiding(is_network_full.then_some(Failure::NetworkFull))
+            .measured("disk use", scaled(used, MILLION, size.disk_bytes()), percent);
     }
-    if sizing.network() > size.network() {
-        return too_small(
-            sizing,
-            format!(
-                "At the peak, the busiest broker needs {moves}/s of bandwidth but has {network}/s. Add capacity, or \
-                 send fewer bytes."
-            ),
+    if is_network_full {
+        let says = format!(
+            "At the peak, the busiest broker needs {moves}/s of bandwidth but has {network}/s. Add capacity, or send \
+             fewer bytes."
         );
+        return network_full(sizing, sizing.network(), says);
     }
     calculated(&format!(
         "With all brokers up, each uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."
     ))
 }
 
-pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Verdict {
+pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Finding {
     if sizing.failover_ms().is_none() {
-        return Verdict::broken(
-            Part::Topic,
-            Knob::ReplicationFactor,
-            "There is no second copy to recover from.".to_owned(),
-        );
+        let says = "There is no second copy to recover from.".to_owned();
+        return Finding::broken(Failure::NoCopyLeft, Part::Topic, Knob::ReplicationFactor, says).hiding([
+            Failure::UnboundedLog,
+            Failure::NetworkFull,
+            Failure::OverLimit,
+        ]);
     }
     if sizing.topic_bytes().is_none() {
         return keeps_growing(sizing);
@@ -135,12 +159,15 @@ pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Verdict {
         Some(ms) if ms <= u64::from(hours) * HOUR_MS => {
             calculated(&format!("{load} A new broker catches up in {}.", time(ms)))
         }
-        Some(ms) => too_small(sizing, format!("A new broker takes {} to copy what the lost one had.", time(ms))),
-        None => too_small(sizing, load),
+        Some(ms) => {
+            let says = format!("A new broker takes {} to copy what the lost one had.", time(ms));
+            too_small(sizing, Failure::OverLimit, says).measured("the time to replace a broker", ms, time)
+        }
+        None => network_full(sizing, used, load).hiding([Failure::OverLimit]),
     }
 }
 
-pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
+pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
     let design = &sizing.design;
     let (replicas, limit_ms) = (design.topic.replication_factor, u64::from(limit_ms));
     let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));
@@ -168,9 +195,10 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
         false if design.cluster.zones().len() > 1 => (Part::Cluster, Knob::Zones),
         false => (Part::Producer, Knob::Acks),
     };
+    let finding = Finding::broken(Failure::OverLimit, part, knob, says).measured("the write latency", ms, time);
     if queue_ms > 0 {
         // Simulated brokers handle a connection's requests concurrently, so a run can't show the queue.
-        return Verdict::broken(part, knob, says);
+        return finding;
     }
     let mut shown = design.clone();
     shown.producer.linger_ms = u32::try_from(batch_ms).unwrap_or(u32::MAX);
@@ -193,10 +221,10 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Verdict {
         &format!("Then it is sent, and the producer waits for {whom}."),
         &format!("That took {}, but the limit is {limit_ms} ms.", time(ms)),
     ];
-    Verdict::broken(part, knob, says).shown_by(script, &steps)
+    finding.shown_by(script, &steps)
 }
 
-pub(super) fn budget(sizing: &Sizing, limit: u32) -> Verdict {
+pub(super) fn budget(sizing: &Sizing, limit: u32) -> Finding {
     let [brokers, consumers, transfer] = sizing.costs();
     let says = format!(
         "It costs {} a month: {} for brokers, {} for consumers and {} for traffic between zones.",
@@ -206,7 +234,7 @@ pub(super) fn budget(sizing: &Sizing, limit: u32) -> Verdict {
         dollars(transfer)
     );
     if sizing.cost() <= limit.into() {
-        return Verdict::kept(says);
+        return Finding::kept(says);
     }
     let groups = &sizing.design.groups;
     let (part, knob) = match (0..groups.len()).max_by_key(|place| groups[*place].consumers) {
@@ -215,5 +243,5 @@ pub(super) fn budget(sizing: &Sizing, limit: u32) -> Verdict {
         _ if sizing.design.cluster.size == BrokerSize::Small => (Part::Cluster, Knob::Brokers),
         _ => (Part::Cluster, Knob::BrokerSize),
     };
-    Verdict::broken(part, knob, says)
+    Finding::broken(Failure::OverLimit, part, knob, says).measured("the monthly cost", sizing.cost(), dollars)
 }

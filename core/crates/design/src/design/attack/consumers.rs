@@ -1,13 +1,13 @@
 //! Consumers crash, are restarted, or meet slow records.
 
 use super::trial::{C1, Played, Trial, judge, script, wait, writer};
-use super::{Verdict, Work, aging, order, searches};
+use super::{Failure, Finding, Work, aging, order, searches};
 use crate::command::{Acks, Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
 use crate::design::sizing::Sizing;
-use crate::design::units::{HOUR_MS, time};
+use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
 use crate::design::workload::SinkKind;
 use crate::event::EventKind;
 use crate::goal::Quantity;
@@ -15,7 +15,7 @@ use crate::groups::member::MemberTurn;
 use crate::ids::ConsumerIndex;
 use crate::words::count;
 
-pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
+pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Finding {
     let caveat = match sizing.design.producer.acks {
         Acks::None => " With acks=0, that only covers records that reach the log.",
         Acks::Leader | Acks::All => "",
@@ -27,17 +27,18 @@ pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Verdict {
 /// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
 pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     let group = &sizing.design.groups[place];
-    if sizing.design.producer.acks == Acks::None && (sizing.ignores_repeats(group) || sizing.is_atomic(group)) {
-        return searches::for_a_loss(&sizing.design, 1);
-    }
-    if sizing.ignores_repeats(group) {
+    if sizing.ignores_repeats(group) || sizing.is_atomic(group) {
         let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
                     makes repeats harmless.";
-        return Work::Done(judge(skips(sizing, place), held));
-    }
-    if sizing.is_atomic(group) {
-        let input = judge(vec![order::duplicate(sizing), aging::absence(sizing, 1)], "");
-        return if input.is_kept() { searches::for_a_zombie(place) } else { Work::Done(input) };
+        let finding = match sizing.is_atomic(group) {
+            true => judge(vec![order::duplicate(sizing), aging::absence(sizing, 1)], ""),
+            false => judge(skips(sizing, place), held),
+        };
+        return match finding.verdict.is_kept() {
+            true if sizing.design.producer.acks == Acks::None => searches::for_a_loss(&sizing.design, 1),
+            true if sizing.is_atomic(group) => searches::for_a_zombie(place),
+            _ => Work::Done(finding),
+        };
     }
     let sink = sizing.workload.reader(&group.name).sink;
     let (part, knob) = if sink == SinkKind::Database {
@@ -59,31 +60,34 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
         "It crashes before it commits.",
         "The consumer has started over, so ada +50 is processed twice.",
     ];
-    let repeats = crashes(sizing, place, &Verdict::broken(part, knob, says), &steps, |played| {
-        played.number(&Quantity::Repeated(C1)) > 0
-    });
+    let repeats =
+        crashes(sizing, place, &Finding::broken(Failure::Repeated(place), part, knob, says), &steps, |played| {
+            played.number(&Quantity::Repeated(C1)) > 0
+        });
     let trials = skips(sizing, place).into_iter().chain(repeats).chain([order::duplicate(sizing)]);
     Work::Done(judge(trials.collect(), "Crashes and lost replies neither skipped nor repeated a record."))
 }
 
 fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
+    skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, 1)]).collect()
+}
+
+pub(super) fn skips_on_crash(sizing: &Sizing, place: usize) -> Vec<Trial> {
     let says = "A consumer that commits first and then crashes skips the records it just polled.".to_owned();
     let steps = [
         "The consumer polls a record and commits its offset.",
         "It crashes before the work is done.",
         "The consumer has moved on. It received ada +50, but never processed it.",
     ];
-    let verdict = Verdict::broken(Part::Group(place), Knob::Commit, says);
-    let mut trials = crashes(sizing, place, &verdict, &steps, |played| played.number(&Quantity::Skipped(C1)) > 0);
-    trials.push(aging::absence(sizing, 1));
-    trials
+    let finding = Finding::broken(Failure::Skipped(place), Part::Group(place), Knob::Commit, says);
+    crashes(sizing, place, &finding, &steps, |played| played.number(&Quantity::Skipped(C1)) > 0)
 }
 
 /// A run for each step of the consumer's loop, with a crash after that step.
 fn crashes(
     sizing: &Sizing,
     place: usize,
-    verdict: &Verdict,
+    finding: &Finding,
     steps: &[&str],
     breaks: fn(&Played) -> bool,
 ) -> Vec<Trial> {
@@ -103,7 +107,7 @@ fn crashes(
             "{before}restart c1",
             "{after}",
         ];
-        Trial { verdict: verdict.clone().shown_by(script, steps), breaks }
+        Trial { finding: finding.clone().shown_by(script, steps), breaks }
     };
     (1..=program.len()).map(trial).collect()
 }
@@ -112,12 +116,12 @@ fn crashes(
 const MEMBERS_MOST: u8 = 48;
 const PARTITIONS_MOST: u16 = 200;
 
-pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
+pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Finding {
     let (group, partitions) = (&sizing.design.groups[place], sizing.design.topic.partitions);
     let members =
         u8::try_from(group.consumers).ok().filter(|members| *members <= MEMBERS_MOST && partitions <= PARTITIONS_MOST);
     let Some(members) = members else {
-        return Verdict::unknown(&format!(
+        return Finding::unknown(&format!(
             "The canvas plays deployments of up to {MEMBERS_MOST} consumers and {PARTITIONS_MOST} partitions. Scene \
              07 handles larger ones."
         ));
@@ -140,7 +144,7 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
         time(stopped_ms)
     );
     if stopped_ms <= u64::from(seconds) * 1_000 {
-        return Verdict::kept(format!(
+        return Finding::kept(format!(
             "{says} Checked with one run, in which a restart takes 10 s and work between polls takes 2 s."
         ));
     }
@@ -150,23 +154,25 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
         "A smaller group with the same settings is restarted, one consumer at a time.",
         "Each restart leaves partitions without a reader for a while.",
     ];
-    Verdict::broken(Part::Group(place), knob, says).shown_by(small.script().unwrap_or_default(), &steps)
+    Finding::broken(Failure::OverLimit, Part::Group(place), knob, says)
+        .measured("the average pause", stopped_ms, time)
+        .shown_by(small.script().unwrap_or_default(), &steps)
 }
 
 /// One record stands for a full poll.
-pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdict {
+pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Finding {
     let group = &sizing.design.groups[place];
     let (poll_ms, allowed_ms) =
         (u64::from(group.max_poll_records) * u64::from(seconds) * 1_000, u64::from(group.max_poll_interval_ms));
     let takes = format!("Processing {} takes {}", count(group.max_poll_records, "record"), time(poll_ms));
     let timeout_ms = u64::from(group.transaction_timeout_ms());
     if group.commit == Commit::InTransaction && timeout_ms < poll_ms.min(allowed_ms) {
-        return slow_transaction(place, &takes, timeout_ms);
+        return slow_transaction(place, &takes, poll_ms, timeout_ms);
     }
     // A static member's partition only moves once its session has run out, too.
     let lasts_ms = poll_ms.min(allowed_ms) + if group.is_static { 60_000 } else { 10_000 };
     if lasts_ms > HOUR_MS {
-        return Verdict::unknown("The lab can't play a poll that takes an hour or more.");
+        return Finding::unknown("The lab can't play a poll that takes an hour or more.");
     }
     let (member, work_ms) = (Some(group.membership()), u32::try_from(poll_ms.min(24 * HOUR_MS)).unwrap_or(u32::MAX));
     let settings =
@@ -193,16 +199,21 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Verdi
         "It keeps sending heartbeats, but it doesn't poll again in time.",
         "c1 is out of the group and can't commit, so c2 starts the same work again.",
     ];
-    let verdict = Verdict::broken(Part::Group(place), Knob::MaxPollRecords, says).shown_by(script, &steps);
+    let finding = overdue(place, poll_ms, allowed_ms, says).shown_by(script, &steps);
     let trial = Trial {
-        verdict,
+        finding,
         breaks: |played| played.has(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })),
     };
     judge(vec![trial], &format!("{takes}, and the consumer stays in its group."))
 }
 
+fn overdue(place: usize, poll_ms: u64, limit_ms: u64, says: String) -> Finding {
+    let finding = Finding::broken(Failure::OverLimit, Part::Group(place), Knob::MaxPollRecords, says);
+    finding.measured("a poll's share of its time limit", scaled(poll_ms, MILLION, limit_ms), percent)
+}
+
 /// A transaction that is still open at its timeout (Kafka: `TransactionCoordinator.abortTimedOutTransactions`).
-fn slow_transaction(place: usize, takes: &str, timeout_ms: u64) -> Verdict {
+fn slow_transaction(place: usize, takes: &str, poll_ms: u64, timeout_ms: u64) -> Finding {
     let script = script![
         "cluster brokers=1 transaction.state.log.num.partitions=1",
         "producer p1 transactional.id=x1 transaction.timeout.ms={timeout_ms}",
@@ -222,8 +233,8 @@ fn slow_transaction(place: usize, takes: &str, timeout_ms: u64) -> Verdict {
         "It is still working on the rest of the poll when the transaction times out.",
         "The coordinator has aborted the transaction, so the work has to be done again.",
     ];
-    let verdict = Verdict::broken(Part::Group(place), Knob::MaxPollRecords, says).shown_by(script, &steps);
+    let finding = overdue(place, poll_ms, timeout_ms, says).shown_by(script, &steps);
     // The script never ends the transaction, so anything after the result is an abort marker.
-    let trial = Trial { verdict, breaks: |played| played.number(&Quantity::Stored) > 1 };
+    let trial = Trial { finding, breaks: |played| played.number(&Quantity::Stored) > 1 };
     judge(vec![trial], &format!("{takes}, and the transaction stays open."))
 }

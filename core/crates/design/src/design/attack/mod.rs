@@ -7,6 +7,7 @@ mod aging;
 mod capacity;
 mod consumers;
 mod diagnosis;
+mod finding;
 mod order;
 mod outage;
 mod replay;
@@ -15,15 +16,18 @@ mod trial;
 
 use super::brief::Check;
 use super::knob::{Knob, Part};
+use super::migration::Migration;
 use super::sizing::Sizing;
-pub use diagnosis::{Diagnosis, Judgement};
+pub use diagnosis::{Case, Change, Diagnosis, Fix};
+use finding::Failure;
+pub use finding::{Effect, Finding};
 pub use replay::Replay;
 use searches::{Search, SearchKey};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Kept,
-    /// By this knob, more than by any other.
+    /// With the setting that is the first suspect. Changing it alone may not help.
     Broken(Part, Knob),
     /// The design is beyond what the attack can handle.
     Unknown,
@@ -55,26 +59,6 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    fn new(outcome: Outcome, says: String) -> Verdict {
-        Verdict { outcome, says, script: None, steps: Vec::new(), down: Vec::new() }
-    }
-
-    fn kept(says: String) -> Verdict {
-        Verdict::new(Outcome::Kept, says)
-    }
-
-    fn broken(part: Part, knob: Knob, says: String) -> Verdict {
-        Verdict::new(Outcome::Broken(part, knob), says)
-    }
-
-    fn unknown(says: &str) -> Verdict {
-        Verdict::new(Outcome::Unknown, says.to_owned())
-    }
-
-    fn shown_by(self, script: String, steps: &[&str]) -> Verdict {
-        Verdict { script: Some(script), steps: steps.iter().map(|step| (*step).to_owned()).collect(), ..self }
-    }
-
     #[must_use]
     pub fn is_kept(&self) -> bool {
         self.outcome == Outcome::Kept
@@ -88,20 +72,32 @@ pub struct Attack(Work);
 #[derive(Debug)]
 enum Work {
     Searching(Box<Search>),
-    Done(Verdict),
+    Done(Finding),
 }
 
 impl Attack {
     #[must_use]
     pub fn new(sizing: &Sizing, check: &Check) -> Attack {
+        Attack::since_launch(sizing, check, None)
+    }
+
+    /// Also judges the migration from the launched design, if there is one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn since_launch(sizing: &Sizing, check: &Check, launched: Option<&Sizing>) -> Attack {
+        let moves = match launched.map_or(Migration::InPlace, |launched| Migration::between(launched, sizing)) {
+            Migration::InPlace => Vec::new(),
+            Migration::MovesKeys(moves) => moves,
+            Migration::Refused(why) => return Attack(Work::Done(Finding::unknown(&why))),
+        };
         let Some(place) = check.group().map_or(Some(0), |name| sizing.design.group_named(name)) else {
-            return Attack(Work::Done(Verdict::unknown("This design doesn't have that group.")));
+            return Attack(Work::Done(Finding::unknown("This design doesn't have that group.")));
         };
         Attack(Work::Done(match check {
             Check::Durable { failures } => return Attack(searches::for_a_loss(&sizing.design, *failures)),
             Check::ExactlyOnce { .. } => return Attack(consumers::exactly_once(sizing, place)),
             Check::Available { down } => outage::available(sizing, *down),
-            Check::Ordered { by } => order::ordered(sizing, by),
+            Check::Ordered { by } => order::ordered(sizing, by, &moves),
             Check::StoredOnce => order::stored_once(sizing),
             Check::AtLeastOnce { .. } => consumers::at_least_once(sizing, place),
             Check::Deploys { seconds, .. } => consumers::deploys(sizing, place, *seconds),
@@ -119,9 +115,13 @@ impl Attack {
 
     /// Works for a few milliseconds. Returns the verdict once there is one.
     pub fn work(&mut self) -> Option<Verdict> {
+        self.find().map(|finding| finding.verdict)
+    }
+
+    fn find(&mut self) -> Option<Finding> {
         match &mut self.0 {
             Work::Searching(search) => search.work(),
-            Work::Done(verdict) => Some(verdict.clone()),
+            Work::Done(finding) => Some(finding.clone()),
         }
     }
 
@@ -147,16 +147,45 @@ impl Attack {
 
 /// The searches that have been finished. One takes seconds, and most knobs make no difference to it.
 #[derive(Debug, Default)]
-pub struct SearchCache(Vec<(SearchKey, Verdict)>);
+pub struct SearchCache(Vec<(SearchKey, Finding)>);
 
 impl SearchCache {
     /// As [`Attack::work`], without doing the same search twice.
     pub fn work(&mut self, attack: &mut Attack) -> Option<Verdict> {
-        let Work::Searching(search) = &mut attack.0 else { return attack.work() };
+        self.find(attack).map(|finding| finding.verdict)
+    }
+
+    /// The same, with the failures behind the verdict.
+    #[doc(hidden)]
+    pub fn find(&mut self, attack: &mut Attack) -> Option<Finding> {
+        let Work::Searching(search) = &mut attack.0 else { return attack.find() };
         let key = search.key();
-        if let Some((_, verdict)) = self.0.iter().find(|(known, _)| *known == key) {
-            return Some(verdict.clone());
+        if let Some((_, finding)) = self.0.iter().find(|(known, _)| *known == key) {
+            return Some(finding.clone());
         }
-        search.work().inspect(|verdict| self.0.push((key, verdict.clone())))
+        search.work().inspect(|finding| self.0.push((key, finding.clone())))
+    }
+}
+
+impl Check {
+    /// The part of a design where the harm shows when this check fails. The cause may be elsewhere.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shows_at(&self, sizing: &Sizing) -> Part {
+        let named = self.group().and_then(|name| sizing.design.group_named(name));
+        let reader = match self {
+            Check::Latency { .. } => return Part::Producer,
+            Check::Durable { .. }
+            | Check::Available { .. }
+            | Check::Fits
+            | Check::Recovers { .. }
+            | Check::Budget { .. } => return Part::Cluster,
+            Check::StoredOnce | Check::Replay { .. } | Check::Rebuild { .. } | Check::Deletes { .. } => None,
+            Check::Ordered { .. } => sizing.design.groups.first().map(|_| Part::Group(0)),
+            Check::KeepsUp => capacity::busiest_group(sizing).map(Part::Group),
+            Check::Deploys { .. } | Check::SlowRecords { .. } => named.map(Part::Group),
+            Check::AtLeastOnce { .. } | Check::ExactlyOnce { .. } => named.map(Part::Sink),
+        };
+        reader.unwrap_or(Part::Topic)
     }
 }

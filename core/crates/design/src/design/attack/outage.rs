@@ -1,7 +1,7 @@
 //! A broker or a zone goes down, and then a record is sent.
 
-use super::Verdict;
 use super::trial::{READER, Trial, judge, producer, script};
+use super::{Failure, Finding};
 use crate::command::{Acks, BROKERS_MOST};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
@@ -9,10 +9,10 @@ use crate::design::placement::{Hit, Outage};
 use crate::design::sizing::Sizing;
 use crate::words::count;
 
-pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
+pub(super) fn available(sizing: &Sizing, outage: Outage) -> Finding {
     let design = &sizing.design;
     let Some(hit) = sizing.placement.worst(design, outage).filter(|hit| hit.replicas.len() <= BROKERS_MOST) else {
-        return Verdict::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));
+        return Finding::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));
     };
     let (replicas, needed) = (hit.replicas.len(), usize::from(design.topic.min_in_sync).min(hit.replicas.len()));
     let (unclean, elr, producer) = (design.topic.unclean_elections, design.cluster.elr, producer(design, 1));
@@ -49,12 +49,14 @@ pub(super) fn available(sizing: &Sizing, outage: Outage) -> Verdict {
         left => format!("This partition loses {} of its {replicas} copies.", replicas - left),
     };
     let (part, knob) = weakest(design, outage);
-    let verdict = Verdict { down: hit.down.clone(), ..Verdict::broken(part, knob, says) };
-    let verdict =
-        verdict.shown_by(script, &[&loses, "The controller notices, and then a producer sends a record.", ends]);
+    let failure = if hit.left() == 0 { Failure::NoCopyLeft } else { Failure::TooFewInSync };
+    let mut finding = Finding::broken(failure, part, knob, says).hiding([Failure::TooFewInSync]);
+    finding.verdict.down.clone_from(&hit.down);
+    let finding =
+        finding.shown_by(script, &[&loses, "The controller notices, and then a producer sends a record.", ends]);
     let held =
         format!("Even the worst-hit partition keeps {left}. After the failover, a record was written to it and read.");
-    judge(vec![Trial { verdict, breaks: |played| played.read().is_empty() }], &held)
+    judge(vec![Trial { finding, breaks: |played| played.read().is_empty() }], &held)
 }
 
 fn weakest(design: &Design, outage: Outage) -> (Part, Knob) {

@@ -199,6 +199,7 @@ impl<'a> Staging<'a> {
         let line = self.rename(&line);
         match line.split(' ').next().unwrap_or_default() {
             "send" | "consumer" => format!("{line} topic={}", self.topic),
+            "topic" => line.replacen("t1", &self.topic, 1),
             "fetch" | "check-isr" | "elect" => format!("{line} partition={}-0", self.topic),
             "crash" if line.contains(" keep=") => format!("{line} partition={}-0", self.topic),
             // The setup has used each broker's first metadata fetch.

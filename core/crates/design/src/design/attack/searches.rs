@@ -1,7 +1,7 @@
 //! The exhaustive searches of scenes 05 and 08, put to a design.
 
 use super::trial::{Trial, judge, producer, script};
-use super::{Verdict, Work};
+use super::{Failure, Finding, Work};
 use crate::checker::Model;
 use crate::checker::durability::{Action, Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence};
 use crate::command::Acks;
@@ -39,12 +39,12 @@ pub(super) fn for_a_loss(design: &Design, failures: u8) -> Work {
     };
     match Question::new(knobs).and_then(|question| Inquiry::new(question, Harm::Lost)) {
         Ok(inquiry) => Work::Searching(Box::new(Search::Loss { inquiry, replicas: design.topic.replication_factor })),
-        Err(_) => Work::Done(Verdict::unknown("The search can't handle these settings.")),
+        Err(_) => Work::Done(Finding::unknown("The search can't handle these settings.")),
     }
 }
 
 /// With acks=0 nothing is acknowledged, so the search would find nothing to lose. A record counts once it is sent.
-fn unacknowledged(design: &Design, replicas: u8) -> Verdict {
+fn unacknowledged(design: &Design, replicas: u8) -> Finding {
     let producer = producer(design, 1);
     let script = script![
         "cluster brokers={replicas} controllers=1",
@@ -62,8 +62,10 @@ fn unacknowledged(design: &Design, replicas: u8) -> Verdict {
         "The leader crashes before the record arrives.",
         "The record is lost. No broker has it, and nobody sends it again.",
     ];
-    let verdict = Verdict::broken(Part::Producer, Knob::Acks, says).shown_by(script, &steps);
-    judge(vec![Trial { verdict, breaks: |played| played.number(&Quantity::Stored) == 0 }], "The record was stored.")
+    let finding = Finding::broken(Failure::Unacknowledged, Part::Producer, Knob::Acks, says)
+        .hiding(losses_from(1).chain([Failure::SingleCopy]))
+        .shown_by(script, &steps);
+    judge(vec![Trial { finding, breaks: |played| played.number(&Quantity::Stored) == 0 }], "The record was stored.")
 }
 
 /// For a group that reads, works and writes in transactions.
@@ -95,31 +97,32 @@ impl Search {
         }
     }
 
-    pub(super) fn work(&mut self) -> Option<Verdict> {
+    pub(super) fn work(&mut self) -> Option<Finding> {
         match self {
             Search::Loss { inquiry, .. } if inquiry.bytes() > BYTES_MOST => {
                 let states = count(inquiry.states(), "state");
-                Some(Verdict::unknown(&format!("The search ran out of memory after {states} without finding a loss.")))
+                Some(Finding::unknown(&format!("The search ran out of memory after {states} without finding a loss.")))
             }
             Search::Loss { inquiry, replicas } => (!inquiry.advance(512)).then(|| {
-                let mut verdict = loss(inquiry);
+                let mut finding = loss(inquiry);
                 if *replicas > REPLICAS_MOST {
-                    verdict.says += &format!(" The search only models {REPLICAS_MOST} of the {replicas} replicas.");
+                    finding.verdict.says +=
+                        &format!(" The search only models {REPLICAS_MOST} of the {replicas} replicas.");
                 }
-                verdict
+                finding
             }),
             Search::Pipeline { search, group } => (!search.work(2)).then(|| zombie(search, *group)),
         }
     }
 }
 
-fn loss(inquiry: &Inquiry) -> Verdict {
+fn loss(inquiry: &Inquiry) -> Finding {
     let question = inquiry.question();
     let Some(found) = inquiry.found(Harm::Lost) else {
         let Bounds { faults, epochs, records } = question.knobs().bounds;
         let (states, failures, records) =
             (count(inquiry.states(), "state"), count(faults, "failure"), count(records, "record"));
-        return Verdict::kept(format!(
+        return Finding::kept(format!(
             "A search of all {states} found no loss. A failure is a crash, a power cut that wipes recent writes, a \
              broker declared dead, or followers falling out of sync. Limits: {failures}, {records}, {epochs} leader \
              epochs."
@@ -141,7 +144,18 @@ fn loss(inquiry: &Inquiry) -> Verdict {
     let script = play(question, &run).ok().map(|played| played.script.to_string());
     // What comes before the first producer only sets the cluster up.
     let script = script.map(|script| script.replacen("\nproducer ", "\nmark show\nproducer ", 1));
-    Verdict { script, steps, ..Verdict::broken(part, knob, says) }
+    // The search finds the fewest faults, so this run no longer loses a record if the next search needs more.
+    let is_single_copy = question.knobs().acks == Acks::Leader || question.knobs().min_isr == 1;
+    let mut finding = Finding::broken(Failure::LostAfter(found.cost.faults), part, knob, says)
+        .showing(is_single_copy.then_some(Failure::SingleCopy))
+        .hiding(losses_from(found.cost.faults));
+    (finding.verdict.script, finding.verdict.steps) = (script, steps);
+    finding
+}
+
+/// Whatever these faults can lose, more of them can lose too.
+fn losses_from(faults: u8) -> impl Iterator<Item = Failure> {
+    (faults..=REPLICAS_MOST).map(Failure::LostAfter)
 }
 
 /// The first safeguard that is missing, in the order in which they depend on each other.
@@ -166,14 +180,15 @@ fn weakest(knobs: &Knobs, failures: u8) -> (Part, Knob, &'static str) {
     }
 }
 
-fn zombie(search: &PipelineSearch, group: usize) -> Verdict {
+fn zombie(search: &PipelineSearch, group: usize) -> Finding {
     let states = count(search.states(), "state");
     match search.found().first() {
         Some(found) => {
             let says = "Even with a transaction, a result can be lost or repeated.".to_owned();
-            Verdict::broken(Part::Group(group), Knob::Commit, says).shown_by(found.script.to_string(), &[])
+            Finding::broken(Failure::Repeated(group), Part::Group(group), Knob::Commit, says)
+                .shown_by(found.script.to_string(), &[])
         }
-        None => Verdict::kept(format!(
+        None => Finding::kept(format!(
             "A search of all {states} found no lost or repeated result for readers that use read_committed. It tried \
              retries, delayed requests and zombies. Limits: 1 failure, 2 records."
         )),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::Verdict;
+use super::Finding;
 use crate::command::{Command, ProducerSettings, Script};
 use crate::design::model::Design;
 use crate::event::EventKind;
@@ -18,7 +18,7 @@ pub(super) const READER: &str = "consumer c1 auto.offset.reset=earliest";
 /// One attempt to break a promise.
 pub(super) struct Trial {
     /// What is said if it succeeds, with the script to play.
-    pub verdict: Verdict,
+    pub finding: Finding,
     pub breaks: fn(&Played) -> bool,
 }
 
@@ -59,23 +59,24 @@ impl Played {
 }
 
 /// Plays them all. The verdict is that of the shortest run that breaks the promise; `held` is said if none does.
-pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Verdict {
+pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Finding {
     let (runs, mut states) = (trials.len(), 0);
-    let mut shortest: Option<(usize, Verdict)> = None;
-    for Trial { verdict, breaks } in trials {
-        let Some(played) = verdict.script.as_deref().and_then(Played::of) else {
-            return Verdict::unknown("The lab can't play a run with these settings.");
+    let mut broken = Vec::new();
+    for Trial { finding, breaks } in trials {
+        let Some(played) = finding.verdict.script.as_deref().and_then(Played::of) else {
+            return Finding::unknown("The lab can't play a run with these settings.");
         };
         let events = played.0.len();
         states += events;
-        if breaks(&played) && shortest.as_ref().is_none_or(|(fewest, _)| events < *fewest) {
-            shortest = Some((events, verdict));
+        if breaks(&played) {
+            broken.push((events, finding));
         }
     }
+    let failures: Vec<_> = broken.iter().flat_map(|(_, finding)| finding.failures()).collect();
     let (runs, states) = (count(runs, "run"), count(states, "state"));
-    shortest.map_or_else(
-        || Verdict::kept(format!("{held} Checked with {runs} ({states}), not a full search.")),
-        |(_, verdict)| verdict,
+    broken.into_iter().min_by_key(|(events, _)| *events).map_or_else(
+        || Finding::kept(format!("{held} Checked with {runs} ({states}), not a full search.")),
+        |(_, finding)| finding.hiding(failures),
     )
 }
 

@@ -1,12 +1,14 @@
 //! What follows from a design under a workload, by formulas. All shares are in millionths.
 
 mod figures;
+mod gauge;
 mod guarantees;
 mod latency;
 
 use std::collections::BinaryHeap;
 
 pub use figures::{Basis, Figure, Reading};
+pub use gauge::Gauge;
 
 use super::model::{Commit, Compression, Design, Group};
 use super::placement::Placement;
@@ -55,6 +57,16 @@ impl Sizing {
         let keyed = design.producer.key.as_deref().and_then(|name| workload.key(name)?.shares(partitions));
         let shares = keyed.unwrap_or_else(|| vec![MILLION / u64::from(partitions); partitions.into()]);
         Sizing { placement: Placement::of(&design), design, workload, shares }
+    }
+
+    /// Another design under the same workload. Hashing the keys is slow, so it is only repeated if they can move.
+    pub(super) fn with_design(&self, design: Design) -> Sizing {
+        let workload = self.workload.clone();
+        if (&design.producer.key, design.topic.partitions) != (&self.design.producer.key, self.design.topic.partitions)
+        {
+            return Sizing::new(design, workload);
+        }
+        Sizing { placement: Placement::of(&design), design, workload, shares: self.shares.clone() }
     }
 
     pub(super) fn key(&self) -> Option<&Key> {

@@ -1,31 +1,30 @@
-//! The audit's input: pasted text, and chosen or dropped files. A worker reads and judges them.
+//! The audit: pasted text, and chosen or dropped files. A worker reads and judges them.
+
+mod findings;
+#[path = "../../../content/audit.rs"]
+pub(crate) mod words;
 
 use std::sync::Arc;
 
 use js_sys::Array;
 use kafka_lab::audit::Options;
-use kafka_lab::design::Design;
+use kafka_lab::design::{Design, IsrSnapshot, Key, Replay, Sizing, Verdict, Workload};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
-use super::findings::Findings;
-use crate::pages::canvas::address::OWN;
-use crate::pages::canvas::board::Board;
-use crate::pages::canvas::words;
-use crate::platform::course::SceneId;
+use self::findings::Findings;
 use crate::platform::dropped::{self, Picked};
 use crate::platform::events::use_window_event;
 use crate::platform::focus::focus_soon;
-use crate::platform::links::href;
-use crate::platform::route::Route;
 use crate::platform::work::in_memory;
 use crate::platform::worker::{AuditReply, AuditRequest, AuditResult, LazyWorker, Trade, part};
+use crate::widgets::attack_replay::AttackReplay;
 
 /// A longer paste is attached like a file, because laying it out in the text area would block the page.
 const MAX_TYPED_LENGTH: u32 = 100_000;
 
 #[derive(Clone)]
-pub(super) enum Status {
+enum Status {
     /// With the reason why there is no result, if there is one.
     Idle(String),
     Reading,
@@ -44,18 +43,28 @@ impl Default for Status {
 
 /// A handle that is copied freely.
 #[derive(Clone, Copy)]
-pub(super) struct Pasting {
-    pub board: Board,
-    pub audit: Audit,
+struct Pasting {
+    audit: Audit,
     worker: LazyWorker,
+    watched: RwSignal<Option<Watched>>,
+}
+
+/// A finding's run.
+#[derive(Clone)]
+struct Watched {
+    index: usize,
+    promise: String,
+    verdict: Verdict,
 }
 
 /// The input and its result. They may contain secrets, so they survive navigation but are never stored.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Audit {
-    pub status: RwSignal<Status>,
-    /// The index of the topic that is on the canvas.
-    pub shown: RwSignal<usize>,
+struct Audit {
+    status: RwSignal<Status>,
+    /// The index of the topic that is chosen for the canvas.
+    shown: RwSignal<usize>,
+    /// Whether the canvas has yet to take that topic.
+    is_pending: RwSignal<bool>,
     typed: RwSignal<String>,
     /// The values of the fields in [`words::OVERRIDES`].
     overrides: [RwSignal<String>; 5],
@@ -63,11 +72,25 @@ pub(super) struct Audit {
     files: StoredValue<Vec<Picked>, LocalStorage>,
 }
 
-impl Pasting {
-    pub(super) fn new(board: Board) -> Pasting {
-        Pasting { board, audit: in_memory(), worker: LazyWorker::default() }
+impl Audit {
+    /// The chosen topic. A cluster doesn't say what its records' key is, so that is the workload's first.
+    fn topic(self, workload: &Workload) -> Option<(Design, Option<IsrSnapshot>)> {
+        let Status::Done(result) = self.status.get_untracked() else { return None };
+        let topic = result.topics.get(self.shown.get_untracked())?;
+        let key = workload.keys.first().map_or("none", |key| &key.name);
+        let design = Design::parse(&format!("{}\n[producer]\nkey={key}", topic.design), workload).ok()?;
+        Some((design, topic.isr.clone()))
     }
+}
 
+/// The topic that the reader has chosen for the canvas, once for each choice. Reactive.
+pub(crate) fn take_chosen_topic(workload: &Workload) -> Option<(Design, Option<IsrSnapshot>)> {
+    let audit: Audit = in_memory();
+    audit.is_pending.get().then(|| audit.is_pending.set(false))?;
+    audit.topic(workload)
+}
+
+impl Pasting {
     fn stop(self, reason: &str) {
         self.worker.stop();
         self.audit.status.set(Status::Idle(reason.to_owned()));
@@ -110,16 +133,26 @@ impl Pasting {
         }
     }
 
-    /// Puts a topic on the canvas. A cluster doesn't say what its records' key is, so that is the brief's first.
-    pub(super) fn show(self, index: usize) {
-        let Status::Done(result) = self.audit.status.get_untracked() else { return };
-        let Some(topic) = result.topics.get(index) else { return };
-        let workload = &self.board.sizing.get_untracked().workload;
-        let key = workload.keys.first().map_or("none", |key| &key.name);
-        if let Ok(design) = Design::parse(&format!("{}\n[producer]\nkey={key}", topic.design), workload) {
-            self.audit.shown.set(index);
-            self.board.change_to_pasted(design, topic.isr.clone());
+    fn show(self, topic: usize) {
+        self.audit.shown.set(topic);
+        self.audit.is_pending.set(true);
+    }
+
+    fn close_run(self) {
+        if let Some(Watched { index, .. }) = self.watched.get_untracked() {
+            self.watched.set(None);
+            focus_soon(format!("#watch-finding-{index}"));
         }
+    }
+
+    /// The run takes its names from the chosen topic.
+    fn replay(self, Watched { promise, verdict, .. }: Watched) -> Option<AnyView> {
+        let key = Key { name: "key".to_owned(), values: None, hot: Vec::new(), contains: Vec::new() };
+        let workload = Workload { keys: vec![key], ..Workload::default() };
+        let design = self.audit.topic(&workload).map(|(design, _)| design).unwrap_or_default();
+        let replay = Replay::new(&Sizing::new(design, workload), None, &verdict)?;
+        let (cause, on_close) = (Some(verdict.says), Callback::new(move |()| self.close_run()));
+        Some(view! { <AttackReplay title=promise replay cause back=words::BACK on_close/> }.into_any())
     }
 
     /// Files of the same name are all kept, because every broker has a `server.properties`.
@@ -150,7 +183,17 @@ impl Pasting {
 }
 
 #[component]
-pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
+pub(crate) fn AuditForm() -> impl IntoView {
+    let pasting = Pasting { audit: in_memory(), worker: LazyWorker::default(), watched: RwSignal::new(None) };
+    use_window_event(leptos::ev::keydown, move |event| _ = (event.key() == "Escape").then(|| pasting.close_run()));
+    view! {
+        <div class="canvas-panel audit" hidden=move || pasting.watched.read().is_some()><Paste pasting/></div>
+        {move || pasting.watched.get().and_then(|watched| pasting.replay(watched))}
+    }
+}
+
+#[component]
+fn Paste(pasting: Pasting) -> impl IntoView {
     use_window_event(leptos::ev::dragover, |event| event.prevent_default());
     use_window_event(leptos::ev::drop, move |event| {
         let files = dropped::picked(&part(&part(&event, "dataTransfer"), "files"));
@@ -176,7 +219,7 @@ pub(super) fn Paste(pasting: Pasting) -> impl IntoView {
     };
     let is_running = move || matches!(*pasting.audit.status.read(), Status::Reading | Status::Proving { .. });
     // Leaving the page stopped the worker.
-    if untrack(is_running) && !pasting.worker.is_started() {
+    if untrack(is_running) {
         pasting.start();
     }
     let has_files = move || !pasting.audit.file_names.with(Vec::is_empty);
@@ -229,12 +272,4 @@ fn overrides(pasting: Pasting) -> AnyView {
         </details>
     }
     .into_any()
-}
-
-#[component]
-pub(super) fn Elsewhere() -> impl IntoView {
-    view! {
-        <p class="note">{words::PASTE_ELSEWHERE}</p>
-        <p><a class="button" href=href(&Route::beat(SceneId::CANVAS, OWN))>{words::TO_OWN}</a></p>
-    }
 }

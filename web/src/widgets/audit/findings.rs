@@ -6,10 +6,12 @@ use kafka_lab::audit::{CheckStatus, FixStep, Message, Report, Risk, Severity};
 use kafka_lab::design::{Outcome, Verdict};
 use leptos::prelude::*;
 
-use super::paste::{Pasting, Status};
-use crate::pages::canvas::watch::Watched;
-use crate::pages::canvas::words;
+use super::{Pasting, Status, Watched, words};
+use crate::platform::course::SceneId;
 use crate::platform::focus::focus_soon;
+use crate::platform::links::{Frame, href};
+use crate::platform::query::OWN_BRIEF;
+use crate::platform::route::Route;
 use crate::platform::worker::AuditResult;
 
 impl AuditResult {
@@ -67,20 +69,19 @@ fn report(pasting: Pasting, result: &Arc<AuditResult>) -> AnyView {
 
 fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) -> AnyView {
     let (id, topic) = (format!("finding-{index}"), result.topic_of(risk));
-    let watch = risk.proof.clone().and_then(|proof| {
+    let watch = risk.proof.clone().map(|proof| {
         let says = format!("{} {}", risk.consequence, proof.legend.unwrap_or_default());
         let (script, steps) = (Some(proof.script), proof.steps);
         let verdict = Verdict { outcome: Outcome::Unknown, says, script, steps, down: Vec::new() };
-        Watched { promise: proof.promise, verdict, index: None }.button(pasting.board, &id)
-    });
-    let show = topic.map(|_| {
+        let watched = Watched { index, promise: proof.promise, verdict };
         view! {
-            <button class="canvas-link" type="button" aria-describedby=id.clone()
-                on:click=move |_| focus_soon(".design-zones")>{words::SHOW_TOPIC}</button>
+            <button class="canvas-link" type="button" id=format!("watch-{id}") aria-describedby=id.clone()
+                on:click=move |_| pasting.watched.set(Some(watched.clone()))>{words::WATCH}</button>
         }
     });
+    let show = topic.map(|_| to_canvas(id.clone()));
     let places = result.places.get(index).into_iter().flatten().map(|place| view! { <p>{place.clone()}</p> });
-    // Both buttons need this finding's topic on the canvas, because a run takes its names from there.
+    // Both are about this finding's topic.
     let select_topic = move |_| topic.into_iter().for_each(|topic| pasting.show(topic));
     view! {
         <li data-severity=risk.severity.label()>
@@ -98,6 +99,19 @@ fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) ->
     .into_any()
 }
 
+/// `about` is the id of the element that names the topic. An embedded audit has its canvas on the same page.
+fn to_canvas(about: String) -> AnyView {
+    if use_context::<Frame>().is_some() {
+        return view! {
+            <button class="canvas-link" type="button" aria-describedby=about
+                on:click=move |_| focus_soon(".design-zones")>{words::SHOW_TOPIC}</button>
+        }
+        .into_any();
+    }
+    let address = href(&Route::beat(SceneId::CANVAS, OWN_BRIEF));
+    view! { <a class="canvas-link" href=address aria-describedby=about>{words::SHOW_TOPIC}</a> }.into_any()
+}
+
 fn fix_step(step: &FixStep) -> AnyView {
     let code = step.code.clone().map(|code| view! { <pre>{code}</pre> });
     view! { <li>{step.to_string()}{code}</li> }.into_any()
@@ -111,12 +125,12 @@ fn topic_picker(pasting: Pasting, result: Arc<AuditResult>) -> AnyView {
     });
     let options = options.collect_view();
     view! {
-        <label class="canvas-row">
-            <b>{words::ON_CANVAS}</b>
-            <select on:change=move |event| pasting.show(event_target_value(&event).parse().unwrap_or(0))>
-                {options}
-            </select>
-        </label>
+        <div class="canvas-row" on:click:capture=move |_| pasting.audit.is_pending.set(true)>
+            <label for="audit-topic"><b>{words::ON_CANVAS}</b></label>
+            <select id="audit-topic"
+                on:change=move |event| pasting.show(event_target_value(&event).parse().unwrap_or(0))>{options}</select>
+            {to_canvas("audit-topic".to_owned())}
+        </div>
         {move || section(words::CANVAS_ASSUMES, &result.topics.get(pasting.audit.shown.get())?.assumed, false)}
     }
     .into_any()

@@ -1,0 +1,81 @@
+//! Plays the run that breaks a promise on the cluster view.
+
+#[path = "../../content/attack_replay.rs"]
+mod words;
+
+use kafka_lab::design::Replay;
+use kafka_lab::event::EventKind;
+use kafka_lab::link;
+use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
+use leptos::prelude::*;
+
+use crate::platform::content::PracticeText;
+use crate::platform::focus::focus_soon;
+use crate::platform::history::close_on_back;
+use crate::platform::links::Frame;
+use crate::platform::route::{Query, Route};
+use crate::widgets::cluster_player::{ClusterPlayer, Side};
+
+/// Runs with more reads than this are about amounts, not about single records.
+const RECEIVED_MAX: usize = 4;
+
+/// `back` labels the button that closes it, and `children` are more buttons.
+#[component]
+pub(crate) fn AttackReplay(
+    title: String,
+    replay: Replay,
+    cause: Option<String>,
+    back: &'static str,
+    on_close: Callback<()>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    close_on_back(move || on_close.run(()));
+    let Replay { script, steps, scale } = replay;
+    let script = Scenario::parse(&script).scenario;
+    let (run, sides) = (script.play(), vec![Side::new("", &script)]);
+    let records = Some(received(&run)).filter(|records| (1..=RECEIVED_MAX).contains(&records.len()));
+    window().scroll_to_with_x_and_y(0.0, 0.0);
+    focus_soon(".canvas-watch h2");
+    let sandbox = use_context::<Frame>().is_none().then(|| {
+        let query = Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]);
+        view! { <a class="button" href=Route::Sandbox { query }.to_string()>{words::SANDBOX}</a> }
+    });
+    view! {
+        <div class="canvas-watch">
+            <div class="prose">
+                <p class="kicker">{words::RUN}</p>
+                <h2 tabindex="-1">{title}</h2>
+            </div>
+            <section aria-label=crate::platform::words::scene::STAGE>
+                <ClusterPlayer sides start_at=PracticeText::SHOW autoplay=true/>
+            </section>
+            <div class="prose">
+                <ol>{steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view()}</ol>
+                {records.map(|records| view! { <p>{words::received(&records)}</p> })}
+                {cause.map(|cause| view! { <p class="canvas-bad">{cause}</p> })}
+                <p class="canvas-row">
+                    <button class="button primary" type="button" on:click=move |_| on_close.run(())>{back}</button>
+                    {children.map(|children| children())}
+                    {sandbox}
+                </p>
+                <p class="note">{scale.unwrap_or_else(|| words::SCALED_DOWN.to_owned())}</p>
+            </div>
+        </div>
+    }
+}
+
+/// The records that consumers received, in order. The cluster view only counts them.
+pub(crate) fn received(run: &Run) -> Vec<String> {
+    let (mut sent, mut got) = (Vec::new(), Vec::new());
+    for event in run.events() {
+        match &event.kind {
+            EventKind::RecordAccumulated { record, .. } => sent.push(record),
+            EventKind::RecordsRead { records, .. } => {
+                got.extend(records.iter().filter_map(|(_, name)| sent.iter().copied().find(|sent| sent.name == *name)));
+            }
+            _ => {}
+        }
+    }
+    got.iter().map(|record| record.key.iter().chain(&record.value).cloned().collect::<Vec<_>>().join(" ")).collect()
+}
