@@ -1,6 +1,5 @@
 //! A setting is only blamed if one of its values helps, and the hints lead to a solution.
 
-use std::fmt::Write;
 use std::sync::Arc;
 
 use expect_test::expect_file;
@@ -46,7 +45,7 @@ fn follow_hints(brief: &Brief, from_last: bool) -> String {
                 launched = Some(sizing);
             }
             Some((finding, promise)) if finding.is_migration() => {
-                writeln!(log, "  {}: go back to before launch", promise.id).unwrap();
+                log += &format!("  {}: go back to before launch\n", promise.id);
                 launched = None;
             }
             Some((finding, promise)) => {
@@ -55,8 +54,8 @@ fn follow_hints(brief: &Brief, from_last: bool) -> String {
                 let fix = fix.unwrap_or_else(|| panic!("{}: no hint for {}\n{log}", brief.title, promise.id));
                 let [change] = &fix.changes[..] else { panic!("{}: {:?}", brief.title, fix.changes) };
                 assert!(guess(&case, change.part, change.knob).is_some(), "a learner may blame {change:?} too");
-                writeln!(log, "  {}: {}={} {:?}", promise.id, change.knob.name(), change.value, fix.effect).unwrap();
-                design.turn(change.part, change.knob, &change.value, &case.sizing.workload).unwrap();
+                log += &format!("  {}: {}={} {:?}\n", promise.id, change.knob.name(), change.value, fix.effect);
+                design.turn(change.part, change.knob, &change.value, &case.sizing.workload).expect("an offered value");
             }
         }
     }

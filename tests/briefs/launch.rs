@@ -46,16 +46,19 @@ fn migrate(before: &str, after: &str, had_librdkafka: bool) -> (Sizing, Check, F
 
 #[test]
 fn more_partitions_break_the_order_in_a_run_that_adds_one() {
-    let (sizing, check, finding) = migrate("", "[topic];partitions=36", false);
-    assert!(finding.is_migration() && finding.verdict.says.contains("from 24 to 36 partitions"), "{finding:?}");
-    let script = Replay::new(&sizing, Some(&check), &finding.verdict).unwrap().script;
-    assert!(script.contains("topic orders partitions=2"), "{script}");
-    let run = Run::play(&kafka_lab::command::Script::parse(&script).script);
-    let read = run.events().iter().flat_map(|event| match &event.kind {
-        EventKind::RecordsRead { records, .. } => records.iter().map(|(_, record)| record.count).collect(),
-        _ => Vec::new(),
-    });
-    assert_eq!(read.collect::<Vec<_>>(), [2, 1]);
+    for cluster in ["zones=1", "zones=3", "brokers=6;zones=3;rack-aware=false"] {
+        let (sizing, check, finding) = migrate("", &format!("[topic];partitions=36;[cluster];{cluster}"), false);
+        assert!(finding.is_migration() && finding.verdict.says.contains("from 24 to 36 partitions"), "{finding:?}");
+        let Replay { script, scale, .. } = Replay::new(&sizing, Some(&check), &finding.verdict).unwrap();
+        assert!(scale.unwrap().contains("2 of your 36 partitions"));
+        assert!(script.contains("topic orders partitions=2"), "{script}");
+        let run = Run::play(&kafka_lab::command::Script::parse(&script).script);
+        let read = run.events().iter().flat_map(|event| match &event.kind {
+            EventKind::RecordsRead { records, .. } => records.iter().map(|(_, record)| record.count).collect(),
+            _ => Vec::new(),
+        });
+        assert_eq!(read.collect::<Vec<_>>(), [2, 1], "{script}");
+    }
 }
 
 #[test]

@@ -51,7 +51,7 @@ pub struct Finding {
     shown: Vec<Failure>,
     /// The others that the attack found, or couldn't rule out.
     hidden: Vec<Failure>,
-    measure: Option<Measure>,
+    measure: Option<Box<Measure>>,
 }
 
 /// What a change to the design did for a broken promise.
@@ -112,7 +112,7 @@ impl Finding {
     }
 
     pub(super) fn measured(self, name: &'static str, value: u64, format: fn(u64) -> String) -> Finding {
-        Finding { measure: Some(Measure { name, value, text: format(value) }), ..self }
+        Finding { measure: Some(Box::new(Measure { name, value, text: format(value) })), ..self }
     }
 
     pub(super) fn failures(&self) -> impl Iterator<Item = Failure> {

@@ -234,7 +234,9 @@ impl<'a> Staging<'a> {
             false => format!("your {}", count(all, noun)),
         };
         let brokers = share(self.brokers.len(), design.cluster.brokers.len(), "broker");
-        let partitions = share(self.partitions.len(), design.topic.partitions.into(), "partition");
+        // A migration's run adds a partition.
+        let added = usize::from(self.body.contains("\ntopic "));
+        let partitions = share(self.partitions.len() + added, design.topic.partitions.into(), "partition");
         let mut text = format!(
             "Scaled down: this run has {brokers} and {partitions}, with a few example records and only the clients \
              involved."
