@@ -81,15 +81,18 @@ impl Design {
 }
 
 fn rows<'a>(world: &'a World, database: &str) -> impl Iterator<Item = &'a Row> {
-    world.databases()[&DatabaseName::read(database).unwrap()].rows.iter()
+    world.databases()[&DatabaseName::read(database).expect("it exists")].rows.iter()
 }
 
 /// The service's rows that reached neither the last database nor the dead-letter topic, and the rows that are repeats.
 fn missing_and_repeated(world: &World) -> (usize, usize) {
     let mut copies: BTreeMap<RecordId, usize> = BTreeMap::new();
     rows(world, "books").for_each(|row| *copies.entry(row.origin).or_default() += 1);
-    let dead = world.partition_views().find(|it| it.id.topic == TopicName::read("dead").unwrap()).unwrap();
-    let (leader, _) = dead.leader().unwrap();
+    let dead = world
+        .partition_views()
+        .find(|it| it.id.topic == TopicName::read("dead").expect("it exists"))
+        .expect("it exists");
+    let (leader, _) = dead.leader().expect("it exists");
     let letters = leader.log.batches().flat_map(|batch| batch.names.clone());
     let letters: BTreeSet<_> = letters.map(|record| world.origin_of(record)).collect();
     let missing = rows(world, "shop").filter(|it| !copies.contains_key(&it.origin) && !letters.contains(&it.origin));

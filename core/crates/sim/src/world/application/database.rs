@@ -79,7 +79,7 @@ impl Acting<'_> {
         let Some((database, relay)) = producer.relay() else { return };
         let outbox = self.world.databases().get(&database).map(|it| it.outbox.clone()).unwrap_or_default();
         let Some(batch) = relay.batch else {
-            let end = outbox.keys().take(Relay::BATCH_ROWS_MAX).last().map_or(0, |last| last + 1);
+            let end = outbox.keys().take(Relay::BATCH_ROWS_MAX).max().map_or(0, |last| last + 1);
             return self.emit_database(id, database, DatabaseEvent::OutboxPolled { end });
         };
         let Some((&number, next)) = outbox.range(batch.next..batch.end).next() else {
