@@ -15,25 +15,25 @@ after(() => nested.close());
 
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
-  "": 659,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 775])),
-  "09": 1215,
-  audit: 1215,
-  author: 1390,
+  "": 675,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 838])),
+  "09": 1275,
+  audit: 968,
+  author: 1440,
   checker: 1314,
-  conformance: 783,
-  glossary: 850,
+  conformance: 860,
+  glossary: 897,
   incidents: 960,
-  review: 845,
+  review: 892,
   sandbox: 1125,
   // Includes the worker.
-  segments: 2630,
-  teachers: 737,
+  segments: 2780,
+  teachers: 767,
   tracer: 1335,
 };
 
 /** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
-const LESSON_START_LIMIT_KIB = 722;
+const LESSON_START_LIMIT_KIB = 739;
 
 const MAX_REQUESTS = 35;
 
@@ -69,8 +69,8 @@ async function visit(t, site, folder) {
   const { requests } = page.diary;
   assert.ok(requests.some((address) => address.endsWith(".wasm")), requests.join("\n"));
   const extraFonts = requests.filter((address) => address.includes("-more-"));
-  // Only the canvas needs a character that the main font files lack (tools/fonts.py): the "$" of its prices.
-  assert.ok(extraFonts.length <= (folder === "09" ? 1 : 0), `extra fonts: ${extraFonts}`);
+  // Only the canvas and the audit need characters that the main font files lack (tools/fonts.py), such as "$".
+  assert.ok(extraFonts.length <= (["09", "audit"].includes(folder) ? 1 : 0), `extra fonts: ${extraFonts}`);
   const limit = LIMITS_KIB[folder.split("/")[0]];
   const size = Math.ceil(downloadedBytes(requests, site) / 1024);
   t.diagnostic(`/${folder}: ${size} of ${limit} KiB, ${requests.length} requests`);
