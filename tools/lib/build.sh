@@ -14,23 +14,39 @@ build_dev_site() {
   "${build[@]}"
 }
 
-# One line that changes when anything does that the site is made of. It names the clone too, because clones may share
-# a folder for what they compile.
+# One line that changes when anything does that the site is made of, including the compiler.
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock LICENSE index.html tools/lib/{build,tools}.sh \
-      tools/{licences,server,sizes}.mjs
-    find core/src core/crates core/Cargo.toml web tools/package tests/results tests/interop/scripts -type f
-  } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; pwd; } | digest
+      tools/{licences,server,sizes}.mjs tools/package-lock.json
+    find core/src core/crates core/Cargo.toml web tools/package tests/{fixtures,results,interop/scripts} -type f
+  } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; rustc --version 2>/dev/null || true; } | digest
 }
 
-site_is_fresh() { [[ -f dist/index.html && $(cat "$target/lab-site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }
+# The stamp names the clone too, because clones may share a folder for what they compile.
+site_is_fresh() { [[ -f dist/index.html && $(cat "$target/lab-dist.stamp" 2>/dev/null) == "$(sources_stamp) $PWD" ]]; }
+
+# The same sources give the same bytes in any clone, so the last build is kept and copied to dist/.
+build_site() {
+  local stamp
+  stamp=$(sources_stamp)
+  rm -f "$target/lab-dist.stamp"
+  if [[ -d $target/lab-site && $(cat "$target/lab-site.stamp" 2>/dev/null) == "$stamp" ]]; then
+    say "reusing the site that was built from the same sources"
+  else
+    rm -rf "$target/lab-site.stamp" "$target/lab-site"
+    make_site
+    printf '%s\n' "$stamp" >"$target/lab-site.stamp"
+  fi
+  node tools/sizes.mjs --table "$target/lab-site"
+  rm -rf dist
+  cp -R "$target/lab-site" dist
+  printf '%s\n' "$stamp $PWD" >"$target/lab-dist.stamp"
+}
 
 # Two lanes: the app's last crate is compiled and linked on one core, and so is the worker's.
-build_site() {
-  local stamp log compiling
-  stamp=$(sources_stamp)
-  rm -f "$target/lab-site.stamp"
+make_site() {
+  local log compiling
   need_rust
   need_wasm_target
   need_node
@@ -59,10 +75,6 @@ build_site() {
   node tools/licences.mjs >"$target/lab-site/licences.txt"
   node tools/sizes.mjs --compress "$target/lab-site"
   step "packaging the downloads" write_downloads "$target/lab-site"
-  node tools/sizes.mjs --table "$target/lab-site"
-  rm -rf dist
-  mv "$target/lab-site" dist
-  printf '%s\n' "$stamp" >"$target/lab-site.stamp"
 }
 
 # write_package KIND SITE OUT [SCENE…]
