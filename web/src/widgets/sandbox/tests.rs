@@ -122,8 +122,8 @@ fn two_thousand_random_menu_actions_keep_the_invariants_and_match_their_script()
         }
         assert_invariants(&assert_equals_its_link(&session));
     }
-    let expected = "add-broker close config consumer crash cut delete-topic freeze heal network process producer remove-broker \
-                    remove-producer slow-disk spread-replicas start stop thaw topic traffic wipe work";
+    let expected = "add-broker close config consumer crash cut delete-topic freeze heal network process producer \
+                    remove-broker remove-producer slow-disk spread-replicas start stop thaw topic traffic wipe work";
     expected.split(' ').for_each(|verb| assert!(verbs.contains(verb), "{verb}"));
 }
 
