@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use expect_test::expect_file;
-use kafka_lab::design::{Brief, Case, Check, Diagnosis, Effect, Fix, Gauge, Knob, Part, Sizing};
+use kafka_lab_design::design::{Brief, Check, Effect, Knob};
+use kafka_lab_design::topology::{Case, Diagnosis, Fix, NodeId, Setting, System};
 
 use super::{brief, briefs, changed, find, finish};
 
@@ -11,51 +12,58 @@ const STEPS_MAX: usize = 25;
 const PAYMENTS: &str = "A payments ledger";
 const EXCHANGE: &str = "An exchange";
 
-fn case(sizing: Sizing, check: Check) -> Case {
-    Case { finding: find(&sizing, &check, None), sizing: Arc::new(sizing), launched: None, check }
+fn case(system: System, check: Check) -> Case {
+    Case { finding: find(&system, &check, None), system: Arc::new(system), launched: None, check }
 }
 
-fn start(title: &str, changes: &str) -> Sizing {
+fn start(title: &str, changes: &str) -> System {
     let brief = brief(title);
-    changed(&brief, &brief.start(), changes, false)
+    changed(&brief, &brief.start_topology(), changes, false)
 }
 
 fn diagnose(mut diagnosis: Diagnosis) -> Option<Fix> {
     finish(|searched| diagnosis.work(searched))
 }
 
-fn guess(case: &Case, part: Part, knob: Knob) -> Option<(String, Effect)> {
-    diagnose(Diagnosis::guess(case.clone(), part, knob)).map(|fix| (fix.changes[0].value.clone(), fix.effect))
+fn guess(case: &Case, node: NodeId, knob: Knob) -> Option<(String, Effect)> {
+    let setting = Setting::Knob(knob);
+    diagnose(Diagnosis::guess(case.clone(), node, Some(setting)))
+        .map(|fix| (fix.topology.get(node, setting), fix.effect))
 }
 
 /// Always takes the hint for the first broken promise, or always for the last. Returns what it did.
 fn follow_hints(brief: &Brief, from_last: bool) -> String {
-    let (mut design, mut launched, mut log) = (brief.start(), None::<Arc<Sizing>>, String::new());
+    let (mut design, mut launched, mut log) = (brief.start_topology(), None::<Arc<System>>, String::new());
     for _ in 0..STEPS_MAX {
-        let sizing = Arc::new(Sizing::new(design.clone(), brief.workload(launched.is_some())));
+        let system = Arc::new(System::new(design.clone(), brief.context(launched.is_some())));
         let mut promises = brief.promises(launched.is_some());
         if from_last {
             promises.reverse();
         }
-        let mut findings = promises.into_iter().map(|it| (find(&sizing, &it.check, launched.as_deref()), it));
+        let mut findings = promises.into_iter().map(|it| (find(&system, &it.check, launched.as_deref()), it));
         match findings.find(|(finding, _)| !finding.verdict.is_kept()) {
             None if launched.is_some() => return log,
             None => {
                 log += "  launch\n";
-                launched = Some(sizing);
+                launched = Some(system);
             }
             Some((finding, promise)) if finding.is_migration() => {
                 log += &format!("  {}: go back to before launch\n", promise.id);
                 launched = None;
             }
             Some((finding, promise)) => {
-                let case = Case { sizing, launched: launched.clone(), check: promise.check, finding };
+                let case = Case { system, launched: launched.clone(), check: promise.check, finding };
                 let fix = diagnose(Diagnosis::hint(case.clone(), &brief.solutions()));
                 let fix = fix.unwrap_or_else(|| panic!("{}: no hint for {}\n{log}", brief.title, promise.id));
-                let [change] = &fix.changes[..] else { panic!("{}: {:?}", brief.title, fix.changes) };
-                assert!(guess(&case, change.part, change.knob).is_some(), "a learner may blame {change:?} too");
-                log += &format!("  {}: {}={} {:?}\n", promise.id, change.knob.name(), change.value, fix.effect);
-                design.turn(change.part, change.knob, &change.value, &case.sizing.workload).expect("an offered value");
+                assert!(
+                    diagnose(Diagnosis::guess(case.clone(), fix.at, fix.setting)).is_some(),
+                    "a learner may blame this too: {}",
+                    fix.says
+                );
+                log += &format!("  {}: {}. {:?}\n", promise.id, fix.says, fix.effect);
+                fix.edits
+                    .iter()
+                    .for_each(|edit| _ = design.apply(edit, &case.system.context).expect("an offered edit"));
             }
         }
     }
@@ -79,21 +87,21 @@ fn the_hints_also_work_from_the_last_promise_up() {
 #[test]
 fn a_setting_that_is_already_at_its_best_is_never_blamed() {
     let case = case(start(EXCHANGE, ""), Check::Latency { ms: 10 });
-    assert_eq!(guess(&case, Part::Producer, Knob::Linger), None);
-    assert_eq!(guess(&case, Part::Cluster, Knob::Zones), Some(("1".to_owned(), Effect::Kept)));
+    assert_eq!(guess(&case, NodeId::Source, Knob::Linger), None);
+    assert_eq!(guess(&case, NodeId::Cluster, Knob::Zones), Some(("1".to_owned(), Effect::Kept)));
     for solutions in [brief(EXCHANGE).solutions(), Vec::new()] {
         let fix = diagnose(Diagnosis::hint(case.clone(), &solutions)).unwrap();
-        assert_ne!(fix.changes[0].knob, Knob::Linger);
-        assert!(find(&Sizing::new(fix.design, case.sizing.workload.clone()), &case.check, None).verdict.is_kept());
+        assert_ne!(fix.setting, Some(Setting::Knob(Knob::Linger)));
+        assert!(find(&case.system.with_topology(fix.topology), &case.check, None).verdict.is_kept());
     }
 }
 
 #[test]
 fn closing_the_hole_shown_is_progress_but_a_wider_hole_is_not() {
     let case = case(start(PAYMENTS, ""), Check::Durable { failures: 2 });
-    assert_eq!(guess(&case, Part::Producer, Knob::Acks), Some(("all".to_owned(), Effect::Closed)));
+    assert_eq!(guess(&case, NodeId::Source, Knob::Acks), Some(("all".to_owned(), Effect::Closed)));
     for knob in [Knob::MinInSync, Knob::ReplicationFactor, Knob::UncleanElections, Knob::Retention] {
-        assert_eq!(guess(&case, Part::Topic, knob), None, "{knob:?}");
+        assert_eq!(guess(&case, NodeId::Topic(0), knob), None, "{knob:?}");
     }
     assert_eq!(find(&start(PAYMENTS, "[producer];acks=0"), &case.check, None).effect_since(&case.finding), None);
 }
@@ -101,10 +109,10 @@ fn closing_the_hole_shown_is_progress_but_a_wider_hole_is_not() {
 #[test]
 fn a_worse_key_is_no_fix_for_different_hashes() {
     let brief = brief(EXCHANGE);
-    let sizing = changed(&brief, &brief.start(), "[producer];key=symbol", true);
-    let case = case(sizing, Check::Ordered { by: "symbol".to_owned() });
-    assert_eq!(guess(&case, Part::Producer, Knob::Key), None);
-    assert_eq!(guess(&case, Part::Producer, Knob::Partitioner), Some(("murmur2_random".to_owned(), Effect::Kept)));
+    let system = changed(&brief, &brief.start_topology(), "[producer];key=symbol", true);
+    let case = case(system, Check::Ordered { by: "symbol".to_owned() });
+    assert_eq!(guess(&case, NodeId::Source, Knob::Key), None);
+    assert_eq!(guess(&case, NodeId::Gateway, Knob::Partitioner), Some(("murmur2_random".to_owned(), Effect::Kept)));
 }
 
 #[test]
@@ -121,23 +129,43 @@ fn a_figure_is_reported_whichever_way_it_moves() {
 
 #[test]
 fn a_hint_names_two_settings_if_neither_helps_alone() {
-    let case = case(start(PAYMENTS, "[topic];replication.factor=1"), Check::Durable { failures: 1 });
+    let case = case(start(PAYMENTS, "[topic payments];replication.factor=1"), Check::Durable { failures: 1 });
     let fix = diagnose(Diagnosis::hint(case, &[])).unwrap();
-    assert_eq!(fix.changes.iter().map(|change| change.knob).collect::<Vec<_>>(), [Knob::ReplicationFactor, Knob::Acks]);
+    assert!(
+        fix.edits.len() == 2 && fix.says.contains("Set replication.factor") && fix.says.contains("Set acks"),
+        "{fix:?}"
+    );
 }
 
 #[test]
 fn a_gauge_is_over_its_limit_exactly_when_its_promise_is_broken() {
     let mut seen = [0, 0];
     for brief in briefs() {
-        let sizing = Sizing::new(brief.start(), brief.workload(false));
-        for promise in brief.promises(false) {
-            let Some(gauge) = Gauge::of(&sizing, &promise.check) else { continue };
-            let verdict = find(&sizing, &promise.check, None).verdict;
+        let system = System::new(brief.start_topology(), brief.context(false));
+        for promise in brief.promises(false).into_iter().filter(|_| system.gap().is_none()) {
+            let Some(gauge) = system.gauge(&promise.check) else { continue };
+            let verdict = find(&system, &promise.check, None).verdict;
             assert_eq!(gauge.total() <= gauge.limit, verdict.is_kept(), "{}", brief.title);
             assert!(verdict.says.contains(&gauge.format(gauge.total())), "{}", verdict.says);
             seen[usize::from(verdict.is_kept())] += 1;
         }
     }
     assert!(seen[0] > 0 && seen[1] > 0);
+}
+
+#[test]
+fn a_box_is_only_to_blame_if_one_of_its_settings_or_remedies_helps() {
+    for (title, culprits) in [
+        ("Orders that nobody can read", &["billing"][..]),
+        ("Two places, one truth", &["checkout", "shop DB"]),
+        ("One very busy shop", &["marketplace", "updates"]),
+    ] {
+        let brief = brief(title);
+        let system = changed(&brief, &brief.topology_of(&brief.tempting[0]), "", false);
+        let (mut nodes, case) = (system.nodes(), case(system, brief.promises(false).remove(0).check));
+        nodes.retain(|node| diagnose(Diagnosis::guess(case.clone(), node.id, None)).is_some());
+        assert_eq!(nodes.iter().map(|node| &node.name).collect::<Vec<_>>(), culprits);
+        // Without a reference design to steer by, the hint is still a change of structure.
+        assert_eq!(diagnose(Diagnosis::hint(case, &[])).map(|fix| fix.setting), Some(None), "{title}");
+    }
 }

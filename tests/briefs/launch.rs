@@ -1,8 +1,7 @@
 //! "Solved" is earned: no record is dropped, and a change after launch is judged as a migration.
 
-use kafka_lab::design::{Check, Commit, Finding, Migration, Outcome, Replay, Sizing};
-use kafka_lab::event::EventKind;
-use kafka_lab::timeline::Run;
+use kafka_lab_design::design::{Brief, Check, Knob, Outcome};
+use kafka_lab_design::topology::{Edit, Finding, NodeId, Setting, System};
 
 use super::{attack, brief, briefs, changed, find};
 
@@ -10,11 +9,14 @@ use super::{attack, brief, briefs, changed, find};
 fn committing_before_the_work_only_passes_where_the_story_allows_a_loss() {
     let mut passed = Vec::new();
     for brief in briefs() {
-        let solution = Sizing::new(brief.solutions().remove(0), brief.workload(true));
-        for index in 0..solution.design.groups.len() {
-            let mut sizing = solution.clone();
-            sizing.design.groups[index].commit = Commit::BeforeWork;
-            if brief.promises(true).iter().all(|promise| attack(&sizing, &promise.check).is_kept()) {
+        let solution = changed(&brief, &brief.solutions()[1], "", true);
+        for node in solution.nodes().into_iter().filter(|node| node.instances.is_some()) {
+            let mut topology = solution.topology.clone();
+            topology
+                .apply(&Edit::Set(node.id, Setting::Knob(Knob::Commit), "before".into()), &solution.context)
+                .unwrap();
+            let system = solution.with_topology(topology);
+            if brief.promises(true).iter().all(|promise| attack(&system, &promise.check).is_kept()) {
                 passed.push(brief.title.clone());
             }
         }
@@ -26,16 +28,15 @@ fn committing_before_the_work_only_passes_where_the_story_allows_a_loss() {
 /// Hosts have stored scores out of these totals, and a full score means that the brief is complete.
 #[test]
 fn the_briefs_keep_their_released_totals() {
-    let total = |is_surprised| {
-        move |brief: &kafka_lab::design::Brief| brief.promises(is_surprised).iter().map(|it| it.weight).sum::<u8>()
-    };
-    let briefs = briefs();
-    assert_eq!(briefs.iter().map(total(false)).collect::<Vec<_>>(), [22, 25, 19, 21, 16, 24, 21, 19, 23, 22, 20]);
-    assert_eq!(briefs.iter().map(total(true)).collect::<Vec<_>>(), [26, 25, 19, 26, 21, 28, 26, 19, 28, 26, 23]);
+    let total = |is_surprised| move |brief: &Brief| brief.promises(is_surprised).iter().map(|it| it.weight).sum::<u8>();
+    let mut briefs = briefs();
+    briefs.retain(|brief| brief.start_topology().as_design().is_some());
+    assert_eq!(briefs.iter().map(total(false)).collect::<Vec<_>>(), [24, 16, 22, 22, 19, 25, 20, 21, 21, 19, 23]);
+    assert_eq!(briefs.iter().map(total(true)).collect::<Vec<_>>(), [28, 21, 26, 26, 19, 25, 23, 26, 26, 19, 28]);
 }
 
 /// Launches the exchange's first solution with `before`, changes it by `after`, and attacks its order.
-fn migrate(before: &str, after: &str, had_librdkafka: bool) -> (Sizing, Check, Finding) {
+fn migrate(before: &str, after: &str, had_librdkafka: bool) -> (System, Check, Finding) {
     let (brief, check) = (brief("An exchange"), Check::Ordered { by: "symbol".to_owned() });
     let solution = &brief.solutions()[0];
     let (launched, now) = (changed(&brief, solution, before, had_librdkafka), changed(&brief, solution, after, true));
@@ -45,19 +46,13 @@ fn migrate(before: &str, after: &str, had_librdkafka: bool) -> (Sizing, Check, F
 }
 
 #[test]
-fn more_partitions_break_the_order_in_a_run_that_adds_one() {
-    for cluster in ["zones=1", "zones=3", "brokers=6;zones=3;rack-aware=false"] {
-        let (sizing, check, finding) = migrate("", &format!("[topic];partitions=36;[cluster];{cluster}"), false);
-        assert!(finding.is_migration() && finding.verdict.says.contains("from 24 to 36 partitions"), "{finding:?}");
-        let Replay { script, scale, .. } = Replay::new(&sizing, Some(&check), &finding.verdict).unwrap();
-        assert!(scale.unwrap().contains("2 of your 36 partitions"));
-        assert!(script.contains("topic orders partitions=2"), "{script}");
-        let run = Run::play(&kafka_lab::command::Script::parse(&script).script);
-        let read = run.events().iter().flat_map(|event| match &event.kind {
-            EventKind::RecordsRead { records, .. } => records.iter().map(|(_, record)| record.count).collect(),
-            _ => Vec::new(),
-        });
-        assert_eq!(read.collect::<Vec<_>>(), [2, 1], "{script}");
+fn more_partitions_break_the_order_in_a_run_that_adds_them() {
+    for partitions in [36, 48] {
+        let (system, _, finding) = migrate("", &format!("[topic orders];partitions={partitions}"), false);
+        let growth = format!("from 24 to {partitions} partitions");
+        assert!(finding.is_migration() && finding.verdict.says.contains(&growth), "{finding:?}");
+        let story = super::runs::watch(&system, &finding).unwrap();
+        assert!(story.contains(&growth) && story.contains("2 1(late)"), "{story}");
     }
 }
 
@@ -72,12 +67,26 @@ fn another_key_or_partitioner_breaks_the_order_if_it_was_in_use() {
 
 #[test]
 fn partitions_cannot_shrink() {
-    assert_eq!(migrate("", "[topic];partitions=18", false).2.verdict.outcome, Outcome::Unknown);
+    assert_eq!(migrate("", "[topic orders];partitions=18", false).2.verdict.outcome, Outcome::Unknown);
 }
 
 #[test]
-fn records_without_a_key_have_nothing_to_move() {
-    let brief = brief("A job queue");
-    let [launched, now] = ["", "[topic];partitions=36"].map(|it| changed(&brief, &brief.solutions()[0], it, false));
-    assert_eq!(Migration::between(&launched, &now), Migration::InPlace);
+fn a_launched_topic_cannot_be_swapped_for_another() {
+    let (launched, check, _) = migrate("", "", false);
+    let mut renamed = launched.topology.clone();
+    renamed.apply(&Edit::Rename(NodeId::Topic(0), "fresh".into()), &launched.context).unwrap();
+    assert_eq!(find(&launched.with_topology(renamed), &check, Some(&launched)).verdict.outcome, Outcome::Unknown);
+}
+
+#[test]
+fn a_processor_that_is_added_after_launch_delivers_the_old_records_again() {
+    let (brief, check) = (brief("Your first system"), Check::ExactlyOnce { group: "ledger".into() });
+    let detour = "[processor check];from=topic orders;commit=transaction;[topic checked];from=processor check;\
+                  [group ledger];from=topic checked;isolation.level=read_committed";
+    for (solution, upserts) in brief.solutions().iter().zip([true, false]) {
+        let [launched, now] = ["", detour].map(|changes| changed(&brief, solution, changes, false));
+        assert!(attack(&now, &check).is_kept(), "the design itself is fine");
+        let finding = find(&now, &check, Some(&launched));
+        assert_eq!((finding.verdict.is_kept(), finding.is_migration()), (upserts, !upserts), "{finding:?}");
+    }
 }

@@ -2,16 +2,17 @@
 
 mod hints;
 mod launch;
+mod runs;
+mod structure;
 
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
-use std::sync::{LazyLock, Mutex};
+use std::sync::{Arc, LazyLock, Mutex};
 
 use expect_test::expect_file;
-use kafka_lab::design::{
-    Attack, Brief, Check, Design, Finding, Outcome, Promise, SearchCache, Sizing, Verdict, trade_offs,
-};
+use kafka_lab_design::design::{Brief, Check, Outcome, Promise, SearchCache, Verdict};
+use kafka_lab_design::topology::{Attack, Edit, Finding, NodeId, System, Topology};
 
 /// Drives a job to its end. All tests share their searches.
 fn finish<T>(mut work: impl FnMut(&mut SearchCache) -> Option<T>) -> T {
@@ -20,24 +21,23 @@ fn finish<T>(mut work: impl FnMut(&mut SearchCache) -> Option<T>) -> T {
     std::iter::repeat_with(|| work(&mut searched)).flatten().next().expect("a result")
 }
 
-fn find(sizing: &Sizing, check: &Check, launched: Option<&Sizing>) -> Finding {
-    let mut attack = Attack::since_launch(sizing, check, launched);
-    finish(|searched| searched.find(&mut attack))
+fn find(system: &System, check: &Check, launched: Option<&System>) -> Finding {
+    let mut attack = Attack::new(Arc::new(system.clone()), check, launched.cloned().map(Arc::new));
+    finish(|searched| attack.work(searched))
 }
 
-fn attack(sizing: &Sizing, check: &Check) -> Verdict {
-    find(sizing, check, None).verdict
+fn attack(system: &System, check: &Check) -> Verdict {
+    find(system, check, None).verdict
 }
 
 fn brief(title: &str) -> Brief {
     briefs().into_iter().find(|brief| brief.title == title).expect("a brief with this title")
 }
 
-/// A design with some settings changed, written as `[topic];partitions=3`.
-fn changed(brief: &Brief, design: &Design, changes: &str, is_surprised: bool) -> Sizing {
-    let workload = brief.workload(is_surprised);
-    let design = design.with(&changes.replace(';', "\n"), &workload).expect("a design");
-    Sizing::new(design, workload)
+/// A design with some changes, written as `[topic orders];partitions=3`.
+fn changed(brief: &Brief, topology: &Topology, changes: &str, is_surprised: bool) -> System {
+    let context = brief.context(is_surprised);
+    System::new(topology.with(&changes.replace(';', "\n"), &context).expect("a design"), context)
 }
 
 fn briefs() -> Vec<Brief> {
@@ -48,8 +48,8 @@ fn briefs() -> Vec<Brief> {
     files.iter().map(|file| read(file).unwrap_or_else(|problem| panic!("{}: {problem}", file.display()))).collect()
 }
 
-fn attacked(sizing: &Sizing, promises: impl IntoIterator<Item = Promise>) -> Vec<(Promise, Verdict)> {
-    promises.into_iter().map(|promise| (promise.clone(), attack(sizing, &promise.check))).collect()
+fn attacked(system: &System, promises: impl IntoIterator<Item = Promise>) -> Vec<(Promise, Verdict)> {
+    promises.into_iter().map(|promise| (promise.clone(), attack(system, &promise.check))).collect()
 }
 
 /// `verdicts.txt` is for proof-reading: it has what a learner is told about each design. It judges nothing.
@@ -59,28 +59,28 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
     let briefs = briefs();
     for brief in &briefs {
         assert!(brief.references.len() >= 2 && brief.tempting.len() >= 3, "{}", brief.title);
-        assert!(brief.surprise.as_ref().is_some_and(|surprise| surprise.source.is_some()), "{}", brief.title);
-        let mut judge = |name: &str, design: Design, only: Option<&str>, is_surprised: bool, should_hold: bool| {
-            let sizing = Sizing::new(design, brief.workload(is_surprised));
+        assert!(brief.surprise.as_ref().is_none_or(|it| it.story.is_some() == it.source.is_some()), "{}", brief.title);
+        let mut judge = |name: &str, design: Topology, only: Option<&str>, is_surprised: bool, should_hold: bool| {
+            let system = System::new(design, brief.context(is_surprised));
             let promises = brief.promises(is_surprised).into_iter().filter(|of| only.is_none_or(|id| of.id == id));
-            let verdicts = attacked(&sizing, promises);
+            let verdicts = attacked(&system, promises);
             writeln!(told, "{}: {name}", brief.title).unwrap();
             for (promise, verdict) in &verdicts {
-                writeln!(told, "  {} {:?}: {}", promise.id, verdict.outcome, verdict.says).unwrap();
+                writeln!(told, "  {} {}: {}", promise.id, verdict.outcome.word(), verdict.says).unwrap();
             }
             let is_known = verdicts.iter().all(|(_, verdict)| verdict.outcome != Outcome::Unknown);
             if !is_known || verdicts.iter().all(|(_, verdict)| verdict.is_kept()) != should_hold {
                 wrong.push(format!("{}: {name}", brief.title));
             }
-            assert_eq!(trade_offs(&sizing, &verdicts).len(), 3);
+            assert_eq!(system.trade_offs(&verdicts).len(), if system.gap().is_some() { 1 } else { 3 });
         };
-        judge("the start", brief.start(), None, false, false);
+        judge("the start", brief.start_topology(), None, false, false);
         for reference in &brief.references {
-            judge(&reference.name, brief.design_of(reference), None, true, true);
+            judge(&reference.name, brief.topology_of(reference), None, true, true);
         }
         for tempting in &brief.tempting {
             let neglected = tempting.neglects.as_deref().expect("it names a promise");
-            judge(&tempting.name, brief.design_of(tempting), Some(neglected), true, false);
+            judge(&tempting.name, brief.topology_of(tempting), Some(neglected), true, false);
         }
     }
     expect_file!["verdicts.txt"].assert_eq(&told);
@@ -89,14 +89,14 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
 
 #[test]
 fn each_surprise_breaks_a_design_that_had_succeeded() {
-    for brief in briefs() {
-        let holds = |design: &Design, is_surprised, only: Option<&String>| {
-            let sizing = Sizing::new(design.clone(), brief.workload(is_surprised));
+    for brief in briefs().into_iter().filter(|brief| brief.surprise.is_some()) {
+        let holds = |design: &Topology, is_surprised, only: Option<&String>| {
+            let system = System::new(design.clone(), brief.context(is_surprised));
             let mut promises = brief.promises(is_surprised).into_iter().filter(|of| only.is_none_or(|id| of.id == *id));
-            promises.all(|promise| attack(&sizing, &promise.check).is_kept())
+            promises.all(|promise| attack(&system, &promise.check).is_kept())
         };
         let is_caught_out = brief.tempting.iter().any(|tempting| {
-            let (design, neglected) = (brief.design_of(tempting), tempting.neglects.as_ref());
+            let (design, neglected) = (brief.topology_of(tempting), tempting.neglects.as_ref());
             holds(&design, false, neglected) && !holds(&design, true, neglected) && holds(&design, false, None)
         });
         assert!(is_caught_out, "{}", brief.title);
@@ -106,12 +106,44 @@ fn each_surprise_breaks_a_design_that_had_succeeded() {
 #[test]
 fn whatever_is_turned_can_be_printed_and_read_again() {
     for brief in briefs() {
-        let (workload, mut design) = (brief.workload(true), brief.start());
-        for (part, knob) in design.parts().flat_map(|part| part.knobs().iter().map(move |knob| (part, *knob))) {
-            for value in knob.choices(&workload).iter().rev() {
-                design.turn(part, knob, value, &workload).unwrap();
-                assert_eq!(design.get(part, knob), *value);
-                assert_eq!(Design::parse(&design.to_string(), &workload).as_ref(), Ok(&design));
+        let System { mut topology, context, .. } = changed(&brief, &brief.solutions()[1], "", true);
+        let nodes = System::new(topology.clone(), context.clone()).nodes();
+        for node in nodes.iter().map(|node| node.id).chain([NodeId::Cluster]) {
+            for setting in topology.settings(node, &context) {
+                for value in setting.choices(&context).into_iter().rev() {
+                    topology.apply(&Edit::Set(node, setting, value.clone()), &context).unwrap();
+                    assert_eq!(topology.get(node, setting), value);
+                    assert_eq!(Topology::parse(&topology.to_string(), &context).as_ref(), Ok(&topology));
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn the_gallery_is_in_order_of_difficulty() {
+    assert!(briefs().is_sorted_by_key(Brief::difficulty));
+}
+
+#[test]
+fn a_one_topic_design_gets_the_released_text_files_and_verdicts() {
+    use kafka_lab_design::design::{Attack, Sizing, configuration};
+    for brief in briefs().into_iter().filter(|brief| brief.start_topology().as_design().is_some()) {
+        for design in [brief.start(), brief.design_of(&brief.tempting[0])] {
+            let (sizing, context) = (Sizing::new(design.clone(), brief.workload(true)), brief.context(true));
+            let system = System::new(Topology::parse(&design.to_string(), &context).unwrap(), context);
+            assert_eq!(system.topology.to_string(), design.to_string());
+            assert_eq!(
+                (system.figures(), system.configuration()),
+                (sizing.figures(), configuration(&design, &sizing.workload))
+            );
+            for (promise, verdict) in attacked(&system, brief.promises(true)) {
+                let mut released = Attack::new(&sizing, &promise.check);
+                assert_eq!(
+                    verdict.outcome.word(),
+                    finish(|it| it.work(&mut released)).outcome.word(),
+                    "{promise:?}\n{design}"
+                );
             }
         }
     }

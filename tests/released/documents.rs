@@ -52,7 +52,7 @@ fn a_brief_has_its_workload_promises_and_surprise() {
 #[test]
 fn designs_keep_every_setting() {
     // A link to one of the course's briefs opens with today's version of it.
-    let clicks = include_str!("../../web/content/briefs/03-clicks.toml");
+    let clicks = include_str!("../../web/content/briefs/06-clicks.toml");
     for (name, brief) in [("clicks", clicks), ("parcels", &linked("parcels", "brief"))] {
         let file = sample(&format!("43066f8/{name}.design.txt"));
         assert_eq!(linked(name, "design"), file);

@@ -10,6 +10,7 @@ use super::placement::Outage;
 use super::text::{NAME, Problem, found, is_name};
 use super::workload::{Key, Workload};
 use crate::text::without_mark;
+use crate::topology::{Context, Structure, Topology};
 
 /// A brief's text is this long at most, so that it fits in a link.
 const BYTES_MOST: usize = 32_000;
@@ -17,6 +18,11 @@ const BYTES_MOST: usize = 32_000;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Brief {
+    /// With 2, its designs are in the format for several topics, and it starts from an empty canvas.
+    version: Option<u8>,
+    difficulty: Option<u8>,
+    #[serde(default)]
+    structure: Structure,
     pub title: String,
     pub lead: String,
     /// The design that a learner begins with, as text.
@@ -100,6 +106,7 @@ pub struct Surprise {
     peak: Option<u32>,
     librdkafka: Option<bool>,
     other_groups: Option<u8>,
+    bad_one_in: Option<u32>,
     #[serde(default)]
     keys: Vec<Key>,
     #[serde(default, rename = "promise")]
@@ -167,11 +174,32 @@ impl Brief {
         self.promises.iter().chain(more).cloned().collect()
     }
 
-    /// The design that a learner begins with.
+    /// The design that a learner begins with, or the default if that isn't one topic with its clients.
     #[must_use]
     pub fn start(&self) -> Design {
+        self.start_topology().as_design().unwrap_or_default()
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn context(&self, is_surprised: bool) -> Context {
+        let surprise = self.surprise.as_ref().filter(|_| is_surprised);
+        let bad_one_in = surprise.and_then(|it| it.bad_one_in).or(self.structure.bad_one_in);
+        Context { workload: self.workload(is_surprised), structure: Structure { bad_one_in, ..self.structure.clone() } }
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn start_topology(&self) -> Topology {
         // `parse` has read it before.
-        Design::parse(&self.start, &self.workload).unwrap_or_default()
+        self.read(None).unwrap_or_default()
+    }
+
+    /// From 1 to 3.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn difficulty(&self) -> u8 {
+        self.difficulty.unwrap_or(2)
     }
 
     /// What the brief adds to the model answer for a trade-off about this setting.
@@ -181,26 +209,43 @@ impl Brief {
         self.model_answers.get(knob.name()).map(String::as_str)
     }
 
-    /// One of its references or tempting designs.
+    /// One of its references or tempting designs, or the default if that isn't one topic with its clients.
     #[must_use]
     pub fn design_of(&self, example: &Example) -> Design {
-        self.read(example).unwrap_or_default()
+        self.topology_of(example).as_design().unwrap_or_default()
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn topology_of(&self, example: &Example) -> Topology {
+        self.read(Some(example)).unwrap_or_default()
     }
 
     /// The designs of its references.
     #[doc(hidden)]
     #[must_use]
-    pub fn solutions(&self) -> Vec<Design> {
-        self.references.iter().map(|example| self.design_of(example)).collect()
+    pub fn solutions(&self) -> Vec<Topology> {
+        self.references.iter().map(|example| self.topology_of(example)).collect()
     }
 
-    fn read(&self, example: &Example) -> Result<Design, Vec<Problem>> {
-        let mut changes = self.references.first().into_iter().chain([example]);
-        changes.try_fold(self.start(), |design, example| design.with(&example.design, &self.workload))
+    /// An example, or else the start.
+    fn read(&self, example: Option<&Example>) -> Result<Topology, Vec<Problem>> {
+        let context = self.context(false);
+        let mut changes = example.and(self.references.first()).into_iter().chain(example).map(|it| &it.design);
+        if self.version == Some(2) {
+            return changes
+                .try_fold(Topology::empty(&context).with(&self.start, &context)?, |it, text| it.with(text, &context));
+        }
+        let start = Design::parse(&self.start, &self.workload)?;
+        Topology::from_design(&changes.try_fold(start, |it, text| it.with(text, &self.workload))?, &context)
+            .checked(&context)
     }
 
     fn check(&self) -> Result<(), String> {
+        within("version", self.version.unwrap_or(1).into(), 1, 2)?;
+        within("difficulty", self.difficulty().into(), 1, 3)?;
         for is_surprised in [false, true] {
+            self.context(is_surprised).check().map_err(|says| format!("structure: {says}"))?;
             check_workload(&self.workload(is_surprised)).map_err(|says| format!("workload: {says}"))?;
         }
         let parts = [Part::Producer, Part::Topic, Part::Cluster, Part::Group(0), Part::Sink(0)];
@@ -228,9 +273,9 @@ impl Brief {
         let first = |name: &str, problems: Vec<Problem>| {
             problems.first().map(|problem| format!("`{name}`, {problem}")).unwrap_or_default()
         };
-        Design::parse(&self.start, &self.workload).map_err(|problems| first("start", problems))?;
+        self.read(None).map_err(|problems| first("start", problems))?;
         for example in self.references.iter().chain(&self.tempting) {
-            self.read(example).map_err(|problems| first(&example.name, problems))?;
+            self.read(Some(example)).map_err(|problems| first(&example.name, problems))?;
         }
         Ok(())
     }
@@ -255,7 +300,7 @@ impl Brief {
 
 impl Check {
     /// The group that it is about, if it is about one.
-    pub(super) fn group(&self) -> Option<&str> {
+    pub(crate) fn group(&self) -> Option<&str> {
         match self {
             Check::AtLeastOnce { group }
             | Check::ExactlyOnce { group }

@@ -6,6 +6,7 @@ use super::{Commit, Design, Group, Knob, Part, Partitioner, Rebalance, SinkKind,
 use crate::settings::{Scope, Setting};
 
 const SERVER: &str = "localhost:9092";
+pub(crate) const JAVA_PRODUCERS: &str = "for producers that use the Java client";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigFile {
@@ -17,6 +18,19 @@ pub struct ConfigFile {
 #[must_use]
 pub fn configuration(design: &Design, workload: &Workload) -> Vec<ConfigFile> {
     let mut files = vec![create_topic(design)];
+    files.extend(cluster_files(design));
+    files.push(java_producer(design, "producer", JAVA_PRODUCERS));
+    files.extend(workload.librdkafka.then(|| librdkafka_producer(design)));
+    for (place, group) in design.groups.iter().enumerate() {
+        let sink = workload.reader(&group.name).sink;
+        files.push(consumer(design, Part::Group(place), group, sink));
+        files.extend((group.commit == Commit::InTransaction).then(|| transactional_producer(group, sink)));
+    }
+    files
+}
+
+pub(crate) fn cluster_files(design: &Design) -> Vec<ConfigFile> {
+    let mut files = Vec::new();
     if design.cluster.rack_aware {
         files.extend(design.cluster.zones().into_iter().map(|zone| broker(design, Some(zone))));
     } else {
@@ -24,13 +38,6 @@ pub fn configuration(design: &Design, workload: &Workload) -> Vec<ConfigFile> {
     }
     files.extend((internal_min_isr(design) > 1).then(|| set_min_isr(design)));
     files.extend((!design.cluster.elr).then(disable_elr));
-    files.push(java_producer(design));
-    files.extend(workload.librdkafka.then(|| librdkafka_producer(design)));
-    for (place, group) in design.groups.iter().enumerate() {
-        let sink = workload.reader(&group.name).sink;
-        files.push(consumer(design, Part::Group(place), group, sink));
-        files.extend((group.commit == Commit::InTransaction).then(|| transactional_producer(group, sink)));
-    }
     files
 }
 
@@ -59,7 +66,7 @@ impl ConfigFile {
     }
 
     /// With a comment unless it is the default.
-    fn set(&mut self, scope: Scope, name: &str, value: &str, why: &str) {
+    pub(crate) fn set(&mut self, scope: Scope, name: &str, value: &str, why: &str) {
         match default(scope, name) {
             Some(default) if default == value => self.text += &format!("{name}={value}\n"),
             Some(default) => self.explained(name, value, &format!("{why} Default: {default}.")),
@@ -67,7 +74,7 @@ impl ConfigFile {
         }
     }
 
-    fn in_code(&mut self, says: &str) {
+    pub(crate) fn in_code(&mut self, says: &str) {
         self.comment(&format!("In your code: {says}."));
     }
 }
@@ -77,7 +84,7 @@ fn default(scope: Scope, name: &str) -> Option<&'static str> {
 }
 
 /// A shell allows no comments inside a command, so they all come before it.
-fn create_topic(design: &Design) -> ConfigFile {
+pub(crate) fn create_topic(design: &Design) -> ConfigFile {
     let (mut file, topic) = (ConfigFile::script("create-topic"), &design.topic);
     file.comment(&format!("Replace {SERVER} with one of your brokers."));
     let mut words = vec![format!("kafka-topics.sh --bootstrap-server {SERVER} --create --topic {}", topic.name)];
@@ -154,8 +161,8 @@ fn disable_elr() -> ConfigFile {
 
 const PRODUCER: [Knob; 5] = [Knob::Acks, Knob::Idempotence, Knob::MaxInFlight, Knob::Linger, Knob::Compression];
 
-fn java_producer(design: &Design) -> ConfigFile {
-    let mut file = ConfigFile::client("producer", "for producers that use the Java client");
+pub(crate) fn java_producer(design: &Design, name: &str, purpose: &str) -> ConfigFile {
+    let mut file = ConfigFile::client(name, purpose);
     formats(&mut file, "Serializer");
     for knob in PRODUCER {
         file.set(Scope::Producer, knob.name(), &design.get(Part::Producer, knob), knob.says());
@@ -165,7 +172,7 @@ fn java_producer(design: &Design) -> ConfigFile {
 }
 
 /// Its defaults differ from Java's, so every line has a comment.
-fn librdkafka_producer(design: &Design) -> ConfigFile {
+pub(crate) fn librdkafka_producer(design: &Design) -> ConfigFile {
     let mut file = ConfigFile::client("producer-librdkafka", "for producers that use librdkafka");
     for knob in PRODUCER {
         file.explained(knob.name(), &design.get(Part::Producer, knob), knob.says());
@@ -179,7 +186,7 @@ fn librdkafka_producer(design: &Design) -> ConfigFile {
     file
 }
 
-fn sending(design: &Design) -> String {
+pub(crate) fn sending(design: &Design) -> String {
     let key = design.producer.key.as_ref().map_or("without a key".to_owned(), |key| format!("keyed by {key}"));
     format!("send records to {}, {key}", design.topic.name)
 }
@@ -192,7 +199,7 @@ fn formats(file: &mut ConfigFile, class: &str) {
     }
 }
 
-fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> ConfigFile {
+pub(crate) fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> ConfigFile {
     let purpose = format!("for {}", crate::words::count(group.consumers, "Java consumer"));
     let mut file = ConfigFile::client(&format!("consumer-{}", group.name), &purpose);
     formats(&mut file, "Deserializer");
@@ -233,7 +240,7 @@ fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKind) -> Confi
     file
 }
 
-fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {
+pub(crate) fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {
     let purpose = format!("for the producer inside each consumer of {}", group.name);
     let mut file = ConfigFile::client(&format!("transactional-producer-{}", group.name), &purpose);
     formats(&mut file, "Serializer");

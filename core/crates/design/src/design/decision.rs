@@ -1,7 +1,5 @@
 //! What a design gives up, as questions to its author, and the page with the answers.
 
-use std::fmt::Write;
-
 use super::attack::{Outcome, Verdict};
 use super::brief::Promise;
 use super::knob::{Knob, Part};
@@ -10,6 +8,7 @@ use super::model_answer;
 use super::sizing::Sizing;
 use super::units::{MILLION, percent, scaled, time};
 use crate::command::Acks;
+use crate::topology::{Context, System, Topology};
 use crate::words::count;
 
 /// A choice that hurts.
@@ -39,17 +38,23 @@ impl TradeOff {
 }
 
 /// How much a choice hurts, from 0 to 100: how near it is to a limit, or else a rank.
-type Pain = (u64, Knob, String);
+pub(crate) type Pain = (u64, Knob, String);
 
 /// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest.
 #[must_use]
 pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
-    answered_trade_offs(sizing, verdicts).into_iter().map(|(trade_off, _)| trade_off).collect()
+    answered_trade_offs(std::slice::from_ref(sizing), verdicts, Vec::new())
+        .into_iter()
+        .map(|(trade_off, _)| trade_off)
+        .collect()
 }
 
-/// The same as [`trade_offs`], each with a model answer.
-#[must_use]
-pub fn answered_trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<(TradeOff, String)> {
+/// The same over several topics, each with a model answer. `more` are further candidates, with theirs.
+pub(crate) fn answered_trade_offs(
+    topics: &[Sizing],
+    verdicts: &[(Promise, Verdict)],
+    more: Vec<(String, Pain)>,
+) -> Vec<(TradeOff, String)> {
     let broken = verdicts.iter().filter_map(|(promise, verdict)| {
         let Outcome::Broken(_, knob) = verdict.outcome else { return None };
         let question = format!(
@@ -59,12 +64,15 @@ pub fn answered_trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> 
         Some((100 + u64::from(promise.weight), knob, question))
     });
     let mut pains: Vec<(String, Pain)> = broken.map(|pain| (model_answer::BROKEN_PROMISE.to_owned(), pain)).collect();
-    for pain in [durability(sizing), zones(sizing), storage(sizing), batching(sizing)] {
-        pains.push((model_answer::for_design(sizing, pain.1).to_owned(), pain));
-    }
-    for group in &sizing.design.groups {
-        for pain in consumers(sizing, group) {
-            pains.push((model_answer::for_group(sizing, group, pain.1), pain));
+    pains.extend(more);
+    for sizing in topics {
+        for pain in [durability(sizing), zones(sizing), storage(sizing), batching(sizing)] {
+            pains.push((model_answer::for_design(sizing, pain.1).to_owned(), pain));
+        }
+        for group in &sizing.design.groups {
+            for pain in consumers(sizing, group) {
+                pains.push((model_answer::for_group(sizing, group, pain.1), pain));
+            }
         }
     }
     let mut left: Vec<_> =
@@ -260,74 +268,9 @@ impl DecisionRecord<'_> {
     /// The picture is a Mermaid diagram, which code hosts and wikis draw.
     #[must_use]
     pub fn markdown(&self) -> String {
-        let mut page = format!(
-            "# Decision record: {}\n\n{}\n\n{}\n## Promises\n\n",
-            plain(self.title),
-            plain(self.lead),
-            self.diagram()
-        );
-        // Writing to a string can't fail.
-        for (promise, verdict) in self.verdicts {
-            let _ =
-                writeln!(page, "- **{}:** {} {}", verdict.outcome.word(), plain(&promise.says), plain(&verdict.says));
-        }
-        page += "\n## Trade-offs\n";
-        for (question, answer) in self.answers {
-            let answer = Some(answer.trim()).filter(|answer| !answer.is_empty()).unwrap_or("Not answered.");
-            let _ = writeln!(page, "\n**{}**\n\n{}", plain(question), plain(answer));
-        }
-        let _ = writeln!(
-            page,
-            "\n## Design\n\n```ini\n{}```\n\n[Open it on the canvas](<{}>)",
-            self.sizing.design, self.link
-        );
-        page
+        let DecisionRecord { title, lead, sizing, verdicts, answers, link } = *self;
+        let context = Context::new(sizing.workload.clone());
+        let system = &System::new(Topology::from_design(&sizing.design, &context), context);
+        crate::topology::DecisionRecord { title, lead, system, verdicts, answers, link }.markdown()
     }
-
-    fn diagram(&self) -> String {
-        let Sizing { design, workload, .. } = self.sizing;
-        let (brokers, zones) =
-            (count(design.cluster.brokers.len(), "broker"), count(design.cluster.zones().len(), "zone"));
-        let (partitions, copies) =
-            (count(design.topic.partitions, "partition"), count(design.topic.replication_factor, "copy"));
-        let mut lines = vec![
-            format!("subgraph cluster[\"{brokers} in {zones}\"]"),
-            format!("  topic[\"{}: {partitions}, {copies} each\"]", design.topic.name),
-            "end".to_owned(),
-            format!("producers -- \"acks={}\" --> topic", design.producer.acks),
-        ];
-        for (place, group) in design.groups.iter().enumerate() {
-            let (name, consumers) = (&group.name, count(group.consumers, "consumer"));
-            let (delivery, sink) = (self.sizing.delivery(group), workload.reader(name).sink.word());
-            lines.push(format!(
-                "topic --> group{place}[\"{name}: {consumers}\"] -- \"{delivery}\" --> sink{place}[\"{sink}\"]"
-            ));
-        }
-        format!("```mermaid\nflowchart LR\n  {}\n```\n", lines.join("\n  "))
-    }
-}
-
-/// Escapes text for both CommonMark and Python-Markdown. The latter accepts fewer backslash escapes, so the other
-/// characters become entities.
-fn plain(text: &str) -> String {
-    let line = |line: &str| {
-        let line = line.trim();
-        let digits = line.bytes().take_while(u8::is_ascii_digit).count();
-        let mut escaped = String::new();
-        for (index, character) in line.char_indices() {
-            match character {
-                '\\' | '`' | '*' | '_' | '[' | ']' | '{' | '}' | '#' => escaped.extend(['\\', character]),
-                '-' | '+' | '!' if index == 0 => escaped.extend(['\\', character]),
-                '.' | ')' if index == digits && digits > 0 => escaped.extend(['\\', character]),
-                '<' => escaped += "&lt;",
-                '>' => escaped += "&gt;",
-                '&' => escaped += "&amp;",
-                '=' | ':' if index > 0 => escaped.push(character),
-                '=' | ':' | '|' | '~' | '$' => escaped += &format!("&#{};", u32::from(character)),
-                _ => escaped.push(character),
-            }
-        }
-        escaped
-    };
-    crate::text::lines(text).map(line).collect::<Vec<_>>().join("\n")
 }

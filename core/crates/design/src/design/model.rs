@@ -201,6 +201,20 @@ impl Default for Producer {
     }
 }
 
+impl Producer {
+    /// Its settings in a world. Like Kafka's, it retries until its time is up.
+    pub(crate) fn settings(&self) -> ProducerSettings {
+        ProducerSettings {
+            acks: self.acks,
+            idempotence: self.idempotence,
+            max_in_flight: self.max_in_flight,
+            linger_ms: self.linger_ms,
+            retries: ProducerSettings::default_retries(true),
+            ..ProducerSettings::default()
+        }
+    }
+}
+
 impl Default for Topic {
     fn default() -> Self {
         let LogSettings { cleanup, retention_ms, delete_retention_ms, .. } = LogSettings::default();
@@ -234,7 +248,7 @@ impl Default for Cluster {
 
 impl Cluster {
     /// Brokers 1 and up, in zones A and up, as evenly as possible.
-    pub(super) fn spread(brokers: usize, zones: usize) -> Vec<Broker> {
+    pub(crate) fn spread(brokers: usize, zones: usize) -> Vec<Broker> {
         let zone = |place: usize| ('A'..='Z').nth(place * zones.min(brokers) / brokers).unwrap_or('Z').to_string();
         (1..).zip(0..brokers).map(|(id, place)| Broker { id, zone: zone(place) }).collect()
     }
@@ -269,12 +283,12 @@ impl Group {
     }
 
     /// Long enough for the slowest poll that the group allows, if a broker accepts that by default.
-    pub(super) fn transaction_timeout_ms(&self) -> u32 {
+    pub(crate) fn transaction_timeout_ms(&self) -> u32 {
         self.max_poll_interval_ms.min(TRANSACTION_MAX_TIMEOUT_MS)
     }
 
     /// The settings of its members in a world.
-    pub(super) fn membership(&self) -> Membership {
+    pub(crate) fn membership(&self) -> Membership {
         let (is_static, max_poll_interval_ms) = (self.is_static, self.max_poll_interval_ms);
         let eager = Membership { is_static, max_poll_interval_ms, ..Membership::of(GroupIndex(1)) };
         let strategies = Strategies { first: Assignor::CooperativeSticky, second: None };

@@ -72,6 +72,14 @@ impl Placement {
         Placement(placed)
     }
 
+    /// The replicas of the partition that keeps the fewest, and preferably loses its leader.
+    pub(crate) fn hit_hardest(&self, down: &[usize]) -> Option<&Vec<usize>> {
+        let is_up = |place: &usize| !down.contains(place);
+        self.0.iter().min_by_key(|replicas| {
+            (replicas.iter().filter(|it| is_up(it)).count(), replicas.first().is_some_and(is_up))
+        })
+    }
+
     /// Of all outages of this kind, the one that leaves a partition with the fewest replicas, and takes its leader.
     pub(super) fn worst(&self, design: &Design, outage: Outage) -> Option<Hit> {
         let brokers = &design.cluster.brokers;
@@ -86,8 +94,7 @@ impl Placement {
         };
         let hits = outages.into_iter().filter_map(|(name, down)| {
             let left = |replicas: &[usize]| replicas.iter().filter(|place| !down.contains(place)).count();
-            let keeps_leader = |replicas: &[usize]| replicas.first().is_some_and(|leader| !down.contains(leader));
-            let worst = self.0.iter().min_by_key(|replicas| (left(replicas), keeps_leader(replicas)))?;
+            let worst = self.hit_hardest(&down)?;
             let partitions = self.0.iter().filter(|replicas| left(replicas) == left(worst)).count();
             Some(Hit { name, replicas: worst.iter().map(|place| down.contains(place)).collect(), partitions, down })
         });

@@ -10,7 +10,7 @@ use crate::text::{lines, without_mark};
 /// A real cluster's brokers with their zones: `101@east,102@west`.
 const BROKER_IDS: &str = "broker-ids";
 /// A real topic's replicas, as `kafka-topics.sh` takes them: `1:2,2:3`.
-const ASSIGNMENT: &str = "replica-assignment";
+pub(crate) const ASSIGNMENT: &str = "replica-assignment";
 const SECTIONS: &str = "[producer], [topic NAME], [cluster] or [group NAME]";
 
 /// Something that is wrong with a design's or a brief's text.
@@ -32,6 +32,20 @@ impl std::error::Error for Problem {}
 
 impl fmt::Display for Design {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for part in self.parts() {
+            match part {
+                Part::Producer => writeln!(f, "[producer]")?,
+                Part::Sink(_) => {}
+                _ => writeln!(f, "\n[{}]", self.name_of(part))?,
+            }
+            self.print_settings(part, f)?;
+        }
+        Ok(())
+    }
+}
+
+impl Design {
+    pub(crate) fn print_settings(&self, part: Part, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Design { topic, cluster, .. } = self;
         let is_real = cluster.brokers != Cluster::spread(cluster.brokers.len(), cluster.zones().len());
         let is_printed = |knob: &&Knob| match knob {
@@ -40,29 +54,19 @@ impl fmt::Display for Design {
             Knob::Partitioner => self.producer.partitioner != Producer::default().partitioner,
             _ => true,
         };
-        for part in self.parts() {
-            match part {
-                Part::Producer => writeln!(f, "[producer]")?,
-                Part::Sink(_) => {}
-                _ => writeln!(f, "\n[{}]", self.name_of(part))?,
-            }
-            for &knob in part.knobs().iter().filter(is_printed) {
-                writeln!(f, "{}={}", knob.name(), self.get(part, knob))?;
-            }
-            if part == Part::Topic && !topic.assignment.is_empty() {
-                writeln!(f, "{ASSIGNMENT}={}", self.replica_assignment())?;
-            }
-            if part == Part::Cluster && is_real {
-                let brokers: Vec<_> =
-                    cluster.brokers.iter().map(|Broker { id, zone }| format!("{id}@{zone}")).collect();
-                writeln!(f, "{BROKER_IDS}={}", brokers.join(","))?;
-            }
+        for &knob in part.knobs().iter().filter(is_printed) {
+            writeln!(f, "{}={}", knob.name(), self.get(part, knob))?;
+        }
+        if part == Part::Topic && !topic.assignment.is_empty() {
+            writeln!(f, "{ASSIGNMENT}={}", self.replica_assignment())?;
+        }
+        if part == Part::Cluster && is_real {
+            let brokers: Vec<_> = cluster.brokers.iter().map(|Broker { id, zone }| format!("{id}@{zone}")).collect();
+            writeln!(f, "{BROKER_IDS}={}", brokers.join(","))?;
         }
         Ok(())
     }
-}
 
-impl Design {
     /// Reads a whole design. What it leaves out has its default, and the workload's groups are always there.
     ///
     /// # Errors
@@ -197,7 +201,7 @@ impl<'a> Reading<'a> {
     }
 }
 
-pub(super) fn found(text: &str, expected: &str) -> String {
+pub(crate) fn found(text: &str, expected: &str) -> String {
     match text.chars().take(60).collect::<String>().as_str() {
         "" => format!("found nothing; expected {expected}"),
         text => format!("found `{text}`; expected {expected}"),
@@ -205,10 +209,10 @@ pub(super) fn found(text: &str, expected: &str) -> String {
 }
 
 /// What [`is_name`] expects.
-pub(super) const NAME: &str = "a name of up to 249 letters, digits, dots, hyphens and underscores";
+pub(crate) const NAME: &str = "a name of up to 249 letters, digits, dots, hyphens and underscores";
 
 /// Kafka's rule for topics. Groups, zones and keys follow it too, so names are safe in shells and properties files.
-pub(super) fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
     (1..=249).contains(&text.len()) && text.bytes().all(is_legal) && ![".", ".."].contains(&text)
 }

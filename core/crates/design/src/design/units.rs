@@ -2,11 +2,11 @@
 
 use crate::words::counted;
 
-pub(super) const MILLION: u64 = 1_000_000;
-pub(super) const HOUR_MS: u64 = 3_600_000;
+pub(crate) const MILLION: u64 = 1_000_000;
+pub(crate) const HOUR_MS: u64 = 3_600_000;
 
 /// `amount × times ÷ per`, rounded down; the largest number there is if that is more, or `per` is 0.
-pub(super) fn scaled(amount: u64, times: u64, per: u64) -> u64 {
+pub(crate) fn scaled(amount: u64, times: u64, per: u64) -> u64 {
     let exact = (u128::from(amount) * u128::from(times)).checked_div(per.into());
     exact.and_then(|exact| u64::try_from(exact).ok()).unwrap_or(u64::MAX)
 }

@@ -120,7 +120,7 @@ impl Key {
     }
 
     /// Whether records with one value of the other key always have one value of this key.
-    pub(super) fn keeps_together(&self, other: &str) -> bool {
+    pub(crate) fn keeps_together(&self, other: &str) -> bool {
         self.name == other || self.contains.iter().any(|finer| finer == other)
     }
 
@@ -133,7 +133,15 @@ impl Key {
     /// Each partition's share of the records, in millionths, by the Java producer's hash; none if no value repeats.
     pub(super) fn shares(&self, partitions: u16) -> Option<Vec<u64>> {
         let hashed = self.values?.min(KEYS_HASHED_MOST);
-        let home = |number| partition_for_key(self.value(number).as_bytes(), partitions.into()).unwrap_or(0) as usize;
+        // Formatting each value would take several times as long as hashing it.
+        let mut value = format!("{}-", self.name).into_bytes();
+        let mut home = |number: u64| {
+            value.truncate(self.name.len() + 1);
+            let rests = std::iter::successors(Some(number), |rest| (*rest >= 10).then_some(rest / 10));
+            value.extend(rests.map(|rest| b'0' + (rest % 10) as u8));
+            value[self.name.len() + 1..].reverse();
+            partition_for_key(&value, partitions.into()).unwrap_or(0) as usize
+        };
         let hot = || self.hot.iter().map(|percent| u64::from(*percent) * MILLION / 100);
         let ordinary = self.hot.len() as u64..hashed;
         let (rest, sharing) = (MILLION.saturating_sub(hot().sum()), hashed.saturating_sub(ordinary.start).max(1));

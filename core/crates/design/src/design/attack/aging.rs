@@ -35,7 +35,7 @@ fn in_words(hours: u16) -> String {
 }
 
 /// Whether retention removes a record in so many hours.
-fn expires(sizing: &Sizing, hours: u16) -> bool {
+pub(crate) fn expires(sizing: &Sizing, hours: u16) -> bool {
     let topic = &sizing.design.topic;
     topic.cleanup.deletes() && u64::try_from(topic.retention_ms).is_ok_and(|ms| ms < u64::from(hours) * HOUR_MS)
 }

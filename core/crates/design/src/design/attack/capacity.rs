@@ -5,23 +5,17 @@ use super::{Failure, Finding};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
-use crate::design::sizing::Sizing;
+use crate::design::sizing::{ClusterLoad, Sizing};
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, time};
 use crate::words::count;
 use crate::words::counted;
 
-fn calculated(says: &str) -> Finding {
+pub(crate) fn calculated(says: &str) -> Finding {
     Finding::kept(format!("{says} This is a calculation, not a run."))
 }
 
-/// How busy a group's busiest consumer is at the peak, in millionths.
-fn utilisation(sizing: &Sizing, group: usize) -> u64 {
-    let group = &sizing.design.groups[group];
-    scaled(sizing.consumer_load(group), MILLION, sizing.consumer_speed(group))
-}
-
-pub(super) fn busiest_group(sizing: &Sizing) -> Option<usize> {
-    (0..sizing.design.groups.len()).max_by_key(|group| utilisation(sizing, *group))
+fn busiest_group(sizing: &Sizing) -> Option<usize> {
+    (0..sizing.design.groups.len()).max_by_key(|group| sizing.utilisation(&sizing.design.groups[*group]))
 }
 
 /// Why a group falls behind, starting with the cause that is hardest to remove.
@@ -36,14 +30,14 @@ fn overloads(sizing: &Sizing, place: usize) -> impl Iterator<Item = Failure> {
     loads.into_iter().filter(move |(_, load)| *load > speed).map(|(failure, _)| failure)
 }
 
-pub(super) fn keeps_up(sizing: &Sizing) -> Finding {
+pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
     let groups = &sizing.design.groups;
     let Some(place) = busiest_group(sizing) else { return calculated("No group reads this topic.") };
     let (group, name) = (&groups[place], &groups[place].name);
     if sizing.lag_growth(group) == 0 {
         return calculated(&format!(
             "At the peak, the busiest consumer (in the {name} group) is {} busy.",
-            percent(utilisation(sizing, place))
+            percent(sizing.utilisation(group))
         ));
     }
     let (load, speed) = (sizing.consumer_load(group), sizing.consumer_speed(group));
@@ -87,7 +81,7 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Finding {
     );
     let finding = Finding::broken(failure, part, knob, says)
         .hiding((0..groups.len()).flat_map(|place| overloads(sizing, place)))
-        .measured("the busiest consumer's load", utilisation(sizing, place), percent);
+        .measured("the busiest consumer's load", sizing.utilisation(group), percent);
     finding.shown_by(
         script,
         &[
@@ -98,8 +92,8 @@ pub(super) fn keeps_up(sizing: &Sizing) -> Finding {
 }
 
 /// More brokers only help if there are partitions for them.
-fn too_small(sizing: &Sizing, failure: Failure, says: String) -> Finding {
-    match sizing.partitions_in_use() < sizing.design.cluster.brokers.len() {
+fn too_small(load: ClusterLoad<'_>, failure: Failure, says: String) -> Finding {
+    match load.topics.iter().all(|topic| topic.partitions_in_use() < load.cluster.brokers.len()) {
         true => {
             Finding::broken(failure, Part::Topic, Knob::Partitions, format!("{says} Some brokers lead no partition."))
         }
@@ -107,25 +101,29 @@ fn too_small(sizing: &Sizing, failure: Failure, says: String) -> Finding {
     }
 }
 
-fn network_full(sizing: &Sizing, used: u64, says: String) -> Finding {
-    let share = scaled(used, MILLION, sizing.design.cluster.size.network());
-    too_small(sizing, Failure::NetworkFull, says).measured("network use", share, percent)
+fn network_full(load: ClusterLoad<'_>, used: u64, says: String) -> Finding {
+    let share = scaled(used, MILLION, load.cluster.size.network());
+    too_small(load, Failure::NetworkFull, says).measured("network use", share, percent)
 }
 
-fn keeps_growing(sizing: &Sizing) -> Finding {
-    let knob = if sizing.design.topic.cleanup.deletes() { Knob::Retention } else { Knob::Cleanup };
+fn keeps_growing(load: ClusterLoad<'_>) -> Finding {
+    let knob = if load.largest().is_some_and(|it| it.design.topic.cleanup.deletes()) {
+        Knob::Retention
+    } else {
+        Knob::Cleanup
+    };
     Finding::broken(Failure::UnboundedLog, Part::Topic, knob, "No record is ever removed, so the disks fill up.".into())
         .hiding([Failure::DiskFull, Failure::NetworkFull, Failure::OverLimit])
 }
 
-pub(super) fn fits(sizing: &Sizing) -> Finding {
-    let size = sizing.design.cluster.size;
-    let Some(used) = sizing.disk_bytes() else { return keeps_growing(sizing) };
-    let [needs, disk, moves, network] = [used, size.disk_bytes(), sizing.network(), size.network()].map(bytes);
-    let is_network_full = sizing.network() > size.network();
+pub(crate) fn fits(load: ClusterLoad<'_>) -> Finding {
+    let size = load.cluster.size;
+    let Some(used) = load.disk_bytes() else { return keeps_growing(load) };
+    let [needs, disk, moves, network] = [used, size.disk_bytes(), load.network(), size.network()].map(bytes);
+    let is_network_full = load.network() > size.network();
     if used > size.disk_bytes() {
         let says = format!("The fullest broker needs {needs} of disk but has {disk}. Add capacity, or store less.");
-        return too_small(sizing, Failure::DiskFull, says)
+        return too_small(load, Failure::DiskFull, says)
             .hiding(is_network_full.then_some(Failure::NetworkFull))
             .measured("disk use", scaled(used, MILLION, size.disk_bytes()), percent);
     }
@@ -134,15 +132,15 @@ pub(super) fn fits(sizing: &Sizing) -> Finding {
             "At the peak, the busiest broker needs {moves}/s of bandwidth but has {network}/s. Add capacity, or send \
              fewer bytes."
         );
-        return network_full(sizing, sizing.network(), says);
+        return network_full(load, load.network(), says);
     }
     calculated(&format!(
         "With all brokers up, each uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."
     ))
 }
 
-pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Finding {
-    if sizing.failover_ms().is_none() {
+pub(crate) fn recovers(load: ClusterLoad<'_>, hours: u16) -> Finding {
+    if load.topics.iter().any(|topic| topic.failover_ms().is_none()) {
         let says = "There is no second copy to recover from.".to_owned();
         return Finding::broken(Failure::NoCopyLeft, Part::Topic, Knob::ReplicationFactor, says).hiding([
             Failure::UnboundedLog,
@@ -150,24 +148,25 @@ pub(super) fn recovers(sizing: &Sizing, hours: u16) -> Finding {
             Failure::OverLimit,
         ]);
     }
-    if sizing.topic_bytes().is_none() {
-        return keeps_growing(sizing);
+    if load.disk_bytes().is_none() {
+        return keeps_growing(load);
     }
-    let (used, limit) = (sizing.network_degraded(), sizing.design.cluster.size.network());
-    let load = format!("With one broker down, another needs {}/s at the peak and has {}/s.", bytes(used), bytes(limit));
-    match sizing.recovery_ms().filter(|_| used <= limit) {
+    let (used, limit) = (load.network_degraded(), load.cluster.size.network());
+    let traffic =
+        format!("With one broker down, another needs {}/s at the peak and has {}/s.", bytes(used), bytes(limit));
+    match load.recovery_ms().filter(|_| used <= limit) {
         Some(ms) if ms <= u64::from(hours) * HOUR_MS => {
-            calculated(&format!("{load} A new broker catches up in {}.", time(ms)))
+            calculated(&format!("{traffic} A new broker catches up in {}.", time(ms)))
         }
         Some(ms) => {
             let says = format!("A new broker takes {} to copy what the lost one had.", time(ms));
-            too_small(sizing, Failure::OverLimit, says).measured("the time to replace a broker", ms, time)
+            too_small(load, Failure::OverLimit, says).measured("the time to replace a broker", ms, time)
         }
-        None => network_full(sizing, used, load).hiding([Failure::OverLimit]),
+        None => network_full(load, used, traffic).hiding([Failure::OverLimit]),
     }
 }
 
-pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
+pub(crate) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
     let design = &sizing.design;
     let (replicas, limit_ms) = (design.topic.replication_factor, u64::from(limit_ms));
     let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));
@@ -224,24 +223,24 @@ pub(super) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
     finding.shown_by(script, &steps)
 }
 
-pub(super) fn budget(sizing: &Sizing, limit: u32) -> Finding {
-    let [brokers, consumers, transfer] = sizing.costs();
+pub(crate) fn budget(load: ClusterLoad<'_>, limit: u32) -> Finding {
+    let [brokers, consumers, transfer] = load.costs();
     let says = format!(
         "It costs {} a month: {} for brokers, {} for consumers and {} for traffic between zones.",
-        dollars(sizing.cost()),
+        dollars(load.cost()),
         dollars(brokers),
         dollars(consumers),
         dollars(transfer)
     );
-    if sizing.cost() <= limit.into() {
+    if load.cost() <= limit.into() {
         return Finding::kept(says);
     }
-    let groups = &sizing.design.groups;
+    let groups: Vec<_> = load.groups().collect();
     let (part, knob) = match (0..groups.len()).max_by_key(|place| groups[*place].consumers) {
         Some(largest) if consumers > brokers.max(transfer) => (Part::Group(largest), Knob::Consumers),
         _ if transfer > brokers => (Part::Cluster, Knob::Zones),
-        _ if sizing.design.cluster.size == BrokerSize::Small => (Part::Cluster, Knob::Brokers),
+        _ if load.cluster.size == BrokerSize::Small => (Part::Cluster, Knob::Brokers),
         _ => (Part::Cluster, Knob::BrokerSize),
     };
-    Finding::broken(Failure::OverLimit, part, knob, says).measured("the monthly cost", sizing.cost(), dollars)
+    Finding::broken(Failure::OverLimit, part, knob, says).measured("the monthly cost", load.cost(), dollars)
 }

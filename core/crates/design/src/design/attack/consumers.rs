@@ -195,9 +195,9 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Findi
         time(allowed_ms)
     );
     let steps = [
-        "Consumer c1 polls. One slow record stands in for a full poll.",
+        "A consumer polls. One slow record stands in for a full poll.",
         "It keeps sending heartbeats, but it doesn't poll again in time.",
-        "c1 is out of the group and can't commit, so c2 starts the same work again.",
+        "It is out of the group and can't commit, so another consumer starts the same work again.",
     ];
     let finding = overdue(place, poll_ms, allowed_ms, says).shown_by(script, &steps);
     let trial = Trial {

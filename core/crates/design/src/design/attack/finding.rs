@@ -5,7 +5,15 @@ use crate::design::{Knob, Part};
 
 /// One way in which a promise breaks. Groups go by their index in the design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Failure {
+pub(crate) enum Failure {
+    /// The design is incomplete.
+    Disconnected,
+    /// The source saved a record, but never sent it.
+    Unsent,
+    /// A record that always fails is dropped, or blocks the others.
+    BadRecord,
+    /// A group that was added after launch reads old records.
+    Reread,
     /// The producer counts a record as sent before any broker has it.
     Unacknowledged,
     /// An acknowledged record may have only one copy.
@@ -45,12 +53,12 @@ struct Measure {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub(crate) struct Finding {
     pub verdict: Verdict,
-    /// The failures that the verdict describes.
-    shown: Vec<Failure>,
+    /// The failures that the verdict describes, each with the name of its box if there are several.
+    shown: Vec<(Failure, String)>,
     /// The others that the attack found, or couldn't rule out.
-    hidden: Vec<Failure>,
+    hidden: Vec<(Failure, String)>,
     measure: Option<Box<Measure>>,
 }
 
@@ -82,58 +90,67 @@ impl Finding {
         Finding { verdict, shown: Vec::new(), hidden: Vec::new(), measure: None }
     }
 
-    pub(super) fn kept(says: String) -> Finding {
+    pub(crate) fn kept(says: String) -> Finding {
         Finding::new(Outcome::Kept, says)
     }
 
-    /// The setting is only a suspect. A [`super::Diagnosis`] tries its values before anyone is told.
-    pub(super) fn broken(failure: Failure, part: Part, knob: Knob, says: String) -> Finding {
+    /// The setting is only a suspect. A diagnosis tries its values before anyone is told.
+    pub(crate) fn broken(failure: Failure, part: Part, knob: Knob, says: String) -> Finding {
         Finding::new(Outcome::Broken(part, knob), says).showing([failure])
     }
 
-    pub(super) fn unknown(says: &str) -> Finding {
+    pub(crate) fn unknown(says: &str) -> Finding {
         Finding::new(Outcome::Unknown, says.to_owned())
     }
 
-    pub(super) fn shown_by(mut self, script: String, steps: &[&str]) -> Finding {
+    pub(crate) fn shown_by(mut self, script: String, steps: &[&str]) -> Finding {
         self.verdict.script = Some(script);
         self.verdict.steps = steps.iter().map(|step| (*step).to_owned()).collect();
         self
     }
 
-    pub(super) fn showing(mut self, failures: impl IntoIterator<Item = Failure>) -> Finding {
-        self.shown.extend(failures);
+    pub(crate) fn showing(mut self, failures: impl IntoIterator<Item = Failure>) -> Finding {
+        self.shown.extend(failures.into_iter().map(|failure| (failure, String::new())));
         self
     }
 
-    pub(super) fn hiding(mut self, failures: impl IntoIterator<Item = Failure>) -> Finding {
-        self.hidden.extend(failures);
+    pub(crate) fn hiding(mut self, failures: impl IntoIterator<Item = Failure>) -> Finding {
+        self.hidden.extend(failures.into_iter().map(|failure| (failure, String::new())));
         self
     }
 
-    pub(super) fn measured(self, name: &'static str, value: u64, format: fn(u64) -> String) -> Finding {
+    pub(crate) fn measured(self, name: &'static str, value: u64, format: fn(u64) -> String) -> Finding {
         Finding { measure: Some(Box::new(Measure { name, value, text: format(value) })), ..self }
     }
 
-    pub(super) fn failures(&self) -> impl Iterator<Item = Failure> {
-        self.shown.iter().chain(&self.hidden).copied()
+    /// Ties its failures to one box, to tell them from the same failures elsewhere.
+    pub(crate) fn in_box(mut self, name: &str) -> Finding {
+        self.shown.iter_mut().chain(&mut self.hidden).for_each(|(_, place)| name.clone_into(place));
+        self
     }
 
-    /// Whether the promise is broken by a change after launch, and not by the design as such.
-    #[must_use]
-    pub fn is_migration(&self) -> bool {
-        self.shown.iter().any(|failure| matches!(failure, Failure::KeysMoved(_)))
+    /// Adds another finding's failures as hidden ones.
+    pub(crate) fn absorb(&mut self, other: &Finding) {
+        self.hidden.extend(other.failures().cloned());
+    }
+
+    fn failures(&self) -> impl Iterator<Item = &(Failure, String)> {
+        self.shown.iter().chain(&self.hidden)
+    }
+
+    /// The main failure that the verdict describes.
+    pub(crate) fn failure(&self) -> Option<Failure> {
+        self.shown.first().map(|(failure, _)| *failure)
     }
 
     /// Compares this with an earlier attack on the same promise. `None` if that one didn't break it, or if nothing that
     /// it showed has changed.
-    #[must_use]
-    pub fn effect_since(&self, before: &Finding) -> Option<Effect> {
+    pub(crate) fn effect_since(&self, before: &Finding) -> Option<Effect> {
         let Outcome::Broken(..) = before.verdict.outcome else { return None };
         match self.verdict.outcome {
             Outcome::Kept => Some(Effect::Kept),
             Outcome::Unknown => None,
-            Outcome::Broken(..) if before.shown.iter().any(|old| self.failures().all(|new| new != *old)) => {
+            Outcome::Broken(..) if before.shown.iter().any(|old| self.failures().all(|new| new != old)) => {
                 Some(Effect::Closed)
             }
             Outcome::Broken(..) => {
@@ -148,7 +165,7 @@ impl Finding {
         }
     }
 
-    pub(super) fn figure(&self) -> u64 {
+    pub(crate) fn figure(&self) -> u64 {
         self.measure.as_ref().map_or(0, |measure| measure.value)
     }
 }

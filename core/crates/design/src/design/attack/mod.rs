@@ -3,12 +3,11 @@
 //! A world can't carry a real workload. So a run has the design's settings, but only the partition that is hit hardest
 //! and a few records.
 
-mod aging;
-mod capacity;
+pub(crate) mod aging;
+pub(crate) mod capacity;
 mod consumers;
-mod diagnosis;
 mod finding;
-mod order;
+pub(crate) mod order;
 mod outage;
 mod replay;
 mod searches;
@@ -16,11 +15,9 @@ mod trial;
 
 use super::brief::Check;
 use super::knob::{Knob, Part};
-use super::migration::Migration;
 use super::sizing::Sizing;
-pub use diagnosis::{Case, Change, Diagnosis, Fix};
-use finding::Failure;
-pub use finding::{Effect, Finding};
+pub use finding::Effect;
+pub(crate) use finding::{Failure, Finding};
 pub use replay::Replay;
 use searches::{Search, SearchKey};
 
@@ -78,18 +75,6 @@ enum Work {
 impl Attack {
     #[must_use]
     pub fn new(sizing: &Sizing, check: &Check) -> Attack {
-        Attack::since_launch(sizing, check, None)
-    }
-
-    /// Also judges the migration from the launched design, if there is one.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn since_launch(sizing: &Sizing, check: &Check, launched: Option<&Sizing>) -> Attack {
-        let moves = match launched.map_or(Migration::InPlace, |launched| Migration::between(launched, sizing)) {
-            Migration::InPlace => Vec::new(),
-            Migration::MovesKeys(moves) => moves,
-            Migration::Refused(why) => return Attack(Work::Done(Finding::unknown(&why))),
-        };
         let Some(place) = check.group().map_or(Some(0), |name| sizing.design.group_named(name)) else {
             return Attack(Work::Done(Finding::unknown("This design doesn't have that group.")));
         };
@@ -97,20 +82,25 @@ impl Attack {
             Check::Durable { failures } => return Attack(searches::for_a_loss(&sizing.design, *failures)),
             Check::ExactlyOnce { .. } => return Attack(consumers::exactly_once(sizing, place)),
             Check::Available { down } => outage::available(sizing, *down),
-            Check::Ordered { by } => order::ordered(sizing, by, &moves),
+            Check::Ordered { by } => order::ordered(sizing, by),
             Check::StoredOnce => order::stored_once(sizing),
             Check::AtLeastOnce { .. } => consumers::at_least_once(sizing, place),
             Check::Deploys { seconds, .. } => consumers::deploys(sizing, place, *seconds),
             Check::SlowRecords { seconds, .. } => consumers::slow_records(sizing, place, *seconds),
             Check::KeepsUp => capacity::keeps_up(sizing),
-            Check::Fits => capacity::fits(sizing),
-            Check::Recovers { hours } => capacity::recovers(sizing, *hours),
+            Check::Fits => capacity::fits(sizing.load()),
+            Check::Recovers { hours } => capacity::recovers(sizing.load(), *hours),
             Check::Latency { ms } => capacity::latency(sizing, *ms),
-            Check::Budget { dollars } => capacity::budget(sizing, *dollars),
+            Check::Budget { dollars } => capacity::budget(sizing.load(), *dollars),
             Check::Replay { hours } => aging::replay(sizing, *hours),
             Check::Rebuild { by, hours } => aging::rebuild(sizing, by, *hours),
             Check::Deletes { by, hours } => aging::deletes(sizing, by, *hours),
         }))
+    }
+
+    /// Searches for a zombie or a retry that gets past a transaction.
+    pub(crate) fn on_transactions() -> Attack {
+        Attack(searches::for_a_zombie(0))
     }
 
     /// Works for a few milliseconds. Returns the verdict once there is one.
@@ -147,7 +137,10 @@ impl Attack {
 
 /// The searches that have been finished. One takes seconds, and most knobs make no difference to it.
 #[derive(Debug, Default)]
-pub struct SearchCache(Vec<(SearchKey, Finding)>);
+pub struct SearchCache {
+    searches: Vec<(SearchKey, Finding)>,
+    pub(crate) trials: crate::topology::TrialCache,
+}
 
 impl SearchCache {
     /// As [`Attack::work`], without doing the same search twice.
@@ -156,36 +149,12 @@ impl SearchCache {
     }
 
     /// The same, with the failures behind the verdict.
-    #[doc(hidden)]
-    pub fn find(&mut self, attack: &mut Attack) -> Option<Finding> {
+    pub(crate) fn find(&mut self, attack: &mut Attack) -> Option<Finding> {
         let Work::Searching(search) = &mut attack.0 else { return attack.find() };
         let key = search.key();
-        if let Some((_, finding)) = self.0.iter().find(|(known, _)| *known == key) {
+        if let Some((_, finding)) = self.searches.iter().find(|(known, _)| *known == key) {
             return Some(finding.clone());
         }
-        search.work().inspect(|finding| self.0.push((key, finding.clone())))
-    }
-}
-
-impl Check {
-    /// The part of a design where the harm shows when this check fails. The cause may be elsewhere.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn shows_at(&self, sizing: &Sizing) -> Part {
-        let named = self.group().and_then(|name| sizing.design.group_named(name));
-        let reader = match self {
-            Check::Latency { .. } => return Part::Producer,
-            Check::Durable { .. }
-            | Check::Available { .. }
-            | Check::Fits
-            | Check::Recovers { .. }
-            | Check::Budget { .. } => return Part::Cluster,
-            Check::StoredOnce | Check::Replay { .. } | Check::Rebuild { .. } | Check::Deletes { .. } => None,
-            Check::Ordered { .. } => sizing.design.groups.first().map(|_| Part::Group(0)),
-            Check::KeepsUp => capacity::busiest_group(sizing).map(Part::Group),
-            Check::Deploys { .. } | Check::SlowRecords { .. } => named.map(Part::Group),
-            Check::AtLeastOnce { .. } | Check::ExactlyOnce { .. } => named.map(Part::Sink),
-        };
-        reader.unwrap_or(Part::Topic)
+        search.work().inspect(|finding| self.searches.push((key, finding.clone())))
     }
 }

@@ -3,18 +3,20 @@
 use super::trial::{Played, READER, Trial, judge, producer, script};
 use super::{Failure, Finding};
 use crate::design::knob::{Knob, Part};
-use crate::design::migration::{KeyMove, VALUES_TRIED};
 use crate::design::sizing::Sizing;
 use crate::goal::Quantity;
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::partition_for_key;
 
-pub(super) fn ordered(sizing: &Sizing, by: &str, moves: &[KeyMove]) -> Finding {
+/// This many values of a key are tried to find one that changes its partition.
+pub(crate) const VALUES_TRIED: u64 = 1_000;
+
+pub(super) fn ordered(sizing: &Sizing, by: &str) -> Finding {
     let says = "When replies are lost, the producer sends its records again, so an older one lands after a newer one.";
     let retry = Trial { finding: lost_replies(sizing, Failure::Reordered, says), breaks: is_out_of_order };
     let held = format!("Each {by} has one partition, and the order held when replies were lost.");
-    let migrations = moves.iter().map(|moved| migration(sizing, by, moved));
-    judge(scattered(sizing, by).into_iter().chain([retry]).chain(migrations).collect(), &held)
+    let scattered = scattered(sizing, by).map(|finding| slow_partition(sizing, finding, by));
+    judge(scattered.into_iter().chain([retry]).collect(), &held)
 }
 
 pub(super) fn stored_once(sizing: &Sizing) -> Finding {
@@ -59,52 +61,14 @@ fn lost_replies(sizing: &Sizing, failure: Failure, says: &str) -> Finding {
 }
 
 /// None if records of one `by` can't get into different partitions.
-fn scattered(sizing: &Sizing, by: &str) -> Option<Trial> {
+pub(crate) fn scattered(sizing: &Sizing, by: &str) -> Option<Finding> {
     let (knob, apart) = goes_apart(sizing, by)?;
     let failure = if knob == Knob::Key { Failure::WrongKey } else { Failure::Scattered };
     let says = format!("{apart}, so a later record can be read first.");
-    let finding = Finding::broken(failure, Part::Producer, knob, says).hiding([Failure::Scattered]);
-    let sent = format!("Two records for the same {by} are written to different partitions, one after the other.");
-    Some(slow_partition(sizing, finding, &sent))
+    Some(Finding::broken(failure, Part::Producer, knob, says).hiding([Failure::Scattered]))
 }
 
-/// One record is written before the change, and one after it.
-fn migration(sizing: &Sizing, by: &str, KeyMove { part, knob, says }: &KeyMove) -> Trial {
-    let says = format!("{says}. Older records stay where they are, so a later record can be read first.");
-    let finding = Finding::broken(Failure::KeysMoved(*knob), *part, *knob, says);
-    if *knob != Knob::Partitions {
-        let sent = format!("One {by}'s first record is written before the change, and its second one after it.");
-        return slow_partition(sizing, finding, &sent);
-    }
-    let mut keys = (0..VALUES_TRIED).map(|number| format!("k{number}"));
-    let key = keys.find(|key| partition_for_key(key.as_bytes(), 2) == Some(1)).unwrap_or_default();
-    let producer = producer(&sizing.design, 1);
-    let script = script![
-        "cluster brokers=2 controllers=1 partitions=1 replication.factor=1",
-        "{producer} metadata.max.age.ms=1000",
-        "wait 100",
-        "mark show",
-        "send p1 key={key} value=1st",
-        "flush p1",
-        "wait 100",
-        "topic t1 partitions=2",
-        "wait 2200",
-        "send p1 key={key} value=2nd",
-        "flush p1",
-        "wait 100",
-        "{READER}",
-        "link 1-c1 latency.ms=200",
-        "wait 2000",
-    ];
-    let steps = [
-        &format!("A record for one {by} is written, and hasn't been read yet."),
-        "The topic gets another partition, and the same key now hashes to that one.",
-        "The old partition's broker is slow to reach the consumer, which gets the second record first.",
-    ];
-    Trial { finding: finding.shown_by(script, &steps), breaks: is_out_of_order }
-}
-
-fn slow_partition(sizing: &Sizing, finding: Finding, sent: &str) -> Trial {
+fn slow_partition(sizing: &Sizing, finding: Finding, by: &str) -> Trial {
     let (first, second) = (producer(&sizing.design, 1), producer(&sizing.design, 2));
     let script = script![
         "cluster brokers=2 partitions=2 replication.factor=1",
@@ -122,7 +86,7 @@ fn slow_partition(sizing: &Sizing, finding: Finding, sent: &str) -> Trial {
         "wait 200",
     ];
     let steps = [
-        sent,
+        &format!("Two records for the same {by} are written to different partitions, one after the other."),
         "The first partition's broker is slow to reach the consumer.",
         "The consumer gets the second record first.",
     ];

@@ -1,19 +1,17 @@
-//! Restages a verdict's script with the design's own topic, clients and zones.
+//! Restages a verdict's script with the design's own topic and clients, for the audit's cluster view.
 //!
 //! Attacks use fixed names such as `t1` and `p1`, so that one search can serve many designs.
 
+use super::Verdict;
 use super::trial::Played;
-use super::{Outcome, Verdict, capacity};
 use crate::command::MAX_BROKERS;
-use crate::design::{Check, Part, Sizing};
-use crate::ids::{BrokerId, Rack};
+use crate::design::Sizing;
+use crate::ids::BrokerId;
 use crate::rules::replica_placement::{Placement, UsableBroker, place_replicas};
-use crate::words::count;
 
 const OUTAGE_PARTITIONS_MAX: usize = 6;
 /// Leaves room for a numeric suffix within the script language's limit.
 const NAME_CHARS_MAX: usize = 29;
-const RACK_CHARS_MAX: usize = 8;
 
 /// An attack as it is shown to the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,19 +19,15 @@ pub struct Replay {
     /// The part before `mark show` only sets the cluster up.
     pub script: String,
     pub steps: Vec<String>,
-    /// How the run is smaller than the design, if its brokers stand for specific ones.
-    pub scale: Option<String>,
 }
 
 impl Replay {
     /// Returns `None` if the verdict has no run. Keeps the generic names if a script can't use the design's.
-    ///
-    /// Without a `check`, the verdict is about a variant of the design, as in an audit. Its brokers then get no zones.
     #[must_use]
-    pub fn new(sizing: &Sizing, check: Option<&Check>, verdict: &Verdict) -> Option<Replay> {
+    pub fn new(sizing: &Sizing, verdict: &Verdict) -> Option<Replay> {
         let script = verdict.script.as_deref()?;
-        let named = Staging::new(sizing, check, verdict, script).map(|staging| staging.replay(verdict));
-        let generic = || Replay { script: script.into(), steps: verdict.steps.clone(), scale: None };
+        let named = Staging::new(sizing, verdict, script).map(|staging| staging.replay(verdict));
+        let generic = || Replay { script: script.into(), steps: verdict.steps.clone() };
         Some(named.filter(|replay| Played::of(&replay.script).is_some()).unwrap_or_else(generic))
     }
 }
@@ -52,29 +46,22 @@ struct Staging<'a> {
     partitions: Vec<Vec<usize>>,
     /// The partition that the steps describe.
     subject: usize,
-    has_zones: bool,
 }
 
 impl<'a> Staging<'a> {
-    fn new(sizing: &'a Sizing, check: Option<&Check>, verdict: &Verdict, script: &'a str) -> Option<Self> {
+    fn new(sizing: &'a Sizing, verdict: &Verdict, script: &'a str) -> Option<Self> {
         let design = &sizing.design;
         let (cluster, body) = script[script.find("cluster ")?..].split_once('\n')?;
-        let group = match (verdict.outcome, check) {
-            (Outcome::Broken(Part::Group(index) | Part::Sink(index), _), _) => Some(index),
-            (_, Some(Check::KeepsUp)) => capacity::busiest_group(sizing),
-            _ => check.and_then(Check::group).and_then(|name| design.group_named(name)),
-        };
         let mut staging = Staging {
             sizing,
             cluster,
             body,
             topic: design.topic.name.chars().take(NAME_CHARS_MAX).collect(),
             producer: identifier(&sizing.workload.source),
-            group: identifier(design.groups.get(group.unwrap_or(0)).map_or("reader", |group| &group.name)),
+            group: identifier(design.groups.first().map_or("reader", |group| &group.name)),
             brokers: Vec::new(),
             partitions: Vec::new(),
             subject: 0,
-            has_zones: check.is_some(),
         };
         if verdict.down.is_empty() { staging.place_miniature() } else { staging.place_outage(&verdict.down) }?;
         Some(staging)
@@ -88,11 +75,7 @@ impl<'a> Staging<'a> {
             (option("partitions=").unwrap_or(1), option("replication.factor=").unwrap_or(size));
         let (first, all) = (self.sizing.placement.0.first()?, &self.sizing.design.cluster.brokers);
         let others = (0..all.len()).filter(|index| !first.contains(index));
-        let mut brokers: Vec<usize> = Vec::new();
-        // Scripts expect broker 1 to lead, and a new topic's first leader is in the first zone.
-        for index in first.iter().copied().chain(others).take(size) {
-            brokers.insert(brokers.partition_point(|other| self.zone(*other) <= self.zone(index)), index);
-        }
+        let brokers: Vec<_> = first.iter().copied().chain(others).take(size).collect();
         let replicas_of = |partition| brokers.iter().copied().cycle().skip(partition).take(replicas).collect();
         self.partitions = (0..partitions).map(replicas_of).collect();
         self.brokers = brokers;
@@ -124,16 +107,7 @@ impl<'a> Staging<'a> {
             let step = self.rename(&step.replace("m0", "ada +50")).replace("this partition", &partition);
             step.replace("This partition", &format!("Partition {partition}"))
         };
-        Replay { script, steps: verdict.steps.iter().map(step).collect(), scale: self.has_zones.then(|| self.scale()) }
-    }
-
-    /// Real zone names differ at the end, as in `eu-west-1a`.
-    fn zone(&self, broker: usize) -> String {
-        if !self.has_zones {
-            return String::new();
-        }
-        let name = identifier(&self.sizing.design.cluster.brokers[broker].zone);
-        name[name.len().saturating_sub(RACK_CHARS_MAX)..].trim_start_matches('-').to_owned()
+        Replay { script, steps: verdict.steps.iter().map(step).collect() }
     }
 
     fn id(&self, broker: usize) -> Option<BrokerId> {
@@ -148,8 +122,7 @@ impl<'a> Staging<'a> {
     fn setup(&self) -> String {
         const REPLACED: [&str; 4] = ["brokers=", "controllers=", "partitions=", "replication.factor="];
         let kept = self.cluster.split(' ').filter(|word| !REPLACED.iter().any(|name| word.starts_with(name)));
-        let (cluster, racks) = (join(kept, " "), join(self.brokers.iter().map(|broker| self.zone(*broker)), ","));
-        let racks = if self.has_zones { format!(" racks={racks}") } else { String::new() };
+        let cluster = join(kept, " ");
         let (size, topic, partitions) = (self.brokers.len(), &self.topic, self.partitions.len());
         let replicas = self.partitions[self.subject].len();
         let schedule = if self.is_manual() { "schedule hand\n" } else { "" };
@@ -162,16 +135,14 @@ impl<'a> Staging<'a> {
             false => String::from(if moves.is_empty() { "wait 200\n" } else { "wait 6m\n" }),
         };
         format!(
-            "{cluster} brokers={size} controllers=1{racks} topic.defaults=true\n{schedule}delete-topic t1\n\
+            "{cluster} brokers={size} controllers=1 topic.defaults=true\n{schedule}delete-topic t1\n\
              topic {topic} partitions={partitions} replication.factor={replicas}\n{moves}{settle}"
         )
     }
 
-    /// The controller spreads a new topic across the zones, which the design may not do.
+    /// The controller may place a new topic differently from the design.
     fn reassignments(&self, replicas: usize) -> Option<String> {
-        let usable = |broker: &usize| {
-            Some(UsableBroker { id: self.id(*broker)?, rack: Rack::read(&self.zone(*broker)), fenced: false })
-        };
+        let usable = |broker: &usize| Some(UsableBroker { id: self.id(*broker)?, rack: None, fenced: false });
         let usable: Vec<_> = self.brokers.iter().filter_map(usable).collect();
         let placed = place_replicas(&usable, &[], replicas.try_into().ok()?, self.partitions.len().try_into().ok()?);
         let Placement::On(placed) = placed else { return None };
@@ -199,7 +170,6 @@ impl<'a> Staging<'a> {
         let line = self.rename(&line);
         match line.split(' ').next().unwrap_or_default() {
             "send" | "consumer" => format!("{line} topic={}", self.topic),
-            "topic" => line.replacen("t1", &self.topic, 1),
             "fetch" | "check-isr" | "elect" => format!("{line} partition={}-0", self.topic),
             "crash" if line.contains(" keep=") => format!("{line} partition={}-0", self.topic),
             // The setup has used each broker's first metadata fetch.
@@ -218,42 +188,12 @@ impl<'a> Staging<'a> {
             let name = match word {
                 "p1" | "x1" => self.producer.clone(),
                 "p2" | "p3" => format!("{}-{}", self.producer, &word[1..]),
-                "c1" | "c2" | "c3" if self.body.contains(" group=") => format!("{}-{}", self.group, &word[1..]),
                 "c1" | "g1" => self.group.clone(),
                 _ => word.to_owned(),
             };
             name + separator
         };
         text.split_inclusive(is_separator).map(rename).collect()
-    }
-
-    fn scale(&self) -> String {
-        let design = &self.sizing.design;
-        let share = |shown: usize, all: usize, noun: &str| match shown < all {
-            true => format!("{shown} of your {}", count(all, noun)),
-            false => format!("your {}", count(all, noun)),
-        };
-        let brokers = share(self.brokers.len(), design.cluster.brokers.len(), "broker");
-        // A migration's run adds a partition.
-        let added = usize::from(self.body.contains("\ntopic "));
-        let partitions = share(self.partitions.len() + added, design.topic.partitions.into(), "partition");
-        let mut text = format!(
-            "Scaled down: this run has {brokers} and {partitions}, with a few example records and only the clients \
-             involved."
-        );
-        if self.partitions[self.subject].len() < design.topic.replication_factor.into() {
-            text += " Some replicas are left out.";
-        }
-        if self.subject > 0 && self.partitions[self.subject] != self.sizing.placement.0[self.subject] {
-            text += &format!(" Partition {} stands for the one that is hit hardest.", self.subject);
-        }
-        for (number, broker) in (1..).zip(&self.brokers) {
-            let id = design.cluster.brokers[*broker].id;
-            if id != number {
-                text += &format!(" Broker {number} stands for your broker {id}.");
-            }
-        }
-        text
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::Finding;
-use crate::command::{Command, ProducerSettings, Script};
+use crate::command::{Command, Script};
 use crate::design::model::Design;
 use crate::event::EventKind;
 use crate::goal::{Quantity, Sight};
@@ -72,25 +72,17 @@ pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Finding {
             broken.push((events, finding));
         }
     }
-    let failures: Vec<_> = broken.iter().flat_map(|(_, finding)| finding.failures()).collect();
     let (runs, states) = (count(runs, "run"), count(states, "state"));
-    broken.into_iter().min_by_key(|(events, _)| *events).map_or_else(
-        || Finding::kept(format!("{held} Checked with {runs} ({states}), not a full search.")),
-        |(_, finding)| finding.hiding(failures),
-    )
+    let Some((_, mut finding)) = broken.iter().min_by_key(|(events, _)| *events).cloned() else {
+        return Finding::kept(format!("{held} Checked with {runs} ({states}), not a full search."));
+    };
+    broken.iter().for_each(|(_, other)| finding.absorb(other));
+    finding
 }
 
-/// The line that adds the design's producer. Like Kafka's, it retries until its time is up.
+/// The line that adds the design's producer.
 pub(super) fn producer(design: &Design, number: u8) -> Command {
-    let settings = ProducerSettings {
-        acks: design.producer.acks,
-        idempotence: design.producer.idempotence,
-        max_in_flight: design.producer.max_in_flight,
-        linger_ms: design.producer.linger_ms,
-        retries: ProducerSettings::default_retries(true),
-        ..ProducerSettings::default()
-    };
-    Command::Producer { id: ProducerIndex(number), settings }
+    Command::Producer { id: ProducerIndex(number), settings: design.producer.settings() }
 }
 
 /// A producer for a run that is about something else. A stage shows its `acks`, so that is the design's.

@@ -1,6 +1,6 @@
 //! The numbers under the canvas, each with its calculation in words.
 
-use super::{CONSUMER_PRICE, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use super::{CONSUMER_PRICE, ClusterLoad, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
 use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
@@ -51,29 +51,12 @@ impl Sizing {
     /// Always the same ones in the same order, for one set of groups.
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
-        let first = [self.cost_figure(), self.latency_figure(), self.disk_figure(), self.network_figure()];
+        let first = [self.load().cost_figure(), self.latency_figure(), self.disk_figure(), self.network_figure()];
         let groups = self.design.groups.iter().map(|group| self.lag_figure(group));
         let deliveries = self.design.groups.iter().map(|group| self.delivery_figure(group));
         let load = [self.load_figure(), self.parallelism_figure()];
-        let last = [self.failover_figure(), self.recovery_figure(), self.record_figure()];
+        let last = [self.failover_figure(), self.load().recovery_figure(), self.record_figure()];
         first.into_iter().chain(groups).chain(load).chain(self.guarantees()).chain(deliveries).chain(last).collect()
-    }
-
-    fn cost_figure(&self) -> Figure {
-        let cluster = &self.design.cluster;
-        let [brokers, consumers, transfer] = self.costs().map(dollars);
-        let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(cluster.size.price()));
-        Figure {
-            name: "Monthly cost".to_owned(),
-            normal: Reading::fine(dollars(self.cost())),
-            degraded: None,
-            how: format!(
-                "{brokers} for {machines} at {each} each, {consumers} for consumers at ${CONSUMER_PRICE} each, and \
-                 {transfer} for replication between zones at {TRANSFER_CENTS} cents a GB. The prices are made up. \
-                 Controllers and the clients' traffic aren't counted."
-            ),
-            basis: Basis::RuleOfThumb,
-        }
     }
 
     /// "the leader", "3 copies".
@@ -126,7 +109,7 @@ impl Sizing {
         let sum = retained.into_iter().chain(compacted).collect::<Vec<_>>().join(", or at most ");
         let (normal, how) = match self.disk_bytes().zip(self.topic_bytes().map(bytes)) {
             Some((used, copy)) => (
-                Reading { says: format!("{} of {}", bytes(used), bytes(disk)), is_bad: used > disk },
+                disk_reading(used, disk),
                 format!(
                     "One copy of the topic is {copy}: {sum}. The fullest broker has {holds} of that, plus a 1 GiB \
                      segment for each replica. Kafka doesn't make new copies when a broker is down."
@@ -139,8 +122,7 @@ impl Sizing {
 
     fn network_figure(&self) -> Figure {
         let limit = self.design.cluster.size.network();
-        let reading =
-            |used| Reading { says: format!("{} of {}/s", decimal(used, MILLION), bytes(limit)), is_bad: used > limit };
+        let reading = |used| network_reading(used, limit);
         let (peak, groups) = (bytes(self.peak_bytes()), count(self.readers(), "group"));
         let followers = count(self.design.topic.replication_factor.saturating_sub(1), "follower");
         let busiest = percent(scaled(self.network(), MILLION, self.peak_bytes()));
@@ -239,24 +221,6 @@ impl Sizing {
         }
     }
 
-    fn recovery_figure(&self) -> Figure {
-        let (disk, network) = (
-            self.disk_bytes().map_or("an ever larger log".to_owned(), bytes),
-            bytes(self.design.cluster.size.network()),
-        );
-        Figure {
-            name: "Time to replace a broker".to_owned(),
-            normal: self.recovery_ms().map_or(Reading::bad("never recovers"), |ms| Reading::fine(time(ms))),
-            degraded: None,
-            how: format!(
-                "An empty broker has to copy up to {disk} from the other replicas. Each broker has {network}/s. \
-                 Copying uses the bandwidth that average traffic leaves free, and the slowest transfer sets the time. \
-                 Without a second copy or spare bandwidth, it never finishes."
-            ),
-            basis: Basis::RuleOfThumb,
-        }
-    }
-
     fn record_figure(&self) -> Figure {
         let (records, sent) = (decimal(self.batch_hundredths(), 100), bytes(self.workload.record_bytes.into()));
         let compressed = match self.compressed_percent() {
@@ -270,6 +234,74 @@ impl Sizing {
             how: format!(
                 "A record is {sent}. A batch collects records for linger.ms, up to batch.size after compression, so \
                  on average it holds {records}. Each batch adds a 61-byte header. {compressed}"
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+}
+
+fn disk_reading(used: u64, limit: u64) -> Reading {
+    Reading { says: format!("{} of {}", bytes(used), bytes(limit)), is_bad: used > limit }
+}
+
+fn network_reading(used: u64, limit: u64) -> Reading {
+    Reading { says: format!("{} of {}/s", decimal(used, MILLION), bytes(limit)), is_bad: used > limit }
+}
+
+impl ClusterLoad<'_> {
+    /// The cluster's totals, then each topic's own figures. What a group delivers depends on its whole route, so that
+    /// is left to the attacks.
+    pub(crate) fn figures(self) -> Vec<Figure> {
+        let mut figures = vec![self.cost_figure()];
+        let size = self.cluster.size;
+        let total = |figure: fn(&Sizing) -> Figure, normal, degraded| {
+            let parts = self.topics.iter().map(|it| format!(" Topic {}: {}", it.design.topic.name, figure(it).how));
+            let how = format!("The topics are added up on each broker.{}", parts.collect::<String>());
+            Some(Figure { normal, degraded, how, ..figure(self.topics.first()?) })
+        };
+        let disk = self.disk_bytes().map_or(Reading::bad("keeps growing"), |it| disk_reading(it, size.disk_bytes()));
+        let [normal, degraded] =
+            [self.network(), self.network_degraded()].map(|it| network_reading(it, size.network()));
+        figures.extend(total(Sizing::disk_figure, disk, None));
+        figures.extend(total(Sizing::network_figure, normal, Some(degraded)));
+        figures.extend(self.topics.iter().flat_map(|it| it.design.groups.iter().map(|group| it.lag_figure(group))));
+        for topic in self.topics {
+            let [available, copies, ..] = topic.guarantees();
+            let own = [topic.latency_figure(), topic.load_figure(), topic.parallelism_figure(), available, copies];
+            figures.extend(own.map(|it| Figure { name: format!("{} ({})", it.name, topic.design.topic.name), ..it }));
+        }
+        figures.extend(self.topics.first().map(|_| self.recovery_figure()));
+        figures
+    }
+
+    fn cost_figure(self) -> Figure {
+        let cluster = self.cluster;
+        let [brokers, consumers, transfer] = self.costs().map(dollars);
+        let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(cluster.size.price()));
+        Figure {
+            name: "Monthly cost".to_owned(),
+            normal: Reading::fine(dollars(self.cost())),
+            degraded: None,
+            how: format!(
+                "{brokers} for {machines} at {each} each, {consumers} for consumers at ${CONSUMER_PRICE} each, and \
+                 {transfer} for replication between zones at {TRANSFER_CENTS} cents a GB. The prices are made up. \
+                 Controllers and the clients' traffic aren't counted."
+            ),
+            basis: Basis::RuleOfThumb,
+        }
+    }
+
+    fn recovery_figure(self) -> Figure {
+        let (disk, network) =
+            (self.disk_bytes().map_or("an ever larger log".to_owned(), bytes), bytes(self.cluster.size.network()));
+        Figure {
+            name: "Time to replace a broker".to_owned(),
+            normal: self.recovery_ms().map_or(Reading::bad("never recovers"), |ms| Reading::fine(time(ms))),
+            degraded: None,
+            how: format!(
+                "An empty broker has to copy up to {disk} from the other replicas. Each broker has {network}/s. \
+                 Copying uses the bandwidth that average traffic leaves free, and the slowest transfer sets the time. \
+                 Without a second copy or spare bandwidth, it never finishes."
             ),
             basis: Basis::RuleOfThumb,
         }

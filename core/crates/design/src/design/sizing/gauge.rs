@@ -1,7 +1,6 @@
 //! A calculated figure in parts, against the limit that a promise sets.
 
-use super::Sizing;
-use crate::design::Check;
+use super::{ClusterLoad, Sizing};
 use crate::design::units::{dollars, time};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,27 +12,24 @@ pub struct Gauge {
 }
 
 impl Gauge {
-    /// `None` unless the check limits cost or write latency.
-    #[must_use]
-    pub fn of(sizing: &Sizing, check: &Check) -> Option<Gauge> {
-        match *check {
-            Check::Budget { dollars } => {
-                let [brokers, consumers, transfer] = sizing.costs();
-                let parts = [("brokers", brokers), ("consumers", consumers), ("zone traffic", transfer)];
-                Some(Gauge { name: "Monthly cost", parts, limit: dollars.into(), is_money: true })
-            }
-            Check::Latency { ms } => {
-                let replicas = sizing.design.topic.replication_factor;
-                let trip = if sizing.hops(replicas) > 2 { "replication" } else { "round trip" };
-                let parts = [
-                    ("batch", sizing.batch_wait_ms()),
-                    ("queue", sizing.queue_ms(replicas)),
-                    (trip, sizing.round_trip_ms(replicas)),
-                ];
-                Some(Gauge { name: "Write latency", parts, limit: ms.into(), is_money: false })
-            }
-            _ => None,
-        }
+    pub(crate) fn cost(load: ClusterLoad<'_>, limit: u32) -> Gauge {
+        let [brokers, consumers, transfer] = load.costs();
+        let parts = [("brokers", brokers), ("consumers", consumers), ("zone traffic", transfer)];
+        Gauge { name: "Monthly cost", parts, limit: limit.into(), is_money: true }
+    }
+
+    /// One write to each of these topics, after `queued_ms` in an outbox.
+    pub(crate) fn latency(topics: &[&Sizing], queued_ms: u64, limit_ms: u32) -> Gauge {
+        let sum = |part: fn(&Sizing, u8) -> u64| -> u64 {
+            topics.iter().map(|it| part(it, it.design.topic.replication_factor)).sum()
+        };
+        let replicates = topics.iter().any(|it| it.hops(it.design.topic.replication_factor) > 2);
+        let parts = [
+            ("batch", sum(|topic, _| topic.batch_wait_ms())),
+            ("queue", queued_ms + sum(Sizing::queue_ms)),
+            (if replicates { "replication" } else { "round trip" }, sum(Sizing::round_trip_ms)),
+        ];
+        Gauge { name: "Write latency", parts, limit: limit_ms.into(), is_money: false }
     }
 
     #[must_use]

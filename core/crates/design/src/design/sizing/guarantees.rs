@@ -42,7 +42,7 @@ impl Sizing {
         self.retries_duplicate() && self.design.producer.max_in_flight > 1
     }
 
-    pub(in crate::design) fn hashes_differ(&self) -> bool {
+    pub(crate) fn hashes_differ(&self) -> bool {
         self.workload.librdkafka && self.design.producer.partitioner == Partitioner::Crc32
     }
 
@@ -77,7 +77,7 @@ impl Sizing {
         }
     }
 
-    pub(super) fn delivery_figure(&self, group: &Group) -> Figure {
+    pub(crate) fn delivery_figure(&self, group: &Group) -> Figure {
         Figure {
             name: format!("Delivery: {}", group.name),
             normal: Reading::fine(self.delivery(group)),

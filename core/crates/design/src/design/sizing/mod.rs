@@ -1,5 +1,6 @@
 //! What follows from a design under a workload, by formulas. All shares are in millionths.
 
+mod cluster;
 mod figures;
 mod gauge;
 mod guarantees;
@@ -7,6 +8,7 @@ mod latency;
 
 use std::collections::BinaryHeap;
 
+pub(crate) use cluster::ClusterLoad;
 pub use figures::{Basis, Figure, Reading};
 pub use gauge::Gauge;
 
@@ -15,7 +17,7 @@ use super::placement::Placement;
 use super::units::{MILLION, scaled};
 use super::workload::{Key, SinkKind, Workload};
 use crate::bytes::HEADER_BYTES;
-use crate::command::{LogSettings, ProducerSettings};
+use crate::command::ProducerSettings;
 use crate::rules::broker_session::SESSION_TIMEOUT_MS;
 
 /// The name of the figure for how many brokers can be down.
@@ -53,23 +55,30 @@ struct Burden {
 impl Sizing {
     #[must_use]
     pub fn new(design: Design, workload: Workload) -> Sizing {
-        let partitions = design.topic.partitions.max(1);
-        let keyed = design.producer.key.as_deref().and_then(|name| workload.key(name)?.shares(partitions));
-        let shares = keyed.unwrap_or_else(|| vec![MILLION / u64::from(partitions); partitions.into()]);
-        Sizing { placement: Placement::of(&design), design, workload, shares }
+        Sizing::reusing(design, workload, &[])
     }
 
-    /// Another design under the same workload. Hashing the keys is slow, so it is only repeated if they can move.
-    pub(super) fn with_design(&self, design: Design) -> Sizing {
-        let workload = self.workload.clone();
-        if (&design.producer.key, design.topic.partitions) != (&self.design.producer.key, self.design.topic.partitions)
-        {
-            return Sizing::new(design, workload);
-        }
-        Sizing { placement: Placement::of(&design), design, workload, shares: self.shares.clone() }
+    /// Hashing the keys and placing the replicas are slow, so their results are taken from `known` where they fit.
+    pub(crate) fn reusing(design: Design, workload: Workload, known: &[&Sizing]) -> Sizing {
+        let key = design.producer.key.as_deref().and_then(|name| workload.key(name));
+        let same_size = || known.iter().filter(|it| it.design.topic.partitions == design.topic.partitions);
+        let shares = same_size().find(|it| it.key() == key).map(|it| it.shares.clone());
+        let shares = shares.or_else(|| key?.shares(design.topic.partitions.max(1))).unwrap_or_else(|| {
+            let partitions = design.topic.partitions.max(1);
+            vec![MILLION / u64::from(partitions); partitions.into()]
+        });
+        let shape = |it: &Design| (it.topic.replication_factor, it.topic.assignment.clone(), it.cluster.clone());
+        let placed = same_size().find(|it| shape(&it.design) == shape(&design));
+        let placement = placed.map_or_else(|| Placement::of(&design), |it| it.placement.clone());
+        Sizing { design, workload, placement, shares }
     }
 
-    pub(super) fn key(&self) -> Option<&Key> {
+    /// A cluster with only this topic.
+    pub(crate) fn load(&self) -> ClusterLoad<'_> {
+        ClusterLoad { cluster: &self.design.cluster, topics: std::slice::from_ref(self) }
+    }
+
+    pub(crate) fn key(&self) -> Option<&Key> {
         self.workload.key(self.design.producer.key.as_deref()?)
     }
 
@@ -171,49 +180,25 @@ impl Sizing {
     /// On the fullest broker. Only whole segments are deleted, so each replica has up to one more.
     #[must_use]
     pub fn disk_bytes(&self) -> Option<u64> {
-        let (topic, segment) = (self.topic_bytes()?, LogSettings::default().segment_bytes);
-        let of = |burden: &Burden| scaled(topic, burden.holds, MILLION).saturating_add(burden.replicas * segment);
-        self.burdens(None).iter().map(of).max()
+        self.load().disk_bytes()
     }
 
     /// Bytes a second through the busiest broker at the peak, in its busier direction.
     #[must_use]
     pub fn network(&self) -> u64 {
-        self.network_without(None)
+        self.load().network()
     }
 
     /// The same while the broker is replaced whose loss hurts most.
     #[must_use]
     pub fn network_degraded(&self) -> u64 {
-        (0..self.design.cluster.brokers.len()).map(|lost| self.network_without(Some(lost))).max().unwrap_or(0)
-    }
-
-    fn network_without(&self, lost: Option<usize>) -> u64 {
-        let busiest = self.burdens(lost).iter().map(|burden| burden.holds.max(burden.sends)).max();
-        scaled(self.peak_bytes(), busiest.unwrap_or(0), MILLION)
+        self.load().network_degraded()
     }
 
     /// How long an empty broker takes to copy what a lost one had, under average traffic; none if it never does.
     #[must_use]
     pub fn recovery_ms(&self) -> Option<u64> {
-        let (topic, network) = (self.topic_bytes()?, self.design.cluster.size.network());
-        let takes_ms = |share: u64, busy: u64| {
-            let spare = network.checked_sub(scaled(self.average_bytes(), busy, MILLION)).filter(|spare| *spare > 0)?;
-            Some(scaled(scaled(topic, share, MILLION), 1_000, spare))
-        };
-        let mut longest = 0;
-        for lost in 0..self.design.cluster.brokers.len() {
-            let burdens = self.burdens(Some(lost));
-            let mut owed = vec![0; burdens.len()];
-            for (replicas, share) in self.placement.0.iter().zip(&self.shares).filter(|(on, _)| on.contains(&lost)) {
-                owed[*replicas.iter().find(|place| **place != lost)?] += share;
-            }
-            longest = longest.max(takes_ms(burdens[lost].holds, burdens[lost].holds)?);
-            for (share, source) in owed.into_iter().zip(&burdens).filter(|(share, _)| *share > 0) {
-                longest = longest.max(takes_ms(share, source.sends)?);
-            }
-        }
-        Some(longest)
+        self.load().recovery_ms()
     }
 
     /// How long a crashed broker's partitions have no leader; none if they have to wait for that broker.
@@ -254,6 +239,11 @@ impl Sizing {
         self.at_peak(fullest.sum())
     }
 
+    /// How busy that consumer is, in millionths.
+    pub(crate) fn utilisation(&self, group: &Group) -> u64 {
+        scaled(self.consumer_load(group), MILLION, self.consumer_speed(group))
+    }
+
     /// A share in records a second.
     pub(super) fn at_peak(&self, share: u64) -> u64 {
         (self.workload.peak_rate() * share + MILLION / 2) / MILLION
@@ -268,22 +258,22 @@ impl Sizing {
     /// Dollars a month: for brokers, for consumers, and for replication between zones.
     #[must_use]
     pub fn costs(&self) -> [u64; 3] {
-        let Design { cluster, groups, .. } = &self.design;
+        self.load().costs()
+    }
+
+    /// Bytes a second that are replicated between zones, on average.
+    fn cross_zone_bytes(&self) -> u64 {
+        let cluster = &self.design.cluster;
         let zone = |place: &usize| &cluster.brokers[*place].zone;
         let elsewhere = |replicas: &[usize]| {
             replicas.iter().filter(|place| Some(zone(place)) != replicas.first().map(zone)).count() as u64
         };
         let crossing = self.placement.0.iter().zip(&self.shares).map(|(replicas, share)| share * elsewhere(replicas));
-        let bytes = scaled(self.average_bytes(), crossing.sum(), MILLION);
-        [
-            cluster.brokers.len() as u64 * cluster.size.price(),
-            groups.iter().map(|group| u64::from(group.consumers)).sum::<u64>() * CONSUMER_PRICE,
-            scaled(bytes, MONTH_SECONDS * TRANSFER_CENTS, 100 * 1_000 * MILLION),
-        ]
+        scaled(self.average_bytes(), crossing.sum(), MILLION)
     }
 
     #[must_use]
     pub fn cost(&self) -> u64 {
-        self.costs().into_iter().sum()
+        self.load().cost()
     }
 }

@@ -1,0 +1,109 @@
+//! The disk, network and cost of a cluster, summed over its topics.
+
+use super::{Burden, CONSUMER_PRICE, MONTH_SECONDS, Sizing, TRANSFER_CENTS};
+use crate::command::LogSettings;
+use crate::design::units::{MILLION, scaled};
+use crate::design::{Cluster, Group};
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ClusterLoad<'a> {
+    pub cluster: &'a Cluster,
+    pub topics: &'a [Sizing],
+}
+
+impl<'a> ClusterLoad<'a> {
+    pub(crate) fn groups(self) -> impl Iterator<Item = &'a Group> {
+        self.topics.iter().flat_map(|topic| &topic.design.groups)
+    }
+
+    pub(crate) fn largest(self) -> Option<&'a Sizing> {
+        self.topics.iter().max_by_key(|topic| topic.topic_bytes().unwrap_or(u64::MAX))
+    }
+
+    fn per_broker(self, lost: Option<usize>, amount: impl Fn(&Sizing, Burden) -> u64) -> Vec<u64> {
+        let mut sums = vec![0_u64; self.cluster.brokers.len()];
+        for topic in self.topics {
+            for (sum, burden) in sums.iter_mut().zip(topic.burdens(lost)) {
+                *sum = sum.saturating_add(amount(topic, burden));
+            }
+        }
+        sums
+    }
+
+    /// Bytes on each broker. Only whole segments are deleted, so each replica has up to one more.
+    pub(crate) fn disks(self) -> Vec<u64> {
+        let segment = LogSettings::default().segment_bytes;
+        self.per_broker(None, |topic, burden| {
+            scaled(topic.topic_bytes().unwrap_or(u64::MAX), burden.holds, MILLION)
+                .saturating_add(burden.replicas * segment)
+        })
+    }
+
+    /// On the fullest broker; `None` if a topic grows without end.
+    pub(crate) fn disk_bytes(self) -> Option<u64> {
+        self.disks().into_iter().max().filter(|_| self.topics.iter().all(|topic| topic.topic_bytes().is_some()))
+    }
+
+    /// Bytes a second into each broker, and out of it.
+    fn traffic(self, lost: Option<usize>, written: fn(&Sizing) -> u64) -> [Vec<u64>; 2] {
+        [
+            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.holds, MILLION)),
+            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.sends, MILLION)),
+        ]
+    }
+
+    /// Bytes a second through each broker at the peak, in its busier direction.
+    pub(crate) fn networks(self, lost: Option<usize>) -> impl Iterator<Item = u64> {
+        let [inbound, outbound] = self.traffic(lost, Sizing::peak_bytes);
+        inbound.into_iter().zip(outbound).map(|(inbound, outbound)| inbound.max(outbound))
+    }
+
+    pub(crate) fn network(self) -> u64 {
+        self.networks(None).max().unwrap_or(0)
+    }
+
+    pub(crate) fn network_degraded(self) -> u64 {
+        (0..self.cluster.brokers.len()).flat_map(|lost| self.networks(Some(lost))).max().unwrap_or(0)
+    }
+
+    pub(crate) fn recovery_ms(self) -> Option<u64> {
+        let takes_ms = |bytes: u64, busy: u64| {
+            let spare = self.cluster.size.network().checked_sub(busy).filter(|spare| *spare > 0)?;
+            Some(scaled(bytes, 1_000, spare))
+        };
+        let mut longest = 0;
+        for lost in 0..self.cluster.brokers.len() {
+            let [inbound, outbound] = self.traffic(Some(lost), Sizing::average_bytes);
+            // What each broker has to send to the replacement.
+            let mut owed = vec![0_u64; inbound.len()];
+            for topic in self.topics {
+                let bytes = topic.topic_bytes()?;
+                for (replicas, share) in
+                    topic.placement.0.iter().zip(&topic.shares).filter(|(on, _)| on.contains(&lost))
+                {
+                    let source = &mut owed[*replicas.iter().find(|broker| **broker != lost)?];
+                    *source = source.saturating_add(scaled(bytes, *share, MILLION));
+                }
+            }
+            longest = longest.max(takes_ms(owed.iter().copied().fold(0, u64::saturating_add), inbound[lost])?);
+            for (bytes, busy) in owed.into_iter().zip(outbound).filter(|(bytes, _)| *bytes > 0) {
+                longest = longest.max(takes_ms(bytes, busy)?);
+            }
+        }
+        Some(longest)
+    }
+
+    /// Dollars a month: for brokers, for consumers, and for replication between zones.
+    pub(crate) fn costs(self) -> [u64; 3] {
+        let bytes = self.topics.iter().map(Sizing::cross_zone_bytes).sum();
+        [
+            self.cluster.brokers.len() as u64 * self.cluster.size.price(),
+            self.groups().map(|group| u64::from(group.consumers)).sum::<u64>() * CONSUMER_PRICE,
+            scaled(bytes, MONTH_SECONDS * TRANSFER_CENTS, 100 * 1_000 * MILLION),
+        ]
+    }
+
+    pub(crate) fn cost(self) -> u64 {
+        self.costs().into_iter().sum()
+    }
+}

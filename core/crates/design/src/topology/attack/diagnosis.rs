@@ -1,0 +1,145 @@
+//! Finds what is to blame for a broken promise, by attacking the design with each remedy.
+//!
+//! A box or a setting is to blame if one of its remedies removes the failure shown or improves the failing figure.
+//! Hints and a learner's guesses follow the same rule.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use super::{Attack, Finding};
+use crate::design::{Check, Effect, SearchCache};
+use crate::topology::remedy::Remedy;
+use crate::topology::{Edit, NodeId, Setting, System, Topology};
+
+/// A broken promise.
+#[derive(Clone, Debug)]
+pub struct Case {
+    pub system: Arc<System>,
+    pub launched: Option<Arc<System>>,
+    pub check: Check,
+    pub finding: Finding,
+}
+
+/// A change that was tried, and helps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fix {
+    pub at: NodeId,
+    /// `None` if it changes the structure.
+    pub setting: Option<Setting>,
+    pub edits: Vec<Edit>,
+    /// An imperative without a full stop.
+    pub says: String,
+    pub topology: Topology,
+    pub effect: Effect,
+}
+
+/// Like an [`Attack`], it is driven in slices.
+#[derive(Debug)]
+pub struct Diagnosis {
+    case: Case,
+    /// The best remedy of the first round that has a helpful one wins. Ties go to the earlier remedy.
+    rounds: VecDeque<VecDeque<Remedy>>,
+    current: Option<(Remedy, Attack)>,
+    best: Option<((u8, u64), Fix)>,
+}
+
+impl Diagnosis {
+    /// Tries one setting's values or, without one, everything that can be done about this box.
+    #[must_use]
+    pub fn guess(case: Case, node: NodeId, setting: Option<Setting>) -> Diagnosis {
+        let mut remedies = case.remedies();
+        remedies.retain(|it| it.blames.contains(&node) && (setting.is_none() || it.setting == setting));
+        let (suspected, others) = remedies.into_iter().partition(|it| case.suspects(it));
+        Diagnosis { case, rounds: [suspected, others].into(), current: None, best: None }
+    }
+
+    /// Many changes help one promise at another's expense, so those that lead towards the nearest of the `solutions`
+    /// are tried first.
+    #[must_use]
+    pub fn hint(case: Case, solutions: &[Topology]) -> Diagnosis {
+        let now = features(&case.system.topology);
+        let nearest =
+            solutions.iter().map(features).min_by_key(|it| it.symmetric_difference(&now).count()).unwrap_or_default();
+        let leads_there = |remedy: &&Remedy| match remedy.edits.last() {
+            Some(Edit::Set(node, setting, value)) if remedy.setting.is_some() => {
+                let node = if matches!(node, NodeId::Gateway | NodeId::Relay) { NodeId::Source } else { *node };
+                nearest.contains(&(case.system.topology.role(node), setting.name(), value.clone()))
+            }
+            _ => remedy.applied_to(&case.system).is_some_and(|it| {
+                features(&it)
+                    .difference(&now)
+                    .filter(|(_, name, _)| [INPUT, Setting::Rekey.name()].contains(name))
+                    .all(|it| nearest.contains(it))
+            }),
+        };
+        let (suspected, others): (VecDeque<_>, VecDeque<_>) =
+            case.remedies().into_iter().partition(|it| case.suspects(it));
+        let guided = [&suspected, &others].map(|round| round.iter().filter(leads_there).cloned().collect());
+        let pair = |one: &Remedy, other: &Remedy| Remedy {
+            edits: [&one.edits[..], &other.edits].concat(),
+            says: format!("{}. {} as well", one.says, other.says),
+            ..one.clone()
+        };
+        let values = suspected.iter().filter(|it| it.setting.is_some());
+        let pairs: Vec<_> = values.map(|one| others.iter().map(|other| pair(one, other)).collect()).collect();
+        let rounds = guided.into_iter().chain([suspected, others]).chain(pairs).collect();
+        Diagnosis { case, rounds, current: None, best: None }
+    }
+
+    /// Returns `Some` when it is done, with the fix if there is one.
+    pub fn work(&mut self, cache: &mut SearchCache) -> Option<Option<Fix>> {
+        if let Some((_, attack)) = &mut self.current {
+            let finding = attack.work(cache)?;
+            let (Remedy { blames, setting, edits, says }, attack) = self.current.take()?;
+            let effect =
+                finding.effect_since(&self.case.finding).or(self.case.finding.is_gap().then_some(Effect::Closed));
+            if let Some(effect) = effect.filter(Effect::helps) {
+                let fix = Fix { at: blames[0], setting, edits, says, topology: attack.system.topology.clone(), effect };
+                let rank = match fix.effect {
+                    Effect::Kept => return Some(Some(fix)),
+                    Effect::Closed => (0, 0),
+                    Effect::Changed { .. } => (1, finding.detail.figure()),
+                };
+                if self.best.as_ref().is_none_or(|(best, _)| rank < *best) {
+                    self.best = Some((rank, fix));
+                }
+            }
+        }
+        match self.rounds.front_mut().map(VecDeque::pop_front) {
+            Some(Some(remedy)) => self.current = self.case.attack_with(remedy),
+            Some(None) if self.best.is_none() => _ = self.rounds.pop_front(),
+            _ => return Some(self.best.take().map(|(_, fix)| fix)),
+        }
+        None
+    }
+}
+
+impl Case {
+    fn remedies(&self) -> Vec<Remedy> {
+        self.system.gap().map_or_else(|| self.system.remedies(), |gap| vec![self.system.completion(gap.at)])
+    }
+
+    fn suspects(&self, remedy: &Remedy) -> bool {
+        self.finding.suspect.is_some_and(|(node, setting)| {
+            remedy.blames.contains(&node)
+                && (remedy.setting == setting || remedy.setting.is_none() && node == NodeId::Source)
+        })
+    }
+
+    fn attack_with(&self, remedy: Remedy) -> Option<(Remedy, Attack)> {
+        let system = Arc::new(self.system.with_topology(remedy.applied_to(&self.system)?));
+        Some((remedy, Attack::new(system, &self.check, self.launched.clone())))
+    }
+}
+
+const INPUT: &str = "input";
+
+/// Each box's input and settings, by its role, so that designs with other names can be compared.
+fn features(topology: &Topology) -> BTreeSet<(String, &'static str, String)> {
+    let of_node = |node| {
+        let settings = topology.all_settings(node).into_iter().map(move |it| (it.name(), topology.get(node, it)));
+        let input = topology.input(node).map(|it| (INPUT, topology.role(it)));
+        settings.chain(input).map(move |(name, value)| (topology.role(node), name, value))
+    };
+    topology.node_ids().chain([NodeId::Cluster]).flat_map(of_node).collect()
+}

@@ -1,0 +1,102 @@
+//! What an attack found, and where on the drawing it shows.
+
+use super::trial::Trial;
+use crate::design::attack::{self as hop, Failure};
+use crate::design::{Check, Effect, Knob, Outcome, Part, Verdict};
+use crate::topology::{NodeId, Setting, System};
+
+/// The first thing to try in a diagnosis: a setting, or else the structure at this box.
+pub(super) type Suspect = (NodeId, Option<Setting>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    pub verdict: Verdict,
+    /// Where the harm shows. Its cause may be elsewhere.
+    pub at: NodeId,
+    /// The harm in a few words, without its cause.
+    pub harm: String,
+    pub(super) suspect: Option<Suspect>,
+    pub(super) run: Option<Counterexample>,
+    pub(super) detail: hop::Finding,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Counterexample {
+    Trial(Trial),
+    /// The verdict's script, whose topic and consumers stand for these.
+    Hop {
+        topic: usize,
+        reader: Option<usize>,
+        check: Check,
+    },
+    /// This worker under its peak load.
+    Overload(usize),
+}
+
+impl Finding {
+    pub(super) fn new(detail: hop::Finding) -> Finding {
+        Finding {
+            verdict: detail.verdict.clone(),
+            at: NodeId::Cluster,
+            harm: String::new(),
+            suspect: None,
+            run: None,
+            detail,
+        }
+    }
+
+    pub(super) fn unknown(says: &str) -> Finding {
+        Finding::new(hop::Finding::unknown(says))
+    }
+
+    pub(super) fn pinned(self, at: NodeId, harm: impl Into<String>) -> Finding {
+        Finding { at, harm: harm.into(), ..self }
+    }
+
+    #[must_use]
+    pub fn has_run(&self) -> bool {
+        self.run.is_some()
+    }
+
+    /// Whether the promise is broken by a change after launch, and not by the design as such.
+    #[must_use]
+    pub fn is_migration(&self) -> bool {
+        matches!(self.detail.failure(), Some(Failure::KeysMoved(_) | Failure::Reread))
+    }
+
+    pub(super) fn is_gap(&self) -> bool {
+        self.detail.failure() == Some(Failure::Disconnected)
+    }
+
+    /// Compares this with an earlier attack on the same promise. Disconnecting a box fixes nothing.
+    #[must_use]
+    pub fn effect_since(&self, before: &Finding) -> Option<Effect> {
+        self.detail.effect_since(&before.detail).filter(|_| !self.is_gap())
+    }
+}
+
+impl System {
+    /// The failure is tied to the suspect's box.
+    pub(super) fn broken(&self, failure: Failure, suspect: Suspect, says: String) -> Finding {
+        let knob = match suspect.1 {
+            Some(Setting::Knob(knob)) => knob,
+            Some(Setting::Write | Setting::Isolation) => Knob::Upserts,
+            Some(Setting::Rekey) => Knob::Key,
+            _ => Knob::Commit,
+        };
+        let detail = hop::Finding::broken(failure, Part::Topic, knob, says).in_box(&self.topology.role(suspect.0));
+        Finding { suspect: Some(suspect), ..Finding::new(detail) }
+    }
+
+    /// Translates a hop's finding. `reader` is its only group, if it has one.
+    pub(super) fn found_in(&self, topic: usize, reader: Option<usize>, found: hop::Finding) -> Finding {
+        let suspect = match (found.verdict.outcome, reader) {
+            (Outcome::Broken(Part::Group(_), knob), Some(reader)) => {
+                Some((NodeId::Worker(reader), Setting::Knob(knob)))
+            }
+            (Outcome::Broken(part, knob), _) => Some(self.topology.locate(topic, part, knob)),
+            _ => None,
+        };
+        Finding { at: NodeId::Topic(topic), suspect: suspect.map(|(node, it)| (node, Some(it))), ..Finding::new(found) }
+    }
+}

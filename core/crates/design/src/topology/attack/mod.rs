@@ -1,0 +1,142 @@
+//! Judges a promise from end to end.
+//!
+//! What depends on one topic's brokers and settings is left to that hop's attack. What depends on the programs along a
+//! route is found by trials, in which the whole route runs in miniature.
+
+mod diagnosis;
+mod finding;
+mod order;
+mod plan;
+mod replay;
+#[cfg(test)]
+mod soak;
+mod trial;
+
+pub use diagnosis::{Case, Diagnosis, Fix};
+pub use finding::Finding;
+pub use replay::Replay;
+pub(crate) use trial::TrialCache;
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use super::{NodeId, System};
+use crate::design::attack::{self as hop, Failure};
+use crate::design::{Check, Outcome, SearchCache};
+use crate::words::count;
+use plan::{Plan, Task};
+
+/// An attack on one promise. The caller gives it time in slices.
+#[derive(Debug)]
+pub struct Attack {
+    system: Arc<System>,
+    check: Check,
+    tasks: VecDeque<Task>,
+    /// The first task's search, while it is under way.
+    search: Option<hop::Attack>,
+    findings: Vec<Finding>,
+    /// How many trials did no harm, and their events.
+    survived: (usize, usize),
+}
+
+impl Attack {
+    /// With `launched`, it also judges the migration from that design.
+    #[must_use]
+    pub fn new(system: Arc<System>, check: &Check, launched: Option<Arc<System>>) -> Attack {
+        let refusal = launched.as_ref().and_then(|launched| system.migration_refusal(launched));
+        let tasks = match (refusal, system.gap()) {
+            (Some(why), _) => vec![Finding::unknown(&why).into()],
+            (_, Some(gap)) => vec![
+                system.broken(Failure::Disconnected, (gap.at, None), gap.says).pinned(gap.at, "not connected").into(),
+            ],
+            (None, None) => Plan { system: &system, launched: launched.as_deref() }.tasks(check),
+        };
+        Attack {
+            system,
+            check: check.clone(),
+            tasks: tasks.into(),
+            search: None,
+            findings: Vec::new(),
+            survived: (0, 0),
+        }
+    }
+
+    /// Works for a few milliseconds. Returns the finding once there is one.
+    pub fn work(&mut self, cache: &mut SearchCache) -> Option<Finding> {
+        let system = &*self.system;
+        match self.tasks.front() {
+            None => return Some(self.conclusion()),
+            Some(Task::Known(finding)) => self.findings.push((**finding).clone()),
+            Some(Task::Hop(task)) => {
+                let found =
+                    cache.find(self.search.get_or_insert_with(|| hop::Attack::new(&task.sizing, &task.check)))?;
+                self.findings.push(task.finding(system, found));
+            }
+            Some(Task::Transactions) => {
+                let found = cache.find(self.search.get_or_insert_with(hop::Attack::on_transactions))?;
+                self.findings.push(Finding::new(found));
+            }
+            Some(Task::Trial(task)) => match cache.trials.play(system, &task.trial) {
+                None => self.findings.push(Finding::unknown("The lab can't play a run with these settings.")),
+                Some(result) => match task.finding(system, &result) {
+                    Some(finding) => self.findings.push(finding),
+                    None => self.survived = (self.survived.0 + 1, self.survived.1 + result.events),
+                },
+            },
+        }
+        self.search = None;
+        self.tasks.pop_front();
+        None
+    }
+
+    /// How many states its search has seen so far.
+    #[must_use]
+    pub fn states(&self) -> usize {
+        self.search.as_ref().map_or(0, hop::Attack::states)
+    }
+
+    /// The first broken finding is shown, and hides the others.
+    fn conclusion(&self) -> Finding {
+        let first = |is_it: fn(Outcome) -> bool| self.findings.iter().find(|it| is_it(it.verdict.outcome)).cloned();
+        if let Some(mut shown) =
+            first(|it| matches!(it, Outcome::Broken(..))).or_else(|| first(|it| it == Outcome::Unknown))
+        {
+            self.findings.iter().for_each(|other| shown.detail.absorb(&other.detail));
+            return shown;
+        }
+        let mut evidence: Vec<_> = self.trials_in_words().into_iter().collect();
+        for Finding { verdict, .. } in &self.findings {
+            let sources = self.findings.iter().filter(|it| it.verdict.says == verdict.says && it.at.topic().is_some());
+            let topics: Vec<_> = sources.map(|it| self.system.name(it.at)).collect();
+            let says = match self.system.sizings.len() > 1 && !topics.is_empty() {
+                true => format!("{}: {}", topics.join(", "), verdict.says),
+                false => verdict.says.clone(),
+            };
+            evidence.extend((!evidence.contains(&says)).then_some(says));
+        }
+        match evidence.is_empty() {
+            true => Finding::unknown("Nothing in this design is covered by this promise."),
+            false => Finding::new(hop::Finding::kept(evidence.join(" "))).pinned(NodeId::Cluster, ""),
+        }
+    }
+
+    fn trials_in_words(&self) -> Option<String> {
+        let crashes = "The lab crashed each program on the way, and lost a reply.";
+        let bad =
+            if self.system.context.has_bad_records() { " A bad record was kept, and held nothing up." } else { "" };
+        let held = match &self.check {
+            Check::Ordered { by } => format!(
+                "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
+                 A crash can still repeat some."
+            ),
+            Check::ExactlyOnce { .. } => {
+                format!("{crashes} Each record took effect once.{bad} This assumes that the topics lose nothing.")
+            }
+            _ => {
+                format!("{crashes} No record was skipped.{bad} This only covers records that the topics get and keep.")
+            }
+        };
+        let (runs, states) = (count(self.survived.0, "run"), count(self.survived.1, "state"));
+        (self.survived.0 > 0).then(|| format!("{held} Checked with {runs} ({states}), not a full search."))
+    }
+}

@@ -1,0 +1,63 @@
+//! What a design's structure gives up, as questions with model answers. Each hop adds those about its settings.
+
+use crate::application::WriteMode;
+use crate::design::decision::answered_trade_offs;
+use crate::design::{Knob, Promise, TradeOff, Verdict};
+use crate::topology::{NodeId, NodeKind, System};
+
+impl System {
+    /// The three choices that hurt most, each with a model answer.
+    #[must_use]
+    pub fn trade_offs(&self, verdicts: &[(Promise, Verdict)]) -> Vec<(TradeOff, String)> {
+        let hops = self.hops().filter(|(topic, _)| !self.topology.holds_dead_letters(NodeId::Topic(*topic)));
+        let structural = self.boxes().filter_map(|node| self.structural_trade_off(node));
+        answered_trade_offs(
+            &hops.map(|(_, hop)| hop.clone()).collect::<Vec<_>>(),
+            verdicts,
+            structural.map(|(knob, question, answer)| (answer.to_owned(), (99, knob, question))).collect(),
+        )
+    }
+
+    /// The knob only chooses the scene that the question belongs to.
+    fn structural_trade_off(&self, node: NodeId) -> Option<(Knob, String, &'static str)> {
+        let (name, input) = (self.name(node), self.topology.input(node)?);
+        Some(match (self.kind(node), node) {
+            (NodeKind::DeadLetters, _) => (
+                Knob::Commit,
+                format!("A record in {name} is safe, but it hasn't been processed. Who notices, and what do they do?"),
+                "Alert on every new dead letter, and give the topic an owner who repairs and resends it before it \
+                 expires. By then, later records with the same key have overtaken it.",
+            ),
+            (NodeKind::Relay, _) => (
+                Knob::Idempotence,
+                "The outbox adds a table, a relay and a delay, and it can send a record twice. Why is that worth it?"
+                    .to_owned(),
+                "No transaction covers both the database and Kafka, so a dual write can lose a record without a \
+                 trace. A reader can recognise a duplicate by its id, but can't recover a record that was never sent.",
+            ),
+            (NodeKind::Processor, _) => (
+                Knob::Key,
+                format!("With {name}, each record is stored and replicated again. What would let you remove it?"),
+                "A source that sends valid records, with the key that the readers need. Until then, a short \
+                 retention on one of the two topics keeps the extra copy small.",
+            ),
+            (NodeKind::Database, _) if self.context.source_database() == Some(node) && input != NodeId::Source => (
+                Knob::Idempotence,
+                format!("The source writes to Kafka first, so {name} is always a little behind. Who could notice?"),
+                "Anyone who reads straight after writing. The database also can't reject a record any more, because \
+                 other readers already have it. If either matters, use an outbox.",
+            ),
+            (NodeKind::Database, NodeId::Destination(index))
+                if self.topology.destinations[index].write == WriteMode::WithOffset =>
+            {
+                (
+                    Knob::Commit,
+                    format!("You keep the offsets in {name}. Which duplicates can still get in?"),
+                    "Any record that is in the topic twice, for example because the application sent it again after a \
+                 restart. The copies have different offsets, so only an upsert by id catches them.",
+                )
+            }
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,57 @@
+//! Which box each of a run's topics and clients stands for.
+
+use std::collections::BTreeMap;
+
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex, TopicName};
+use crate::topology::{Context, NodeId, Topology};
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::topology) struct Cast {
+    pub topology: Topology,
+    pub topics: BTreeMap<TopicName, NodeId>,
+    pub producers: BTreeMap<ProducerIndex, NodeId>,
+    pub consumers: BTreeMap<ConsumerIndex, NodeId>,
+    /// The index in the design of brokers 1, 2 and so on. Empty unless the run is about brokers.
+    pub brokers: Vec<usize>,
+    /// In a run about order: the field of a value that all its records share.
+    pub ordered_by: Option<usize>,
+    names: BTreeMap<NodeId, String>,
+}
+
+/// The topics or clients that stand for this box.
+pub(super) fn playing<Id: Copy>(roles: &BTreeMap<Id, NodeId>, node: NodeId) -> impl Iterator<Item = Id> {
+    roles.iter().filter(move |(_, role)| **role == node).map(|(id, _)| *id)
+}
+
+impl Cast {
+    pub(in crate::topology) fn new(topology: &Topology, context: &Context) -> Cast {
+        let names = topology.node_ids().chain([NodeId::Gateway]).map(|node| (node, topology.name(node, context)));
+        Cast { topology: topology.clone(), names: names.collect(), ..Cast::default() }
+    }
+
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.names.keys().copied()
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> &str {
+        self.names.get(&node).map_or("", String::as_str)
+    }
+
+    /// The id that the design gives this broker.
+    pub(super) fn broker(&self, id: BrokerId) -> Option<u32> {
+        Some(self.topology.cluster.brokers.get(*self.brokers.get(usize::from(id.0).checked_sub(1)?)?)?.id)
+    }
+
+    /// A process, as the subject of a sentence.
+    pub(super) fn process(&self, endpoint: Endpoint) -> Option<String> {
+        match endpoint {
+            Endpoint::Broker(id) => Some(format!("Broker {}", self.broker(id)?)),
+            Endpoint::Consumer(id) => Some(format!("A consumer in {}", self.name(*self.consumers.get(&id)?))),
+            Endpoint::Producer(id) => {
+                // A worker's producer crashes and starts with its consumer.
+                self.producers.get(&id).filter(|node| node.worker().is_none()).map(|node| self.name(*node).to_owned())
+            }
+            Endpoint::Controller(_) => None,
+        }
+    }
+}

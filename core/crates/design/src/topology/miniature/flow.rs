@@ -1,0 +1,232 @@
+//! One moment of a run, as plain data for the canvas to draw.
+
+use super::Trace;
+use super::cast::playing;
+use crate::ids::{BrokerId, Offset, PartitionId};
+use crate::topology::NodeId;
+use crate::world::{PartitionView, Process, Replica, World};
+
+const LANES_MAX: usize = 3;
+const CHIPS_MAX: usize = 8;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flow {
+    pub nodes: Vec<NodeFlow>,
+    pub transfers: Vec<Transfer>,
+    /// Only in a replay that is about brokers.
+    pub brokers: Vec<BrokerFlow>,
+    pub caption: String,
+    /// In a replay: the simulated time since it began.
+    pub clock: Option<String>,
+    /// At a replay's end: where the harm is, and a few words on it.
+    pub harm: Option<(NodeId, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeFlow {
+    pub node: NodeId,
+    /// A topic's partitions, a worker's backlog, a destination's rows, the relay's outbox, or what the source sent.
+    pub lanes: Vec<Lane>,
+    pub is_down: bool,
+    pub note: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Lane {
+    /// A partition's number.
+    pub label: String,
+    /// The latest ones, oldest first.
+    pub records: Vec<Chip>,
+    pub total: usize,
+}
+
+/// A record. It keeps its number from the source to the destination.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chip {
+    pub number: u32,
+    pub key: Option<String>,
+    pub label: String,
+    pub mark: Mark,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Mark {
+    Plain,
+    Bad,
+    Tombstone,
+    Aborted,
+    Duplicate,
+    /// It came after a later record.
+    Late,
+    /// It should be here, but isn't.
+    Missing,
+}
+
+impl Mark {
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Mark::Plain => "plain",
+            Mark::Bad => "bad",
+            Mark::Tombstone => "tombstone",
+            Mark::Aborted => "aborted",
+            Mark::Duplicate => "duplicate",
+            Mark::Late => "late",
+            Mark::Missing => "missing",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Transfer {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub chip: Chip,
+    /// From 0 to 1,000.
+    pub progress: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BrokerFlow {
+    /// Its index in the design.
+    pub broker: usize,
+    pub is_down: bool,
+    pub note: Option<String>,
+    pub records: Vec<Chip>,
+}
+
+impl Flow {
+    pub(in crate::topology) fn node_mut(&mut self, node: NodeId) -> Option<&mut NodeFlow> {
+        self.nodes.iter_mut().find(|it| it.node == node)
+    }
+
+    /// Takes a record out of a box that it has yet to reach on screen.
+    pub(in crate::topology) fn withhold(&mut self, node: NodeId, number: u32) {
+        for lane in self.node_mut(node).into_iter().flat_map(|it| &mut it.lanes) {
+            if let Some(index) = lane.records.iter().rposition(|chip| chip.number == number) {
+                lane.records.remove(index);
+                lane.total -= 1;
+                return;
+            }
+        }
+    }
+
+    /// Cuts it down to what a box has room for.
+    pub(in crate::topology) fn trimmed(mut self) -> Flow {
+        for node in &mut self.nodes {
+            if node.lanes.len() > LANES_MAX {
+                node.lanes.retain(|lane| lane.total > 0);
+                node.lanes.truncate(LANES_MAX);
+            }
+            node.lanes
+                .iter_mut()
+                .for_each(|lane| _ = lane.records.drain(..lane.records.len().saturating_sub(CHIPS_MAX)));
+        }
+        self
+    }
+}
+
+impl Trace {
+    /// With every record of every box.
+    pub(in crate::topology) fn flow(&self, world: &World) -> Flow {
+        let node = |node| {
+            let is_offline = self.partitions(world, node).any(|partition| partition.leader().is_none());
+            let note = is_offline.then(|| "no leader".to_owned());
+            NodeFlow { node, lanes: self.lanes(world, node), is_down: is_offline || self.is_down(world, node), note }
+        };
+        let brokers = (1..).zip(&self.cast.brokers).map(|(id, index)| self.broker(world, BrokerId(id), *index));
+        Flow { nodes: self.cast.nodes().map(node).collect(), brokers: brokers.collect(), ..Flow::default() }
+    }
+
+    pub(in crate::topology) fn is_down(&self, world: &World, node: NodeId) -> bool {
+        let consumers = playing(&self.cast.consumers, node).filter_map(|id| world.consumers.get(&id));
+        let producers = playing(&self.cast.producers, node).filter_map(|id| world.producers.get(&id));
+        let states = consumers.map(|it| it.process() != Process::Up).chain(producers.map(|it| it.ended));
+        states.reduce(|one, other| one && other).unwrap_or(false)
+    }
+
+    fn partitions<'a>(&self, world: &'a World, node: NodeId) -> impl Iterator<Item = PartitionView<'a>> {
+        let topic = playing(&self.cast.topics, node).next();
+        world.partition_views().filter(move |partition| Some(partition.id.topic) == topic)
+    }
+
+    pub(super) fn lanes(&self, world: &World, node: NodeId) -> Vec<Lane> {
+        let records = match node {
+            NodeId::Topic(_) => {
+                let lane =
+                    |it: PartitionView<'_>| self.lane(it.id.index.to_string(), self.log(world, it.id, Offset::ZERO));
+                return self.partitions(world, node).map(lane).collect();
+            }
+            NodeId::Relay => {
+                let outboxes = world.databases().values().flat_map(|database| database.outbox.values());
+                self.chips_of(outboxes.map(|it| it.row.origin))
+            }
+            NodeId::Worker(_) => self.backlog(world, node),
+            _ => Vec::new(),
+        };
+        let sent = self.sent.iter().filter(|(from, _)| *from == node).map(|(_, chip)| chip);
+        let kept = sent.chain(self.received.get(&node).into_iter().flatten()).cloned();
+        vec![self.lane(String::new(), kept.chain(records).collect())]
+    }
+
+    fn lane(&self, label: String, mut records: Vec<Chip>) -> Lane {
+        let mut seen = std::collections::BTreeSet::new();
+        for chip in records.iter_mut().filter(|chip| chip.mark != Mark::Aborted) {
+            if !seen.insert(chip.number) {
+                chip.mark = Mark::Duplicate;
+            } else if self.cast.ordered_by.is_some() && seen.last() > Some(&chip.number) {
+                chip.mark = Mark::Late;
+            }
+        }
+        Lane { label, total: records.len(), records }
+    }
+
+    /// The leader's records.
+    fn log(&self, world: &World, partition: PartitionId, from: Offset) -> Vec<Chip> {
+        world.leader_of(partition).map(|(_, replica)| self.stored(replica, from)).unwrap_or_default()
+    }
+
+    fn stored(&self, replica: &Replica, from: Offset) -> Vec<Chip> {
+        let (aborted, mut chips) = (replica.aborted(from, replica.log.log_end()), Vec::new());
+        for batch in replica.log.batches() {
+            let mut own = aborted.iter().filter(|it| it.producer == batch.batch.producer_id);
+            let is_aborted = own.any(|it| (it.first_offset..it.last_offset).contains(&batch.base_offset()));
+            let records = batch.offsets_and_names().filter(|(offset, _)| *offset >= from).map(|(_, record)| record);
+            chips.extend(
+                self.chips_of(records)
+                    .into_iter()
+                    .map(|it| if is_aborted { Chip { mark: Mark::Aborted, ..it } } else { it }),
+            );
+        }
+        chips
+    }
+
+    /// What a worker has polled but not handled and, while it is busy or down, what it has yet to poll.
+    fn backlog(&self, world: &World, node: NodeId) -> Vec<Chip> {
+        let handlers: Vec<_> =
+            playing(&self.cast.consumers, node).filter_map(|id| world.consumers.get(&id)?.handler()).collect();
+        let mut chips = self.chips_of(handlers.iter().flat_map(|handler| handler.tasks.iter().map(|task| task.record)));
+        if !chips.is_empty() || (!handlers.is_empty() && self.is_down(world, node)) {
+            let positions = self.positions.iter().filter(|((reader, _), _)| *reader == node);
+            let mut unread: Vec<_> =
+                positions.flat_map(|((_, partition), from)| self.log(world, *partition, *from)).collect();
+            unread.sort_by_key(|chip| chip.number);
+            chips.extend(unread);
+        }
+        chips
+    }
+
+    /// A run about brokers has one partition.
+    fn broker(&self, world: &World, id: BrokerId, broker: usize) -> BrokerFlow {
+        let (partition, is_down) = (world.partition(PartitionId::FIRST), world.process(id.into()) != Process::Up);
+        let is_in_sync = partition.active_controller().is_none_or(|it| it.known.partition.isr.contains(&id));
+        let note = match partition.leader() {
+            _ if is_down => "down",
+            Some((leader, _)) if leader.id == id && is_in_sync => "leader",
+            _ if is_in_sync => "in sync",
+            _ => "out of sync",
+        };
+        let records = partition.broker(id).map(|it| self.stored(it.replica, Offset::ZERO)).unwrap_or_default();
+        BrokerFlow { broker, is_down, note: Some(note.to_owned()), records }
+    }
+}

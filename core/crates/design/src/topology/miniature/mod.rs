@@ -1,0 +1,190 @@
+//! Runs a scaled-down topology in the engine, from typed commands.
+
+mod cast;
+mod flow;
+mod live;
+mod setup;
+mod trace;
+
+pub(super) use cast::Cast;
+pub use flow::{BrokerFlow, Chip, Flow, Lane, Mark, NodeFlow, Transfer};
+pub use live::LiveModel;
+pub(super) use live::{INTERVAL_MS, OVERLOAD_MIN};
+pub(super) use trace::{Beat, Subject, Trace};
+
+use std::collections::BTreeMap;
+
+use super::{Context, NodeId, Topology};
+use crate::command::Command;
+use crate::design::{Cluster, Topic};
+use crate::event::EventKind;
+use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
+use crate::rules::librdkafka_partition::librdkafka_partition;
+use crate::scenario::{Scenario, Statement};
+use crate::world::{Recording, World};
+
+/// A bad record's value ends with this. No name can contain it.
+const BAD: &str = "bad!";
+/// The mark that ends a run's setup.
+pub(super) const SHOW: &str = "show";
+
+#[derive(Clone, Debug)]
+pub(super) struct Miniature {
+    /// Every box that records reach is built exactly as this says.
+    pub topology: Topology,
+    pub context: Context,
+    pub world: World,
+    pub trace: Trace,
+    /// What has happened since they were last taken.
+    pub beats: Vec<Beat>,
+    pub events: usize,
+    /// The engine refused a command, so the run proves nothing.
+    pub is_refused: bool,
+    options: Options,
+    statements: Vec<Statement>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Options {
+    /// The time per record, by worker, where it isn't the default.
+    pub work_ms: BTreeMap<usize, u32>,
+    /// A worker that the caller starts.
+    pub late: Option<usize>,
+    /// Producers notice new partitions, and move on from a sticky one, without much traffic.
+    pub repartitions: bool,
+    /// The records come from `traffic`, so their values have no fields to take a key from.
+    pub is_generated: bool,
+}
+
+/// A record for the source to send.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Record {
+    /// The number of its value for each of the workload's keys; 0 if left out.
+    pub values: Vec<u64>,
+    pub is_bad: bool,
+    /// It comes from librdkafka.
+    pub from_gateway: bool,
+}
+
+impl Topology {
+    /// The same boxes, with no more than this many brokers, partitions in a topic and consumers in a group.
+    pub(super) fn scaled_down(&self, brokers: u8, partitions: u16, consumers: u16) -> Topology {
+        let mut small = self.clone();
+        if self.cluster.brokers.len() > brokers.into() {
+            small.cluster.brokers = Cluster::spread(brokers.into(), self.cluster.zones().len());
+        }
+        for topic in &mut small.topics {
+            *topic = Topic {
+                partitions: topic.partitions.min(partitions),
+                replication_factor: topic.replication_factor.min(brokers),
+                min_in_sync: topic.min_in_sync.min(brokers),
+                assignment: Vec::new(),
+                ..topic.clone()
+            };
+        }
+        small.workers.iter_mut().for_each(|worker| worker.group.consumers = worker.group.consumers.min(consumers));
+        small
+    }
+}
+
+impl Miniature {
+    pub(super) fn execute(&mut self, statement: impl Into<Statement>) {
+        let (statement, mut recording) = (statement.into(), Recording::at_most(usize::MAX));
+        self.world.execute(&statement, &mut recording);
+        self.events += recording.events.len();
+        for event in &recording.events {
+            self.is_refused |= matches!(event.kind, EventKind::Refused(_));
+            self.beats.extend(self.trace.push(event));
+        }
+        match (self.statements.last_mut(), statement) {
+            (Some(Statement::Command(Command::Step { count })), Statement::Command(Command::Step { count: more })) => {
+                *count += more
+            }
+            (_, statement) => self.statements.push(statement),
+        }
+    }
+
+    pub(super) fn scenario(&self) -> Scenario {
+        Scenario::of(self.world.seed, self.statements.iter().cloned())
+    }
+
+    pub(super) fn wait(&mut self, ms: u32) {
+        self.execute(Command::Wait { ms });
+    }
+
+    /// A mark's name is its caption in a replay.
+    pub(super) fn mark(&mut self, name: impl Into<String>) {
+        self.execute(Command::Mark { name: name.into() });
+    }
+
+    /// Plays single steps, so that a fault can hit an exact moment. One that never comes spoils the run.
+    pub(super) fn step_until(&mut self, is_there: impl Fn(&Miniature) -> bool) {
+        let deadline = self.world.tick.plus_ms(10_000);
+        while !is_there(self) && self.world.tick < deadline {
+            self.execute(Command::Step { count: 1 });
+        }
+        self.is_refused |= !is_there(self);
+    }
+
+    /// Waits until no record has moved for this long.
+    pub(super) fn settle(&mut self, quiet_ms: u32) {
+        for _ in 0..100 {
+            let before = self.beats.len();
+            self.wait(quiet_ms);
+            if self.beats.len() == before {
+                return;
+            }
+        }
+        self.is_refused = true;
+    }
+
+    /// Its value is its number, then a field for each key.
+    pub(super) fn send(&mut self, record: &Record) {
+        let (keys, topology) = (&self.context.workload.keys, &self.topology);
+        let fields: Vec<_> =
+            (0..).zip(keys).map(|(at, key)| key.value(record.values.get(at).copied().unwrap_or(0))).collect();
+        let key =
+            keys.iter().position(|it| Some(&it.name) == topology.producer.key.as_ref()).map(|at| fields[at].clone());
+        let number = format!("#{}", self.trace.sent.len() + 1);
+        let value = [vec![number], fields, Vec::from_iter(record.is_bad.then(|| BAD.to_owned()))].concat().join(",");
+        let sender = self.producer(NodeId::Gateway).filter(|_| record.from_gateway).or(self.producer(NodeId::Source));
+        let Some((producer, first)) = sender.zip(topology.first_topic()) else { return };
+        let Some(topic) = self.topic(NodeId::Topic(first)) else { return };
+        let uses_crc = record.from_gateway && topology.producer.partitioner == crate::design::Partitioner::Crc32;
+        let hash = |key: &String| {
+            librdkafka_partition(key.as_bytes(), topology.topics[first].partitions.into())?.try_into().ok()
+        };
+        let (index, command) = (
+            key.as_ref().filter(|_| uses_crc).and_then(hash),
+            Box::new(Command::Send { producer, key, value: Some(value) }),
+        );
+        self.execute(match index {
+            Some(index) => Command::On { partition: PartitionId { topic, index }, command },
+            None => Command::OnTopic { topic, command },
+        });
+    }
+
+    /// Starts the source or the relay again after a crash.
+    pub(super) fn restart_producer(&mut self, id: ProducerIndex) {
+        if let Some(settings) = self.world.producers.get(&id).map(|it| it.settings) {
+            self.execute(Command::Producer { id, settings });
+        }
+    }
+
+    pub(super) fn topic(&self, node: NodeId) -> Option<TopicName> {
+        cast::playing(&self.trace.cast.topics, node).next()
+    }
+
+    pub(super) fn producer(&self, node: NodeId) -> Option<ProducerIndex> {
+        cast::playing(&self.trace.cast.producers, node).next()
+    }
+
+    pub(super) fn consumer(&self, node: NodeId) -> Option<ConsumerIndex> {
+        cast::playing(&self.trace.cast.consumers, node).next()
+    }
+
+    /// Everything in a box.
+    pub(super) fn lanes(&self, node: NodeId) -> Vec<Lane> {
+        self.trace.lanes(&self.world, node)
+    }
+}

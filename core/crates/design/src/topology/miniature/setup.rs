@@ -1,0 +1,257 @@
+//! The commands that build a topology's cluster, topics and clients.
+
+use std::sync::Arc;
+
+use super::{BAD, Cast, Miniature, Options, Trace};
+use crate::application::{CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, SaveMode};
+use crate::command::{
+    ClusterSettings, Command, ConsumerSettings, LogChange, LogSettings, MAX_BROKERS, Membership, OffsetReset,
+    ProducerSettings, TopicChange,
+};
+use crate::design::{Commit, Topic};
+use crate::ids::names::NAMED;
+use crate::ids::{
+    ConsumerIndex, GroupIndex, NameId, NameKind, PartitionId, ProducerIndex, Rack, TopicName, TransactionalId,
+};
+use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
+use crate::topology::{Context, NodeId, NodeKind, Topology};
+use crate::world::World;
+
+const WORK_MS: u32 = 20;
+/// How many keys generated records have.
+pub(super) const GENERATED_KEYS: u32 = 12;
+
+/// A name that scripts accept for any client, topic or database, and that isn't taken.
+fn identifier(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let base: String =
+        name.chars().take(26).map(|it| if it.is_ascii_alphanumeric() || it == '_' { it } else { '-' }).collect();
+    let is_word = base.starts_with(|it: char| it.is_ascii_alphabetic()) && base[1..].parse::<u64>().is_err();
+    let base = if is_word { base } else { format!("my-{base}") };
+    let numbered = (2..100).map(|number| format!("{base}-{number}"));
+    [base.clone()].into_iter().chain(numbered).find(|name| !is_taken(name)).unwrap_or_default()
+}
+
+impl Miniature {
+    /// Time for a new group to get its partitions.
+    pub(in crate::topology) const JOIN_MS: u32 = 3_200;
+
+    /// Its groups have yet to join.
+    pub(in crate::topology) fn new(topology: &Topology, context: &Context, options: Options) -> Miniature {
+        let mut run = Miniature {
+            topology: topology.clone(),
+            context: context.clone(),
+            world: World::without_causes(0),
+            trace: Trace::new(Cast::new(topology, context)),
+            beats: Vec::new(),
+            events: 0,
+            is_refused: false,
+            options,
+            statements: Vec::new(),
+        };
+        run.start_cluster();
+        let reached = || topology.node_ids().filter(|node| topology.is_reached(*node));
+        let outputs = || reached().filter(|node| topology.kind(*node, context) == NodeKind::OutputTopic);
+        reached().filter_map(NodeId::topic).for_each(|it| run.create_topic(NodeId::Topic(it), &topology.topics[it]));
+        for node in outputs() {
+            let replication_factor = run.internal_replicas();
+            run.create_topic(
+                node,
+                &Topic { replication_factor, min_in_sync: replication_factor.div_ceil(2), ..Topic::default() },
+            );
+        }
+        run.wait(50);
+        run.start_source();
+        for worker in reached().filter(|node| topology.output(*node).is_some()).filter_map(NodeId::worker) {
+            if run.options.late != Some(worker) {
+                run.start_group(worker);
+            }
+        }
+        for node in outputs() {
+            let settings = ConsumerSettings { reads_committed: true, ..ConsumerSettings::default() };
+            run.add_consumer(node, node, None, settings);
+        }
+        run
+    }
+
+    fn internal_replicas(&self) -> u8 {
+        self.topology.cluster.brokers.len().min(3) as u8
+    }
+
+    fn start_cluster(&mut self) {
+        let (cluster, replicas) = (&self.topology.cluster, self.internal_replicas());
+        let mut settings = ClusterSettings {
+            controllers: 1,
+            partitions: 0,
+            replication_factor: replicas,
+            elr: cluster.elr,
+            log: Some(LogSettings::default()),
+            offsets_partitions: 1,
+            transaction_partitions: 1,
+            script_version: VERSION_WITHOUT_DEFAULT_TOPIC,
+            ..ClusterSettings::of_brokers(cluster.brokers.len().try_into().unwrap_or(MAX_BROKERS))
+        };
+        settings.topic.min_in_sync = replicas.div_ceil(2);
+        settings.broker.topic_defaults = true;
+        settings.broker.default_replication_factor = Some(replicas);
+        settings.broker.offsets_replication_factor = Some(replicas);
+        settings.broker.transaction_replication_factor = Some(replicas);
+        settings.broker.transaction_min_isr = replicas.div_ceil(2);
+        let racks = settings.racks.iter_mut().chain(&mut settings.more_racks);
+        for (rack, broker) in racks.zip(&cluster.brokers).filter(|_| cluster.rack_aware) {
+            let number = cluster.zones().iter().take_while(|zone| **zone != broker.zone).count() + 1;
+            *rack = Rack::read(&broker.zone).or_else(|| Rack::read(&format!("zone-{number}")));
+        }
+        self.execute(Command::Cluster(settings));
+        self.execute(Command::Network { latency_ms: 1, jitter_ms: 0 });
+    }
+
+    fn create_topic(&mut self, node: NodeId, design: &Topic) {
+        let cast = &mut self.trace.cast;
+        let name = identifier(cast.name(node), |name| cast.topics.keys().any(|it| it.as_str() == name));
+        let Some(topic) = TopicName::read(&name) else { return self.is_refused = true };
+        cast.topics.insert(topic, node);
+        let settings = TopicChange {
+            min_in_sync: Some(design.min_in_sync),
+            unclean_elections: Some(design.unclean_elections),
+            log: LogChange {
+                cleanup: Some(design.cleanup),
+                retention_ms: design.cleanup.deletes().then_some(design.retention_ms),
+                delete_retention_ms: design.cleanup.compacts().then_some(design.delete_retention_ms),
+                ..LogChange::default()
+            },
+            max_message_bytes: None,
+        };
+        let (partitions, replication_factor) = (design.partitions, Some(design.replication_factor));
+        self.execute(Command::Topic { topic, partitions, replication_factor, settings });
+    }
+
+    fn declare(&mut self, kind: NameKind, name: &str) -> u8 {
+        let names = self.world.names();
+        let name = identifier(name, |name| names.iter().any(|(_, other)| other == name));
+        let index = NAMED.into_iter().find(|&index| names.get(NameId { kind, index }).is_none()).unwrap_or_default();
+        self.execute(Command::Name { id: NameId { kind, index }, name });
+        index
+    }
+
+    fn database(&self, node: NodeId) -> Option<DatabaseName> {
+        DatabaseName::read(self.topology.identifier(node)).or_else(|| DatabaseName::read(&node.to_string()))
+    }
+
+    pub(super) fn add_producer(&mut self, node: NodeId, name: &str, mut settings: ProducerSettings) -> ProducerIndex {
+        let id = ProducerIndex(self.declare(NameKind::Producer, name));
+        if let Some(worker) = self.topology.worker(node).filter(|it| it.is_transactional()) {
+            settings.transaction_timeout_ms = worker.group.transaction_timeout_ms();
+            settings.transactional_id =
+                Some(TransactionalId(self.declare(NameKind::TransactionalId, &format!("{name}-txn"))));
+        }
+        if self.options.repartitions {
+            (settings.metadata_max_age_ms, settings.batch_size_bytes) = (1_000, 1);
+        }
+        self.trace.cast.producers.insert(id, node);
+        self.execute(Command::Producer { id, settings });
+        id
+    }
+
+    fn start_source(&mut self) {
+        let Some(first) = self.topology.first_topic().filter(|it| self.topology.is_reached(NodeId::Topic(*it))) else {
+            return;
+        };
+        let (settings, has_relay) =
+            (self.topology.hop(first).producer.settings(), self.topology.output(NodeId::Relay).is_some());
+        let second =
+            if has_relay { Some(NodeId::Relay) } else { self.context.workload.librdkafka.then_some(NodeId::Gateway) };
+        for node in [NodeId::Source].into_iter().chain(second) {
+            let producer = self.add_producer(node, &self.topology.name(node, &self.context), settings);
+            let role = match node {
+                NodeId::Relay => DatabaseRole::Relays(Relay::new(Relay::INTERVAL_MS)),
+                _ => DatabaseRole::Saves(if has_relay { SaveMode::Outbox } else { SaveMode::DualWrite }),
+            };
+            if let Some(database) = self.topology.saves_in().and_then(|it| self.database(it)) {
+                self.execute(Statement::UseDatabase { producer, database, role });
+            }
+        }
+    }
+
+    fn add_consumer(
+        &mut self,
+        node: NodeId,
+        input: NodeId,
+        partition: Option<u16>,
+        settings: ConsumerSettings,
+    ) -> Option<ConsumerIndex> {
+        let (topic, number) = (self.topic(input)?, super::cast::playing(&self.trace.cast.consumers, node).count() + 1);
+        let id = ConsumerIndex(self.declare(NameKind::Consumer, &format!("{}-{number}", self.trace.cast.name(node))));
+        self.trace.cast.consumers.insert(id, node);
+        let settings = ConsumerSettings { auto_offset_reset: OffsetReset::Earliest, ..settings };
+        let command = Box::new(Command::Consumer { id, settings });
+        self.execute(match partition {
+            Some(index) => Command::On { partition: PartitionId { topic, index }, command },
+            None => Command::OnTopic { topic, command },
+        });
+        Some(id)
+    }
+
+    /// Each call uses a new `group.id`.
+    pub(in crate::topology) fn start_group(&mut self, worker: usize) {
+        let design = self.topology.workers[worker].group.clone();
+        let member =
+            Membership { group: GroupIndex(self.declare(NameKind::Group, &design.name)), ..design.membership() };
+        (0..design.consumers).for_each(|_| self.start_consumer(worker, Some(member), None));
+    }
+
+    pub(in crate::topology) fn start_consumer(
+        &mut self,
+        index: usize,
+        member: Option<Membership>,
+        partition: Option<u16>,
+    ) {
+        let (node, worker) = (NodeId::Worker(index), self.topology.workers[index].clone());
+        let settings = ConsumerSettings {
+            member,
+            max_poll_records: worker.group.max_poll_records,
+            work_ms: self.options.work_ms.get(&index).copied().unwrap_or(WORK_MS),
+            reads_committed: worker.reads_committed || worker.is_transactional(),
+            ..ConsumerSettings::default()
+        };
+        let input = self.topology.input(node);
+        let Some(consumer) = input.and_then(|input| self.add_consumer(node, input, partition, settings)) else {
+            return;
+        };
+        let writes = worker.is_transactional() || self.topology.outputs(node).any(|edge| self.topic(edge.to).is_some());
+        let producer =
+            writes.then(|| self.add_producer(node, &format!("{}-out", worker.group.name), worker.producer.settings()));
+        self.set_handler(index, consumer, producer);
+    }
+
+    pub(in crate::topology) fn set_handler(
+        &mut self,
+        index: usize,
+        consumer: ConsumerIndex,
+        producer: Option<ProducerIndex>,
+    ) {
+        let (topology, node) = (&self.topology, NodeId::Worker(index));
+        let (worker, output) = (&topology.workers[index], topology.output(node));
+        let field = (2..=u8::MAX)
+            .zip(&self.context.workload.keys)
+            .find(|(_, key)| Some(&key.name) == worker.producer.key.as_ref());
+        let database = output
+            .filter(|it| topology.kind(*it, &self.context) == NodeKind::Database)
+            .and_then(|it| self.database(it));
+        let mut settings = HandlerSettings {
+            producer,
+            output: output.and_then(|it| self.topic(it)),
+            rekey: field.map(|(field, _)| {
+                if self.options.is_generated { Rekey::Hashed(GENERATED_KEYS) } else { Rekey::Field(field) }
+            }),
+            database: database.zip(topology.destination_of(index).map(|it| it.write)),
+            commit: if worker.group.commit == Commit::BeforeWork { CommitMode::Before } else { CommitMode::After },
+            ..HandlerSettings::default()
+        };
+        if self.context.has_bad_records() {
+            let dead_letters = topology.dead_letters(node).and_then(|it| self.topic(it)).map(OnError::DeadLetter);
+            settings.on_error = dead_letters.unwrap_or(if worker.skips { OnError::Skip } else { OnError::Crash });
+            (settings.fail_on, settings.retries) = (Some(BAD.to_owned()), worker.retries);
+        }
+        self.execute(Statement::Process { consumer, settings: Arc::new(settings) });
+    }
+}

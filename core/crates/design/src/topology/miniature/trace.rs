@@ -1,0 +1,251 @@
+//! Follows each record through a run's events, and says what happens in terms of the design's boxes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{BAD, Cast, Chip, Mark};
+use crate::application::{DatabaseEvent, Exception, HandlerEvent, RowWrite};
+use crate::command::Command;
+use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::groups::member::MemberTurn;
+use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
+use crate::topology::NodeId;
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::topology) struct Trace {
+    pub cast: Cast,
+    /// What entered the system, and where.
+    pub sent: Vec<(NodeId, Chip)>,
+    /// What reached each destination, or a consumer that has no handler.
+    pub(super) received: BTreeMap<NodeId, Vec<Chip>>,
+    pub(super) chips: BTreeMap<RecordId, Chip>,
+    /// The next offset that each worker will poll.
+    pub(super) positions: BTreeMap<(NodeId, PartitionId), Offset>,
+    /// The partitions that a group member is reading.
+    pub owned: BTreeSet<(PartitionId, ConsumerIndex)>,
+    appended: BTreeMap<(PartitionId, Offset), RecordId>,
+    handlers: BTreeSet<ConsumerIndex>,
+}
+
+/// One thing worth showing.
+#[derive(Clone, Debug)]
+pub(in crate::topology) struct Beat {
+    pub subject: Subject,
+    pub caption: String,
+    /// Records that move, and the boxes that they move between.
+    pub moves: Vec<(NodeId, NodeId, Chip)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::topology) enum Subject {
+    Records,
+    Faults,
+    Commits,
+    Acknowledgements,
+    Assignments,
+}
+
+impl Subject {
+    fn says(self, caption: String) -> Option<Beat> {
+        Some(Beat { subject: self, caption, moves: Vec::new() })
+    }
+}
+
+fn moving(from: NodeId, to: NodeId, chips: Vec<Chip>, caption: String) -> Option<Beat> {
+    let moves: Vec<_> = chips.into_iter().map(|chip| (from, to, chip)).collect();
+    (!moves.is_empty()).then_some(Beat { subject: Subject::Records, caption, moves })
+}
+
+/// "#1, #2 and #3".
+fn listed(chips: &[Chip]) -> String {
+    let numbers: Vec<_> = chips.iter().map(|chip| format!("#{}", chip.number)).collect();
+    match numbers.split_last() {
+        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
+        _ => numbers.concat(),
+    }
+}
+
+impl Trace {
+    pub(in crate::topology) fn new(cast: Cast) -> Trace {
+        Trace { cast, ..Trace::default() }
+    }
+
+    pub(in crate::topology) fn push(&mut self, event: &Event) -> Option<Beat> {
+        let partition = event.partition.unwrap_or(PartitionId::FIRST);
+        let beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
+        beat.or_else(|| {
+            Subject::Faults.says(self.fault(&event.kind).or_else(|| self.in_cluster(partition, &event.kind))?)
+        })
+    }
+
+    pub(super) fn chips_of(&self, records: impl IntoIterator<Item = RecordId>) -> Vec<Chip> {
+        records.into_iter().filter_map(|record| self.chips.get(&record).cloned()).collect()
+    }
+
+    /// A miniature's record carries its number. Any other gets the next one. Returns the chip if its number is new.
+    fn register(&mut self, record: RecordId, key: &Option<String>, value: Option<&str>) -> Option<Chip> {
+        let (node, next) = (*self.cast.producers.get(&record.producer)?, u32::try_from(self.sent.len() + 1).ok()?);
+        let field = |index| value?.split(',').nth(index);
+        let carried = field(0).and_then(|it| it.strip_prefix('#')?.parse().ok());
+        let mark = value.map_or(Mark::Tombstone, |it| if it.ends_with(BAD) { Mark::Bad } else { Mark::Plain });
+        let (number, subject) = (carried.unwrap_or(next), self.cast.ordered_by.and_then(field).or(key.as_deref()));
+        let words = subject.into_iter().chain(value.filter(|_| carried.is_none() && key.is_some()));
+        let label = words.fold(format!("#{number}"), |label, word| label + " " + word);
+        let chip = Chip { number, key: key.clone(), label, mark };
+        self.chips.insert(record, chip.clone());
+        (number == next).then(|| self.sent.push((node, chip.clone()))).map(|()| chip)
+    }
+
+    fn writing(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
+        let writer = |cast: &Cast, id| cast.producers.get(id).map(|node| cast.name(*node).to_owned());
+        match kind {
+            EventKind::RecordAccumulated { producer, record } => {
+                let chip = self.register(record.name, &record.key, record.value.as_deref())?;
+                let what = match chip.mark {
+                    Mark::Bad => ", which nobody can parse",
+                    Mark::Tombstone => ", a tombstone",
+                    _ => "",
+                };
+                Subject::Records.says(format!("{} sends #{}{what}.", writer(&self.cast, producer)?, chip.number))
+            }
+            EventKind::Producer { producer, event } => {
+                let ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, outbox }) = &**event else { return None };
+                let (chip, database) =
+                    (self.register(row.origin, &row.key, row.value.as_deref())?, self.cast.topology.saves_in()?);
+                self.received.entry(database).or_default().push(chip.clone());
+                let also = if outbox.is_some() { ", together with an outbox row" } else { "" };
+                let caption = format!(
+                    "{} saves #{} in {}{also}.",
+                    writer(&self.cast, producer)?,
+                    chip.number,
+                    self.cast.name(database)
+                );
+                moving(NodeId::Source, database, vec![chip], caption)
+            }
+            EventKind::BatchAppended { batch, .. } => {
+                let topic = *self.cast.topics.get(&partition.topic).filter(|node| node.topic().is_some())?;
+                self.appended.extend(batch.offsets_and_names().map(|(offset, record)| ((partition, offset), record)));
+                let (chips, from) =
+                    (self.chips_of(batch.names.clone()), *self.cast.producers.get(&batch.names.first()?.producer)?);
+                let (records, name, index) = (listed(&chips), self.cast.name(topic), partition.index);
+                let hash = if from == NodeId::Gateway { "CRC-32" } else { "murmur2" };
+                let caption = match (self.cast.ordered_by, &chips.first()?.key) {
+                    (Some(_), Some(key)) => {
+                        format!("{records}: key {key} \u{2192} {hash} \u{2192} partition {index} of {name}.")
+                    }
+                    (Some(_), None) => format!("With no key, {records} goes to partition {index} of {name}."),
+                    (None, _) => format!("Topic {name} stores {records}."),
+                };
+                moving(from, topic, chips, caption)
+            }
+            EventKind::Acknowledged { producer, records, .. } | EventKind::SentWithoutAnswer { producer, records } => {
+                let records = listed(&self.chips_of(records.clone()));
+                Subject::Acknowledgements
+                    .says(format!("{} now counts {records} as delivered.", writer(&self.cast, producer)?))
+            }
+            EventKind::SendWillBeRetried { producer, .. } => Subject::Faults
+                .says(format!("The write fails, so {} will send it again.", writer(&self.cast, producer)?)),
+            _ => None,
+        }
+    }
+
+    fn reading(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
+        match kind {
+            EventKind::RecordsRead { consumer, records, position, .. } => {
+                let (node, chips) =
+                    (*self.cast.consumers.get(consumer)?, self.chips_of(records.iter().map(|(_, it)| *it)));
+                self.positions.insert((node, partition), *position);
+                if !self.handlers.contains(consumer) {
+                    self.received.entry(node).or_default().extend(chips.clone());
+                }
+                let verb = if node.worker().is_some() { "polls" } else { "gets" };
+                let caption = format!("{} {verb} {}.", self.cast.name(node), listed(&chips));
+                moving(self.cast.topology.input(node)?, node, chips, caption)
+            }
+            EventKind::PartitionAssigned { consumer, position, .. } => {
+                self.positions.insert((*self.cast.consumers.get(consumer)?, partition), *position);
+                self.owned.insert((partition, *consumer));
+                Subject::Assignments.says("The group assigns partitions to its consumers.".to_owned())
+            }
+            EventKind::PartitionRevoked { consumer, .. } => {
+                self.owned.remove(&(partition, *consumer));
+                Subject::Assignments.says("Partitions lose their reader.".to_owned())
+            }
+            EventKind::OffsetCommitted { consumer, .. } => Subject::Commits
+                .says(format!("{} commits its offset.", self.cast.name(*self.cast.consumers.get(consumer)?))),
+            EventKind::Consumer(consumer, ConsumerEvent::Handler(event)) => {
+                self.handlers.insert(*consumer);
+                self.handling(partition, *self.cast.consumers.get(consumer)?, event)
+            }
+            _ => None,
+        }
+    }
+
+    fn handling(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {
+        let chip = |offset| self.chips.get(self.appended.get(&(partition, offset))?).cloned();
+        let name = self.cast.name(node);
+        let fails = |offset, then: &str| {
+            Subject::Faults.says(format!("{name} fails on #{}, and {then}.", chip(offset)?.number))
+        };
+        match *event {
+            HandlerEvent::Processed { offset, output: None, row, .. } => {
+                let (chip, to) = (chip(offset)?, self.cast.topology.output(node)?);
+                let caption = format!("{name} writes #{} to {}", chip.number, self.cast.name(to));
+                if matches!(row, Some((_, RowWrite::Unchanged | RowWrite::Rejected))) {
+                    return Subject::Records.says(format!("{caption}, which changes nothing."));
+                }
+                self.received.entry(to).or_default().push(chip.clone());
+                moving(node, to, vec![chip], caption + ".")
+            }
+            HandlerEvent::WillRetry { offset, .. } => fails(offset, "tries again"),
+            HandlerEvent::Skipped { offset } => fails(offset, "drops it"),
+            HandlerEvent::DeadLettered { offset, .. } => fails(offset, "sets it aside"),
+            HandlerEvent::Threw(Exception::BadRecord(offset)) => fails(offset, "gives up"),
+            _ => None,
+        }
+    }
+
+    fn fault(&self, kind: &EventKind) -> Option<String> {
+        let (who, what) = match *kind {
+            EventKind::Commanded(Command::Mark { ref name }) => return (name != super::SHOW).then(|| name.clone()),
+            EventKind::Commanded(Command::Disconnect { link }) => {
+                (link.from, "loses its connection while it waits for a reply")
+            }
+            EventKind::Commanded(Command::Fence { broker }) => (broker.into(), "is declared dead by the controller"),
+            EventKind::Commanded(Command::Close { consumer }) => (consumer.into(), "shuts down for the deployment"),
+            EventKind::Crashed { at, lost_power: true, .. } => {
+                (at, "loses power, and with it the writes that weren't flushed")
+            }
+            EventKind::Crashed { at, .. } => (at, "crashes"),
+            EventKind::ProducerEnded { producer, .. } => (producer.into(), "crashes"),
+            EventKind::Started { at } => (at, "starts again"),
+            EventKind::MemberTurned { consumer, turn: MemberTurn::FellOut, .. } => {
+                (consumer.into(), "hasn't polled in time, so it leaves the group")
+            }
+            _ => return None,
+        };
+        Some(format!("{} {what}.", self.cast.process(who)?))
+    }
+
+    fn in_cluster(&self, partition: PartitionId, kind: &EventKind) -> Option<String> {
+        let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
+        let broker = |id| self.cast.broker(id);
+        Some(match kind {
+            EventKind::SegmentsDeleted { .. } => format!("Topic {topic} deletes its oldest records."),
+            EventKind::LogCleaned { cleaned, .. } if !cleaned.gone.is_empty() => {
+                format!("The log cleaner compacts {topic}.")
+            }
+            EventKind::BatchCopied { broker: id, batch } => {
+                format!("Broker {} copies {}.", broker(*id)?, listed(&self.chips_of(batch.names.clone())))
+            }
+            EventKind::BecameLeader { broker: id, .. } => format!("Broker {} leads the partition.", broker(*id)?),
+            EventKind::LogTruncated { broker: id, from, to, .. } if from != to => {
+                format!("Broker {} truncates its log to match the leader's.", broker(*id)?)
+            }
+            EventKind::IsrCommitted { isr, .. } => {
+                let ids = isr.iter().map(|id| Some(broker(id)?.to_string())).collect::<Option<Vec<_>>>()?;
+                format!("The brokers in sync are now: {}.", ids.join(", "))
+            }
+            _ => return None,
+        })
+    }
+}

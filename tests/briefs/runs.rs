@@ -1,0 +1,125 @@
+//! What the drawing shows: the live model, the replays, and the run that opens in the sandbox.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use expect_test::expect_file;
+use kafka_lab_design::design::Check;
+use kafka_lab_design::topology::{Finding, Flow, LiveModel, Mark, NodeId, Replay, System};
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::scenario::Scenario;
+
+use super::{brief, briefs, changed, find};
+
+/// A box's contents, such as `1 2 2(duplicate)`.
+fn contents(flow: &Flow, node: NodeId) -> String {
+    let node = flow.nodes.iter().find(|it| it.node == node).expect("every box is in a replay");
+    let chips = node.lanes.iter().flat_map(|lane| &lane.records).map(|chip| match chip.mark {
+        Mark::Plain => chip.number.to_string(),
+        mark => format!("{}({})", chip.number, mark.word()),
+    });
+    chips.chain(node.note.iter().map(|note| format!("({note})"))).collect::<Vec<_>>().join(" ")
+}
+
+fn total(flow: &Flow, node: NodeId) -> usize {
+    flow.nodes.iter().filter(|it| it.node == node).flat_map(|it| &it.lanes).map(|lane| lane.total).sum()
+}
+
+/// A link carries a run as text.
+fn assert_survives_a_link(scenario: &Scenario) {
+    let parsed = Scenario::parse(&scenario.to_string());
+    assert_eq!(parsed.problems, [], "{scenario}");
+    let (direct, linked) = (scenario.play(), parsed.scenario.play());
+    assert_eq!((direct.len(), direct.end().databases()), (linked.len(), linked.end().databases()), "{scenario}");
+    assert!(linked.events().iter().all(|event| !matches!(event.kind, EventKind::Refused(_))), "{scenario}");
+}
+
+/// The captions, and then the box with the harm.
+pub(super) fn watch(system: &System, finding: &Finding) -> Option<String> {
+    let replay = Replay::new(&Arc::new(system.clone()), finding)?;
+    assert_survives_a_link(replay.scenario());
+    let mut captions: Vec<_> = replay.stops().into_iter().map(|ms| replay.frame(ms).caption).collect();
+    captions.dedup();
+    let end = replay.frame(replay.duration_ms());
+    let (node, harm) = end.harm.clone().expect("it ends on the harm");
+    let (captions, clock) = (captions.join("\n  "), end.clock.clone()?);
+    Some(format!("  {captions}\n  At {clock}, {harm}. {}: {}\n", system.name(node), contents(&end, node)))
+}
+
+/// `replays.txt` is for proofreading. It has one replay for each kind of failure.
+#[test]
+fn every_replay_ends_on_its_harm() {
+    let (mut told, mut seen, mut wrong) = (String::new(), BTreeSet::new(), Vec::new());
+    for brief in briefs() {
+        for example in &brief.tempting {
+            let system = changed(&brief, &brief.topology_of(example), "", true);
+            let promise =
+                brief.promises(true).into_iter().find(|it| Some(&it.id) == example.neglects.as_ref()).unwrap();
+            let finding = find(&system, &promise.check, None);
+            let story = watch(&system, &finding).unwrap_or_default();
+            let end = story.lines().last().unwrap_or_default();
+            let shows_harm = match promise.check {
+                Check::Fits | Check::Recovers { .. } | Check::Budget { .. } => !finding.has_run(),
+                Check::Latency { .. } => {
+                    end.starts_with(&format!("  At {}", finding.harm.replace("a write takes ", "")))
+                }
+                Check::KeepsUp => end.rsplit(':').next().unwrap().split_whitespace().count() >= 4,
+                Check::Ordered { .. } => end.contains("(late)"),
+                Check::Deploys { .. } => end.contains("unread)"),
+                _ => end.contains("(missing)") || end.contains("(duplicate)"),
+            };
+            wrong.extend((!shows_harm).then(|| format!("{}: {}\n{story}", brief.title, example.name)));
+            if finding.has_run() && seen.insert((finding.verdict.says[..10].to_owned(), story.lines().count())) {
+                told += &format!("{}: {}\n{story}", brief.title, example.name);
+            }
+        }
+    }
+    expect_file!["replays.txt"].assert_eq(&told);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn live(system: &System, ms: u32) -> Flow {
+    let mut model = LiveModel::new(Arc::new(system.clone()));
+    model.advance(ms);
+    model.frame()
+}
+
+#[test]
+fn a_solution_delivers_its_records_in_the_live_model_and_in_the_sandbox() {
+    for brief in briefs() {
+        let system = changed(&brief, &brief.solutions()[0], "", true);
+        let flow = live(&system, 10_000);
+        for node in system.nodes() {
+            match node.id {
+                NodeId::Destination(_) => assert!(total(&flow, node.id) >= 7, "{}: {flow:?}", brief.title),
+                NodeId::Worker(_) => assert!(total(&flow, node.id) <= 1, "{}: {flow:?}", brief.title),
+                _ => {}
+            }
+        }
+        let scenario = system.sandbox().unwrap();
+        assert_survives_a_link(&scenario);
+        let run = Scenario::parse(&format!("{scenario}wait 8s")).scenario.play();
+        assert!(run.end().consumers.values().any(|it| it.read > 0), "{scenario}");
+        assert!(run.end().databases().values().all(|it| it.rows.len() > 3), "{scenario}");
+    }
+}
+
+#[test]
+fn lag_piles_up_at_the_slow_box_only() {
+    let brief = brief("One very busy shop");
+    for (slow, changes) in ["[processor re-key];consumers=1", "[group tracking];consumers=6"].into_iter().enumerate() {
+        let flow = live(&changed(&brief, &brief.solutions()[0], changes, false), 30_000);
+        let [behind, other] = [slow, 1 - slow].map(|index| total(&flow, NodeId::Worker(index)));
+        assert!(behind >= 6 && other <= 1 && flow.caption.contains("behind"), "{flow:?}");
+    }
+}
+
+#[test]
+fn a_bad_record_stops_the_live_model_unless_it_has_somewhere_to_go() {
+    let brief = brief("Orders that nobody can read");
+    let crashing = changed(&brief, &brief.topology_of(&brief.tempting[0]), "[group billing];on-error=crash", false);
+    let flow = live(&crashing, 30_000);
+    assert!(total(&flow, NodeId::Destination(0)) < 10 && total(&flow, NodeId::Destination(1)) > 25, "{flow:?}");
+    let flow = live(&changed(&brief, &brief.solutions()[0], "", false), 30_000);
+    assert_eq!(contents(&flow, NodeId::Topic(1)), "4(bad) 20(bad)");
+}
