@@ -74,7 +74,8 @@ impl Member {
                 self.group_metadata = self.who();
                 if let Some(all) = &reply.assignment {
                     let wanted: BTreeSet<PartitionId> = all.iter().filter_map(partition).in_order();
-                    self.wanted = (wanted != self.owned).then_some(wanted);
+                    // If a pending assignment is taken back, the coordinator still waits for an acknowledgement.
+                    self.wanted = (wanted != self.owned || self.wanted.is_some()).then_some(wanted);
                     self.prepares &= self.wanted.is_some();
                 }
             }
