@@ -209,6 +209,7 @@ impl Acting<'_> {
         let Some(waiting) = leading.waiting.iter().find(|waiting| waiting.request == request) else { return };
         match self.view().read_delayed(id, request) {
             Some(read) => self.complete_fetch(id, request, read.result),
+            None if request.kind == MessageKind::WriteTxnMarkers => self.marker_timed_out(id, request),
             None => {
                 if waiting.wants == Wants::Coordinator {
                     self.emit(EventKind::BatchReleased { broker: id, request });

@@ -252,6 +252,13 @@ impl Acting<'_> {
         let Some(id) = self.world.transaction_of_marker(request) else { return };
         self.send(at.into(), request.from, Body::WriteTxnMarkersResponse { request, id, answer }, false);
     }
+
+    /// Only a response ends the wait, so one is sent even if the coordinator has gone. Nobody reads its id then.
+    pub(super) fn marker_timed_out(&mut self, at: BrokerId, request: MessageId) {
+        let id = self.world.transaction_of_marker(request).unwrap_or(TransactionalId(0));
+        let answer = Err(MarkerError::Retriable);
+        self.send(at.into(), request.from, Body::WriteTxnMarkersResponse { request, id, answer }, false);
+    }
 }
 
 /// What a producer is told, by its code.
