@@ -7,7 +7,8 @@ use std::fs;
 use std::path::Path;
 
 use kafka_lab::audit::{self, Source};
-use kafka_lab::design::{Brief, Commit, ConfigFile, Design, Group, Part, Topic, Workload, configuration};
+use kafka_lab::design::{Brief, Commit, ConfigFile, Design, Group, Topic, Workload, configuration};
+use kafka_lab_design::topology::{Edit, NodeId, System};
 
 use crate::Outcome;
 
@@ -16,32 +17,41 @@ const CLIENTS: &str = "clients";
 /// Scripts that change the whole cluster.
 const CLUSTER_SCRIPTS: [&str; 2] = ["set-min-isr.sh", "disable-elr.sh"];
 
-/// A design, and those of its files that no earlier one has.
+/// A design's topics, and those of its files that no earlier design has.
 struct Case {
-    design: Design,
+    topics: Vec<Design>,
     files: Vec<ConfigFile>,
 }
 
-/// The designs of each brief, and its first reference with each knob in each position.
-fn designs(briefs: &Path) -> Outcome<Vec<Design>> {
+/// The designs of each brief, and its first reference with each setting at each value.
+fn designs(briefs: &Path) -> Outcome<Vec<System>> {
     let paths = fs::read_dir(briefs)?.map(|entry| Ok(entry?.path())).collect::<Outcome<BTreeSet<_>>>()?;
     let (mut designs, mut tried) = (Vec::new(), BTreeSet::new());
     for path in paths.iter().filter(|path| path.extension().is_some_and(|ending| ending == "toml")) {
         let brief = Brief::parse(&fs::read_to_string(path)?)?;
-        let workload = brief.workload(true);
-        designs.push(brief.start());
-        designs.extend(brief.references.iter().chain(&brief.tempting).map(|example| brief.design_of(example)));
-        let reference = brief.design_of(brief.references.first().ok_or("a brief has no reference")?);
-        for (part, knob) in reference.parts().flat_map(|part| part.knobs().iter().map(move |knob| (part, *knob))) {
-            for choice in knob.choices(&workload) {
-                // Topics are slow to create, so each position of their knobs is tried with one brief only.
-                if part == Part::Topic && !tried.insert((knob.name(), choice.clone())) {
-                    continue;
+        let (context, examples) = (brief.context(true), brief.references.iter().chain(&brief.tempting));
+        let mut topologies: Vec<_> = examples.map(|it| brief.topology_of(it)).chain([brief.start_topology()]).collect();
+        let reference = System::new(topologies[0].clone(), context.clone());
+        for node in reference.nodes().iter().map(|node| node.id).chain([NodeId::Cluster]) {
+            for setting in reference.topology.settings(node, &context) {
+                for choice in setting.choices(&context) {
+                    // Topics are slow to create, so each value of their settings is tried with one brief only.
+                    if matches!(node, NodeId::Topic(_)) && !tried.insert((setting.name(), choice.clone())) {
+                        continue;
+                    }
+                    let mut changed = reference.topology.clone();
+                    changed.apply(&Edit::Set(node, setting, choice), &context)?;
+                    topologies.push(changed);
                 }
-                let mut turned = reference.clone();
-                turned.turn(part, knob, &choice, &workload)?;
-                designs.push(turned);
             }
+        }
+        for mut topology in topologies {
+            for node in reference.with_topology(topology.clone()).nodes() {
+                if topology.is_renamable(node.id) {
+                    topology.apply(&Edit::Rename(node.id, format!("{}-{}", node.name, designs.len())), &context)?;
+                }
+            }
+            designs.extend(Some(reference.with_topology(topology)).filter(|it| it.gap().is_none()));
         }
     }
     Ok(designs)
@@ -49,34 +59,38 @@ fn designs(briefs: &Path) -> Outcome<Vec<Design>> {
 
 /// A file without its comments and names.
 fn essence(file: &ConfigFile) -> String {
-    let counts = |line: &&str| !["#", "kafka-topics.sh", "group.id"].iter().any(|start| line.starts_with(start));
+    let counts = |line: &&str| {
+        !["#", "kafka-topics.sh", "group.id", "transactional.id"].iter().any(|start| line.starts_with(start))
+    };
     file.text.lines().filter(counts).collect()
 }
 
 /// The cases of each cluster. The first sets it up, and runs a transaction, which needs both internal topics.
-fn clusters(designs: Vec<Design>) -> Vec<Vec<Case>> {
+fn clusters(designs: Vec<System>) -> Vec<Vec<Case>> {
     let (mut clusters, mut seen, workload) = (BTreeMap::new(), BTreeSet::new(), Workload::default());
-    for (number, mut design) in designs.into_iter().enumerate() {
-        design.topic.name += &format!("-{number}");
-        design.groups.iter_mut().for_each(|group| group.name += &format!("-{number}"));
+    for system in designs {
+        let topics: Vec<_> = system.hops().map(|(_, hop)| hop.design.clone()).collect();
         let is_shared =
             |file: &ConfigFile| file.name.starts_with("broker") || CLUSTER_SCRIPTS.contains(&file.name.as_str());
-        let (shared, mut files): (Vec<_>, Vec<_>) = configuration(&design, &workload).into_iter().partition(is_shared);
+        let (shared, mut files): (Vec<_>, Vec<_>) = system.configuration().into_iter().partition(is_shared);
         let cases = clusters.entry(shared.iter().map(essence).collect::<String>()).or_insert_with(|| {
             let design = Design {
                 topic: Topic { name: CLIENTS.to_owned(), ..Topic::default() },
                 groups: vec![Group { commit: Commit::InTransaction, ..Group::named(CLIENTS) }],
-                ..design.clone()
+                ..topics[0].clone()
             };
-            vec![Case { files: configuration(&design, &workload), design }]
+            vec![Case { files: configuration(&design, &workload), topics: vec![design] }]
         });
-        // A transactional producer follows its consumer, and is kept or dropped with it.
-        let mut is_new = false;
+        // A consumer and its transactional producer are kept or dropped together.
+        let all = files.clone();
+        let client = |file: &ConfigFile| file.name.replacen("transactional-producer", "consumer", 1);
+        let mut new = BTreeSet::new();
         files.retain(|file| {
-            is_new = if file.name.starts_with("transactional") { is_new } else { seen.insert(essence(file)) };
-            is_new
+            let together: String = all.iter().filter(|other| client(other) == client(file)).map(essence).collect();
+            new.extend(seen.insert(together).then(|| client(file)));
+            new.contains(&client(file)) && file.name != "producer-librdkafka.properties"
         });
-        cases.extend((!files.is_empty()).then_some(Case { design, files }));
+        cases.extend((!files.is_empty()).then_some(Case { topics, files }));
     }
     clusters.into_values().collect()
 }
@@ -86,12 +100,15 @@ pub(crate) fn write(briefs: &Path, to: &Path) -> Outcome<String> {
     let (all, clusters) = (designs.len(), clusters(designs));
     for (number, cases) in clusters.iter().enumerate() {
         let (cluster, mut brokers) = (to.join(format!("{number:02}")), 1);
-        for (number, Case { design, files }) in cases.iter().enumerate() {
+        for (number, Case { topics, files }) in cases.iter().enumerate() {
             let folder = cluster.join(format!("case-{number:04}"));
             fs::create_dir_all(&folder)?;
             files.iter().try_for_each(|file| fs::write(folder.join(&file.name), &file.text))?;
             // No setting changes beyond three brokers.
-            brokers = design.cluster.brokers.len().min(3).max(design.topic.replication_factor.into()).max(brokers);
+            brokers = topics
+                .iter()
+                .map(|it| it.cluster.brokers.len().min(3).max(it.topic.replication_factor.into()))
+                .fold(brokers, usize::max);
         }
         fs::write(cluster.join("brokers"), brokers.to_string())?;
     }
@@ -110,10 +127,16 @@ pub(crate) fn check(briefs: &Path, from: &Path) -> Outcome<String> {
         if let Some(note) = read.notes.iter().find(|note| note.place.is_some()) {
             return Err(note.to_string().into());
         }
-        for case in cases.iter().filter(|case| case.files.iter().any(|file| file.name == "create-topic.sh")) {
-            let found = read.topics.iter().find(|topic| topic.design.topic.name == case.design.topic.name);
+        let is_created = |it: &&Design| {
+            cases
+                .iter()
+                .flat_map(|case| &case.files)
+                .any(|file| file.text.contains(&format!("--topic {} ", it.topic.name)))
+        };
+        for design in cases.iter().flat_map(|case| &case.topics).filter(is_created) {
+            let found = read.topics.iter().find(|topic| topic.design.topic.name == design.topic.name);
             let found = found.filter(|topic| topic.guessed.is_empty() && !topic.design.topic.assignment.is_empty());
-            let (found, meant) = (found.map(|topic| shown(&topic.design)), shown(&case.design));
+            let (found, meant) = (found.map(|topic| shown(&topic.design)), shown(design));
             if found.as_ref() != Some(&meant) {
                 return Err(format!("{}: found {found:?}, expected {meant:?}", path.display()).into());
             }

@@ -74,7 +74,7 @@ final class Designs implements Verb {
     private static String createTopics(DesignCluster cluster, List<Path> cases) throws Exception {
         var described = new StringBuilder();
         try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.address))) {
-            for (Path script : files(cases, "create-topic.sh")) {
+            for (Path script : files(cases, "create-topic")) {
                 cluster.runScript(script);
                 String topic = Files.readString(script).split("--topic ")[1].split(" ")[0];
                 described.append(cluster.ask("kafka-topics.sh %s --describe --topic " + topic, text -> true));
@@ -88,9 +88,9 @@ final class Designs implements Verb {
 
     private void runClients(DesignCluster cluster, List<Path> cases) throws Exception {
         var sent = new HashSet<String>();
-        for (Path file : files(cases, "producer.properties")) {
+        for (Path file : files(cases, "producer")) {
             try (var producer = producer(cluster, file)) {
-                String value = file.getParent().getFileName().toString();
+                String value = file.getParent().getFileName() + "/" + file.getFileName();
                 producer.send(new ProducerRecord<>(CLIENTS.topic(), "key", value)).get();
                 sent.add(value);
                 producers++;
