@@ -42,7 +42,7 @@ pub(super) fn watch(system: &System, finding: &Finding) -> Option<String> {
     captions.dedup();
     let end = replay.frame(replay.duration_ms());
     let (node, harm) = end.harm.clone().expect("it ends on the harm");
-    let (captions, clock) = (captions.join("\n  "), end.clock.clone()?);
+    let (captions, clock) = (captions.join("\n  "), end.clock.as_deref().unwrap_or("the end"));
     Some(format!("  {captions}\n  At {clock}, {harm}. {}: {}\n", system.name(node), contents(&end, node)))
 }
 
@@ -60,6 +60,8 @@ fn every_replay_ends_on_its_harm() {
             let end = story.lines().last().unwrap_or_default();
             let shows_harm = match promise.check {
                 Check::Fits | Check::Recovers { .. } | Check::Budget { .. } => !finding.has_run(),
+                // A queue on the connection is only calculated.
+                Check::Latency { .. } if finding.verdict.says.contains("behind earlier requests") => !finding.has_run(),
                 Check::Latency { .. } => {
                     end.starts_with(&format!("  At {}", finding.harm.replace("a write takes ", "")))
                 }
@@ -76,6 +78,17 @@ fn every_replay_ends_on_its_harm() {
     }
     expect_file!["replays.txt"].assert_eq(&told);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_slow_write_is_replayed_against_the_clock() {
+    let brief = brief("An exchange");
+    let system = changed(&brief, &brief.start_topology(), "", false);
+    let story = watch(&system, &find(&system, &Check::Latency { ms: 10 }, None)).unwrap();
+    assert!(
+        story.contains("Broker 2 copies #1") && story.contains("as delivered") && story.contains("At 13 ms"),
+        "{story}"
+    );
 }
 
 fn live(system: &System, ms: u32) -> Flow {
@@ -117,9 +130,14 @@ fn lag_piles_up_at_the_slow_box_only() {
 #[test]
 fn a_bad_record_stops_the_live_model_unless_it_has_somewhere_to_go() {
     let brief = brief("Orders that nobody can read");
-    let crashing = changed(&brief, &brief.topology_of(&brief.tempting[0]), "[group billing];on-error=crash", false);
+    let crashing = changed(
+        &brief,
+        &brief.topology_of(&brief.tempting[0]),
+        "[group billing];on-error=crash;[topic orders];partitions=1",
+        false,
+    );
     let flow = live(&crashing, 30_000);
-    assert!(total(&flow, NodeId::Destination(0)) < 10 && total(&flow, NodeId::Destination(1)) > 25, "{flow:?}");
+    assert!(total(&flow, NodeId::Destination(0)) == 3 && total(&flow, NodeId::Destination(1)) > 9, "{flow:?}");
     let flow = live(&changed(&brief, &brief.solutions()[0], "", false), 30_000);
     assert_eq!(contents(&flow, NodeId::Topic(1)), "4(bad) 20(bad)");
 }

@@ -1,12 +1,14 @@
 # plays random runs with faults, and checks the invariants after every step
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #        ./lab soak --summary --seeds A..B
+#        ./lab soak --designs --seeds A..B
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
 #   --steps N         the length of each run (default: 200)
 #   --progress RUNS   reports progress after every RUNS runs
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
 #   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
+#   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
 # the script and exits with 1.
@@ -20,5 +22,11 @@ if [[ " $* " == *" --summary "* ]]; then
   export ACCOUNT_SEEDS=${BASH_REMATCH[1]}
   need_rust
   exec cargo test --quiet --locked --workspace --test scenarios -- --nocapture the_account_agrees
+fi
+if [[ " $* " == *" --designs "* ]]; then
+  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--designs only takes --seeds A..B"
+  export DESIGN_SEEDS=${BASH_REMATCH[1]}
+  need_rust
+  exec cargo test --quiet --locked --package kafka-lab-design --lib -- --nocapture random_designs
 fi
 exec bash tools/lab/cli.sh soak "$@"

@@ -6,6 +6,7 @@ use kafka_lab::command::Script;
 use kafka_lab::design::{Brief, Design, Workload};
 use kafka_lab::link;
 use kafka_lab_content::lesson::{Document, Runs};
+use kafka_lab_design::topology::{Context, Topology};
 
 use crate::within;
 
@@ -44,6 +45,10 @@ pub fn design(input: &[u8]) {
     with_text(input, |text| {
         if let Ok(design) = Design::parse(text, &WORKLOAD) {
             assert_eq!(Design::parse(&design.to_string(), &WORKLOAD), Ok(design));
+        }
+        let context = Context::new(WORKLOAD.clone());
+        if let Ok(topology) = Topology::parse(text, &context) {
+            assert_eq!(Topology::parse(&topology.to_string(), &context), Ok(topology));
         }
     });
 }

@@ -80,7 +80,7 @@ impl System {
     }
 
     /// With their topics' indexes.
-    pub(super) fn hops(&self) -> impl Iterator<Item = (usize, &Sizing)> {
+    pub fn hops(&self) -> impl Iterator<Item = (usize, &Sizing)> {
         (0..self.topology.topics.len()).filter_map(|topic| Some((topic, self.hop(topic)?)))
     }
 

@@ -1,6 +1,6 @@
 //! What an attack found, and where on the drawing it shows.
 
-use super::trial::Trial;
+use super::trial::{Harm, Trial};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Effect, Knob, Outcome, Part, Verdict};
 use crate::topology::{NodeId, Setting, System};
@@ -22,13 +22,10 @@ pub struct Finding {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Counterexample {
-    Trial(Trial),
+    /// With what happens to which record.
+    Trial { trial: Trial, harm: Harm, number: u32 },
     /// The verdict's script, whose topic and consumers stand for these.
-    Hop {
-        topic: usize,
-        reader: Option<usize>,
-        check: Check,
-    },
+    Hop { topic: usize, reader: Option<usize>, check: Check },
     /// This worker under its peak load.
     Overload(usize),
 }

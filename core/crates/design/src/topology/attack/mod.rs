@@ -4,6 +4,7 @@
 //! route is found by trials, in which the whole route runs in miniature.
 
 mod diagnosis;
+mod explain;
 mod finding;
 mod order;
 mod plan;
@@ -127,7 +128,7 @@ impl Attack {
         let held = match &self.check {
             Check::Ordered { by } => format!(
                 "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
-                 A crash can still repeat some."
+                 A crash can still repeat some, and idempotence can't protect a producer's very first batch."
             ),
             Check::ExactlyOnce { .. } => {
                 format!("{crashes} Each record took effect once.{bad} This assumes that the topics lose nothing.")

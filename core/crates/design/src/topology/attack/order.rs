@@ -5,7 +5,7 @@ use super::trial::{Fault, Harm, QUIET_MS, Trial};
 use crate::command::{Command, TopicChange};
 use crate::design::attack::order::{VALUES_TRIED, scattered};
 use crate::design::attack::{self as hop, Failure};
-use crate::design::{Check, Knob, Partitioner, Sizing};
+use crate::design::{Check, Commit, Knob, Partitioner, Sizing};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::partition_for_key;
 use crate::topology::migration::KeyMove;
@@ -102,7 +102,14 @@ impl Plan<'_> {
                 ));
             }
         }
-        tasks.into_iter().chain([task(end, Fault::FailedRequest(key), None)]).chain(migrations).collect()
+        tasks.push(task(end, Fault::FailedRequest(key), None));
+        for end in self.destinations() {
+            // After any other commit, a replacement starts with the stalled consumer's records.
+            let mut workers = topology.route(end).into_iter().filter_map(NodeId::worker);
+            let worker = workers.find(|it| topology.workers[*it].group.commit == Commit::BeforeWork);
+            tasks.extend(worker.map(|worker| task(end, Fault::Stall { worker, by: key }, None)));
+        }
+        tasks.into_iter().chain(migrations).collect()
     }
 }
 
@@ -175,7 +182,7 @@ impl Scatter {
         filled.sort_unstable();
         let name = topology.identifier(NodeId::Worker(self.reader));
         run.mark(format!(
-            "Each partition is read at its own pace, and {name} is behind on partition {}.",
+            "Each partition is read at its own pace, and the {name} group is behind on partition {}.",
             filled.first()?.1
         ));
         for (_, partition) in filled.into_iter().rev() {

@@ -189,7 +189,7 @@ impl Plan<'_> {
             found.verdict.steps.clear();
             let finding =
                 Finding { run: Some(Counterexample::Overload(worker)), ..system.found_in(topic, Some(worker), found) };
-            Some(finding.pinned(node, format!("{} falls behind", system.name(node))))
+            Some(finding.pinned(node, format!("{} can't keep up", system.name(node))))
         });
         let idle = Finding::new(capacity::calculated("No group reads this topic."));
         let shown = findings.chain([idle]).enumerate().filter(|(index, it)| *index == 0 || !it.verdict.is_kept());
@@ -263,8 +263,8 @@ impl TrialTask {
         let &(harm, number) = result.harms.iter().find(|(harm, _)| self.breaks.contains(harm))?;
         let finding = self.explanation.clone().unwrap_or_else(|| self.trial.explain(system));
         Some(
-            Finding { run: Some(Counterexample::Trial(self.trial.clone())), ..finding }
-                .pinned(self.trial.end, harm.describe(number)),
+            Finding { run: Some(Counterexample::Trial { trial: self.trial.clone(), harm, number }), ..finding }
+                .pinned(self.trial.end, harm.describe("a record")),
         )
     }
 }

@@ -15,6 +15,7 @@ use crate::topology::{BrokerFlow, Chip, Flow, Mark, NodeId, System, Transfer};
 const RECORD_MS: u32 = 1_100;
 /// Anything but a moving record has to be read.
 const FAULT_MS: u32 = 1_900;
+const LANES_MAX: usize = 3;
 const OVERLOAD_RECORDS: usize = 24;
 
 #[derive(Clone, Debug)]
@@ -37,8 +38,10 @@ impl Replay {
     /// `None` if the finding has no run.
     #[must_use]
     pub fn new(system: &Arc<System>, finding: &Finding) -> Option<Replay> {
+        let mut callout = finding.harm.clone();
         let (mut replay, caption) = match finding.run.as_ref()? {
-            Counterexample::Trial(trial) => {
+            Counterexample::Trial { trial, harm, number } => {
+                callout = harm.describe(&format!("#{number}"));
                 let run = trial.play(system)?;
                 let is_about_order = run.trace.cast.ordered_by.is_some();
                 let extra = if is_about_order { Subject::Records } else { Subject::Commits };
@@ -51,8 +54,8 @@ impl Replay {
                 let rows: Vec<_> =
                     rows.filter(|it| it.mark != Mark::Missing).map(|it| format!("#{}", it.number)).collect();
                 let sent: Vec<_> = (1..=trace.sent.len()).map(|number| format!("#{number}")).collect();
-                let [source, end] = [NodeId::Source, finding.at].map(|node| system.name(node));
-                (replay, format!("{source} had {}, but {end} ends up with {}.", sent.join(", "), rows.join(", ")))
+                let end = system.name(finding.at);
+                (replay, format!("The source had {}, but {end} ends up with {}.", sent.join(", "), rows.join(", ")))
             }
             Counterexample::Overload(worker) => (
                 Replay::overload(system, *worker)?,
@@ -67,7 +70,7 @@ impl Replay {
             }
         };
         let last = replay.keyframes.last_mut()?;
-        (last.flow.caption, last.flow.harm) = (caption, Some((finding.at, finding.harm.clone())));
+        (last.flow.caption, last.flow.harm) = (caption, Some((finding.at, callout)));
         (last.moves, last.duration_ms) = (Vec::new(), 0);
         Some(replay)
     }
@@ -98,6 +101,12 @@ impl Replay {
             keyframes.push(Keyframe { flow: Flow { caption, ..flow_at(&trace, moment) }, moves, duration_ms });
         }
         keyframes.push(Keyframe { flow: flow_at(&trace, run.len()), moves: Vec::new(), duration_ms: 0 });
+        // Of a large topic, only the partitions that get a record are shown.
+        for end in keyframes.last()?.flow.nodes.clone().into_iter().filter(|it| it.lanes.len() > LANES_MAX) {
+            for node in keyframes.iter_mut().filter_map(|it| it.flow.node_mut(end.node)) {
+                node.lanes.retain(|lane| end.lanes.iter().any(|it| it.label == lane.label && it.total > 0));
+            }
+        }
         Some((Replay { scenario, keyframes, scale: scale.to_owned() }, trace))
     }
 
@@ -122,7 +131,7 @@ impl Replay {
         options.work_ms.retain(|other, _| *other == worker);
         let (name, work) = (system.name(NodeId::Worker(worker)), time((*options.work_ms.get(&worker)?).into()));
         let caption =
-            format!("In slow motion: a record arrives every {INTERVAL_MS} ms, and {name} needs {work} for each.");
+            format!("In slow motion: a record arrives every {INTERVAL_MS} ms, and each takes {work} in {name}.");
         let (mut run, mut keyframes) = (system.small_model(options), Vec::new());
         run.wait(Miniature::JOIN_MS);
         for _ in 0..OVERLOAD_RECORDS {
@@ -169,8 +178,15 @@ impl Replay {
                 let unread = |it: &Keyframe| it.flow.nodes.iter().find_map(|node| node.note.clone());
                 let worst = replay.keyframes.iter().enumerate().rev().max_by_key(|(_, it)| unread(it))?.0;
                 replay.keyframes.truncate(worst + 1);
+                replay.keyframes.push(replay.keyframes[worst].clone());
+                // Its records only keep the consumers busy.
+                replay.keyframes.iter_mut().flat_map(|it| &mut it.flow.nodes).for_each(|node| node.lanes.clear());
             }
             _ => replay.show_missing(&trace, finding.at),
+        }
+        if matches!(check, Check::Durable { .. }) {
+            // The search orders its steps, but doesn't time them.
+            replay.keyframes.iter_mut().for_each(|it| it.flow.clock = None);
         }
         // The rest of the zone goes down with the partition's brokers.
         for Keyframe { flow, .. } in

@@ -1,14 +1,12 @@
 //! One route in miniature, one fault, and what its destination ends up with.
 
-use super::Finding;
 use super::order::Scatter;
 use crate::application::Phase;
 use crate::command::{Command, Link};
-use crate::design::attack::Failure;
-use crate::design::{Cluster, Group, Knob, Producer, Topic};
+use crate::design::{Cluster, Group, Producer, Topic};
 use crate::ids::{BrokerId, MessageKind};
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
-use crate::topology::{Chip, Context, Mark, NodeId, NodeKind, Setting, System, Topology};
+use crate::topology::{Chip, Context, Mark, NodeId, System, Topology};
 
 /// Longer than any pause in a run without bad records.
 pub(super) const QUIET_MS: u32 = 700;
@@ -31,8 +29,13 @@ pub(super) enum Fault {
     CrashBeforeWork(usize),
     CrashBeforeCommit(usize),
     LostReply,
-    /// The first of two requests fails. Both records have the same value of the key with this index.
+    /// The first of two requests fails. All records have the same value of the key with this index.
     FailedRequest(usize),
+    /// A worker stalls until another has taken over. All records have the same value of the key `by`.
+    Stall {
+        worker: usize,
+        by: usize,
+    },
     BadRecord,
     /// This worker replaces one that had already read the topic.
     NewGroup(usize),
@@ -47,11 +50,11 @@ pub(super) enum Harm {
 }
 
 impl Harm {
-    pub(super) fn describe(self, number: u32) -> String {
+    pub(super) fn describe(self, record: &str) -> String {
         match self {
-            Harm::Missing => format!("#{number} never arrives"),
-            Harm::Duplicated => format!("#{number} arrives twice"),
-            Harm::Reordered => format!("#{number} is overtaken"),
+            Harm::Missing => format!("{record} never arrives"),
+            Harm::Duplicated => format!("{record} arrives twice"),
+            Harm::Reordered => format!("{record} is overtaken"),
         }
     }
 }
@@ -126,11 +129,14 @@ impl Trial {
         }
         let mut run = Miniature::new(&topology, context, Options::default());
         run.wait(Miniature::JOIN_MS);
-        if !matches!(self.fault, Fault::FailedRequest(_)) {
-            // One record goes through first, to show what is normal.
+        // One record goes through first. It shows what is normal, and gives the broker a sequence number to expect.
+        if let Fault::FailedRequest(by) | Fault::Stall { by, .. } = self.fault {
+            run.trace.cast.ordered_by = Some(by + 1);
+            run.send(&Record::default());
+        } else {
             run.send(&Record { from_gateway: false, ..run.next_record() });
-            run.wait(QUIET_MS);
         }
+        run.wait(QUIET_MS);
         run.mark(SHOW);
         self.inject(&mut run)?;
         run.settle(QUIET_MS);
@@ -151,7 +157,7 @@ impl Trial {
                 run.execute(Command::Crash { at: producer.into(), keep: None });
                 run.wait(300);
                 run.restart_producer(producer);
-                run.mark("It starts again, and remembers only what is in the database.");
+                run.mark("After its restart, it only knows what is in the database.");
             }
             Fault::CrashBeforeWork(worker) | Fault::CrashBeforeCommit(worker) => {
                 send(run, false);
@@ -164,8 +170,7 @@ impl Trial {
                 run.step_until(is_stored);
                 run.execute(Command::Disconnect { link });
             }
-            Fault::FailedRequest(by) => {
-                run.trace.cast.ordered_by = Some(by + 1);
+            Fault::FailedRequest(_) => {
                 run.execute(Command::DropNext { kind: MessageKind::Produce, link });
                 run.send(&Record::default());
                 run.wait(200);
@@ -174,6 +179,7 @@ impl Trial {
                 run.wait(200);
                 run.execute(Command::Disconnect { link });
             }
+            Fault::Stall { worker, .. } => stall(run, worker)?,
             Fault::BadRecord => {
                 send(run, true);
                 run.wait(300);
@@ -194,78 +200,6 @@ impl Trial {
         }
         Some(())
     }
-
-    /// Why its fault did harm.
-    pub(super) fn explain(&self, system: &System) -> Finding {
-        let (topology, end, route) = (&system.topology, system.name(self.end), system.topology.route(self.end));
-        let knob = |node, knob| (node, Some(Setting::Knob(knob)));
-        let write = (system.kind(self.end) == NodeKind::Database).then_some((self.end, Some(Setting::Write)));
-        let name = |worker| system.name(NodeId::Worker(worker));
-        let (failure, suspect, says) = match self.fault {
-            Fault::SourceCrash => (
-                Failure::Unsent,
-                (NodeId::Source, None),
-                "Saving a row and sending its record are two separate writes. After a crash between them, nobody sends it.".to_owned(),
-            ),
-            Fault::RelayCrash => (
-                Failure::Duplicated,
-                write.unwrap_or((NodeId::Relay, None)),
-                format!("A relay that crashes before it deletes a row sends it again. The copy has a new offset, so {end} gets both."),
-            ),
-            Fault::CrashBeforeWork(worker) => (
-                Failure::Skipped(0),
-                knob(NodeId::Worker(worker), Knob::Commit),
-                format!("A consumer in {} that commits first and then crashes skips the records it just polled.", name(worker)),
-            ),
-            Fault::CrashBeforeCommit(worker) => return self.explain_repeat(system, worker),
-            Fault::LostReply => (
-                Failure::Duplicated,
-                knob(NodeId::Source, Knob::Idempotence),
-                format!("When a reply is lost, the producer sends the record again. The topic stores it twice, and {end} gets both."),
-            ),
-            Fault::FailedRequest(_) | Fault::Scatter(_) => (
-                Failure::Reordered,
-                knob(NodeId::Source, Knob::Idempotence),
-                "With several requests in flight and no sequence numbers, a retry can land after a newer record.".to_owned(),
-            ),
-            Fault::BadRecord => {
-                let worker = route.into_iter().find_map(NodeId::worker).unwrap_or(0);
-                let fate = match &topology.workers[worker] {
-                    it if it.skips => "drops it, and nothing keeps a copy to repair",
-                    it if it.group.commit == crate::design::Commit::BeforeWork => "crashes, and has already committed past it",
-                    _ => "crashes on it after every restart, and the records behind it never get through",
-                };
-                (Failure::BadRecord, (NodeId::Worker(worker), None), format!("A bad record has nowhere to go, so {} {fate}.", name(worker)))
-            }
-            Fault::NewGroup(worker) => (
-                Failure::Reread,
-                write.unwrap_or((NodeId::Worker(worker), None)),
-                format!("{} has no offsets in a topic that was already in use. It starts at the oldest record, so {end} gets them all again.", name(worker)),
-            ),
-        };
-        system.broken(failure, suspect, says)
-    }
-
-    fn explain_repeat(&self, system: &System, index: usize) -> Finding {
-        let (node, worker) = (NodeId::Worker(index), &system.topology.workers[index]);
-        let next = system.topology.route(self.end).into_iter().skip_while(|it| *it != node).nth(2);
-        let (suspect, more) = match next {
-            Some(next) if worker.is_transactional() => (
-                (next, Setting::Isolation),
-                format!(" The first copy was aborted, but {} reads aborted records too.", system.name(next)),
-            ),
-            None if system.kind(self.end) != NodeKind::OutputTopic && worker.is_transactional() => {
-                ((self.end, Setting::Write), " A Kafka transaction can't undo a write outside Kafka.".to_owned())
-            }
-            None if system.kind(self.end) == NodeKind::Database => ((self.end, Setting::Write), String::new()),
-            _ => ((node, Setting::Knob(Knob::Commit)), String::new()),
-        };
-        let [name, end] = [node, self.end].map(|it| system.name(it));
-        let says = format!(
-            "A consumer in {name} that crashes before its commit does the work again, so {end} gets it twice.{more}"
-        );
-        system.broken(Failure::Repeated(0), (suspect.0, Some(suspect.1)), says)
-    }
 }
 
 /// Crashes it in this phase, once its output is stored, and starts it again.
@@ -283,5 +217,23 @@ fn crash_worker(run: &mut Miniature, node: NodeId, phase: Phase) -> Option<()> {
         run.wait(QUIET_MS);
         run.send(&Record { from_gateway: false, ..run.next_record() });
     }
+    Some(())
+}
+
+fn stall(run: &mut Miniature, worker: usize) -> Option<()> {
+    let consumer = run.consumer(NodeId::Worker(worker))?;
+    let member = run.world.consumers.get(&consumer)?.settings.member?;
+    run.send(&Record::default());
+    run.step_until(|run| {
+        run.world.consumers.get(&consumer).and_then(|it| it.handler()).is_some_and(|it| it.phase == Phase::Processing)
+    });
+    run.execute(Command::Freeze { at: consumer.into() });
+    run.wait(member.session_ms);
+    run.start_consumer(worker, Some(member), None);
+    run.wait(2 * Miniature::JOIN_MS);
+    run.mark("Its session expires, and another consumer takes over.");
+    run.send(&Record::default());
+    run.wait(QUIET_MS);
+    run.execute(Command::Thaw { at: consumer.into() });
     Some(())
 }

@@ -37,6 +37,18 @@ impl Cast {
         self.names.get(&node).map_or("", String::as_str)
     }
 
+    /// A box as the subject of a sentence. Its name alone could be a plural.
+    pub(super) fn actor(&self, node: NodeId) -> String {
+        match node {
+            NodeId::Source => "The source".to_owned(),
+            NodeId::Gateway => "A librdkafka producer".to_owned(),
+            NodeId::Relay => "The relay".to_owned(),
+            NodeId::Worker(_) if self.name(node) == "processor" => "The processor".to_owned(),
+            NodeId::Worker(_) => format!("The {} group", self.name(node)),
+            _ => format!("The {}", self.name(node)),
+        }
+    }
+
     /// The id that the design gives this broker.
     pub(super) fn broker(&self, id: BrokerId) -> Option<u32> {
         Some(self.topology.cluster.brokers.get(*self.brokers.get(usize::from(id.0).checked_sub(1)?)?)?.id)
@@ -49,7 +61,7 @@ impl Cast {
             Endpoint::Consumer(id) => Some(format!("A consumer in {}", self.name(*self.consumers.get(&id)?))),
             Endpoint::Producer(id) => {
                 // A worker's producer crashes and starts with its consumer.
-                self.producers.get(&id).filter(|node| node.worker().is_none()).map(|node| self.name(*node).to_owned())
+                self.producers.get(&id).filter(|node| node.worker().is_none()).map(|node| self.actor(*node))
             }
             Endpoint::Controller(_) => None,
         }

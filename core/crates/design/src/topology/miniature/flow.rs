@@ -6,7 +6,6 @@ use crate::ids::{BrokerId, Offset, PartitionId};
 use crate::topology::NodeId;
 use crate::world::{PartitionView, Process, Replica, World};
 
-const LANES_MAX: usize = 3;
 const CHIPS_MAX: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -114,10 +113,6 @@ impl Flow {
     /// Cuts it down to what a box has room for.
     pub(in crate::topology) fn trimmed(mut self) -> Flow {
         for node in &mut self.nodes {
-            if node.lanes.len() > LANES_MAX {
-                node.lanes.retain(|lane| lane.total > 0);
-                node.lanes.truncate(LANES_MAX);
-            }
             node.lanes
                 .iter_mut()
                 .for_each(|lane| _ = lane.records.drain(..lane.records.len().saturating_sub(CHIPS_MAX)));

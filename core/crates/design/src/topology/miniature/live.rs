@@ -10,6 +10,7 @@ use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
 use crate::design::Key;
 use crate::design::units::{MILLION, scaled};
 use crate::random::{Purpose, draw};
+use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
 use crate::topology::{NodeId, System};
 use crate::words::count;
@@ -24,8 +25,8 @@ const TRANSFER_MS: u32 = 420;
 const RECORDS_MAX: usize = 99;
 /// Far more often than in the workload, so that it can be seen.
 const BAD_EVERY: usize = 16;
-/// How many values each key takes.
-const VALUES: u64 = 8;
+/// How many of a key's values each of the three partitions gets. So few random ones would often leave one empty.
+const VALUES: u64 = 2;
 
 impl System {
     /// Each worker's time per record, if it gets one every `interval_ms(worker)`.
@@ -51,7 +52,7 @@ impl System {
             (worker.group.max_poll_records, worker.group.is_static, worker.retries) = (1, true, worker.retries.min(2));
             worker.group.rebalance = crate::design::Rebalance::Eager;
         }
-        Miniature::new(&topology, &self.context, options)
+        Miniature::new(&topology, &self.context, Options { repartitions: true, ..options })
     }
 
     /// The design with up to 12 brokers and light traffic. `None` until the source writes to a topic.
@@ -102,13 +103,17 @@ impl Miniature {
         let value = |key: &Key| match key.values {
             None => number,
             Some(_) if random(0, 100) < key.hot.first().copied().unwrap_or(0).into() => 0,
-            Some(values) => random(1, VALUES) % values,
+            Some(values) => {
+                let is_in_turn =
+                    |it: &u64| partition_for_key(key.value(*it).as_bytes(), 3).map(u64::from) == Some(number % 3);
+                (0..values).filter(is_in_turn).nth(random(1, VALUES) as usize).unwrap_or(number % values)
+            }
         };
         let values = self.context.workload.keys.iter().map(value).collect();
         Record {
             values,
             is_bad: false,
-            from_gateway: self.producer(NodeId::Gateway).is_some() && number.is_multiple_of(3),
+            from_gateway: self.producer(NodeId::Gateway).is_some() && number.is_multiple_of(4),
         }
     }
 }
@@ -196,10 +201,10 @@ impl LiveModel {
         match (self.system.gap(), worst) {
             (Some(gap), _) => gap.says,
             (_, Some((true, _, node))) => {
-                format!("{} has crashed on a record that it can't parse.", self.system.name(node))
+                format!("A bad record keeps crashing {}.", self.system.name(node))
             }
             (_, Some((_, behind @ 3.., node))) => {
-                format!("{} is {} behind.", self.system.name(node), count(behind, "record"))
+                format!("The {} group is {} behind.", self.system.name(node), count(behind, "record"))
             }
             _ => "The records are flowing.".to_owned(),
         }

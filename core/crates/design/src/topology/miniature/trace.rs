@@ -96,7 +96,7 @@ impl Trace {
     }
 
     fn writing(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
-        let writer = |cast: &Cast, id| cast.producers.get(id).map(|node| cast.name(*node).to_owned());
+        let writer = |cast: &Cast, id| cast.producers.get(id).map(|node| cast.actor(*node));
         match kind {
             EventKind::RecordAccumulated { producer, record } => {
                 let chip = self.register(record.name, &record.key, record.value.as_deref())?;
@@ -106,6 +106,12 @@ impl Trace {
                     _ => "",
                 };
                 Subject::Records.says(format!("{} sends #{}{what}.", writer(&self.cast, producer)?, chip.number))
+            }
+            EventKind::Producer { producer, event } if !self.cast.brokers.is_empty() => {
+                let ProducerEvent::SendBlocked(blocked) = &**event else { return None };
+                let number = self.register(blocked.record, &None, Some(""))?.number;
+                Subject::Faults
+                    .says(format!("{} can't find a broker to take #{number}.", writer(&self.cast, producer)?))
             }
             EventKind::Producer { producer, event } => {
                 let ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, outbox }) = &**event else { return None };
@@ -143,7 +149,7 @@ impl Trace {
                     .says(format!("{} now counts {records} as delivered.", writer(&self.cast, producer)?))
             }
             EventKind::SendWillBeRetried { producer, .. } => Subject::Faults
-                .says(format!("The write fails, so {} will send it again.", writer(&self.cast, producer)?)),
+                .says(format!("{} counts the write as failed, and will retry.", writer(&self.cast, producer)?)),
             _ => None,
         }
     }
@@ -158,7 +164,7 @@ impl Trace {
                     self.received.entry(node).or_default().extend(chips.clone());
                 }
                 let verb = if node.worker().is_some() { "polls" } else { "gets" };
-                let caption = format!("{} {verb} {}.", self.cast.name(node), listed(&chips));
+                let caption = format!("{} {verb} {}.", self.cast.actor(node), listed(&chips));
                 moving(self.cast.topology.input(node)?, node, chips, caption)
             }
             EventKind::PartitionAssigned { consumer, position, .. } => {
@@ -171,7 +177,7 @@ impl Trace {
                 Subject::Assignments.says("Partitions lose their reader.".to_owned())
             }
             EventKind::OffsetCommitted { consumer, .. } => Subject::Commits
-                .says(format!("{} commits its offset.", self.cast.name(*self.cast.consumers.get(consumer)?))),
+                .says(format!("{} commits its offset.", self.cast.actor(*self.cast.consumers.get(consumer)?))),
             EventKind::Consumer(consumer, ConsumerEvent::Handler(event)) => {
                 self.handlers.insert(*consumer);
                 self.handling(partition, *self.cast.consumers.get(consumer)?, event)
@@ -182,7 +188,7 @@ impl Trace {
 
     fn handling(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {
         let chip = |offset| self.chips.get(self.appended.get(&(partition, offset))?).cloned();
-        let name = self.cast.name(node);
+        let name = self.cast.actor(node);
         let fails = |offset, then: &str| {
             Subject::Faults.says(format!("{name} fails on #{}, and {then}.", chip(offset)?.number))
         };
@@ -217,6 +223,8 @@ impl Trace {
             }
             EventKind::Crashed { at, .. } => (at, "crashes"),
             EventKind::ProducerEnded { producer, .. } => (producer.into(), "crashes"),
+            EventKind::Froze { at } => (at, "stalls"),
+            EventKind::Thawed { at } => (at, "wakes up, and carries on"),
             EventKind::Started { at } => (at, "starts again"),
             EventKind::MemberTurned { consumer, turn: MemberTurn::FellOut, .. } => {
                 (consumer.into(), "hasn't polled in time, so it leaves the group")

@@ -1,0 +1,85 @@
+//! Says why a trial's fault did harm, and names the first suspect.
+
+use super::Finding;
+use super::trial::{Fault, Trial};
+use crate::design::attack::Failure;
+use crate::design::{Commit, Knob};
+use crate::topology::{NodeId, NodeKind, Setting, System};
+
+impl Trial {
+    pub(super) fn explain(&self, system: &System) -> Finding {
+        let (topology, end, route) = (&system.topology, system.name(self.end), system.topology.route(self.end));
+        let knob = |node, knob| (node, Some(Setting::Knob(knob)));
+        let write = (system.kind(self.end) == NodeKind::Database).then_some((self.end, Some(Setting::Write)));
+        let name = |worker| system.name(NodeId::Worker(worker));
+        let (failure, suspect, says) = match self.fault {
+            Fault::SourceCrash => (
+                Failure::Unsent,
+                (NodeId::Source, None),
+                "Saving a row and sending its record are two separate writes. After a crash between them, nobody sends it.".to_owned(),
+            ),
+            Fault::RelayCrash => (
+                Failure::Duplicated,
+                write.unwrap_or((NodeId::Relay, None)),
+                format!("A relay that crashes before it deletes a row sends it again. The copy has a new offset, so {end} gets both."),
+            ),
+            Fault::CrashBeforeWork(worker) => (
+                Failure::Skipped(0),
+                knob(NodeId::Worker(worker), Knob::Commit),
+                format!("A consumer in {} that commits first and then crashes skips the records it just polled.", name(worker)),
+            ),
+            Fault::CrashBeforeCommit(worker) => return self.explain_repeat(system, worker),
+            Fault::LostReply => (
+                Failure::Duplicated,
+                knob(NodeId::Source, Knob::Idempotence),
+                format!("When a reply is lost, the producer sends the record again. The topic stores it twice, and {end} gets both."),
+            ),
+            Fault::FailedRequest(_) | Fault::Scatter(_) => (
+                Failure::Reordered,
+                knob(NodeId::Source, Knob::Idempotence),
+                "With several requests in flight and no sequence numbers, a retry can land after a newer record.".to_owned(),
+            ),
+            Fault::Stall { worker, .. } => (
+                Failure::Reordered,
+                knob(NodeId::Worker(worker), Knob::Commit),
+                format!("If a consumer in {} commits first and then stalls, its replacement starts after the records that it still holds.", name(worker)),
+            ),
+            Fault::BadRecord => {
+                let worker = route.into_iter().find_map(NodeId::worker).unwrap_or(0);
+                let fate = match &topology.workers[worker] {
+                    it if it.skips => "drops it, and nothing keeps a copy to repair",
+                    it if it.group.commit == Commit::BeforeWork => "crashes, and has already committed past it",
+                    _ => "crashes on it after every restart, and the records behind it never get through",
+                };
+                (Failure::BadRecord, (NodeId::Worker(worker), None), format!("A bad record has nowhere to go, so the {} group {fate}.", name(worker)))
+            }
+            Fault::NewGroup(worker) => (
+                Failure::Reread,
+                write.unwrap_or((NodeId::Worker(worker), None)),
+                format!("The {} group has no offsets in a topic that was already in use. It starts at the oldest record, so {end} gets them all again.", name(worker)),
+            ),
+        };
+        system.broken(failure, suspect, says)
+    }
+
+    fn explain_repeat(&self, system: &System, index: usize) -> Finding {
+        let (node, worker) = (NodeId::Worker(index), &system.topology.workers[index]);
+        let next = system.topology.route(self.end).into_iter().skip_while(|it| *it != node).nth(2);
+        let (suspect, more) = match next {
+            Some(next) if worker.is_transactional() => (
+                (next, Setting::Isolation),
+                format!(" The first copy was aborted, but the {} group reads aborted records too.", system.name(next)),
+            ),
+            None if system.kind(self.end) != NodeKind::OutputTopic && worker.is_transactional() => {
+                ((self.end, Setting::Write), " A Kafka transaction can't undo a write outside Kafka.".to_owned())
+            }
+            None if system.kind(self.end) == NodeKind::Database => ((self.end, Setting::Write), String::new()),
+            _ => ((node, Setting::Knob(Knob::Commit)), String::new()),
+        };
+        let [name, end] = [node, self.end].map(|it| system.name(it));
+        let says = format!(
+            "A consumer in {name} that crashes before its commit does the work again, so {end} gets it twice.{more}"
+        );
+        system.broken(Failure::Repeated(0), (suspect.0, Some(suspect.1)), says)
+    }
+}
