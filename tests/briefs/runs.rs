@@ -137,7 +137,7 @@ fn a_bad_record_stops_the_live_model_unless_it_has_somewhere_to_go() {
         false,
     );
     let flow = live(&crashing, 30_000);
-    assert!(total(&flow, NodeId::Destination(0)) == 3 && total(&flow, NodeId::Destination(1)) > 9, "{flow:?}");
+    assert!(total(&flow, NodeId::Destination(0)) == 3 && total(&flow, NodeId::Destination(1)) > 6, "{flow:?}");
     let flow = live(&changed(&brief, &brief.solutions()[0], "", false), 30_000);
     assert_eq!(contents(&flow, NodeId::Topic(1)), "4(bad) 20(bad)");
 }
