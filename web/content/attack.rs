@@ -1,47 +1,45 @@
 //! The strings for diagnosing an attack on the design canvas.
 
-use kafka_lab::design::{Change, Effect, Fix, Knob};
+use kafka_lab::design::Effect;
+use kafka_lab_design::topology::Fix;
 
-pub(super) const UNDIAGNOSED: &str = "Broken. Can you tell why?";
+pub(super) const HINT: &str = "Hint";
+pub(super) const SELECT_SETTING: &str =
+    "Select the setting that you suspect. If the problem is how this box is connected, blame the whole box.";
+pub(super) const BLAME_BOX: &str = "Blame this box";
+pub(super) const BOX_CLEARED: &str = "No single change to this box helps with this failure. Try another box.";
 pub(super) const NAME_CAUSE: &str = "Name the cause";
 pub(super) const SKIP: &str = "Just tell me";
 pub(super) const CANCEL: &str = "Cancel";
-pub(super) const CHECKING: &str = "Trying other values\u{2026}";
-pub(super) const NO_HINT: &str = "The lab tried the other choices of every setting. None of them helps on its own.";
+pub(super) const CHECKING: &str = "Trying changes\u{2026}";
+pub(super) const NO_HINT: &str = "The lab found no single change that helps.";
 pub(super) const RELAUNCH: &str = "If you need the change, go back to before launch and make it there.";
 pub(super) const NEWLY_BROKEN: &str = "Your last change broke this.";
 pub(super) const SHOW_MODEL_ANSWER: &str = "Compare with a model answer";
 pub(super) const FINISH_COURSE: &str = "Finish the course";
 
 pub(super) fn select_cause(number: usize) -> String {
-    format!("Select the setting that breaks promise {number}:")
+    format!("Select the box that breaks promise {number}:")
 }
 
-pub(super) fn cleared(setting: &str) -> String {
+pub(super) fn setting_cleared(setting: &str) -> String {
     format!("Changing \u{201c}{setting}\u{201d} alone doesn't help with this failure. Try another setting.")
 }
 
 pub(super) fn confirmed(fix: &Fix) -> String {
-    let names: Vec<_> = fix.changes.iter().map(|change| change.knob.name()).collect();
+    let cause = fix.setting.map_or("the structure".to_owned(), |setting| format!("the {} setting", setting.name()));
     match fix.effect {
-        Effect::Changed { .. } => format!("The {} setting is part of it. {}", names.join(" and "), hint(fix)),
-        Effect::Kept | Effect::Closed => format!("Yes, it's the {} setting. {}", names.join(" and "), hint(fix)),
+        Effect::Changed { .. } => format!("Yes, {cause} is part of it. {}", hint(fix)),
+        Effect::Kept | Effect::Closed => format!("Yes, it's {cause}. {}", hint(fix)),
     }
 }
 
-pub(super) fn hint(fix: &Fix) -> String {
-    let setting = |it: &Change| match it.knob {
-        Knob::Linger | Knob::Partitions | Knob::Consumers | Knob::Brokers | Knob::Zones => {
-            super::words::setting(&fix.design, it.part, it.knob)
-        }
-        _ => format!("\u{201c}{}\u{201d}", super::words::setting(&fix.design, it.part, it.knob)),
-    };
-    let settings = fix.changes.iter().map(setting).collect::<Vec<_>>().join(" and ");
-    match &fix.effect {
-        Effect::Kept => format!("With {settings}, this promise is kept."),
-        Effect::Closed => format!("With {settings}, this hole is closed, but there is another."),
+pub(super) fn hint(Fix { says, effect, .. }: &Fix) -> String {
+    match effect {
+        Effect::Kept => format!("{says}. That keeps this promise."),
+        Effect::Closed => format!("{says}. That closes this hole, but there is another."),
         Effect::Changed { figure, from, to, .. } => {
-            format!("With {settings}, {figure} goes from {from} to {to}, which is still too high.")
+            format!("{says}. Then {figure} goes from {from} to {to}, which is still too high.")
         }
     }
 }

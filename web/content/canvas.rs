@@ -1,16 +1,29 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
-use kafka_lab::design::{Basis, Design, Knob, Part};
+use kafka_lab::design::{Basis, Knob};
 use kafka_lab::words::count;
+use kafka_lab_design::topology::{Node, NodeKind, Setting};
 
+#[cfg(feature = "ssr")]
 pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
-pub(super) const NEEDS_SCRIPT: &str = "Changing the settings needs JavaScript.";
+pub(super) const NEEDS_SCRIPT: &str = "Building a design needs JavaScript.";
 pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
-pub(super) const SOLVED_MARK: &str = " (solved)";
+pub(super) const SOLVED_MARK: &str = " \u{b7} solved";
+pub(super) const GUIDED: &str = "guided, about 7 minutes";
+pub(super) const OPEN_ENDED: &str = "open-ended";
+pub(super) const PHASES: [&str; 4] = ["build", "attack", "launch", "defend"];
 pub(super) const FIRST_BRIEF: &str = "Open the first brief";
 pub(super) const TO_AUDIT: &str = "Audit a real cluster";
 pub(super) const FROM_LINK: &str = "This design came from a link. Undo brings back the one you had.";
 pub(super) const FROM_PASTE: &str = "This design isn't saved, because it may contain what you pasted.";
+
+pub(super) fn difficulty(level: u8) -> &'static str {
+    match level {
+        ..=1 => "easy",
+        2 => "medium",
+        _ => "hard",
+    }
+}
 
 pub(super) fn no_such_brief(wanted: &str, known: &[String]) -> String {
     format!("There is no brief called \u{201c}{wanted}\u{201d}. The briefs are: {}.", known.join(", "))
@@ -22,19 +35,19 @@ pub(super) fn unreadable(what: &str, why: &dyn std::fmt::Display) -> String {
 
 pub(super) const PROMISES: &str = "Promises";
 pub(super) const VERDICTS: &str = "Verdicts";
-pub(super) const FIRST_STEP: &str = "This design has to keep the promises below. Attack it to see which ones break.";
-pub(super) const CHANGED: &str = "The design has changed. Attack it again when you're ready.";
+pub(super) const FIRST_STEP: &str = "Your design has to keep these promises.";
+pub(super) const NOT_CONNECTED: &str = "No promise can be kept until everything is connected.";
+pub(super) const CHANGED: &str = "The design has changed. Attack it again.";
 pub(super) const ATTACK: &str = "Attack this design";
 pub(super) const STOP: &str = "Stop the attack";
 pub(super) const ATTACKING: &str = "Attacking\u{2026}";
 pub(super) const NOT_ATTACKED: &str = "not attacked yet";
 pub(super) const SEARCHED: &str = " searched";
 pub(super) const LAST_TIME: &str = "Last attack: ";
-pub(super) const HOW_CHECKED: &str = "How it was checked";
+pub(super) const HOW_CHECKED: &str = "How it was checked: ";
 pub(super) const WATCH: &str = "Watch it happen";
-pub(super) const TO_KNOB: &str = "Show the setting";
 pub(super) const SHIP: &str = "Put it into production";
-pub(super) const IN_PRODUCTION: &str = "The topic now has records in it, so every change is a migration.";
+pub(super) const IN_PRODUCTION: &str = "The system now holds records, so every change is a migration.";
 pub(super) const UNLAUNCH: &str = "Go back to before launch";
 pub(super) const TO_RECORD: &str = "Write the decision record";
 pub(super) const NEXT_BRIEF: &str = "Next brief";
@@ -43,6 +56,10 @@ pub(super) const SOURCE: &str = "Source";
 
 pub(super) fn score(kept: usize, promises: usize, points: usize, total: usize) -> String {
     format!("{kept} of {} kept ({points} of {total} points).", count(promises, "promise"))
+}
+
+pub(super) fn harm(harm: &str, is_current: bool) -> String {
+    format!("{}: {harm}", if is_current { "broken" } else { "last attack" })
 }
 
 pub(super) fn badge(number: usize, outcome: &str) -> String {
@@ -57,30 +74,93 @@ pub(super) const ALL_KEPT: &str = "Every promise is kept.";
 pub(super) const SOLVED: &str = "Solved: every promise is kept, even after the surprise.";
 
 pub(super) const PICTURE: &str = "Your design";
-pub(super) const HINT: &str = "Select any underlined setting to change it.";
+pub(super) const HINT: &str = "Select a box or the brokers to change their settings.";
 pub(super) const UNDO: &str = "Undo";
 pub(super) const REDO: &str = "Redo";
-pub(super) const START_OVER: &str = "Reset the design";
+pub(super) const START_OVER: &str = "Reset";
 pub(super) const ATTACK_NOW: &str = "Attack now";
 pub(super) const DONE: &str = "Done";
 pub(super) const BREAKS: &str = ", breaks a promise";
-pub(super) const LEADER: &str = "leader";
-pub(super) const FOLLOWER: &str = "follower";
-pub(super) const HOT: &str = "hot";
-pub(super) const DOWN: &str = "hit by the attack";
-pub(super) const BROKERS: &str = "Brokers and their partitions";
-pub(super) const NO_GROUPS: &str = "No consumer groups";
+pub(super) const BOXES: &str = "Boxes and connections";
+pub(super) const PALETTE: &str = "Add a box";
+pub(super) const CLUSTER: &str = "cluster";
+pub(super) const NAME: &str = "Name";
+pub(super) const RENAME: &str = "Rename";
+pub(super) const RENAMED: &str = "Renamed.";
+pub(super) const REMOVE: &str = "Remove";
+pub(super) const CONNECTED: &str = "Connected.";
+pub(super) const DISCONNECTED: &str = "Disconnected.";
+pub(super) const DOWN: &str = "down";
+pub(super) const DISK: &str = "disk";
+pub(super) const NETWORK: &str = "network";
+pub(super) const ONLY_CALCULATED: &str = "only calculated";
+pub(super) const SMALL_MODEL: &str = "The records come from a small model. Rates and bars are calculated.";
+pub(super) const SANDBOX: &str = "Open in the sandbox";
+pub(super) const NO_SANDBOX: &str = "The sandbox can't run this design yet. Check that everything is connected.";
+pub(super) const REPLAY: &str = "How it breaks:";
+pub(super) const EARLIER_REPLAY: &str = "How it broke before your change:";
+pub(super) const NO_MORE_REPLAYS: &str = "There is nothing more to replay.";
 
-pub(super) fn peak(records: &str) -> String {
-    format!("peak {records}/s")
+pub(super) fn add(kind: NodeKind) -> &'static str {
+    match kind {
+        NodeKind::Processor => "+ Processor",
+        NodeKind::Consumer => "+ Consumer",
+        NodeKind::Relay => "+ Relay",
+        _ => "+ Topic",
+    }
 }
 
-pub(super) fn average(records: &str) -> String {
-    format!("average {records}/s")
+pub(super) fn added(name: &str) -> String {
+    format!("Added {name}.")
 }
 
-pub(super) fn speed(records: &str) -> String {
-    format!("each handles {records}/s")
+pub(super) fn removed(name: &str) -> String {
+    format!("Removed {name}.")
+}
+
+pub(super) fn connect(node: &Node) -> String {
+    format!("Connect {} to another box", title(node))
+}
+
+pub(super) fn select_target(name: &str) -> String {
+    format!("Where should the records from {name} go? Select a box.")
+}
+
+pub(super) fn disconnect(name: &str) -> String {
+    format!("Disconnect from {name}")
+}
+
+pub(super) fn title(node: &Node) -> String {
+    format!("{} {}", node.kind.word(), node.name)
+}
+
+pub(super) fn instances(instances: u32) -> String {
+    format!(" \u{d7} {instances}")
+}
+
+/// All that a box shows, for a screen reader.
+pub(super) fn describe(node: &Node, input: Option<&Node>) -> String {
+    let mut parts = vec![title(node) + &node.instances.map(instances).unwrap_or_default()];
+    parts.extend(node.facts.iter().cloned());
+    parts.extend(node.load.iter().flat_map(|load| [Some(load.says.clone()), load.lag.clone()]).flatten());
+    parts.extend(input.map(|input| format!("fed by {}", title(input))));
+    parts.join(", ")
+}
+
+pub(super) fn runs_on(brokers: usize, zones: usize) -> String {
+    format!("runs on {} in {}", count(brokers, "broker"), count(zones, "zone"))
+}
+
+pub(super) fn zone(name: &str) -> String {
+    format!("zone {name}")
+}
+
+pub(super) fn broker(id: u32) -> String {
+    format!("broker {id}")
+}
+
+pub(super) fn percent_used(percent: u64) -> String {
+    format!("{percent}% used {CALCULATED}")
 }
 
 pub(super) const CALCULATED: &str = "(calculated)";
@@ -89,22 +169,23 @@ pub(super) fn against_limit(total: &str, limit: &str, is_over: bool) -> String {
     if is_over { format!("{total}, over {limit}") } else { format!("{total} of {limit}") }
 }
 
-pub(super) fn idle(consumers: usize) -> String {
-    format!(", {consumers} idle")
+/// A switch's values are named in full, since "true" alone says little.
+pub(super) fn choice(of: Setting, value: &str) -> String {
+    if value.parse::<bool>().is_ok() { setting(of, value) } else { of.label(value) }
 }
 
-pub(super) fn holds(leads: usize, follows: usize) -> String {
-    format!("leads {leads}, follows {follows}")
-}
-
-pub(super) fn other_groups(groups: u8) -> String {
-    format!("and {}", count(groups, "other group"))
-}
-
-/// A knob and its position, short enough for the picture.
-pub(super) fn setting(design: &Design, part: Part, knob: Knob) -> String {
-    let label = design.label(part, knob);
-    let either = |on: &str, off: &str| if label == "true" { on.to_owned() } else { off.to_owned() };
+/// A setting and its value, in a few words.
+pub(super) fn setting(setting: Setting, value: &str) -> String {
+    let label = setting.label(value);
+    let knob = match setting {
+        Setting::Knob(knob) => knob,
+        Setting::Rekey if label == value => return format!("new key: {label}"),
+        Setting::Rekey | Setting::Isolation => return label,
+        Setting::Retries => return format!("retries: {label}"),
+        Setting::OnError => return format!("on error: {label}"),
+        Setting::Write => return format!("write: {label}"),
+    };
+    let either = |on: &str, off: &str| if value == "true" { on.to_owned() } else { off.to_owned() };
     let so_many = |thing| count(label.parse().unwrap_or(0_u64), thing);
     match (knob, label.as_str()) {
         (Knob::Key, "none") => "no key".to_owned(),
@@ -146,7 +227,7 @@ pub(super) const FIGURES: &str = "Consequences";
 pub(super) const TEXT: &str = "As text";
 pub(super) const COMPARE: &str = "Compare";
 pub(super) const RECORD: &str = "Decision record";
-pub(super) const CONFIGURATION: &str = "Configuration";
+pub(super) const EXPORT: &str = "Export";
 pub(super) const PASTE: &str = "Paste a real cluster";
 pub(super) const EDIT: &str = "Edit the brief";
 
@@ -174,9 +255,9 @@ pub(super) const REFERENCES: &str = "Designs that work";
 pub(super) const TEMPTING: &str = "Tempting mistakes";
 pub(super) const NO_ONE_ANSWER: &str = "There is no single right answer. Choose a design to compare with yours.";
 pub(super) const YOURS: &str = "Your design";
-pub(super) const KNOBS_DIFFER: &str = "Settings that differ";
+pub(super) const DIFFERENCES: &str = "What differs";
 pub(super) const FIGURES_DIFFER: &str = "What that changes";
-pub(super) const NO_DIFFERENCE: &str = "All settings are the same.";
+pub(super) const NO_DIFFERENCE: &str = "The designs are the same.";
 pub(super) const TAKE: &str = "Put that design on the canvas";
 
 pub(super) const QUESTIONS: &str =
@@ -192,13 +273,15 @@ pub(super) const SENDING: &str = "Sending\u{2026}";
 pub(super) const NOT_CONFIRMED: &str =
     "The course page hasn't confirmed that it received this. Copy the Markdown and hand it in yourself.";
 pub(super) const ANOTHER_WAY: &str = "Another way to do it";
-pub(super) const NEEDS_ATTACK: &str = "Attack this design first to get its decision record.";
+pub(super) const NEEDS_ATTACK: &str = "The decision record appears once the design is connected and has been attacked.";
 
 pub(super) fn card(scene: &str) -> String {
     format!("The card from scene {scene}: ")
 }
 
-pub(super) const FOR_KAFKA: &str = "For Kafka 4.3. Fill in your own addresses.";
+pub(super) const SAVE_DIAGRAM: &str = "Save the diagram\u{2026}";
+pub(super) const SAVE_RECORD: &str = "Save the decision record";
+pub(super) const FOR_KAFKA: &str = "Every box's configuration, for Kafka 4.3. Fill in your own addresses.";
 pub(super) const COPY: &str = "Copy";
 pub(super) const SAVE: &str = "Save";
 pub(super) const COPIED: &str = "Copied.";

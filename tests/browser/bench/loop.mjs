@@ -53,8 +53,8 @@ async function timeSearches(address) {
     await checker.locator(".checker-answer h2").waitFor();
   });
   await checker.close();
-  const canvas = await openCanvas(lab, "#/09");
-  await time("attack on the first brief", () => attack(canvas));
+  const canvas = await openCanvas(lab, "#/09/payments");
+  await time("attack on the payments brief", () => attack(canvas));
   await canvas.close();
 }
 

@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { attack, button, openAudit, openCanvas, showOnCanvas } from "../support/canvas.mjs";
+import { attack, button, openAudit, openCanvas, readSetting, showOnCanvas } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 
 const lab = await useLab();
@@ -79,7 +79,7 @@ test("a pasted ISR withholds the tick, and names the brokers that are unsafe to 
   assert.equal(await available.getAttribute("data-outcome"), null, "the earlier tick is withdrawn");
   await attack(page);
   assert.equal(await available.getAttribute("data-outcome"), "unknown");
-  for (const place of [available, page.locator(".canvas-isr")]) assert.match(await place.innerText(), warning);
+  for (const place of [available, page.locator(".canvas-isr")]) assert.match(await place.textContent(), warning);
   await closeClean(page);
 });
 
@@ -94,7 +94,7 @@ test("a real cluster's worst setting comes first, and nothing leaves the page", 
   await worst.filter({ hasText: /^Critical acks=1.*producer.properties, line 1.*Watch it happen/s }).waitFor();
   await axeFindsNothing(page, "findings");
   await showOnCanvas(page);
-  assert.match(await page.locator(".design").innerText(), /topic mail.*broker 101.*broker 207/s);
+  assert.match(await page.locator(".canvas-stage").textContent(), /mail.*broker 101.*broker 207/s);
   assert.deepEqual(page.diary.requests.filter((to) => !to.startsWith(lab.address) || to.includes("mail")), []);
   await closeClean(page);
 });
@@ -102,7 +102,7 @@ test("a real cluster's worst setting comes first, and nothing leaves the page", 
 test("the audit's old address leads to it, and an embed of that address still contains it", async (t) => {
   const page = await openCanvas(lab, "#/09/own");
   assert.deepEqual(await page.getByRole("tab").allTextContents(),
-    ["Consequences", "As text", "Compare", "Decision record", "Configuration"]);
+    ["Consequences", "As text", "Compare", "Decision record", "Export"]);
   await page.getByRole("link", { name: "Audit a real cluster" }).click();
   await page.locator("#cluster-text").waitFor();
 
@@ -111,7 +111,8 @@ test("the audit's old address leads to it, and an embed of that address still co
   await frame.locator("#watch-finding-0").click();
   await button(frame, "Back to the findings").click();
   await button(frame, "Show it on the canvas").first().click();
-  await frame.locator(".design-zones:focus").waitFor();
-  assert.match(await frame.locator(".design").innerText(), /acks=1.*topic orders/s);
+  await frame.locator(".design:focus").waitFor();
+  await frame.getByRole("button", { name: /^topic orders/ }).waitFor();
+  assert.equal(await readSetting(frame, "source", "acks"), "acks=1");
   await Promise.all([page, host].map(closeClean));
 });

@@ -1,4 +1,4 @@
-// The canvas by touch and keyboard: designs as text and links, blame, the launch, a teacher's brief.
+// The canvas: designs as text and links, blame, the launch, a teacher's brief.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,14 +8,68 @@ import { test } from "node:test";
 import { serve } from "../../../tools/server.mjs";
 import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { attack, button, knob, openCanvas, tab, turn } from "../support/canvas.mjs";
-import { tabAndEnter } from "../support/input.mjs";
+import {
+  act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, tab,
+} from "../support/canvas.mjs";
+import { tabAndEnter, tap } from "../support/input.mjs";
 
 const lab = await useLab();
 
+test("the payments brief is solved, surprise and all, and ends in a one-page decision record", async () => {
+  const page = await openCanvas(lab, "#/09/payments", { theme: "dark" });
+  assert.deepEqual(await attack(page), ["durable", "ordered", "once", "keeps-up"]);
+  assert.equal(await page.locator(".design-pins button").count(), 4);
+  await act(page, "keeps-up", "Name the cause");
+  await button(page, "Just tell me").click();
+  assert.equal(await page.locator(".design-choices .step-link").getAttribute("href"), "#/03/hot");
+  await button(page, "12").click();
+  await page.locator(".design-choices").getByText("→").first().waitFor();
+  await button(page, "Done").click();
+  await configure(page, "source", { "enable.idempotence": "idempotent", key: "account" });
+  await configure(page, "destination-0", { write: "upsert by id" });
+  assert.deepEqual(await attack(page), ["durable"]);
+  assert.deepEqual(await page.locator(".canvas-effect").allTextContents(),
+    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed by your last change.")]);
+  await configure(page, "topic-0", { "min.insync.replicas": "2" });
+  assert.deepEqual(await attack(page), []);
+  assert.match(await row(page, "durable").textContent(), /How it was checked.*all [\d,]+ states.*Limits: 2 failures/);
+
+  assert.deepEqual(await attack(page, "Put it into production"), ["zone"]);
+  await configure(page, "cluster", { zones: "3" });
+  assert.deepEqual(await attack(page), ["zone"]);
+  await act(page, "zone", "Watch it happen");
+  await page.locator(".design-harm").waitFor();
+  assert.equal(await page.locator(".design-broker.is-down").count(), 2);
+  await button(page, "Back to the design").click();
+  await configure(page, "cluster", { "rack-aware": "broker.rack set" });
+  assert.deepEqual(await attack(page), []);
+  assert.equal(await page.locator(".course-cell.finished").innerText(), "09");
+
+  await button(page, "Write the decision record").click();
+  assert.equal(await page.locator(".trade-off").count(), 3);
+  assert.equal(await page.locator(".model-answer:visible").count(), 0);
+  await page.locator(".trade-off textarea").first().fill("We add <b>partitions</b> early.");
+  await page.locator(".model-answer:visible summary").click();
+  assert.match(await page.locator(".model-answer[open]").innerText(), /A customer can try|each account's payments/);
+  assert.match(await page.locator(".canvas-sheet").innerText(), /We add <b>partitions<\/b> early/);
+  await axeFindsNothing(page, "the record");
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByText("Save as Markdown").click()]);
+  assert.match(readFileSync(await saved.path(), "utf8"), /^# Decision record: A payments ledger.*We add.*zones=3/s);
+  const printed = await page.pdf({ format: "A4", margin: { top: "1cm", bottom: "1cm", left: "1cm", right: "1cm" } });
+  assert.equal(printed.toString("latin1").match(/\/Type \/Page\b/g).length, 1);
+  await page.getByRole("link", { name: "Finish the course" }).click();
+  await page.locator(".review").getByRole("link", { name: "A payments ledger" }).waitFor();
+  await page.getByRole("link", { name: "Design another system" }).click();
+  assert.notEqual(await page.locator(".canvas-title").innerText(), "A payments ledger");
+  await page.goto(`${lab.address}#/09/payments`);
+  await page.reload();
+  await page.getByText("Solved: every promise is kept").waitFor();
+  await closeClean(page);
+});
+
 test("picture and text are one document, which is undone, kept, and passed on by a link", async () => {
   const page = await openCanvas(lab, "#/09/clicks", { width: 390 });
-  await turn(page, "brokers", "9", (element) => element.tap());
+  await configure(page, "cluster", { brokers: "9" }, tap);
   assert.equal(await page.locator(".design-broker").count(), 9);
   await tab(page, "As text");
   const field = page.locator("#design-text");
@@ -24,12 +78,12 @@ test("picture and text are one document, which is undone, kept, and passed on by
   await field.fill(text);
   await field.fill(text.replace("acks=all", "acks=2"));
   await page.getByText("line 3: found `2`").waitFor();
-  assert.equal(await knob(page, "partitions").innerText(), "7 partitions");
+  assert.match(await box(page, "topic-0").getAttribute("aria-label"), /7 partitions/);
   await button(page, "Undo").tap();
   assert.match(await field.inputValue(), /acks=all.*partitions=12/s);
   await button(page, "Redo").tap();
 
-  for (const name of ["Consequences", "Configuration", "Compare"]) {
+  for (const name of ["Consequences", "Export", "Compare"]) {
     await tab(page, name);
     if (name === "Compare") await button(page, "Starting design").tap();
     await axeFindsNothing(page, name);
@@ -48,37 +102,39 @@ test("picture and text are one document, which is undone, kept, and passed on by
   await Promise.all([page, other].map(closeClean));
 });
 
-test("by keyboard, a broken promise leads to its knob and back", async () => {
+test("by keyboard, a broken promise leads to its setting and back", async () => {
   const page = await openCanvas(lab, "#/09/notifications", { width: 820 });
   assert.ok((await attack(page, "Attack this design", tabAndEnter)).includes("ordered"));
-  await tabAndEnter(page.locator("#blame-0"));
-  await page.locator(".design-dial [aria-pressed=true]:focus").waitFor();
-  await axeFindsNothing(page, "a knob");
+  await tabAndEnter(page.locator("#hint-0"));
+  await page.locator(".design-inspector:focus").waitFor();
+  await axeFindsNothing(page, "a setting");
   await tabAndEnter(button(page, "user"));
   await page.keyboard.press("Escape");
-  await page.locator("#blame-0:focus").waitFor();
+  await page.locator("#hint-0:focus").waitFor();
   assert.ok(!(await attack(page, "Attack this design", tabAndEnter)).includes("ordered"));
   await page.keyboard.press("Control+z");
-  assert.equal(await knob(page, "key").innerText(), "no key");
+  assert.equal(await readSetting(page, "source", "key"), "no key");
   await closeClean(page);
 });
 
-const row = (page, id) => page.locator(`[data-promise=${id}]`);
-
-for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", (it) => it.tap(), 390]]) {
+for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", tap, 390]]) {
   test(`by ${input}, a setting is blamed on the drawing, and only one that helps is confirmed`, async () => {
     const page = await openCanvas(lab, "#/09/order-matching", { width });
     await attack(page);
-    await press(button(row(page, "latency"), "Name the cause"));
+    await act(page, "latency", "Name the cause", press);
     await page.locator(".canvas-guess:focus").waitFor();
-    await press(knob(page, "linger.ms"));
+    await select(page, "source", press);
+    await press(setting(page, "linger.ms"));
     await page.getByText("Changing “linger 5 ms” alone doesn't help").waitFor();
     await axeFindsNothing(page, "a guess");
-    await press(knob(page, "zones"));
-    await page.locator(".design-dial", { hasText: "Yes, it's the zones setting. With 1 zone, this promise" }).waitFor();
+    await press(button(page, "Done"));
+    await page.locator("#box-source:focus").waitFor();
+    await select(page, "cluster", press);
+    await press(setting(page, "zones"));
+    await page.locator(".design-choices", { hasText: /Yes, it's the zones setting.*That keeps this promise/ }).waitFor();
     const gauge = page.locator(".canvas-gauge", { hasText: "Write latency (calculated)" });
     assert.match(await gauge.innerText(), /13 ms, over 10 ms.*batch 5 ms.*queue 0 ms.*replication 8 ms/s);
-    await press(button(page.locator(".design-dial"), "1"));
+    await press(button(page.locator(".design-choices"), "1"));
     await gauge.getByText("9 ms of 10 ms").waitFor();
     await attack(page, "Attack now", press);
     assert.match(await row(page, "latency").innerText(), /Fixed by your last change/);
@@ -87,43 +143,49 @@ for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", 
 }
 
 test("on a phone, attacking leaves the design and every verdict in view", async () => {
-  const page = await openCanvas(lab, "#/09", { width: 390 });
-  await knob(page, "partitions").evaluate((it) => it.scrollIntoView({ block: "center" }));
-  const top = async () => Math.round((await knob(page, "partitions").boundingBox()).y);
+  const page = await openCanvas(lab, "#/09/payments", { width: 390 });
+  await box(page, "topic-0").evaluate((it) => it.scrollIntoView({ block: "center" }));
+  const top = async () => Math.round((await box(page, "topic-0").boundingBox()).y);
   const before = await top();
-  await attack(page, "Attack this design", (it) => it.tap());
+  await attack(page, "Attack this design", tap);
   assert.ok(Math.abs((await top()) - before) <= 2, "the design hasn't moved on the screen");
   const strip = page.getByRole("group", { name: "Verdicts" });
   assert.equal(await strip.getByRole("button", { name: /broken/ }).count(), 4);
   const { y, height } = await strip.boundingBox();
   assert.ok(y > before && y + height <= page.viewportSize().height);
   await strip.getByRole("button", { name: /^Promise 2/ }).tap();
-  await page.locator("[data-promise=ordered]:focus").waitFor();
+  await page.locator("[data-promise=ordered] :focus").waitFor();
+  assert.ok(Math.abs((await top()) - before) <= 2, "nor has opening a promise moved it");
+  const opened = await row(page, "ordered").boundingBox();
+  assert.ok(opened.y > before && opened.y + opened.height <= y);
   await closeClean(page);
 });
 
 test("after launch a change is a migration, also after a reload, and going back is the way out", async () => {
   const page = await openCanvas(lab, "#/09/order-matching");
-  const solution = { key: "symbol", partitions: "24", "min.insync.replicas": "2", zones: "1", consumers: "24" };
-  for (const [name, position] of Object.entries(solution)) await turn(page, name, position);
+  await configure(page, "source", { key: "symbol" });
+  await configure(page, "topic-0", { partitions: "24", "min.insync.replicas": "2" });
+  await configure(page, "worker-0", { consumers: "24" });
+  await configure(page, "cluster", { zones: "1" });
   await attack(page);
   assert.deepEqual(await attack(page, "Put it into production"), ["ordered"]);
-  await turn(page, "partitioner", "murmur2_random");
-  await turn(page, "commit", "before the work");
+  await configure(page, "gateway", { partitioner: "murmur2_random" });
+  await configure(page, "worker-0", { commit: "before the work" });
   assert.deepEqual(await attack(page), ["no-gaps"]);
-  await turn(page, "commit", "after the work");
+  await configure(page, "worker-0", { commit: "after the work" });
 
-  await turn(page, "partitions", "18");
+  await configure(page, "topic-0", { partitions: "18" });
   await attack(page);
-  assert.match(await row(page, "keeps-up").innerText(), /can't remove partitions, and this topic launched with 24/);
-  for (const name of ["partitions", "consumers"]) await turn(page, name, "36");
+  assert.match(await row(page, "keeps-up").textContent(), /can't remove partitions.* launched with 24/);
+  await configure(page, "topic-0", { partitions: "36" });
+  await configure(page, "worker-0", { consumers: "36" });
   await page.reload();
   assert.deepEqual(await attack(page), ["ordered"]);
   await button(page, "Watch it happen").click();
-  await page.locator(".canvas-watch", { hasText: /has received: \w+ 2nd, \w+ 1st/ }).waitFor();
+  await page.locator(".design-wrong").first().waitFor();
   await button(page, "Back to the design").click();
-  await button(page, "Show the setting").click();
-  await page.locator(".design-dial", { hasText: /from 24 to 36 partitions.*go back to before launch/s }).waitFor();
+  await button(page, "Hint").click();
+  await row(page, "ordered").filter({ hasText: /from 24 to 36 partitions.*go back to before launch/s }).waitFor();
 
   assert.deepEqual(await attack(page, "Go back to before launch"), []);
   await page.reload();
@@ -143,30 +205,31 @@ test("a design that an earlier release saved after its surprise counts as the la
   await page.goto(`${lab.address}#/09/order-matching`);
   await page.getByText("A second gateway").waitFor();
   assert.ok(!(await attack(page)).includes("ordered"));
-  await turn(page, "partitions", "36");
+  await configure(page, "topic-0", { partitions: "36" });
   await page.reload();
   assert.ok((await attack(page)).includes("ordered"));
   await closeClean(page);
 });
 
 test("Back closes a replay, and the verdicts outlast a visit to a lesson", async () => {
-  const page = await openCanvas(lab, "#/09");
+  const page = await openCanvas(lab, "#/09/payments");
   await attack(page);
   await page.locator("#watch-0").click();
-  await page.locator(".canvas-watch").waitFor();
+  await page.locator(".canvas-replay").waitFor();
   await page.goBack();
   await page.locator("#watch-0:focus").waitFor();
-  await page.locator("#blame-0").click();
-  await page.locator(".design-dial .step-link").click();
+  await page.locator("#hint-0").click();
+  await page.locator(".design-choices .step-link").click();
   await page.locator(".canvas").waitFor({ state: "detached" });
   await page.goBack();
   await page.locator(".canvas-status", { hasText: "3 of 7 promises kept" }).waitFor();
+  await select(page, "source");
   assert.match(await page.locator(".is-blamed").textContent(), /acks=1/);
   await closeClean(page);
 });
 
 test("a teacher's brief is embedded, and tells its host of promises and the decision record", async (t) => {
-  const teacher = await openCanvas(lab, "#/09");
+  const teacher = await openCanvas(lab, "#/09/payments");
   await button(teacher, "Edit the brief").click();
   const [, example] = readFileSync(join(ROOT, "docs/briefs.md"), "utf8").match(/```toml\n(.*?)```/s);
   await teacher.locator("#brief-text").fill(example);
@@ -187,10 +250,10 @@ test("a teacher's brief is embedded, and tells its host of promises and the deci
     for (const type in window.heard) addEventListener(`kafka-lab-${type}`, (it) => window.heard[type].push(it.detail));
   });
   const frame = page.frameLocator("iframe");
-  await turn(frame, "key", "parcel");
+  await configure(frame, "source", { key: "parcel" });
   await attack(frame);
   await attack(frame, "Put it into production");
-  await turn(frame, "partitioner", "murmur2_random");
+  await configure(frame, "gateway", { partitioner: "murmur2_random" });
   await attack(frame);
   await button(frame, "Write the decision record").click();
   await frame.locator(".trade-off textarea").first().fill("Scans are sent again anyway.");

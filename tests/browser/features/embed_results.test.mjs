@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { attack, button, knob, tab, turn } from "../support/canvas.mjs";
+import { attack, button, configure, readSetting, tab } from "../support/canvas.mjs";
 import { call, labFrame, lastMessage, messages, openEmbed, validStatements } from "../support/embed.mjs";
 import { readOn } from "../support/steps.mjs";
 import { startsOf } from "../support/workshop.mjs";
@@ -79,7 +79,7 @@ test("“Build it” reports its part, and the code travels in the full attempt"
 test("a brief has its own activity and score, and says “Sent.” only once the host confirms", async (t) => {
   const html = '<kafka-lab scene="09" beat="clicks" height="600" storage="0"></kafka-lab>';
   const { page, frame } = await openEmbed(t, lab, html);
-  await turn(frame, "brokers", "9");
+  await configure(frame, "cluster", { brokers: "9" });
   await attack(frame);
   const { score, max, total } = await lastMessage(page, "promises");
   assert.ok(score < total && total < max);
@@ -93,7 +93,7 @@ test("a brief has its own activity and score, and says “Sent.” only once the
   assert.deepEqual(await messages(page, "resize"), []);
   await call(page, "acknowledge", (await lastMessage(page, "decision")).id);
   await frame.getByText("Sent.", { exact: true }).waitFor();
-  assert.match(await knob(await restore(page, attempt), "brokers").innerText(), /9/);
+  assert.match(await readSetting(await restore(page, attempt), "cluster", "brokers"), /9/);
   await lastMessage(page, "attempt", { score });
   await closeClean(page);
 });

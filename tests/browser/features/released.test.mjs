@@ -23,7 +23,7 @@ const shows = (page, selector, hasText) => page.locator(selector, { hasText }).f
 
 /** Settings that were added since are ignored. */
 async function assertDesign(page, name) {
-  await shows(page, ".design", name === "clicks" ? "topic clicks" : "topic scans");
+  await page.getByRole("button", { name: name === "clicks" ? /^topic clicks/ : /^topic scans/ }).waitFor();
   await tab(page, "As text");
   const saved = sample(`${name}.design.txt`).split("\n");
   const shown = (await page.locator("#design-text").inputValue()).split("\n");

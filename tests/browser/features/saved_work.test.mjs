@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { appRuns, closeClean, useLab } from "../harness.mjs";
-import { button, knob, showOnCanvas, turn } from "../support/canvas.mjs";
+import { button, configure, readSetting, showOnCanvas } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { openFork } from "../support/stage.mjs";
 import { animationFrames } from "../support/waiting.mjs";
@@ -182,11 +182,11 @@ test("two tabs keep their own code and designs", async () => {
     await each.bringToFront();
     await each.reload();
     assert.equal(await editor(each).inputValue(), code);
-    await each.goto(`${lab.address}#/09`);
-    await turn(each, "acks", acks);
+    await each.goto(`${lab.address}#/09/payments`);
+    await configure(each, "source", { acks });
   }
   await page.reload();
-  assert.match(await knob(page, "acks").textContent(), /0/);
+  assert.match(await readSetting(page, "source", "acks"), /0/);
   await closeClean(page);
 });
 
@@ -203,7 +203,7 @@ test("a paste survives navigation without being stored, and Back closes its repl
   await page.locator("#watch-finding-0").waitFor();
   assert.equal(await page.locator("#cluster-text").inputValue(), text);
   await showOnCanvas(page);
-  await turn(page, "acks", "0");
+  await configure(page, "source", { acks: "0" });
   assert.equal(await stored(page), before.replaceAll("#/audit", "#/09/own"));
   await closeClean(page);
 });

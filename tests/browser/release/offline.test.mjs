@@ -49,7 +49,7 @@ async function useTheCourse(page) {
   await page.evaluate(() => { window.counters = document.querySelector(".live-counters").textContent; });
   await page.waitForFunction(() => document.querySelector(".live-counters").textContent !== window.counters);
 
-  await goTo("#/09");
+  await goTo("#/09/payments");
   await press("Attack this design");
   await page.waitForFunction(() => document.querySelector(".canvas-status").textContent.includes("kept"));
   const broken = await page.$$eval("[data-outcome=broken]", (rows) => rows.map((row) => row.dataset.promise));

@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
 import { ROOT, SCENES, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
-import { attack, button, knob, turn } from "../support/canvas.mjs";
+import { attack, button, configure, readSetting } from "../support/canvas.mjs";
 import { click } from "../support/input.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { readOn, showAnswer } from "../support/steps.mjs";
@@ -132,16 +132,16 @@ test("a learner does half a scene, lends the browser to another, resumes and fin
 test("scene 09 reports points, and keeps the design through a reload of its frame and a new visit", async () => {
   const page = await openPlatform();
   const first = await launch(page, "09");
-  await turn(first.frame, "enable.idempotence", "idempotent");
-  await turn(first.frame, "consumers", "12");
+  await configure(first.frame, "source", { "enable.idempotence": "idempotent" });
+  await configure(first.frame, "worker-0", { consumers: "12" });
   await attack(first.frame);
   await first.launcher.getByText(/ [1-9]\d? of 100/).waitFor();
   await Promise.all([page.waitForEvent("framedetached"), first.frame.evaluate(() => location.reload())]);
-  assert.equal(await knob(await childFrame(first.launcher), "acks").innerText(), "acks=all");
+  assert.equal(await readSetting(await childFrame(first.launcher), "source", "acks"), "acks=all");
   const saved = await first.close();
   assert.match(grade(saved).join(), /^incomplete,[1-9]\d?$/);
   const second = await launch(page, "09", resumed(saved));
-  assert.equal(await knob(second.frame, "acks").innerText(), "acks=all");
+  assert.equal(await readSetting(second.frame, "source", "acks"), "acks=all");
   assert.deepEqual(grade(await second.close()), grade(saved));
 });
 

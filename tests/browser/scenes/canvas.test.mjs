@@ -1,86 +1,108 @@
-// Scene 09, from the first attack to the decision record.
+// Scene 09: the guided brief and a structural one, from an empty canvas to the end, with each kind of input.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { attack, button, knob, openCanvas, turn } from "../support/canvas.mjs";
+import {
+  act, add, assertLegible, attack, button, configure, connect, dragWire, openCanvas, row, select, setting,
+} from "../support/canvas.mjs";
+import { click, tabAndEnter, tap } from "../support/input.mjs";
 
 const lab = await useLab();
 
-async function guess(page, setting, feedback) {
-  await knob(page, setting).click();
-  await page.getByText(feedback).first().waitFor();
+const INPUTS = {
+  mouse: { press: click, join: dragWire, look: { theme: "dark" } },
+  keyboard: { press: tabAndEnter, join: connect, look: {} },
+  touch: { press: tap, join: connect, look: { width: 390 } },
+};
+
+/** Builds source, topic, consumer group, destination. */
+async function assemble(page, { press, join }) {
+  await add(page, "Topic", "topic-0", press);
+  await join(page, "source", "topic-0", press);
+  await add(page, "Consumer", "worker-0", press);
+  await join(page, "topic-0", "worker-0", press);
+  await join(page, "worker-0", "destination-0", press);
 }
 
-test("scene 09: the first brief is solved, surprise and all, and ends in a one-page decision record", async () => {
-  const page = await openCanvas(lab, "#/09", { theme: "dark" });
-  assert.deepEqual(await attack(page), ["durable", "ordered", "once", "keeps-up"]);
-  assert.equal(await page.locator(".is-blamed").count(), 0, "the learner gets to think first");
-  const pins = (box) => page.locator(`${box} > .design-pins`).first().getByRole("button").allTextContents();
-  assert.deepEqual(await Promise.all([".design-machines", ".design-group", ".design-sink"].map(pins)),
-    [["1"], ["2", "4"], ["3"]]);
-  await axeFindsNothing(page, "attacked");
+/** Each of these is wholly in the window. */
+const areInView = (page, ...selectors) => page.waitForFunction((all) => all.every((selector) => {
+  const box = document.querySelector(selector)?.getBoundingClientRect();
+  return box?.height > 0 && box.top >= -1 && box.bottom <= innerHeight + 1;
+}), selectors);
 
-  await button(page, "Watch it happen").first().click();
-  await page.locator(".canvas-watch svg", { hasText: "payments-0" }).first().waitFor();
-  assert.match(await page.locator(".canvas-watch").innerText(), /1\s+lost.*payment-service.*3 of your 6 brokers/s);
-  await axeFindsNothing(page, "a run");
-  await button(page, "Name the cause").click();
-  await guess(page, "compression.type", "alone doesn't help");
-  await guess(page, "acks", "Yes, it's the acks setting");
-  await button(page, "Done").click();
-  assert.match(await page.locator(".is-blamed").textContent(), /acks=1, breaks a promise/);
-  await button(page, "Name the cause").first().click();
-  await button(page, "Just tell me").click();
-  await page.locator(".design-dial", { hasText: "key: account" }).waitFor();
-  await page.locator("#blame-3").click();
-  await page.locator(".design-dial", { hasText: "With 12 consumers, this promise is kept" }).waitFor();
-  assert.equal(await page.locator(".is-blamed").count(), 3);
-  assert.equal(await page.locator(".design-dial .step-link").getAttribute("href"), "#/03/hot");
-  await button(page, "Done").click();
+for (const [name, input] of Object.entries(INPUTS)) {
+  const { press, join, look } = input;
+  const broken = (page, label = "Attack this design") => attack(page, label, press);
+  const audit = (page, what) => Promise.all([assertLegible(page), name === "keyboard" || axeFindsNothing(page, what)]);
 
-  const places = () => page.locator(".design-knob").evaluateAll((all) =>
-    all.map((knob) => knob.getBoundingClientRect()).map(({ x, y }) => [x, Math.round(y + scrollY)]));
-  const before = await places();
-  const repairs = { "enable.idempotence": "idempotent", key: "account", upsert: "upserts", consumers: "12" };
-  for (const [name, position] of Object.entries(repairs)) await turn(page, name, position);
-  assert.equal(await knob(page, "acks").innerText(), "acks=all", "idempotence has taken acks along");
-  assert.deepEqual(await attack(page), ["durable"]);
-  assert.deepEqual(await page.locator(".canvas-effect").allTextContents(),
-    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed by your last change.")]);
-  await turn(page, "min.insync.replicas", "2");
-  assert.deepEqual(await attack(page), []);
-  assert.match(await page.locator("[data-promise=durable]").textContent(), /all [\d,]+ states.*Limits: 2 failures/);
+  test(`scene 09 by ${name}: the guided brief, from an empty canvas to the trade-off`, async () => {
+    const page = await openCanvas(lab, "#/09", look);
+    const guide = page.getByRole("group", { name: "Guide" });
+    const reaches = (text) => guide.getByText(text).waitFor();
+    await areInView(page, ".canvas-guide", ".canvas-palette", "#box-source");
+    await assemble(page, input);
+    for (const [answer, reply] of [["4", "the lag would grow by 600"], ["5", "Make it keep up"]]) {
+      await guide.getByRole("textbox").fill(answer);
+      await press(button(guide, "Check"));
+      await reaches(reply);
+    }
+    await configure(page, "worker-0", { consumers: "6" }, press);
+    await reaches("Make it keep up");
+    await configure(page, "topic-0", { partitions: "6" }, press);
+    await reaches("Try to break it");
+    assert.deepEqual(await broken(page), ["ordered", "durable", "once"]);
+    await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : ".canvas-promises");
+    await audit(page, "pins");
 
-  assert.deepEqual(await attack(page, "Put it into production"), ["zone"]);
-  await turn(page, "zones", "3");
-  assert.deepEqual(await attack(page), ["zone"]);
-  assert.equal(await page.locator(".design-broker.is-down").count(), 2);
-  await turn(page, "rack-aware", "broker.rack set");
-  assert.deepEqual(await attack(page), []);
-  assert.deepEqual(await places(), before, "no knob has moved");
-  assert.equal(await page.locator(".course-cell.finished").innerText(), "09");
+    await reaches("Watch a promise break");
+    await press(page.locator(".design").getByRole("button", { name: /^Promise 4/ }));
+    await areInView(page, ".design-harm", "#box-destination-0", ".canvas-caption");
+    await audit(page, "a replay");
+    await reaches("Find the cause");
+    await press(button(page.locator(".canvas-replay"), "Name the cause"));
+    await page.locator(".canvas-guess:focus").waitFor();
+    await select(page, "destination-0", press);
+    await press(setting(page, "write"));
+    await reaches("Keep every promise");
+    await page.locator(".design-inspector:focus").waitFor();
+    await press(button(page, "with its offset"));
+    assert.deepEqual(await broken(page, "Attack now"), ["ordered", "durable"]);
+    await configure(page, "source", { key: "customer" }, press);
+    await configure(page, "topic-0", { "replication.factor": "3", "min.insync.replicas": "2" }, press);
+    assert.deepEqual(await broken(page), []);
 
-  await button(page, "Write the decision record").click();
-  assert.equal(await page.locator(".trade-off").count(), 3);
-  assert.equal(await page.locator(".model-answer:visible").count(), 0);
-  await page.locator(".trade-off textarea").first().fill("We add <b>partitions</b> early.");
-  await page.locator(".model-answer:visible summary").click();
-  assert.match(await page.locator(".model-answer[open]").innerText(), /A customer can try|each account's payments/);
-  assert.match(await page.locator(".canvas-sheet").innerText(), /We add <b>partitions<\/b> early/);
-  await axeFindsNothing(page, "the record");
-  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByText("Save as Markdown").click()]);
-  assert.match(readFileSync(await saved.path(), "utf8"), /^# Decision record: A payments ledger.*We add.*zones=3/s);
-  const printed = await page.pdf({ format: "A4", margin: { top: "1cm", bottom: "1cm", left: "1cm", right: "1cm" } });
-  assert.equal(printed.toString("latin1").match(/\/Type \/Page\b/g).length, 1);
-  await page.getByRole("link", { name: "Finish the course" }).click();
-  await page.locator(".review").getByRole("link", { name: "A payments ledger" }).waitFor();
-  await page.getByRole("link", { name: "Design another system" }).click();
-  assert.notEqual(await page.locator(".canvas-title").innerText(), "A payments ledger");
-  await page.goto(`${lab.address}#/09/payments`);
-  await page.reload();
-  await page.getByText("Solved: every promise is kept").waitFor();
-  await closeClean(page);
-});
+    await reaches("Defend your design");
+    await guide.getByRole("textbox").fill("A refused order can be sent again.");
+    await reaches("Your answer is in its decision record");
+    await press(button(page, "Write the decision record"));
+    await page.locator(".canvas-sheet").getByText("A refused order can be sent again.").waitFor();
+    assert.equal(await page.locator(".course-cell.finished").textContent(), "09");
+    await page.reload();
+    await reaches("Defend your design");
+    await closeClean(page);
+  });
+
+  test(`scene 09 by ${name}: only a dead-letter topic gets past a bad record`, async () => {
+    const page = await openCanvas(lab, "#/09/bad-records", look);
+    await assemble(page, input);
+    await configure(page, "topic-0", { partitions: "3", "replication.factor": "3", "min.insync.replicas": "2" }, press);
+    await add(page, "Consumer", "worker-1", press);
+    await join(page, "topic-0", "worker-1", press);
+    await join(page, "worker-1", "destination-1", press);
+    assert.deepEqual(await broken(page), ["billed", "shipped", "keeps-up"]);
+    await act(page, "billed", "Hint", press);
+    await row(page, "billed").locator(":focus", { hasText: /Add a topic.*dead letters/ }).waitFor();
+    for (const [group, topic] of [["worker-0", "topic-1"], ["worker-1", "topic-2"]]) {
+      await add(page, "Topic", topic, press);
+      await join(page, group, topic, press);
+      await configure(page, group, { consumers: "3", retries: "0" }, press);
+    }
+    assert.deepEqual(await broken(page), []);
+    await broken(page, "Put it into production");
+    await page.getByText("Solved: every promise is kept").waitFor();
+    await audit(page, "dead letters");
+    await closeClean(page);
+  });
+}

@@ -1,9 +1,12 @@
 // Drives scene 09's design canvas.
+import assert from "node:assert/strict";
+
 import { click } from "./input.mjs";
+import { animationFrames } from "./waiting.mjs";
 
 export async function openCanvas(lab, address, options = {}) {
   const page = await lab.open(address, { reducedMotion: true, ...options });
-  await page.locator(".canvas, .canvas-late [role=alert]").waitFor();
+  await page.locator("#box-source, .canvas-late [role=alert]").waitFor();
   return page;
 }
 
@@ -21,12 +24,100 @@ export async function showOnCanvas(page) {
 
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 export const tab = (page, name) => page.getByRole("tab", { name }).click();
-export const knob = (page, name) => page.locator(`#knob-${name.replaceAll(".", "-")}-0`);
+/** A box's button. `node` is its id, such as "source", "topic-0" or "cluster". */
+export const box = (page, node) => page.locator(`#box-${node}`);
+/** One of the selected box's settings. */
+export const setting = (page, name) => page.locator(`[data-setting="${name}"]`);
+/** A promise's row. */
+export const row = (page, id) => page.locator(`[data-promise=${id}]`);
+const port = (page, node) => page.locator(`[data-node=${node}] .design-port`);
 
-export async function turn(page, name, position, press = click) {
-  await press(knob(page, name));
-  await press(button(page.locator(".design-dial"), position));
+/** Opens a box's settings. */
+export async function select(page, node, press = click) {
+  await press(box(page, node));
+  await page.locator(".design-inspector[data-side]").waitFor();
+}
+
+async function closeSettings(page, press) {
   await press(button(page, "Done"));
+  // The focus goes back in the next frame. `page` may be a frame locator.
+  await page.locator(".canvas").evaluate(() => new Promise(requestAnimationFrame));
+}
+
+/** Gives a box's settings the values with these labels. */
+export async function configure(page, node, values, press = click) {
+  await select(page, node, press);
+  for (const [name, label] of Object.entries(values)) {
+    await press(setting(page, name));
+    await press(button(page.getByRole("group", { name, exact: true }), label));
+  }
+  await closeSettings(page, press);
+}
+
+/** A setting and its value, as the box's settings list them. */
+export async function readSetting(page, node, name) {
+  await select(page, node);
+  const text = await setting(page, name).innerText();
+  await closeSettings(page, click);
+  return text;
+}
+
+/** Adds a box from the palette, which gets the id `node`. */
+export async function add(page, kind, node, press = click) {
+  await press(button(page, `+ ${kind}`));
+  await page.locator(`#box-${node}:focus`).waitFor();
+}
+
+/** Connects two boxes with two presses. */
+export async function connect(page, from, to, press = click) {
+  await press(port(page, from));
+  await press(box(page, to));
+  await animationFrames(page);
+}
+
+/** Connects two boxes by dragging. */
+export async function dragWire(page, from, to) {
+  await port(page, from).dragTo(box(page, to));
+  await animationFrames(page);
+}
+
+/** Opens a promise's details, and presses one of its actions. */
+export async function act(page, id, name, press = click) {
+  const closed = row(page, id).locator("[aria-expanded=false]");
+  if (await closed.count()) await press(closed);
+  await press(button(row(page, id), name));
+}
+
+/** Replaces the design, by way of its text. */
+export async function typeDesign(page, text) {
+  await tab(page, "As text");
+  await page.locator("#design-text").fill(text);
+  assert.deepEqual(await page.locator(".canvas-text .canvas-bad").allTextContents(), []);
+}
+
+/** A design for the payments brief: a chain of six topics, with a transactional processor between each two. */
+export const SIX_TOPICS = [
+  "version 2\n[producer]\nkey=account\n[cluster]\nbrokers=6",
+  ...[1, 2, 3, 4, 5, 6].map((hop) => `[topic stage-${hop}]\nfrom=${hop > 1 ? `processor step-${hop - 1}` : "producer"}
+partitions=12\nreplication.factor=3\nmin.insync.replicas=2`),
+  ...[1, 2, 3, 4, 5].map((hop) => `[processor step-${hop}]\nfrom=topic stage-${hop}\nconsumers=6\ncommit=transaction`),
+  "[group ledger]\nfrom=topic stage-6\nconsumers=12\nisolation.level=read_committed",
+  "[destination ledger]\nfrom=group ledger\nwrite=with-offset",
+  "[group fraud]\nfrom=topic stage-2\n[destination fraud]\nfrom=group fraud",
+].join("\n");
+
+/** No label of the drawing overlaps another or leaves it, and the page doesn't scroll sideways. */
+export async function assertLegible(page) {
+  const problems = await page.locator(".design-canvas .scrolled").evaluate((svg) => {
+    const whole = svg.getBoundingClientRect();
+    const labels = [...svg.querySelectorAll("text")].map((it) => [it.textContent, it.getBoundingClientRect()]);
+    // A line's box is taller than its letters.
+    const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top + 6 < b.bottom && b.top + 6 < a.bottom;
+    return labels.filter(([, at], index) => at.left < whole.left || at.right > whole.right || at.bottom > whole.bottom
+      || labels.slice(0, index).some(([, other]) => overlap(at, other))).map(([text]) => text);
+  });
+  assert.deepEqual(problems, []);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), page.viewportSize().width);
 }
 
 /** Presses the main button, and returns the promises that broke. */

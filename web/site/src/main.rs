@@ -20,7 +20,7 @@
 //!   where each late file is: pairs `name=address` between spaces, the address relative to the page.
 //! - No page has an inline script or a `style` attribute; `policy.txt` is the content security policy. Pages carry
 //!   it as a `<meta>` too (without `frame-ancestors`, which only works as a header), for hosts that set no headers.
-//! - `web/style/*.css` become one style sheet, in order of their paths; `web/style/late/*.css` another, `late.css`.
+//! - `web/style/*.css` become one style sheet, in order of their paths; each folder there another, as in `late.css`.
 //!   `url("fonts/x.woff2")` in it means `web/assets/fonts/x.woff2`.
 //! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny.
 
@@ -135,9 +135,8 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
 
     embed::write(&site, Path::new("web"))?;
 
-    let late_style = styles::gather_late(Path::new("web"))?;
-    let mut late_files = vec![(site.add(LATE_STYLE, late_style.as_bytes())?, LATE_STYLE.to_owned())];
-    for (name, bytes) in content.into_iter().chain(files::all_of(late)?) {
+    let mut late_files = Vec::new();
+    for (name, bytes) in styles::gather_late(Path::new("web"))?.into_iter().chain(content).chain(files::all_of(late)?) {
         late_files.push((site.add(&name, &bytes)?, name));
     }
     if let Some((_, name)) = late_files.iter().find(|(_, name)| name.contains([' ', '='])) {

@@ -57,7 +57,8 @@ fn head(page: &Page, parts: &Parts) -> String {
     // that is named behind it until it has come. That would be one more way to the host and back.
     lines.push(format!(r#"<link rel="stylesheet" href="{}">"#, at(&parts.style)));
     // What the page shows at once is drawn with the style that other pages load late.
-    let late_style = parts.late_files.iter().find(|(_, name)| page.shows_late_parts && name == crate::LATE_STYLE);
+    let is_needed = |name: &str| page.shows_late_parts && name == crate::LATE_STYLE || page.own_style == Some(name);
+    let late_style = parts.late_files.iter().filter(|(_, name)| is_needed(name));
     lines.extend(late_style.map(|(hashed, _)| format!(r#"<link rel="stylesheet" href="{}">"#, at(hashed))));
     // A host that speaks HTTP/1.1 is asked for six files at a time; this one holds up the first picture.
     let early = at(&parts.early);
@@ -118,6 +119,7 @@ mod tests {
             description: "Say \"offset\".".into(),
             content: Some(format!("{folder}.bin")),
             shows_late_parts: folder == "segments",
+            own_style: (folder == "09").then_some("canvas.css"),
             body_html: "<p>text<!></p>".into(),
         }
     }
@@ -140,6 +142,15 @@ mod tests {
         let preload = r#"<link rel="preload" href="../02-1.bin""#;
         assert!(html(TEMPLATE, &page("02"), &parts()).contains(preload));
         assert!(!html(TEMPLATE, &page("tracer"), &parts()).contains(preload));
+    }
+
+    #[test]
+    fn only_the_canvas_has_its_own_style() {
+        let mut parts = parts();
+        parts.late_files.push(("canvas-1.css".into(), "canvas.css".into()));
+        let link = r#"<link rel="stylesheet" href="../canvas-1.css">"#;
+        assert!(html(TEMPLATE, &page("09"), &parts).contains(link));
+        assert!(!html(TEMPLATE, &page("segments"), &parts).contains(link));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Two style sheets out of many: one for the first picture, with hashed fonts, and one for what is loaded late.
+//! Joins the style sheets: one for the first picture, with hashed fonts, and the others for what is loaded late.
 
 use std::path::{Path, PathBuf};
 
@@ -6,12 +6,13 @@ use crate::Problem;
 use crate::files::{self, Site};
 use crate::minify::{Language, minified};
 
-/// Those of what is loaded late, below `web/style`.
-const LATE: &str = "late";
+/// Folders in `web/style`: what all late parts share, and what only the design canvas needs.
+const LATE: [&str; 2] = ["late", "canvas"];
 
-/// Joins the style sheets under `web/style/late`, which the page asks for with the first part that is loaded late.
-pub(crate) fn gather_late(web: &Path) -> Result<String, Problem> {
-    joined(&files::tree(&web.join("style").join(LATE))?)
+/// One sheet for each of those folders, and its name.
+pub(crate) fn gather_late(web: &Path) -> Result<Vec<(String, Vec<u8>)>, Problem> {
+    let sheet = |folder: &str| joined(&files::tree(&web.join("style").join(folder))?);
+    LATE.into_iter().map(|folder| Ok((format!("{folder}.css"), sheet(folder)?.into_bytes()))).collect()
 }
 
 fn joined(paths: &[PathBuf]) -> Result<String, Problem> {
@@ -23,7 +24,7 @@ fn joined(paths: &[PathBuf]) -> Result<String, Problem> {
 /// Joins the other style sheets under `web/style`; gives it and its fonts: hashed name, then name.
 pub(crate) fn gather(site: &mut Site, web: &Path) -> Result<(String, Vec<(String, String)>), Problem> {
     let mut sheets = files::tree(&web.join("style"))?;
-    sheets.retain(|path| !path.starts_with(web.join("style").join(LATE)));
+    sheets.retain(|path| !LATE.iter().any(|folder| path.starts_with(web.join("style").join(folder))));
     let mut sheet = joined(&sheets)?;
     let mut fonts = Vec::new();
     for path in files::tree(&web.join("assets/fonts"))? {

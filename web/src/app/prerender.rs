@@ -23,6 +23,8 @@ pub struct Page {
     pub content: Option<String>,
     /// Whether what is there before any script has parts in it that other pages load late.
     pub shows_late_parts: bool,
+    /// A style sheet that only this page needs, by its name without a hash.
+    pub own_style: Option<&'static str>,
     /// The markup inside `#app`.
     pub body_html: String,
 }
@@ -102,7 +104,16 @@ fn page(route: &Route) -> Page {
             | Route::Incidents { .. }
             | Route::Scene { scene: SceneId::CANVAS, .. }
     );
-    Page { folder, title: title_of(route), description, content: file_for(route), shows_late_parts, body_html }
+    let own_style = matches!(route, Route::Scene { scene: SceneId::CANVAS, .. }).then_some(crate::pages::canvas::STYLE);
+    Page {
+        folder,
+        title: title_of(route),
+        description,
+        content: file_for(route),
+        shows_late_parts,
+        own_style,
+        body_html,
+    }
 }
 
 /// The content files, which pages fetch when they first need them.

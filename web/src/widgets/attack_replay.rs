@@ -20,7 +20,7 @@ use crate::widgets::cluster_player::{ClusterPlayer, Side};
 /// Runs with more reads than this are about amounts, not about single records.
 const RECEIVED_MAX: usize = 4;
 
-/// `back` labels the button that closes it, and `children` are more buttons.
+/// `back` labels the button that closes it.
 #[component]
 pub(crate) fn AttackReplay(
     title: String,
@@ -28,10 +28,9 @@ pub(crate) fn AttackReplay(
     cause: Option<String>,
     back: &'static str,
     on_close: Callback<()>,
-    #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     close_on_back(move || on_close.run(()));
-    let Replay { script, steps, scale } = replay;
+    let Replay { script, steps } = replay;
     let script = Scenario::parse(&script).scenario;
     let (run, sides) = (script.play(), vec![Side::new("", &script)]);
     let records = Some(received(&run)).filter(|records| (1..=RECEIVED_MAX).contains(&records.len()));
@@ -56,17 +55,16 @@ pub(crate) fn AttackReplay(
                 {cause.map(|cause| view! { <p class="canvas-bad">{cause}</p> })}
                 <p class="canvas-row">
                     <button class="button primary" type="button" on:click=move |_| on_close.run(())>{back}</button>
-                    {children.map(|children| children())}
                     {sandbox}
                 </p>
-                <p class="note">{scale.unwrap_or_else(|| words::SCALED_DOWN.to_owned())}</p>
+                <p class="note">{words::SCALED_DOWN}</p>
             </div>
         </div>
     }
 }
 
 /// The records that consumers received, in order. The cluster view only counts them.
-pub(crate) fn received(run: &Run) -> Vec<String> {
+fn received(run: &Run) -> Vec<String> {
     let (mut sent, mut got) = (Vec::new(), Vec::new());
     for event in run.events() {
         match &event.kind {

@@ -1,7 +1,8 @@
 //! What an address says of the canvas: `#/09/payments?design=…`, and `brief=…` for a brief that was edited.
 
-use kafka_lab::design::{Brief, Design};
+use kafka_lab::design::Brief;
 use kafka_lab::link::{read_document, write_document};
+use kafka_lab_design::topology::Topology;
 
 use super::words;
 use crate::platform::content::CanvasText;
@@ -9,6 +10,15 @@ use crate::platform::course::SceneId;
 pub(super) use crate::platform::query::OWN_BRIEF as OWN;
 use crate::platform::query::{BRIEF, DESIGN, IN_LINKS, SURPRISE};
 use crate::platform::route::{Query, Route};
+
+pub(super) const GUIDED: &str = "first-system";
+/// What a released embed or link means if it names no brief.
+const RELEASED_DEFAULT: &str = "payments";
+
+/// The brief of an address that names none.
+pub(super) fn default_slug(query: &Query, is_embedded: bool) -> &'static str {
+    if is_embedded || IN_LINKS.iter().any(|name| query.get(name).is_some()) { RELEASED_DEFAULT } else { GUIDED }
+}
 
 /// A brief that an address has opened.
 #[derive(Clone, Debug)]
@@ -20,7 +30,7 @@ pub(super) struct Opened {
     /// The source as the link has it, if it isn't one of the course's.
     pub packed: Option<String>,
     /// The link's design, and whether it has met the surprise.
-    pub linked: Option<(Design, bool)>,
+    pub linked: Option<(Topology, bool)>,
 }
 
 /// The name and the source of every brief.
@@ -34,14 +44,14 @@ pub(super) fn slugs(text: &CanvasText) -> Vec<String> {
 
 impl Opened {
     /// The error is a sentence for the reader.
-    pub(super) fn at(wanted: Option<&str>, query: &Query, text: &CanvasText) -> Result<Opened, String> {
-        let named = briefs(text).find(|(slug, _)| wanted.is_none_or(|wanted| wanted == *slug));
-        let (slug, source) = named.ok_or_else(|| words::no_such_brief(wanted.unwrap_or_default(), &slugs(text)))?;
+    pub(super) fn at(wanted: &str, query: &Query, text: &CanvasText) -> Result<Opened, String> {
+        let named = briefs(text).find(|(slug, _)| wanted == *slug);
+        let (slug, source) = named.ok_or_else(|| words::no_such_brief(wanted, &slugs(text)))?;
         let document =
             |name| query.get(name).map(read_document).transpose().map_err(|why| words::unreadable(name, &why));
         let source = document(BRIEF)?.unwrap_or_else(|| source.to_owned());
         let brief = Brief::parse(&source).map_err(|why| words::unreadable(BRIEF, &why))?;
-        let design = document(DESIGN)?.map(|text| Design::parse(&text, &brief.workload(false))).transpose();
+        let design = document(DESIGN)?.map(|text| Topology::parse(&text, &brief.context(false))).transpose();
         let design = design
             .map_err(|problems| problems.first().map(|why| words::unreadable(DESIGN, why)).unwrap_or_default())?;
         let linked = design.map(|design| (design, query.get(SURPRISE) == Some("1")));
@@ -54,8 +64,12 @@ impl Opened {
         checksum.map_or_else(|| self.slug.clone(), |checksum| format!("custom-{checksum}"))
     }
 
+    pub(super) fn is_guided(&self) -> bool {
+        self.name() == GUIDED
+    }
+
     /// The inverse of [`Opened::at`].
-    pub(super) fn route(&self, design: Option<&Design>, is_surprised: bool) -> Route {
+    pub(super) fn route(&self, design: Option<&Topology>, is_surprised: bool) -> Route {
         let design = design.map(|design| write_document(&design.to_string()));
         let pairs = IN_LINKS.into_iter().zip([self.packed.clone(), design, is_surprised.then(|| "1".to_owned())]);
         let query = Query(pairs.filter_map(|(name, value)| Some((name.to_owned(), value?))).collect());

@@ -3,7 +3,8 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use kafka_lab::design::{Attack, Case, Finding, Fix, IsrSnapshot, Promise, SearchCache, Sizing, Verdict};
+use kafka_lab::design::{Design, IsrSnapshot, Promise, SearchCache, Verdict};
+use kafka_lab_design::topology::{Attack, Case, Finding, Fix, System};
 use leptos::prelude::*;
 
 use crate::platform::slices::Slices;
@@ -13,11 +14,11 @@ thread_local!(pub(super) static SEARCHED: RefCell<SearchCache> = RefCell::defaul
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Target {
-    pub sizing: Arc<Sizing>,
-    pub launched: Option<Arc<Sizing>>,
+    pub system: Arc<System>,
+    pub launched: Option<Arc<System>>,
 }
 
-/// What the learner was told about the setting that breaks a promise.
+/// What the learner was told about the cause of a broken promise.
 #[derive(Clone, PartialEq)]
 pub(super) struct Cause {
     pub promise: usize,
@@ -37,6 +38,8 @@ pub(super) struct Attacking {
     pub causes: RwSignal<Vec<Cause>>,
     /// The reasons that the learner has been shown, in any attack.
     pub explained: RwSignal<Vec<String>>,
+    /// The promise whose details are shown.
+    pub expanded: RwSignal<Option<usize>>,
     pub is_running: RwSignal<bool>,
     /// How many states the search that is under way has seen.
     pub states: RwSignal<usize>,
@@ -59,30 +62,34 @@ impl Attacking {
         })
     }
 
-    pub(super) fn begin(self, target: Target, promises: Vec<Promise>, isr: Option<IsrSnapshot>) {
+    pub(super) fn begin(self, target: Target, promises: Vec<Promise>, isr: Option<(IsrSnapshot, Design)>) {
         let (last, findings) = (self.target.get_untracked(), self.findings.get_untracked());
         if last.as_ref() != Some(&target) {
             // The surprise changes the workload, so only attacks on the same side of the launch are compared.
-            let is_comparable = last.is_some_and(|last| last.launched == target.launched);
+            let is_comparable =
+                last.is_some_and(|last| last.launched == target.launched && last.system.gap().is_none());
             self.earlier.set(if is_comparable { findings } else { Vec::new() });
             self.causes.set(Vec::new());
         }
         self.target.set(Some(target.clone()));
         self.findings.set(Vec::new());
+        self.expanded.set(None);
         self.is_running.set(true);
-        let Target { sizing, launched } = target;
-        let design = sizing.design.clone();
-        let attack = move |it: Promise| (Attack::since_launch(&sizing, &it.check, launched.as_deref()), it);
+        let Target { system, launched } = target;
+        let is_connected = system.gap().is_none();
+        let attack = move |it: Promise| (Attack::new(Arc::clone(&system), &it.check, launched.clone()), it);
         let mut attacks = promises.into_iter().map(attack).peekable();
         self.slices.run(move || {
             let Some((attack, promise)) = attacks.peek_mut() else {
+                let broken = self.findings.read_untracked().iter().position(|(_, it)| !it.verdict.is_kept());
+                self.expanded.set(broken.filter(|_| is_connected));
                 self.is_running.set(false);
                 return false;
             };
             self.states.set(attack.states());
-            if let Some(mut finding) = SEARCHED.with_borrow_mut(|searched| searched.find(attack)) {
-                if let Some(isr) = &isr {
-                    finding.verdict = isr.qualify(&design, &promise.check, finding.verdict);
+            if let Some(mut finding) = SEARCHED.with_borrow_mut(|searched| attack.work(searched)) {
+                if let Some((isr, design)) = &isr {
+                    finding.verdict = isr.qualify(design, &promise.check, finding.verdict);
                 }
                 self.findings.update(|findings| findings.push((promise.clone(), finding)));
                 attacks.next();
@@ -118,8 +125,8 @@ impl Attacking {
     }
 
     pub(super) fn case(self, place: usize) -> Option<Case> {
-        let Target { sizing, launched } = self.target.get_untracked()?;
+        let Target { system, launched } = self.target.get_untracked()?;
         let (promise, finding) = self.findings.read_untracked().get(place).cloned()?;
-        Some(Case { sizing, launched, check: promise.check, finding })
+        Some(Case { system, launched, check: promise.check, finding })
     }
 }

@@ -3,20 +3,26 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::design::{Design, Figure, IsrSnapshot, Knob, Migration, Part, Promise, Sizing, Verdict};
+use kafka_lab::design::{Design, Figure, IsrSnapshot, Outcome, Promise, Verdict};
+use kafka_lab_design::topology::{Finding, Replay, System, Topology};
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
 use super::attacking::{Attacking, Target};
 use super::blame::Blaming;
+use super::diagram::Focus;
+use super::editing::Editing;
 use super::panels::Tab;
-use super::{Notice, Score, Scored};
+use super::placement::raise_design;
+use super::player::{Player, Watched};
+use super::{Notice, Score, Scored, words};
 use crate::platform::content::CanvasText;
 use crate::platform::dom::find;
 use crate::platform::focus::{focus, focus_soon, focus_without_scrolling};
 use crate::platform::links::whole_address;
 use crate::platform::storage::{Area, Keep};
 use crate::platform::work::in_memory;
+use crate::widgets::share::{self, ShareTarget};
 
 const DESIGN: &str = "design";
 const SURPRISED: &str = "surprised";
@@ -31,21 +37,25 @@ pub(super) struct Board {
     pub host: Option<Callback<Notice>>,
     history: RwSignal<History>,
     /// The design that went into production, under the workload of that time.
-    launched: RwSignal<Option<Arc<Sizing>>>,
+    launched: RwSignal<Option<Arc<System>>>,
     pub is_surprised: Memo<bool>,
-    pub sizing: Memo<Arc<Sizing>>,
+    pub system: Memo<Arc<System>>,
+    /// The system that is drawn. A replay shows the one that was attacked.
+    pub shown: Memo<Arc<System>>,
     pub figures: Memo<Vec<Figure>>,
     pub promises: Memo<Vec<Promise>>,
     pub attacking: Attacking,
     pub blaming: Blaming,
     /// Whether the last attack was on the design as it is now.
     pub is_current: Memo<bool>,
+    /// Whether it was on the same boxes and connections, so that its findings still point at the right ones.
+    pub has_same_structure: Memo<bool>,
     pub tab: RwSignal<Tab>,
-    /// The knob that is open.
-    pub knob: RwSignal<Option<(Part, Knob)>>,
-    /// The index of the promise whose run is playing.
-    pub watched: RwSignal<Option<usize>>,
-    /// The id of what opened the knob, the question or the run, which gets the focus back.
+    pub editing: Editing,
+    pub player: Player,
+    /// Notified when a written answer changes.
+    pub answered: Trigger,
+    /// The id of what opened the settings, the question or the replay, which gets the focus back.
     pub opener: StoredValue<String>,
     keep: Keep,
     pasted: PastedDesign,
@@ -60,14 +70,16 @@ struct PastedDesign {
 }
 
 impl PastedDesign {
-    fn isr_of(self, design: &Design) -> Option<IsrSnapshot> {
-        self.isrs.read().get(&design.topic.name)?.clone().filter(|isr| isr.applies_to(design))
+    fn isr_of(self, system: &System) -> Option<(IsrSnapshot, Design)> {
+        let design = &system.first_hop()?.design;
+        let isr = self.isrs.read().get(&design.topic.name)?.clone().filter(|isr| isr.applies_to(design))?;
+        Some((isr, design.clone()))
     }
 
-    fn figures(self, sizing: &Sizing) -> Vec<Figure> {
-        let mut figures = sizing.figures();
-        if let Some(isr) = self.isr_of(&sizing.design) {
-            isr.qualify_figures(&sizing.design, &mut figures);
+    fn figures(self, system: &System) -> Vec<Figure> {
+        let mut figures = system.figures();
+        if let Some((isr, design)) = self.isr_of(system) {
+            isr.qualify_figures(&design, &mut figures);
         }
         figures
     }
@@ -76,7 +88,7 @@ impl PastedDesign {
 /// Invariant: `now` is a place in `versions`.
 #[derive(Clone)]
 struct History {
-    versions: Vec<Design>,
+    versions: Vec<Topology>,
     now: usize,
 }
 
@@ -85,10 +97,10 @@ fn stored_as(opened: &Opened, what: &str) -> String {
 }
 
 /// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
-fn stored_launch(keep: Keep, opened: &Opened, saved: Option<&Design>) -> Option<Design> {
+fn stored_launch(keep: Keep, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
     keep.read_own(&stored_as(opened, SURPRISED)).filter(|flag| !flag.is_empty())?;
     let text = keep.read_own(&stored_as(opened, LAUNCHED));
-    text.and_then(|text| Design::parse(&text, &opened.brief.workload(false)).ok()).or_else(|| saved.cloned())
+    text.and_then(|text| Topology::parse(&text, &opened.brief.context(false)).ok()).or_else(|| saved.cloned())
 }
 
 impl Board {
@@ -100,28 +112,35 @@ impl Board {
         // If another tab has saved a different design, Undo leads to it.
         let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.text.get_untracked()];
         let kept =
-            kept.into_iter().flatten().filter_map(|text| Design::parse(&text, &opened.brief.workload(false)).ok());
+            kept.into_iter().flatten().filter_map(|text| Topology::parse(&text, &opened.brief.context(false)).ok());
         let (linked, is_surprised) = opened.linked.clone().unzip();
-        let mut versions: Vec<Design> = kept.chain(linked).collect();
+        let mut versions: Vec<Topology> = kept.chain(linked).collect();
         versions.dedup();
         if versions.is_empty() {
-            versions.push(opened.brief.start());
+            versions.push(opened.brief.start_topology());
         }
         let launched = match is_surprised {
             Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
             None => stored_launch(keep, &opened, versions.last()),
         };
-        let launched = RwSignal::new(launched.map(|it| Arc::new(Sizing::new(it, opened.brief.workload(false)))));
+        let launched = RwSignal::new(launched.map(|it| Arc::new(System::new(it, opened.brief.context(false)))));
         let is_surprised = Memo::new(move |_| launched.read().is_some());
+        let (editing, player) = (Editing::default(), Player::default());
+        editing.message.set((opened.linked.is_some() && versions.len() > 1).then(|| Ok(words::FROM_LINK.to_owned())));
         let history = RwSignal::new(History { now: versions.len() - 1, versions });
         // A host would hear of restored verdicts as if they were a new attack.
         let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(opened.name()) };
         let (tab, opened) = (RwSignal::new(Tab::first(&opened, host.is_some())), StoredValue::new(opened));
-        let sizing = Memo::new(move |_| {
-            let design = history.with(|history| history.versions[history.now].clone());
-            Arc::new(Sizing::new(design, opened.read_value().brief.workload(is_surprised.get())))
+        let system = Memo::new(move |last: Option<&Arc<System>>| {
+            let topology = history.with(|history| history.versions[history.now].clone());
+            let context = opened.read_value().brief.context(is_surprised.get());
+            Arc::new(match last.filter(|last| last.context == context) {
+                Some(last) => last.with_topology(topology),
+                None => System::new(topology, context),
+            })
         });
-        let target = move || Target { sizing: sizing.get(), launched: launched.get() };
+        let structure = |it: &System| (it.nodes().iter().map(|node| node.id).collect::<Vec<_>>(), it.edges());
+        let target = move || Target { system: system.get(), launched: launched.get() };
         Board {
             opened,
             text: StoredValue::new(text),
@@ -129,15 +148,20 @@ impl Board {
             history,
             launched,
             is_surprised,
-            sizing,
-            figures: Memo::new(move |_| pasted.figures(&sizing.get())),
+            system,
+            shown: Memo::new(move |_| player.watched.get().map_or_else(|| system.get(), |watched| watched.system)),
+            figures: Memo::new(move |_| pasted.figures(&system.get())),
             promises: Memo::new(move |_| opened.read_value().brief.promises(is_surprised.get())),
             attacking,
             blaming: Blaming::default(),
             is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
+            has_same_structure: Memo::new(move |_| {
+                attacking.target.get().is_some_and(|target| structure(&target.system) == structure(&system.get()))
+            }),
             tab,
-            knob: RwSignal::new(None),
-            watched: RwSignal::new(None),
+            editing,
+            player,
+            answered: Trigger::new(),
             opener: StoredValue::new(String::new()),
             keep,
             pasted,
@@ -154,19 +178,19 @@ impl Board {
     }
 
     /// The only way to change the design, apart from undo and redo.
-    pub(super) fn change(self, design: Design) {
-        if design != self.sizing.get_untracked().design {
+    pub(super) fn change(self, design: Topology) {
+        if design != self.system.get_untracked().topology {
             self.history.update(|history| {
                 history.versions.truncate(history.now + 1);
                 history.versions.push(design);
             });
-            self.travel(1);
+            self.move_in_history(1);
         }
     }
 
-    /// The pasted ISRs of this design's topic, if any replica is out of sync.
-    pub(super) fn isr_of(self, design: &Design) -> Option<IsrSnapshot> {
-        self.pasted.isr_of(design)
+    /// The pasted ISRs of this system's first topic and that topic's design, if any replica is out of sync.
+    pub(super) fn isr_of(self, system: &System) -> Option<(IsrSnapshot, Design)> {
+        self.pasted.isr_of(system)
     }
 
     pub(super) fn change_to_pasted(self, design: Design, isr: Option<IsrSnapshot>) {
@@ -174,6 +198,7 @@ impl Board {
         if self.pasted.isrs.write().insert(design.topic.name.clone(), isr.clone()).flatten() != isr {
             self.attacking.clear();
         }
+        let design = Topology::from_design(&design, &self.system.get_untracked().context);
         self.pasted.text.set(Some(design.to_string()));
         self.change(design);
     }
@@ -189,12 +214,20 @@ impl Board {
 
     pub(super) fn travel(self, steps: isize) {
         if untrack(|| self.can_travel(steps)) {
-            self.attacking.stop();
-            self.blaming.stop();
-            self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
-            let design = self.sizing.get_untracked().design.to_string();
-            if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
+            self.close();
+            self.move_in_history(steps);
         }
+    }
+
+    fn move_in_history(self, steps: isize) {
+        self.attacking.stop();
+        self.blaming.stop();
+        self.player.close();
+        self.editing.connecting.set(None);
+        self.editing.message.set(None);
+        self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
+        let design = self.system.get_untracked().topology.to_string();
+        if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
     }
 
     /// A design is saved with its launch, because its verdicts depend on both.
@@ -202,7 +235,7 @@ impl Board {
         self.store(DESIGN, design);
         match self.launched.get_untracked() {
             Some(launched) => {
-                self.store(LAUNCHED, &launched.design.to_string());
+                self.store(LAUNCHED, &launched.topology.to_string());
                 self.store(SURPRISED, "1");
             }
             None if self.stored(SURPRISED).is_some() => self.store(SURPRISED, ""),
@@ -211,19 +244,22 @@ impl Board {
     }
 
     pub(super) fn attack(self) {
-        let sizing = self.sizing.get_untracked();
-        let isr = untrack(|| self.isr_of(&sizing.design));
-        let target = Target { sizing, launched: self.launched.get_untracked() };
+        let system = self.system.get_untracked();
+        let isr = untrack(|| self.isr_of(&system));
+        let target = Target { system, launched: self.launched.get_untracked() };
         self.blaming.stop();
         self.attacking.begin(target, self.promises.get_untracked(), isr);
     }
 
     /// The same, and moves the focus to the verdicts. A narrow screen has them in a strip, so the design stays in view.
     pub(super) fn attack_in_view(self) {
-        self.knob.set(None);
+        self.dismiss();
         self.attack();
         request_animation_frame(|| match find(".canvas-strip").filter(|strip| strip.client_width() > 0) {
-            Some(strip) => focus_without_scrolling(&strip),
+            Some(strip) => {
+                focus_without_scrolling(&strip);
+                raise_design();
+            }
             None => focus(".canvas-status"),
         });
     }
@@ -231,7 +267,7 @@ impl Board {
     /// For a panel that needs verdicts: attacks each new version of the design for as long as the panel is there.
     pub(super) fn keep_attacking(self) {
         Effect::new(move |_| {
-            let _ = self.sizing.get();
+            let _ = self.system.get();
             if untrack(|| self.score().is_none() && !self.attacking.is_running.get()) {
                 self.attack();
             }
@@ -244,21 +280,18 @@ impl Board {
 
     /// Puts the design into production, which brings the surprise. With `false`, goes back to before that.
     pub(super) fn set_launched(self, is_launched: bool) {
-        let sizing = self.sizing.get_untracked();
-        self.knob.set(None);
-        self.launched.set(is_launched.then(|| Arc::clone(&sizing)));
+        let system = self.system.get_untracked();
+        self.dismiss();
+        self.launched.set(is_launched.then(|| Arc::clone(&system)));
         if !untrack(|| self.is_pasted()) {
-            self.save(&sizing.design.to_string());
+            self.save(&system.topology.to_string());
         }
         self.attack();
     }
 
     /// Why Kafka can't turn the launched design into this one, if it can't.
     pub(super) fn refusal(self) -> Option<String> {
-        match Migration::between(&*self.launched.get()?, &self.sizing.get()) {
-            Migration::Refused(why) => Some(why),
-            Migration::InPlace | Migration::MovesKeys(_) => None,
-        }
+        self.system.get().migration_refusal(&*self.launched.get()?)
     }
 
     /// None until every promise of the design as it is now has its verdict.
@@ -290,32 +323,45 @@ impl Board {
         opened.brief.promises(false).into_iter().chain(second_round).map(|promise| usize::from(promise.weight)).sum()
     }
 
-    pub(super) fn open_knob(self, part: Part, knob: Knob, opener: String) {
-        self.opener.set_value(opener);
-        self.knob.set(Some((part, knob)));
-    }
-
-    pub(super) fn watch(self, promise: usize) {
-        self.opener.set_value(format!("watch-{promise}"));
-        self.knob.set(None);
-        self.blaming.stop();
-        self.watched.set(Some(promise));
-    }
-
-    /// Closes the knob, the question or the run.
-    pub(super) fn close(self) {
-        let is_open = self.watched.get_untracked().or(self.blaming.asked.get_untracked()).is_some();
-        if is_open || self.knob.get_untracked().is_some() {
-            self.knob.set(None);
-            self.blaming.stop();
-            self.watched.set(None);
-            focus_soon(format!("#{}", self.opener.get_value()));
+    /// The broken promises that are pinned on the drawing, by their index. A gap breaks them all, and gets one pin.
+    pub(super) fn pins(self) -> Vec<(usize, Finding)> {
+        if !self.has_same_structure.get() || self.player.promise().is_some() {
+            return Vec::new();
         }
+        let findings = self.attacking.findings.get().into_iter().map(|(_, finding)| finding).enumerate();
+        let broken = findings.filter(|(_, finding)| matches!(finding.verdict.outcome, Outcome::Broken(..)));
+        broken.take(if self.system.get().gap().is_some() { 1 } else { usize::MAX }).collect()
+    }
+
+    /// Opens a promise's details, and plays its replay if it has one.
+    pub(super) fn watch(self, promise: usize) {
+        self.dismiss();
+        self.attacking.expanded.set(Some(promise));
+        let Some(case) = self.attacking.case(promise) else { return };
+        match Replay::new(&case.system, &case.finding) {
+            Some(replay) => {
+                self.opener.set_value(format!("watch-{promise}"));
+                self.player.watch(Watched {
+                    promise,
+                    focus: Focus::of(&case, &replay),
+                    system: case.system,
+                    replay: Arc::new(replay),
+                });
+            }
+            None => focus_soon(format!("#promise-{promise}")),
+        }
+    }
+
+    pub(super) fn share_targets(self) -> Vec<ShareTarget> {
+        let opened = self.opened.read_value();
+        let design = opened.route(Some(&self.system.get().topology), self.is_surprised.get());
+        let routes = [(share::words::DESIGN, design), (share::words::BRIEF, opened.route(None, false))];
+        routes.map(|(label, route)| ShareTarget::new(label, &opened.brief.title, route)).to_vec()
     }
 
     /// The address that opens this design.
     pub(super) fn link(self) -> String {
-        whole_address(&self.opened.read_value().route(Some(&self.sizing.get().design), self.is_surprised.get()))
+        whole_address(&self.opened.read_value().route(Some(&self.system.get().topology), self.is_surprised.get()))
     }
 
     pub(super) fn tell(self, notice: Notice) {

@@ -1,17 +1,21 @@
 //! The brief: the problem, its surprise, how the design is doing, and what to do next.
 
 use kafka_lab::design::{Brief, Surprise};
+use leptos::html::Div;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
 
-use super::address::{OWN, briefs, slugs};
+use super::address::{OWN, slugs};
 use super::board::Board;
+use super::gallery::Gallery;
+use super::gauges::Gauges;
 use super::panels::Tab;
 use super::promises::{Promises, Strip};
 use super::{attack_words, words};
 use crate::platform::course::SceneId;
+use crate::platform::dom::{observe_size, set_style_px};
 use crate::platform::focus::focus_soon;
 use crate::platform::links::href;
-use crate::platform::progress::Progress;
 use crate::platform::route::Route;
 
 #[component]
@@ -21,33 +25,39 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
     let audit = (board.host.is_none() && board.opened.read_value().slug == OWN)
         .then(|| view! { <p><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
     view! {
-        <article class="canvas-brief">
-            {board.host.is_none().then(|| view! { <Picker board/> })}
-            <h2 class="canvas-title" tabindex="-1">{title}</h2>
-            <p class="lead">{lead}</p>
-            {audit}
-            {move || surprise()}
-            <p class="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
-            <Promises board/>
+        <div class="canvas-brief">
+            <div class="canvas-intro">
+                <Phases board/>
+                <h2 class="canvas-title" tabindex="-1">{title}</h2>
+                <p class="lead">{lead}</p>
+                {board.host.is_none().then(|| view! { <Gallery board/> })}
+                {audit}
+                {move || surprise()}
+            </div>
+            <div class="canvas-verdicts">
+                <p class="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
+                <Promises board/>
+                <Gauges board/>
+            </div>
             <NextStep board/>
-        </article>
+        </div>
     }
 }
 
 #[component]
-fn Picker(board: Board) -> impl IntoView {
-    let (progress, text, here) = (Progress::use_context(), board.text.get_value(), board.opened.read_value().name());
-    let items = briefs(&text).filter_map(|(slug, source)| {
-        let Brief { title, lead, .. } = Brief::parse(source).ok()?;
-        let (address, current) = (href(&Route::beat(SceneId::CANVAS, slug)), (slug == here).then_some("step"));
-        let (slug, summary) = (slug.to_owned(), lead.split_inclusive(". ").next().map(str::to_owned));
-        let solved = move || progress.is_solved(SceneId::CANVAS, &slug).then_some(words::SOLVED_MARK);
-        Some(view! {
-            <li><a href=address aria-current=current>{title}</a>{move || solved()}<p class="note">{summary}</p></li>
-        })
+fn Phases(board: Board) -> impl IntoView {
+    let [build, attack, launch, defend] = words::PHASES;
+    let current = Memo::new(move |_| match board.score() {
+        Some(score) if score.solved => defend,
+        score if board.is_surprised.get() || score.as_ref().is_some_and(|it| it.points == it.total) => launch,
+        _ if board.system.get().gap().is_none() && board.attacking.target.read().is_some() => attack,
+        _ => build,
     });
-    let items = items.collect_view();
-    view! { <details class="canvas-picker"><summary>{words::OTHER_BRIEFS}</summary><ol>{items}</ol></details> }
+    let has_launch = board.opened.read_value().brief.surprise.is_some();
+    let phases = words::PHASES.into_iter().filter(|phase| has_launch || *phase != launch).zip(1..).map(|(phase, number)| {
+        view! { <li aria-current=move || (current.get() == phase).then_some("step")>{format!("{number} {phase}")}</li> }
+    });
+    view! { <ol class="canvas-phases">{phases.collect_view()}</ol> }
 }
 
 fn surprised(board: Board, Surprise { title, says, story, source, .. }: Surprise) -> AnyView {
@@ -73,6 +83,7 @@ fn surprised(board: Board, Surprise { title, says, story, source, .. }: Surprise
 
 fn status(board: Board) -> String {
     match board.score() {
+        Some(_) if board.system.get().gap().is_some() => words::NOT_CONNECTED,
         Some(score) if score.points < score.total => {
             let kept = score.promises.iter().filter(|promise| promise.kept).count();
             return words::score(kept, score.promises.len(), score.points, score.total);
@@ -92,6 +103,19 @@ enum Step {
     Stop,
     Ship,
     Record,
+}
+
+/// Tells the style sheet how high the bar is. On a narrow screen, the open promise sits on top of it.
+fn use_dock_height() -> NodeRef<Div> {
+    let dock = NodeRef::<Div>::new();
+    Effect::new(move |_| {
+        let (dock, column) = (dock.get()?, dock.get()?.parent_element()?);
+        let observed = dock.clone();
+        let measure = move || set_style_px(column.unchecked_ref(), "--dock-height", dock.client_height().into());
+        observe_size(&observed, Box::new(measure));
+        Some(())
+    });
+    dock
 }
 
 /// One button leads through the whole brief.
@@ -118,7 +142,7 @@ fn NextStep(board: Board) -> impl IntoView {
         }
         Step::Record => {
             board.tab.set(Tab::Record);
-            focus_soon(".trade-off textarea");
+            focus_soon(".canvas-record textarea");
         }
     };
     let here = board.opened.read_value().name();
@@ -135,7 +159,7 @@ fn NextStep(board: Board) -> impl IntoView {
         }
     });
     view! {
-        <div class="canvas-next">
+        <div class="canvas-next" node_ref=use_dock_height()>
             <Strip board/>
             <button class="button primary" type="button" on:click=press>{move || label()}</button>
             {next}

@@ -9,8 +9,8 @@ use super::words;
 #[component]
 pub(super) fn Gauges(board: Board) -> impl IntoView {
     let gauges = move || {
-        let sizing = board.sizing.get();
-        board.promises.read().iter().filter_map(|promise| Gauge::of(&sizing, &promise.check)).map(bar).collect_view()
+        let system = board.system.get();
+        board.promises.read().iter().filter_map(|promise| system.gauge(&promise.check)).map(bar).collect_view()
     };
     view! { <div class="canvas-gauges">{move || gauges()}</div> }
 }
@@ -26,7 +26,7 @@ fn bar(gauge: Gauge) -> AnyView {
     let mut start = 0;
     let segments = gauge.parts.map(|(_, amount)| {
         start += amount;
-        view! { <rect x=percent(start - amount) y="3" width=percent(amount) height="10"/> }
+        view! { <rect x=percent(start - amount) y="4" width=percent(amount) height="8"/> }
     });
     let legend = gauge.parts.map(|(name, amount)| view! { <li>{format!("{name} {}", gauge.format(amount))}</li> });
     let reading = words::against_limit(&gauge.format(total), &gauge.format(limit), total > limit);
@@ -37,7 +37,7 @@ fn bar(gauge: Gauge) -> AnyView {
                 <b class:canvas-bad={total > limit}>{reading}</b>
             </p>
             <svg aria-hidden="true" width="100%" height="16">
-                <rect y="3" width="100%" height="10"/>
+                <rect y="4" width="100%" height="8"/>
                 <g class="canvas-segments">{segments.into_iter().collect_view()}</g>
                 <line x1=percent(limit) x2=percent(limit) y1="0" y2="16"/>
             </svg>

@@ -1,6 +1,6 @@
-//! Scene 09, the design canvas: a brief, a picture with knobs, attacks, and what can be taken away.
+//! Scene 09, the design canvas: a brief, a system to assemble, attacks, and what can be taken away.
 //!
-//! `kafka_lab::design` computes and judges everything. All but the heading is loaded late.
+//! `kafka_lab_design` computes and judges everything. All but the heading is loaded late.
 
 mod address;
 #[path = "../../../content/attack.rs"]
@@ -9,15 +9,20 @@ mod attacking;
 mod blame;
 mod board;
 mod brief;
+mod diagram;
+mod editing;
+mod gallery;
 mod gauges;
+mod guide;
 mod page;
 mod panels;
-mod picture;
+mod placement;
+mod player;
 mod promises;
+mod stage;
 #[cfg(test)]
 #[cfg(feature = "ssr")]
 mod tests;
-mod watch;
 #[path = "../../../content/canvas.rs"]
 pub(crate) mod words;
 
@@ -25,8 +30,12 @@ use leptos::prelude::*;
 use serde::Serialize;
 
 use crate::platform::course::SceneId;
+use crate::platform::fetch::late_address;
 use crate::platform::late::{Late, chunk};
 use crate::platform::route::Route;
+
+/// The hosted site's name for the sheets in `web/style/canvas`.
+pub(crate) const STYLE: &str = "canvas.css";
 
 /// What the page around an embedded canvas is told.
 #[derive(Clone, Debug)]
@@ -84,12 +93,10 @@ pub fn CanvasPage(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl 
         true => view! { <div class="canvas-late"><page::Page route host/></div> }.into_any(),
         false => view! { <Late class="canvas-late" part=move || canvas(route, host)/> }.into_any(),
     };
+    let style = cfg!(feature = "csr").then(|| late_address(STYLE)).flatten();
     view! {
-        <div class="canvas-head">
-            <h1 tabindex="-1">{SceneId::CANVAS.entry().title}</h1>
-            <p class="note">{words::LEAD}</p>
-            {cfg!(feature = "ssr").then(|| view! { <p class="note">{words::NEEDS_SCRIPT}</p> })}
-        </div>
+        {style.map(|sheet| view! { <link rel="stylesheet" href=sheet/> })}
+        <h1 class="unseen" tabindex="-1">{SceneId::CANVAS.entry().title}</h1>
         {canvas}
     }
 }

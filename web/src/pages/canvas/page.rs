@@ -1,29 +1,24 @@
-//! The canvas as a whole: the brief on one side, the picture and its panels on the other, or a run in their place.
+//! The canvas as a whole: the brief on one side, the stage and its panels on the other.
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::address::{OWN, Opened, slugs};
-use super::blame::Guess;
+use super::address::{OWN, Opened, default_slug, slugs};
 use super::board::Board;
 use super::brief::BriefColumn;
-use super::gauges::Gauges;
 use super::panels::{Editor, Panels};
-use super::picture::Picture;
-use super::watch::Watch;
+use super::stage::Stage;
 use super::{Notice, words};
 use crate::platform::content::{CanvasText, Content, fetch_error};
 use crate::platform::course::SceneId;
-use crate::platform::events::use_window_event;
-use crate::platform::focus::focus_soon;
+use crate::platform::events::{closest, use_window_event};
+use crate::platform::focus::{catch_focus, focus_soon};
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::route::{Query, Route};
 use crate::platform::words::notices;
 use crate::widgets::audit::take_chosen_topic;
-use crate::widgets::controls::guarded_button;
-use crate::widgets::share::{self, ShareButton, ShareTarget};
 
 #[component]
 pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl IntoView {
@@ -57,7 +52,7 @@ pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl
 
 fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> AnyView {
     host.inspect(|host| host.run(Notice::Opened { briefs: slugs(&text) }));
-    match Opened::at(slug, query, &text) {
+    match Opened::at(slug.unwrap_or_else(|| default_slug(query, host.is_some())), query, &text) {
         Ok(opened) => view! { <Canvas board=Board::new(opened, text, host)/> }.into_any(),
         Err(says) => {
             host.inspect(|host| host.run(Notice::Unreadable(says.clone())));
@@ -82,38 +77,29 @@ fn Canvas(board: Board) -> impl IntoView {
         });
     }
     use_window_event(leptos::ev::keydown, move |event| {
-        let is_in_text = event_target::<web_sys::Element>(&event).tag_name() == "TEXTAREA";
+        let is_shortcut =
+            (event.ctrl_key() || event.meta_key()) && closest(&event, "input, textarea, dialog").is_none();
         match event.key().as_str() {
             "Escape" => board.close(),
-            "z" | "Z" if (event.ctrl_key() || event.meta_key()) && !is_in_text => {
+            key @ ("z" | "Z" | "y") if is_shortcut => {
                 event.prevent_default();
-                board.close();
-                board.travel(if event.shift_key() { 1 } else { -1 });
+                board.travel(if event.shift_key() || key == "y" { 1 } else { -1 });
+                catch_focus(".design");
             }
             _ => {}
         }
     });
-    let isr_warning = move || {
-        let design = &board.sizing.get().design;
-        board.isr_of(design).map(|isr| view! { <p class="canvas-isr canvas-bad">{isr.warning(design)}</p> })
-    };
     view! {
-        <div class="canvas" hidden=move || board.watched.with(Option::is_some)>
+        <div class="canvas" class:is-busy=move || board.is_busy()
+            class:is-watching=move || board.player.promise().is_some()>
             <BriefColumn board/>
             <div class="canvas-work">
-                <section class="canvas-stage" aria-label=words::PICTURE>
-                    <Tools board/>
-                    {move || isr_warning()}
-                    {move || board.blaming.asked.get().map(|promise| view! { <Guess board promise/> })}
-                    <Picture board is_live=true/>
-                    <Gauges board/>
-                </section>
+                <Stage board/>
                 <Panels board/>
                 // An embedded canvas stays with the brief that its teacher chose.
                 {board.host.is_none().then(|| view! { <Editor board/> })}
             </div>
         </div>
-        {move || board.watched.get().map(|promise| view! { <Watch board promise/> })}
     }
 }
 
@@ -132,7 +118,7 @@ fn report(board: Board) {
         untrack(|| {
             let is_solved = progress.is_solved(SceneId::CANVAS, &board.opened.read_value().slug);
             let is_fresh = board.host.is_none() && board.attacking.target.with(Option::is_none);
-            if is_of_course && is_solved && is_fresh && board.is_surprised.get() {
+            if is_of_course && is_solved && is_fresh && !board.has_surprise_left() {
                 board.attack();
             }
         });
@@ -146,37 +132,4 @@ fn report(board: Board) {
         }
         board.tell(Notice::Attacked(score));
     });
-}
-
-#[component]
-fn Tools(board: Board) -> impl IntoView {
-    let is_untouched = RwSignal::new(true);
-    Effect::new(move |before: Option<()>| {
-        let _ = board.sizing.get();
-        is_untouched.set(before.is_none());
-    });
-    let hint = move || match board.opened.read_value().linked {
-        Some(_) if is_untouched.get() && board.can_travel(-1) => words::FROM_LINK,
-        _ if board.is_pasted() => words::FROM_PASTE,
-        _ => words::HINT,
-    };
-    let travel = move |steps, label: &'static str| {
-        guarded_button("button-plain", label, move || board.can_travel(steps), move || board.travel(steps))
-    };
-    let targets = move || {
-        let opened = board.opened.read_value();
-        let design = opened.route(Some(&board.sizing.get().design), board.is_surprised.get());
-        let routes = [(share::words::DESIGN, design), (share::words::BRIEF, opened.route(None, false))];
-        routes.map(|(label, route)| ShareTarget::new(label, &opened.brief.title, route)).to_vec()
-    };
-    let start_over = move |_| board.change(board.opened.with_value(|opened| opened.brief.start()));
-    view! {
-        <div class="canvas-tools">
-            <p class="note">{move || hint()}</p>
-            {travel(-1, words::UNDO)}
-            {travel(1, words::REDO)}
-            <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
-            <ShareButton targets/>
-        </div>
-    }
 }

@@ -1,7 +1,8 @@
 //! The promises, each with its verdict. A broken one keeps its reason while the design is being repaired.
 
-use kafka_lab::design::{Outcome, Promise, Verdict};
+use kafka_lab::design::{Outcome, Promise};
 use kafka_lab::words::count;
+use kafka_lab_design::topology::{Finding, NodeId};
 use leptos::prelude::*;
 
 use super::board::Board;
@@ -30,20 +31,40 @@ pub(super) fn Strip(board: Board) -> impl IntoView {
     view! {
         <div class="canvas-strip" role="group" aria-label=words::VERDICTS tabindex="-1">
             <For each=move || 0..board.promises.with(Vec::len) key=|place| *place
-                children=move |place| pin(board, place)/>
+                children=move |place| pin(board, place, toggle)/>
         </div>
     }
 }
 
-/// A promise's number, as a button that leads to it.
-pub(super) fn pin(board: Board, place: usize) -> AnyView {
+/// The promises whose harm shows at this box.
+#[component]
+pub(super) fn Pins(board: Board, node: NodeId) -> impl IntoView {
+    let here = move || board.pins().into_iter().filter(move |(_, finding)| finding.at == node).map(|(place, _)| place);
+    view! {
+        <div class="design-pins">
+            <For each=here key=|place| *place children=move |place| pin(board, place, Board::watch)/>
+        </div>
+    }
+}
+
+/// Shows or hides a promise's details.
+fn toggle(board: Board, place: usize) {
+    let is_open = !board.dismiss() && board.attacking.expanded.get_untracked() == Some(place);
+    board.attacking.expanded.set((!is_open).then_some(place));
+    if !is_open {
+        focus_soon(format!("#promise-{place}"));
+    }
+}
+
+/// A promise's number, as a button.
+fn pin(board: Board, place: usize, press: fn(Board, usize)) -> AnyView {
     let label = move || {
         let says = board.promises.read().get(place).map(|promise| promise.says.clone()).unwrap_or_default();
         words::pin(place + 1, outcome(board, place).map_or(words::NOT_ATTACKED, Outcome::word), &says)
     };
     view! {
         <button class="canvas-pin" type="button" aria-label=move || label() title=move || label()
-            on:click=move |_| focus_soon(format!("#promise-row-{place}"))>{move || badge(board, place)}</button>
+            on:click=move |_| press(board, place)>{move || badge(board, place)}</button>
     }
     .into_any()
 }
@@ -63,7 +84,16 @@ fn badge(board: Board, place: usize) -> AnyView {
 
 fn row(board: Board, place: usize, promise: Promise) -> AnyView {
     let attacking = board.attacking;
-    let verdict = Memo::new(move |_| attacking.verdict(place));
+    // A gap breaks every promise for the same reason, which the stage gives once.
+    let finding = Memo::new(move |_| {
+        attacking.target.get().filter(|target| target.system.gap().is_none())?;
+        attacking.findings.read().get(place).map(|(_, finding)| finding.clone())
+    });
+    let is_expanded = Memo::new(move |_| attacking.expanded.get() == Some(place));
+    let harm = move || {
+        let finding = finding.get().filter(|finding| matches!(finding.verdict.outcome, Outcome::Broken(..)))?;
+        Some(view! { <p class="canvas-harm">{words::harm(&finding.harm, board.is_current.get())}</p> })
+    };
     let progress = move || {
         let is_next = attacking.is_running.get() && attacking.findings.with(Vec::len) == place;
         let states = move || count(attacking.states.get(), "state") + words::SEARCHED;
@@ -74,16 +104,19 @@ fn row(board: Board, place: usize, promise: Promise) -> AnyView {
         Some(view! { <p class="canvas-effect" class:is-good=is_good>{says}</p> })
     };
     view! {
-        <li id=format!("promise-row-{place}") tabindex="-1" data-promise=promise.id
+        <li data-promise=promise.id class:is-expanded=move || is_expanded.get()
             data-outcome=move || outcome(board, place).map(Outcome::word)>
-            {move || badge(board, place)}
-            <p>
-                <span id=format!("promise-{place}")>{promise.says}</span> " "
-                <span class="canvas-weight">{count(promise.weight, "point")}</span>
-            </p>
+            <button class="canvas-promise" type="button" id=format!("promise-{place}")
+                aria-expanded=move || is_expanded.get().to_string() on:click=move |_| toggle(board, place)>
+                {move || badge(board, place)} {promise.says}
+            </button>
             {move || progress()}
-            {move || effect()}
-            {move || verdict.get().map(|verdict| reason(board, place, &verdict))}
+            {move || harm()}
+            {move || finding.read().is_some().then(effect)}
+            <div class="canvas-details" hidden=move || !is_expanded.get()>
+                {move || finding.get().map(|finding| details(board, place, &finding))}
+                <p class="canvas-weight">{count(promise.weight, "point")}</p>
+            </div>
         </li>
     }
     .into_any()
@@ -105,38 +138,34 @@ pub(super) fn mark(outcome: Option<Outcome>) -> AnyView {
     view! { <span class="canvas-mark" role="img" aria-label=word data-is=outcome.map(Outcome::word)></span> }.into_any()
 }
 
-fn reason(board: Board, place: usize, verdict: &Verdict) -> AnyView {
-    let (says, about) = (verdict.says.clone(), format!("promise-{place}"));
-    let last_time = move || (!board.is_current.get()).then_some(words::LAST_TIME);
-    // Without a run to watch, the figures are the learner's only evidence.
-    let has_run = verdict.script.is_some();
-    let text = move || match has_run && !board.is_revealed(place) {
-        true => attack_words::UNDIAGNOSED.to_owned(),
-        false => says.clone(),
-    };
-    let says = view! { <p class="canvas-reason">{move || last_time()} {move || text()}</p> };
-    match verdict.outcome {
-        Outcome::Kept => view! { <details><summary>{words::HOW_CHECKED}</summary>{says}</details> }.into_any(),
-        Outcome::Unknown => says.into_any(),
-        Outcome::Broken(..) => {
-            let cause = move || match board.blaming.trying.get() == Some(place) {
-                true => Some(attack_words::CHECKING.to_owned()),
-                false => board.attacking.cause(place).map(|cause| cause.says),
-            };
-            view! {
-                {says}
-                <p class="canvas-cause">{move || cause()}</p>
-                <p class="canvas-row">
-                    <button class="canvas-link" type="button" id=format!("watch-{place}") hidden=!has_run
-                        aria-describedby=about.clone() on:click=move |_| board.watch(place)>{words::WATCH}</button>
-                    <button class="canvas-link" type="button" id=format!("guess-{place}") aria-describedby=about.clone()
-                        hidden=move || board.attacking.cause(place).is_some()
-                        on:click=move |_| board.ask_for_cause(place)>{attack_words::NAME_CAUSE}</button>
-                    <button class="canvas-link" type="button" id=format!("blame-{place}") aria-describedby=about.clone()
-                        on:click=move |_| board.hint(place)>{words::TO_KNOB}</button>
-                </p>
-            }
-            .into_any()
-        }
+fn details(board: Board, place: usize, finding: &Finding) -> AnyView {
+    let (says, has_run) = (finding.verdict.says.clone(), finding.has_run());
+    if !matches!(finding.verdict.outcome, Outcome::Broken(..)) {
+        let last_time = move || (!board.is_current.get()).then_some(words::LAST_TIME);
+        let heading = finding.verdict.is_kept().then_some(words::HOW_CHECKED);
+        return view! { <p class="canvas-reason"><b>{move || last_time().or(heading)}</b> {says}</p> }.into_any();
     }
+    // Without a run to watch, the figures are the learner's only evidence.
+    let reason = move || (!has_run || board.is_revealed(place)).then(|| says.clone());
+    let cause = move || match board.blaming.trying.get() == Some(place) {
+        true => Some(attack_words::CHECKING.to_owned()),
+        false => board.attacking.cause(place).map(|cause| cause.says),
+    };
+    let action = move |name: &str, label: &'static str, act: fn(Board, usize)| {
+        view! {
+            <button class="canvas-link" type="button" id=format!("{name}-{place}")
+                aria-describedby=format!("promise-{place}") on:click=move |_| act(board, place)>{label}</button>
+        }
+    };
+    let is_unknown = move || board.attacking.cause(place).is_none();
+    view! {
+        <p class="canvas-reason">{move || reason()}</p>
+        <p class="canvas-cause" id=format!("cause-{place}") tabindex="-1">{move || cause()}</p>
+        <p class="canvas-row" hidden=move || !board.has_same_structure.get()>
+            {has_run.then(|| action("watch", words::WATCH, Board::watch))}
+            {move || is_unknown().then(|| action("guess", attack_words::NAME_CAUSE, Board::ask_for_cause))}
+            {action("hint", attack_words::HINT, Board::hint)}
+        </p>
+    }
+    .into_any()
 }

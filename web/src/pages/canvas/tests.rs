@@ -1,95 +1,125 @@
 //! Checks what the canvas shows for the course's briefs.
 
-use kafka_lab::design::{Attack, Brief, Check, Knob, Part, Replay, SearchCache, Sizing, answered_trade_offs};
-use kafka_lab::event::EventKind;
-use kafka_lab::groups::member::MemberTurn;
-use kafka_lab::summary::{FindingKind, Summary};
-use kafka_lab_sim::scenario::Scenario;
+use std::sync::Arc;
 
+use kafka_lab::design::{Attack, Brief, Check, Knob, Replay, Sizing};
+use kafka_lab_design::topology::{Edit, LiveModel, NodeId, NodeKind, System};
+
+use super::address::{GUIDED, default_slug};
+use super::diagram::{self, Contents, Layout};
+use crate::drawing::stage::shape::{Bounds, grow, rect};
 use crate::platform::content::{CanvasText, packed};
-use crate::playback::synced::{Side, SyncedRuns};
-use crate::widgets::attack_replay::received;
+use crate::platform::route::Query;
+
+/// The drawing's width on a phone, a slide, a tablet and a desktop.
+const WIDTHS: [f64; 4] = [390.0, 688.0, 820.0, 1050.0];
 
 fn content() -> CanvasText {
     postcard::from_bytes(packed::file(CanvasText::FILE).unwrap()).unwrap()
 }
 
+fn brief(wanted: &str) -> Brief {
+    Brief::parse(&content().briefs.iter().find(|(slug, _)| slug == wanted).unwrap().1).unwrap()
+}
+
 fn payments() -> Brief {
-    Brief::parse(&content().briefs[0].1).unwrap()
+    brief("payments")
 }
 
-fn finish<T>(work: impl FnMut() -> Option<T>) -> T {
-    std::iter::repeat_with(work).flatten().next().unwrap()
+fn edited(system: &System, edit: &Edit) -> System {
+    let mut topology = system.topology.clone();
+    _ = topology.apply(edit, &system.context);
+    system.with_topology(topology)
 }
 
-/// Whether the player shows the design's names, and the harm that the check is about.
-fn shows_verdict(sizing: &Sizing, check: &Check, replay: &Replay) -> bool {
-    let script = Scenario::parse(&replay.script).scenario;
-    let (run, mut playback) = (script.play(), SyncedRuns::new(&[Side::new("", &script)], "show", &[]));
-    let end_ms = playback.duration_ms();
-    let (last, summary, received) = (playback.snapshot(0, end_ms), Summary::of(&run, run.len()), received(&run));
-    let (state, design) = (&last.frame.state, &sizing.design);
-    let mut members = state.groups.iter().flat_map(|group| &group.members);
-    let has_names = state.brokers.iter().all(|broker| {
-        broker.zone.is_some_and(|zone| design.cluster.zones().contains(&zone.as_str()))
-            && broker.replicas.iter().all(|replica| replica.partition.topic.as_str() == design.topic.name)
-    }) && state.producers[0].node.name.contains(&sizing.workload.source.replace(' ', "-"))
-        && members.clone().all(|member| design.groups.iter().any(|group| member.node.name.contains(&group.name)));
-    let time_of = |is_it: fn(&EventKind) -> bool| run.events().iter().find(|it| is_it(&it.kind)).map(|it| it.tick.0);
-    let (counts, skipped) = (last.counts, summary.records(FindingKind::Skipped));
-    let is_harmed = match check {
-        Check::Durable { .. } => counts.lost > 0,
-        Check::Available { .. } => {
-            state.brokers.len() == design.cluster.brokers.len()
-                && (counts.sent / 2..counts.sent).contains(&counts.read)
-                && !last.findings.is_empty()
+/// Every box is drawn, nothing leaves the picture, and no box, label or wire runs into another box or label.
+fn assert_legible(system: &System, contents: &Contents) {
+    for width in WIDTHS {
+        let (layout, design) = (Layout::new(system, width), format!("at {width}:\n{}", system.topology));
+        assert_eq!((layout.nodes.len(), layout.wires.len()), (system.nodes().len(), system.edges().len()), "{design}");
+        let shapes = diagram::shapes(&layout, contents);
+        // A note has an opaque plate.
+        let plain = shapes.iter().filter(|shape| !shape.key.starts_with("note-"));
+        let labels: Vec<_> = plain.flat_map(|shape| shape.text_bounds()).collect();
+        let boxes: Vec<_> = layout.nodes.iter().map(|placed| (placed.node.name.as_str(), placed.bounds)).collect();
+        let is_inside = |it: Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= width && it.bottom() <= layout.height;
+        for all in [&labels, &boxes] {
+            for (index, (name, bounds)) in all.iter().enumerate() {
+                assert!(is_inside(*bounds), "{name} is clipped {design}");
+                assert_eq!(all[..index].iter().find(|(_, other)| other.overlaps(*bounds)), None, "{name} {design}");
+            }
         }
-        Check::Ordered { .. } => !received.is_sorted(),
-        Check::StoredOnce => counts.duplicated > 0,
-        Check::AtLeastOnce { .. } if skipped > 0 => true,
-        Check::ExactlyOnce { .. } => counts.duplicated + counts.lost + skipped > 0,
-        Check::AtLeastOnce { .. } | Check::Replay { .. } | Check::Rebuild { .. } => {
-            !received.is_empty() && !received.contains(&"ada 50".to_owned())
+        for ends in layout.wires.iter().flat_map(|wire| wire.points.windows(2)) {
+            let (from, to) = (ends[0], ends[1]);
+            let line = rect(from.x.min(to.x), from.y.min(to.y), (from.x - to.x).abs(), (from.y - to.y).abs());
+            assert!(is_inside(line), "a wire is clipped {design}");
+            assert_eq!(boxes.iter().find(|(_, it)| grow(*it, -1.0).overlaps(line)), None, "a wire {design}");
         }
-        Check::Deletes { .. } => received.len() > 1 && received[0] == "ada 50" && !received.contains(&"ada".to_owned()),
-        Check::KeepsUp => counts.read > 0 && members.any(|member| member.backlog.records > 1),
-        Check::Latency { ms } => {
-            let sent = time_of(|kind| matches!(kind, EventKind::RecordAccumulated { .. })).unwrap();
-            time_of(|kind| matches!(kind, EventKind::Acknowledged { .. })).is_some_and(|at| at - sent > i64::from(*ms))
-        }
-        Check::Deploys { .. } => (0..end_ms).step_by(500).any(|ms| {
-            let group = playback.snapshot(0, ms).frame.state.groups.first().and_then(|group| group.node.clone());
-            group.is_some_and(|node| node.notes.iter().any(|note| matches!(note, kafka_lab::cluster::Note::Unread(_))))
-        }),
-        Check::SlowRecords { .. } => {
-            time_of(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })).is_some()
-        }
-        Check::Fits | Check::Recovers { .. } | Check::Budget { .. } => false,
-    };
-    has_names && is_harmed
+    }
 }
 
 #[test]
-fn every_played_attack_shows_its_verdict_under_the_designs_names() {
-    let (mut cache, mut failures) = (SearchCache::default(), String::new());
-    for (slug, source) in content().briefs {
-        let (brief, mut played) = (Brief::parse(&source).unwrap(), 0);
-        let tempting = brief.tempting.iter().map(|example| (brief.design_of(example), example.neglects.as_ref()));
-        for (design, only) in tempting.chain([(brief.start(), None)]) {
-            let sizing = Sizing::new(design, brief.workload(true));
-            for promise in brief.promises(true).iter().filter(|promise| only.is_none_or(|id| *id == promise.id)) {
-                let mut attack = Attack::new(&sizing, &promise.check);
-                let verdict = finish(|| cache.work(&mut attack));
-                let Some(replay) = Replay::new(&sizing, Some(&promise.check), &verdict) else { continue };
-                played += 1;
-                if !shows_verdict(&sizing, &promise.check, &replay) {
-                    failures += &format!("{slug}/{}: {:?}\n", promise.id, replay.script);
-                }
-            }
+fn every_briefs_start_and_solutions_are_legible_while_they_run() {
+    for (_, source) in content().briefs {
+        let brief = Brief::parse(&source).unwrap();
+        for topology in brief.solutions().into_iter().chain([brief.start_topology()]) {
+            let system = Arc::new(System::new(topology, brief.context(true)));
+            let mut model = LiveModel::new(Arc::clone(&system));
+            model.advance(10_000);
+            assert_legible(&system, &Contents { nodes: model.frame().nodes, ..Contents::default() });
         }
-        assert!(played > 0, "{slug}");
     }
-    assert!(failures.is_empty(), "{failures}");
+}
+
+#[test]
+fn the_largest_designs_are_legible_however_they_are_connected() {
+    use NodeKind::{Consumer, Processor, Relay, Topic};
+    let mut seed = 1_u32;
+    for slug in ["bad-records", "outbox", "order-matching"] {
+        let mut system = System::new(brief(slug).start_topology(), brief(slug).context(true));
+        for kind in [Topic, Processor, Consumer, Relay].repeat(6) {
+            system = edited(&system, &Edit::Add(kind));
+        }
+        let nodes = system.nodes();
+        let mut pick = || {
+            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            nodes[(seed >> 16) as usize % nodes.len()].id
+        };
+        for _ in 0..40 {
+            let mut topology = system.topology.clone();
+            (0..25).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
+            system = system.with_topology(topology);
+            assert_legible(&system, &Contents::default());
+        }
+    }
+}
+
+#[test]
+fn no_box_moves_while_the_first_system_is_assembled() {
+    let (topic, worker) = (NodeId::Topic(0), NodeId::Worker(0));
+    let mut system = System::new(brief(GUIDED).start_topology(), brief(GUIDED).context(false));
+    let corners = |system: &System| -> Vec<_> {
+        Layout::new(system, WIDTHS[3]).nodes.iter().map(|it| (it.node.id, it.bounds.x, it.bounds.y)).collect()
+    };
+    for edit in [
+        Edit::Add(NodeKind::Topic),
+        Edit::Connect(NodeId::Source, topic),
+        Edit::Add(NodeKind::Consumer),
+        Edit::Connect(topic, worker),
+        Edit::Connect(worker, NodeId::Destination(0)),
+    ] {
+        let before = corners(&system);
+        system = edited(&system, &edit);
+        assert!(before.iter().all(|corner| corners(&system).contains(corner)), "{edit:?}");
+    }
+    assert_eq!(system.gap(), None);
+}
+
+#[test]
+fn only_a_plain_address_opens_the_guided_brief() {
+    let (plain, linked) = (Query::default(), Query(vec![("design".to_owned(), "text".to_owned())]));
+    assert_eq!(default_slug(&plain, false), GUIDED);
+    assert_eq!([default_slug(&plain, true), default_slug(&linked, false)], ["payments"; 2]);
 }
 
 #[test]
@@ -98,30 +128,31 @@ fn a_name_that_scripts_cannot_use_falls_back_to_the_generic_run() {
     workload.source = "42 \u{5e97}\ncrash 1".to_owned();
     let sizing = Sizing::new(payments().start(), workload);
     let verdict = Attack::new(&sizing, &Check::StoredOnce).finish();
-    assert_eq!(Replay::new(&sizing, None, &verdict).unwrap().script, verdict.script.unwrap());
+    assert_eq!(Replay::new(&sizing, &verdict).unwrap().script, verdict.script.unwrap());
 }
 
 #[test]
-fn a_run_without_a_check_gets_names_but_no_zones() {
+fn an_audits_run_gets_names_but_no_zones() {
     let sizing = Sizing::new(payments().start(), payments().workload(false));
     let verdict = Attack::new(&sizing, &Check::Durable { failures: 1 }).finish();
-    let Replay { script, scale, .. } = Replay::new(&sizing, None, &verdict).unwrap();
-    assert!(script.contains("topic payments") && !script.contains("racks") && scale.is_none(), "{script}");
+    let Replay { script, .. } = Replay::new(&sizing, &verdict).unwrap();
+    assert!(script.contains("topic payments") && !script.contains("racks"), "{script}");
 }
 
 #[test]
 fn every_setting_that_the_course_teaches_links_to_a_step() {
     let lessons = content().lessons;
-    let mut unlinked: Vec<_> = payments().start().parts().flat_map(Part::knobs).copied().collect();
-    unlinked.retain(|knob| lessons.iter().all(|(name, _)| name != knob.name()));
-    unlinked.dedup();
-    assert_eq!(unlinked, [Knob::MaxInFlight, Knob::BrokerSize, Knob::RackAware, Knob::Upserts]);
+    let system = System::new(payments().start_topology(), payments().context(false));
+    let boxes = system.nodes().into_iter().map(|node| node.id).chain([NodeId::Cluster]);
+    let names = boxes.flat_map(|id| system.topology.settings(id, &system.context)).map(|setting| setting.name());
+    let unlinked: Vec<_> = names.filter(|setting| lessons.iter().all(|(name, _)| name != setting)).collect();
+    assert_eq!(unlinked, ["max.in.flight.requests.per.connection", "write", "size", "rack-aware"]);
 }
 
 #[test]
 fn the_model_answer_knows_when_more_consumers_would_be_idle() {
     let brief = payments();
-    let answers = answered_trade_offs(&Sizing::new(brief.design_of(&brief.references[0]), brief.workload(true)), &[]);
+    let answers = System::new(brief.topology_of(&brief.references[0]), brief.context(true)).trade_offs(&[]);
     let (_, answer) = answers.iter().find(|(trade_off, _)| trade_off.knob == Knob::Partitions).unwrap();
     assert!(answer.contains("12 consumers for 12 partitions. More consumers alone won't"), "{answer}");
 }

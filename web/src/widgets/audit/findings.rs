@@ -104,7 +104,7 @@ fn to_canvas(about: String) -> AnyView {
     if use_context::<Frame>().is_some() {
         return view! {
             <button class="canvas-link" type="button" aria-describedby=about
-                on:click=move |_| focus_soon(".design-zones")>{words::SHOW_TOPIC}</button>
+                on:click=move |_| focus_soon(".design")>{words::SHOW_TOPIC}</button>
         }
         .into_any();
     }

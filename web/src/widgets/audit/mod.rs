@@ -150,7 +150,7 @@ impl Pasting {
         let key = Key { name: "key".to_owned(), values: None, hot: Vec::new(), contains: Vec::new() };
         let workload = Workload { keys: vec![key], ..Workload::default() };
         let design = self.audit.topic(&workload).map(|(design, _)| design).unwrap_or_default();
-        let replay = Replay::new(&Sizing::new(design, workload), None, &verdict)?;
+        let replay = Replay::new(&Sizing::new(design, workload), &verdict)?;
         let (cause, on_close) = (Some(verdict.says), Callback::new(move |()| self.close_run()));
         Some(view! { <AttackReplay title=promise replay cause back=words::BACK on_close/> }.into_any())
     }

@@ -11,7 +11,7 @@ use crate::drawing::stage::element::number;
 use crate::drawing::stage::svg_text::escape;
 use crate::platform::dom::find_all;
 
-const PICTURES: &str = ".stage-canvas, .cluster-canvas, .wires";
+const PICTURES: &str = ".stage-canvas, .cluster-canvas, .design-canvas, .wires";
 const PANELS: &str = ".hook-world, .player-side, .compare-side, .hook";
 /// In order of preference. An opener's outcome includes its name.
 const HEADINGS: [&str; 2] = [".hook-outcome", ".hook-name, .player-title, .compare-name"];

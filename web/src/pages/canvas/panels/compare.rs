@@ -1,8 +1,9 @@
-//! Two designs side by side: the knobs that differ, what that changes, and both attacked promise by promise.
+//! Two designs side by side: what differs, what that changes, and both attacked promise by promise.
 
 use std::sync::Arc;
 
-use kafka_lab::design::{Brief, Design, Difference, Example, Figure, Sizing};
+use kafka_lab::design::{Brief, Example, Figure};
+use kafka_lab_design::topology::{System, Topology};
 use leptos::prelude::*;
 
 use super::figures::reading;
@@ -13,16 +14,16 @@ use crate::pages::canvas::words;
 use crate::widgets::controls::choice_button;
 
 /// The design next to the learner's.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Rival {
     name: String,
     why: String,
-    pub design: Design,
+    pub design: Topology,
 }
 
 impl Rival {
     pub(super) fn of(brief: &Brief, example: &Example) -> Rival {
-        Rival { name: example.name.clone(), why: example.why.clone(), design: brief.design_of(example) }
+        Rival { name: example.name.clone(), why: example.why.clone(), design: brief.topology_of(example) }
     }
 }
 
@@ -42,14 +43,14 @@ pub(super) fn Compare(board: Board, rival: RwSignal<Option<Rival>>) -> impl Into
         }
     });
     let pin = move |_| {
-        let design = board.sizing.get_untracked().design.clone();
+        let design = board.system.get_untracked().topology.clone();
         rival.set(Some(Rival { name: words::PINNED.to_owned(), why: words::PINNED_WHY.to_owned(), design }));
     };
     view! {
         <p class="note">{words::NO_ONE_ANSWER}</p>
         <p class="canvas-choices">
             <span>{words::OWN_DESIGNS}</span>
-            {choice(Rival { name: words::START.to_owned(), why: String::new(), design: brief.start() })}
+            {choice(Rival { name: words::START.to_owned(), why: String::new(), design: brief.start_topology() })}
             <button class="button" type="button" on:click=pin>{words::PIN}</button>
         </p>
         {row(words::REFERENCES, &brief.references)}
@@ -63,25 +64,20 @@ pub(super) fn Compare(board: Board, rival: RwSignal<Option<Rival>>) -> impl Into
 pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
     let Rival { name, why, design } = rival;
     let theirs = Memo::new(move |_| {
-        Arc::new(Sizing::new(design.clone(), board.opened.read_value().brief.workload(board.is_surprised.get())))
+        Arc::new(System::new(design.clone(), board.opened.read_value().brief.context(board.is_surprised.get())))
     });
     let attacking = Attacking::default();
     // The other design is judged as if it had been launched as it is.
     Effect::new(move |_| {
-        let target = Target { sizing: theirs.get(), launched: None };
-        attacking.begin(target, board.promises.get(), board.isr_of(&theirs.get().design));
+        let target = Target { system: theirs.get(), launched: None };
+        attacking.begin(target, board.promises.get(), board.isr_of(&theirs.get()));
     });
     board.keep_attacking();
-    let knobs = move || {
-        let both = [board.sizing.get(), theirs.get()];
-        let [mine, other] = both.each_ref().map(|sizing| &sizing.design);
-        let matters =
-            |it: &Difference| both.iter().any(|of| of.design.knobs_in_use(it.part, &of.workload).contains(&it.knob));
-        let rows = mine.differences(other).into_iter().filter(matters).map(|differs| {
-            let name = format!("{}: {}", mine.name_of(differs.part), differs.knob.name());
-            (name, [differs.left, differs.right].map(|position| view! { <b>{position}</b> }.into_any()))
+    let differences = move || {
+        let rows = board.system.get().differences(&theirs.get()).into_iter().map(|differs| {
+            (differs.name, [differs.left, differs.right].map(|position| view! { <b>{position}</b> }.into_any()))
         });
-        table(words::KNOBS_DIFFER, rows.collect())
+        table(words::DIFFERENCES, rows.collect())
             .unwrap_or_else(|| view! { <tr><td colspan="3">{words::NO_DIFFERENCE}</td></tr> }.into_any())
     };
     let promises = move || {
@@ -101,12 +97,12 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
         });
         table(words::PROMISES, rows.collect())
     };
-    let take = move |_| board.change(theirs.get_untracked().design.clone());
+    let take = move |_| board.change(theirs.get_untracked().topology.clone());
     view! {
         <p>{why}</p>
         <table class="canvas-compare">
             <thead><tr><td></td><th scope="col">{words::YOURS}</th><th scope="col">{name}</th></tr></thead>
-            <tbody>{move || knobs()}</tbody>
+            <tbody>{move || differences()}</tbody>
             <tbody>{move || table(words::FIGURES_DIFFER, differing(board.figures.get(), &theirs.get()))}</tbody>
             <tbody>{move || promises()}</tbody>
         </table>
@@ -116,7 +112,7 @@ pub(super) fn SideBySide(board: Board, rival: Rival) -> impl IntoView {
 
 type Row = (String, [AnyView; 2]);
 
-fn differing(mine: Vec<Figure>, theirs: &Sizing) -> Vec<Row> {
+fn differing(mine: Vec<Figure>, theirs: &System) -> Vec<Row> {
     let (theirs, [.., when]) = (theirs.figures(), words::FIGURE_HEADS);
     let mut rows = Vec::new();
     for mine in mine {

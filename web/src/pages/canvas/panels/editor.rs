@@ -1,7 +1,8 @@
 //! A brief of one's own. It lives in the address, so using it and passing it on are the same thing.
 
-use kafka_lab::design::{Brief, Design};
+use kafka_lab::design::Brief;
 use kafka_lab::link::write_document;
+use kafka_lab_design::topology::Topology;
 use leptos::prelude::*;
 
 use crate::pages::canvas::address::Opened;
@@ -28,9 +29,10 @@ fn Form(board: Board, draft: RwSignal<String>) -> impl IntoView {
     let edited = move || Opened { packed: Some(write_document(&draft.get())), ..board.opened.get_value() };
     // The design comes along, unless the new brief begins with another one. A pasted one needs no address.
     let address = move || {
-        let brief = read.get().ok().filter(|brief| brief.start() == board.opened.read_value().brief.start());
-        let design =
-            brief.and_then(|brief| Design::parse(&board.sizing.get().design.to_string(), &brief.workload(false)).ok());
+        let brief =
+            read.get().ok().filter(|brief| brief.start_topology() == board.opened.read_value().brief.start_topology());
+        let design = brief
+            .and_then(|brief| Topology::parse(&board.system.get().topology.to_string(), &brief.context(false)).ok());
         edited().route(design.as_ref().filter(|_| !board.is_pasted()), false).to_string()
     };
     let targets = move || {

@@ -1,8 +1,8 @@
 //! The tabs under the picture.
 
 mod compare;
-mod configuration;
 mod editor;
+mod export;
 mod figures;
 mod record;
 mod taking;
@@ -13,10 +13,13 @@ use leptos::prelude::*;
 use super::address::{OWN, Opened};
 use super::board::Board;
 use super::words;
+use crate::platform::dom::find;
+use crate::platform::focus::focus;
 use crate::widgets::audit::AuditForm;
 use crate::widgets::controls::TabList;
 
 pub(super) use editor::Editor;
+pub(super) use record::{answer_to, question};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tab {
@@ -24,7 +27,7 @@ pub(super) enum Tab {
     Text,
     Compare,
     Record,
-    Configuration,
+    Export,
     /// Only in an embed of the reader's own system, which can't lead to the audit's page.
     Audit,
 }
@@ -34,13 +37,22 @@ const TABS: [(Tab, &str); 6] = [
     (Tab::Text, words::TEXT),
     (Tab::Compare, words::COMPARE),
     (Tab::Record, words::RECORD),
-    (Tab::Configuration, words::CONFIGURATION),
+    (Tab::Export, words::EXPORT),
     (Tab::Audit, words::PASTE),
 ];
 
 impl Tab {
     pub(super) fn first(opened: &Opened, is_embedded: bool) -> Tab {
         if is_embedded && opened.slug == OWN && opened.linked.is_none() { Tab::Audit } else { Tab::Figures }
+    }
+
+    /// Selects it, and goes there.
+    pub(super) fn open(self, board: Board) {
+        board.tab.set(self);
+        request_animation_frame(move || {
+            find(".canvas-panels").inspect(web_sys::Element::scroll_into_view);
+            focus(&format!("#{}", self.id()));
+        });
     }
 
     fn id(self) -> String {
@@ -60,7 +72,7 @@ pub(super) fn Panels(board: Board) -> impl IntoView {
         Tab::Text => view! { <text::AsText board/> }.into_any(),
         Tab::Compare => view! { <compare::Compare board rival/> }.into_any(),
         Tab::Record => view! { <record::Record board/> }.into_any(),
-        Tab::Configuration => view! { <configuration::Configuration board/> }.into_any(),
+        Tab::Export => view! { <export::Export board/> }.into_any(),
         Tab::Audit => view! { <AuditForm/> }.into_any(),
     };
     view! {

@@ -1,36 +1,42 @@
 //! The decision record: three questions, the page that their answers go on, and a reference design after it.
 
 use gloo_timers::callback::Timeout;
-use kafka_lab::design::{Brief, DecisionRecord, TradeOff, answered_trade_offs};
+use kafka_lab::design::{Brief, TradeOff};
+use kafka_lab_design::topology::{DecisionRecord, NodeId, System};
 use leptos::prelude::*;
 
 use super::compare::{Rival, SideBySide};
 use super::taking::{copy_button, save_link};
 use crate::pages::canvas::board::Board;
-use crate::pages::canvas::picture::Picture;
 use crate::pages::canvas::promises::mark;
-use crate::pages::canvas::{Notice, attack_words, words};
+use crate::pages::canvas::{Notice, attack_words, diagram, words};
 
 /// How long the host has to acknowledge a record before the reader is warned.
 const ACK_TIMEOUT_MS: u32 = 2_000;
+pub(super) const FILE: &str = "decision-record.md";
+const PRINTED_WIDTH_PX: f64 = 960.0;
+
+/// Each question with the learner's answer.
+type Answers = Memo<Vec<(String, String)>>;
+
+/// The trade-offs with their model answers, and the learner's answers. There are none until the attack has ended.
+pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
+    board.keep_attacking();
+    let questions = Memo::new(move |_| {
+        board.score().map(|_| board.system.get().trade_offs(&board.attacking.verdicts())).unwrap_or_default()
+    });
+    let answers = Memo::new(move |_| {
+        questions.get().iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, asked))).collect()
+    });
+    (questions, answers)
+}
 
 #[component]
 pub(super) fn Record(board: Board) -> impl IntoView {
-    board.keep_attacking();
-    let questions = Memo::new(move |_| {
-        board.score().map(|_| answered_trade_offs(&board.sizing.get(), &board.attacking.verdicts())).unwrap_or_default()
-    });
-    let typed = Trigger::new();
-    let answers = Memo::new(move |_| {
-        typed.track();
-        let answered = |(asked, _): (TradeOff, String)| {
-            (asked.question.clone(), board.stored(&stored_as(&asked)).unwrap_or_default())
-        };
-        questions.get().into_iter().map(answered).collect::<Vec<_>>()
-    });
-    let (brief, mine) = (board.opened.get_value().brief, board.sizing.get_untracked());
+    let (questions, answers) = use_record(board);
+    let (brief, mine) = (board.opened.get_value().brief, board.system.get_untracked());
     let references = brief.references.iter().map(|example| Rival::of(&brief, example));
-    let other = references.max_by_key(|rival| rival.design.differences(&mine.design).len());
+    let other = references.max_by_key(|rival| mine.with_topology(rival.design.clone()).differences(&mine).len());
     // Any earlier, it would give a solution away.
     let is_solved = Memo::new(move |_| board.score().is_some_and(|score| score.solved));
     let other = move || other.clone().filter(|_| is_solved.get());
@@ -39,7 +45,7 @@ pub(super) fn Record(board: Board) -> impl IntoView {
         <p class="note">{move || if is_waiting() { words::NEEDS_ATTACK } else { words::QUESTIONS }}</p>
         <div class="canvas-record" hidden=move || is_waiting()>
             <For each=move || questions.get() key=|(asked, model)| format!("{}{model}", asked.question)
-                children=move |(asked, model)| question(board, asked, model, typed)/>
+                children=move |(asked, model)| question(board, "record", asked, model)/>
             <Taking board answers/>
             <Sheet board answers/>
             {move || other().map(|rival| view! { <h3>{words::ANOTHER_WAY}</h3><SideBySide board rival/> })}
@@ -52,24 +58,28 @@ fn stored_as(asked: &TradeOff) -> String {
     format!("answer.{}", asked.knob.name())
 }
 
-fn question(board: Board, asked: TradeOff, model: String, typed: Trigger) -> AnyView {
+pub(in crate::pages::canvas) fn answer_to(board: Board, asked: &TradeOff) -> String {
+    board.answered.track();
+    board.stored(&stored_as(asked)).unwrap_or_default()
+}
+
+/// `place` keeps its id unique when the guide asks the same question.
+pub(in crate::pages::canvas) fn question(board: Board, place: &str, asked: TradeOff, model: String) -> AnyView {
     let (name, scene) = (stored_as(&asked), asked.scene());
     let card = board.text.read_value().cards.iter().find(|(slug, _)| slug == scene).map(|(_, card)| card.clone());
-    let (id, answer) = (format!("answer-{scene}"), board.stored(&name).unwrap_or_default());
+    let (id, question) = (format!("{place}-{name}"), asked.question.clone());
     let addition = board.opened.read_value().brief.model_answer(asked.knob).map(str::to_owned);
-    let is_blank = RwSignal::new(answer.trim().is_empty());
+    let answer = Memo::new(move |_| answer_to(board, &asked));
     let on_input = move |event| {
-        let answer = event_target_value(&event);
-        is_blank.set(answer.trim().is_empty());
-        board.store(&name, &answer);
-        typed.notify();
+        board.store(&name, &event_target_value(&event));
+        board.answered.notify();
     };
     view! {
         <div class="trade-off">
-            <label for=id.clone()>{asked.question}</label>
+            <label for=id.clone()>{question}</label>
             <p class="note"><i>{words::card(scene)}</i>{card}</p>
-            <textarea id=id rows="2" prop:value=answer on:input=on_input></textarea>
-            <details class="model-answer" hidden=move || is_blank.get()>
+            <textarea id=id rows="2" prop:value=move || answer.get() on:input=on_input></textarea>
+            <details class="model-answer" hidden=move || answer.read().trim().is_empty()>
                 <summary>{attack_words::SHOW_MODEL_ANSWER}</summary>
                 <p>{model} " " {addition}</p>
             </details>
@@ -78,13 +88,17 @@ fn question(board: Board, asked: TradeOff, model: String, typed: Trigger) -> Any
     .into_any()
 }
 
-#[component]
-fn Taking(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
-    let markdown = Signal::derive(move || {
+pub(super) fn markdown(board: Board, answers: Answers) -> Signal<String> {
+    Signal::derive(move || {
         let Brief { title, lead, .. } = &board.opened.get_value().brief;
-        let (sizing, verdicts) = (&board.sizing.get(), &board.attacking.verdicts());
-        DecisionRecord { title, lead, sizing, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
-    });
+        let (system, verdicts) = (&board.system.get(), &board.attacking.verdicts());
+        DecisionRecord { title, lead, system, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
+    })
+}
+
+#[component]
+fn Taking(board: Board, answers: Answers) -> impl IntoView {
+    let markdown = markdown(board, answers);
     let sent = RwSignal::new(None::<String>);
     let status = RwSignal::new(words::SENDING);
     let timeout = StoredValue::new_local(None::<Timeout>);
@@ -112,16 +126,27 @@ fn Taking(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
     view! {
         <div class="canvas-row">
             <button class="button primary" type="button" on:click=press>{label}</button>
-            {save_link(board, words::SAVE_MARKDOWN.to_owned(), "decision-record.md".to_owned(), markdown)}
+            {save_link(board, words::SAVE_MARKDOWN.to_owned(), FILE.to_owned(), markdown)}
             {copy_button(words::COPY_MARKDOWN.to_owned(), markdown)}
             <span class="note" role="status">{move || is_sent().then(|| status.get())}</span>
         </div>
     }
 }
 
+/// A line for each box that has settings.
+fn settings(system: &System) -> AnyView {
+    let boxes = system.nodes().into_iter().map(|node| (node.id, words::title(&node)));
+    let lines = boxes.chain([(NodeId::Cluster, words::CLUSTER.to_owned())]).filter_map(|(id, title)| {
+        let settings = system.topology.settings(id, &system.context).into_iter();
+        let values: Vec<_> = settings.map(|it| words::setting(it, &system.topology.get(id, it))).collect();
+        (!values.is_empty()).then(|| view! { <li><b>{title}</b> ": " {values.join(", ")}</li> })
+    });
+    lines.collect_view().into_any()
+}
+
 /// All that is printed.
 #[component]
-fn Sheet(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
+fn Sheet(board: Board, answers: Answers) -> impl IntoView {
     let Brief { title, lead, .. } = board.opened.get_value().brief;
     let promises = move || {
         let rows = board.attacking.verdicts().into_iter().map(|(promise, verdict)| {
@@ -138,7 +163,8 @@ fn Sheet(board: Board, answers: Memo<Vec<(String, String)>>) -> impl IntoView {
         <article class="canvas-sheet">
             <h2>{format!("{}: {title}", words::RECORD)}</h2>
             <p>{lead}</p>
-            <Picture board is_live=false/>
+            <div inner_html=move || diagram::svg(&board.system.get(), PRINTED_WIDTH_PX)></div>
+            <ul class="canvas-settings">{move || settings(&board.system.get())}</ul>
             <h3>{words::PROMISES}</h3>
             <ul>{move || promises()}</ul>
             <h3>{words::TRADE_OFFS}</h3>

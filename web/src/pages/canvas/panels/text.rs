@@ -1,6 +1,6 @@
 //! The design as text. What is typed goes to the picture as soon as it makes sense, and is never rewritten meanwhile.
 
-use kafka_lab::design::Design;
+use kafka_lab_design::topology::Topology;
 use leptos::prelude::*;
 
 use crate::pages::canvas::board::Board;
@@ -10,10 +10,10 @@ const PROBLEMS_SHOWN: usize = 5;
 
 #[component]
 pub(super) fn AsText(board: Board) -> impl IntoView {
-    let typed = RwSignal::new(board.sizing.get_untracked().design.to_string());
-    let read = Memo::new(move |_| Design::parse(&typed.get(), &board.sizing.get_untracked().workload));
+    let typed = RwSignal::new(board.system.get_untracked().topology.to_string());
+    let read = Memo::new(move |_| Topology::parse(&typed.get(), &board.system.get_untracked().context));
     Effect::new(move |_| {
-        let design = &board.sizing.get().design;
+        let design = &board.system.get().topology;
         if read.get_untracked().as_ref() != Ok(design) {
             typed.set(design.to_string());
         }

@@ -1,14 +1,16 @@
-//! The design as files that a real Kafka accepts.
+//! What can be taken away: the diagram, the decision record, and files that a real Kafka accepts.
 
-use kafka_lab::design::{ConfigFile, configuration};
+use kafka_lab::design::ConfigFile;
 use leptos::prelude::*;
 
+use super::record::{FILE, markdown, use_record};
 use super::taking::{copy_button, save_link};
 use crate::pages::canvas::board::Board;
 use crate::pages::canvas::words;
+use crate::widgets::share::ShareButton;
 
 #[component]
-pub(super) fn Configuration(board: Board) -> impl IntoView {
+pub(super) fn Export(board: Board) -> impl IntoView {
     let file = move |ConfigFile { name, text }| {
         let content = Signal::stored(text.clone());
         view! {
@@ -22,8 +24,13 @@ pub(super) fn Configuration(board: Board) -> impl IntoView {
             </div>
         }
     };
-    let files = move || board.sizing.with(|sizing| configuration(&sizing.design, &sizing.workload));
+    let files = move || board.system.get().configuration();
+    let record = markdown(board, use_record(board).1);
     view! {
+        <div class="canvas-row" hidden=board.host.is_some()>
+            <ShareButton label=words::SAVE_DIAGRAM class="button" targets=move || board.share_targets()/>
+            {move || board.score().map(|_| save_link(board, words::SAVE_RECORD.to_owned(), FILE.to_owned(), record))}
+        </div>
         <p class="note">{words::FOR_KAFKA}</p>
         {move || files().into_iter().map(file).collect_view()}
     }

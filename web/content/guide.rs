@@ -1,0 +1,78 @@
+//! The steps of the design canvas's guided brief.
+
+use kafka_lab::words::{count, counted};
+
+use super::Step;
+
+pub(super) const GUIDE: &str = "Guide";
+pub(super) const CONSUMERS: &str = "Consumers needed";
+pub(super) const CHECK: &str = "Check";
+pub(super) const SHOW_ME: &str = "Show me";
+pub(super) const WHOLE_NUMBER: &str = "Enter a whole number of consumers.";
+pub(super) const FINISHED: &str =
+    "You have built, sized, attacked and defended a system. Your answer is in its decision record.";
+
+pub(super) fn progress(step: usize, steps: usize) -> String {
+    format!("Step {step} of {steps}")
+}
+
+/// Its heading and its instructions.
+pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, String) {
+    let (needed, peak, speed) = (peak.div_ceil(speed), counted(peak), counted(speed));
+    let (heading, text): (_, &str) = match step {
+        Step::Topic => (
+            "Store the orders",
+            "Add a topic. Then connect checkout to it: drag checkout's round handle onto the topic, or press the \
+             handle and then the topic.",
+        ),
+        Step::Consumer => (
+            "Get them into the ledger",
+            "A topic only stores orders, so something has to read them. Add a consumer. Connect the topic to the \
+             consumer, and the consumer to the ledger.",
+        ),
+        Step::Estimate => (
+            "Work out the size",
+            &format!(
+                "At the peak, checkout sends {peak} orders a second, but one consumer can only write {speed}. What is \
+                 the smallest number of consumers that can keep up?"
+            ),
+        ),
+        Step::Size => (
+            "Make it keep up",
+            &format!(
+                "{peak} divided by {speed} rounds up to {needed}. Select the consumer group and give it at least that \
+                 many. Only one of them can read each partition, so the topic needs at least as many partitions."
+            ),
+        ),
+        Step::Attack => (
+            "Try to break it",
+            "It keeps up as long as nothing fails. Press \u{201c}Attack this design\u{201d}, and the lab will crash \
+             brokers and consumers at the worst possible moments.",
+        ),
+        Step::Watch => (
+            "Watch a promise break",
+            "Each red number is a broken promise, pinned where the harm shows. Press one on the drawing, and watch \
+             the replay to its end.",
+        ),
+        Step::Blame => (
+            "Find the cause",
+            "The cause isn't always where the harm shows. Press \u{201c}Name the cause\u{201d}, then select the box \
+             and the setting that you suspect. The lab tests your guess by trying other values.",
+        ),
+        Step::Repair => (
+            "Keep every promise",
+            "Make a change and attack again, until nothing breaks. One fix may uncover another problem. If you get \
+             stuck, select a broken promise and ask for a hint.",
+        ),
+        Step::Defend => ("Defend your design", "Every promise is kept, but at a price. Answer in your own words."),
+    };
+    (heading, text.to_owned())
+}
+
+pub(super) fn wrong_estimate(answer: u64, peak: u64, speed: u64) -> String {
+    let capacity = format!("{} can write {} a second", count(answer, "consumer"), counted(answer * speed));
+    match peak.checked_sub(answer * speed) {
+        Some(lag) => format!("{capacity}, so the lag would grow by {} every second.", counted(lag)),
+        None => format!("{capacity}. That keeps up, but so would fewer."),
+    }
+}

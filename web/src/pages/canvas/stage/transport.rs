@@ -1,0 +1,55 @@
+//! Pauses the live model, scrubs through a replay, and opens either in the sandbox.
+
+use kafka_lab::link::{self, live};
+use leptos::prelude::*;
+
+use crate::pages::canvas::board::Board;
+use crate::pages::canvas::player::{Player, Watched};
+use crate::pages::canvas::words;
+use crate::platform::links::navigate;
+use crate::platform::route::{Query, Route};
+use crate::playback::cursor::Cursor;
+use crate::widgets::transport::{mark_at, play_button, scrubber};
+
+#[component]
+pub(super) fn Transport(board: Board) -> impl IntoView {
+    let player = board.player;
+    let middle = move || match player.watched.get() {
+        Some(watched) => untrack(|| timeline(player, &watched)),
+        None => view! { <p class="canvas-scale">{words::SMALL_MODEL}</p> }.into_any(),
+    };
+    let open = move |_| match sandbox_query(board) {
+        Some(query) => navigate(&Route::Sandbox { query }),
+        None => board.editing.message.set(Some(Err(words::NO_SANDBOX.to_owned()))),
+    };
+    view! {
+        <div class="canvas-transport">
+            {play_button(player)}
+            {move || middle()}
+            <button class="canvas-link" type="button" hidden=board.host.is_some() on:click=open>{words::SANDBOX}</button>
+        </div>
+    }
+}
+
+fn timeline(player: Player, watched: &Watched) -> AnyView {
+    let marks: String =
+        player.stops().iter().map(|stop| mark_at(*stop as f64 / player.length().max(1) as f64)).collect();
+    let clock = Memo::new(move |_| player.flow.read().clock.clone());
+    view! {
+        {scrubber(player, view! { <path d=marks></path> }.into_any())}
+        <b class="canvas-clock">{move || clock.get()}</b>
+        <p class="canvas-scale">{watched.replay.scale()}</p>
+    }
+    .into_any()
+}
+
+fn sandbox_query(board: Board) -> Option<Query> {
+    let (name, value) = match board.player.watched.get() {
+        Some(watched) => {
+            let run = watched.replay.scenario().play();
+            (link::RUN, link::write(&run, run.len()))
+        }
+        None => (live::SCRIPT, link::write_document(&board.system.get().sandbox()?.to_string())),
+    };
+    Some(Query(vec![(name.to_owned(), value)]))
+}
