@@ -44,6 +44,10 @@ pub(super) fn hint(Fix { says, effect, .. }: &Fix) -> String {
     }
 }
 
+pub(super) fn would_break(number: usize) -> String {
+    format!("On its own, though, that change would break promise {number}.")
+}
+
 /// What the learner's last change did.
 pub(super) fn effect(effect: &Effect) -> String {
     match effect {

@@ -1,8 +1,8 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
-use kafka_lab::design::{Basis, Knob};
+use kafka_lab::design::{Basis, Knob, Outcome};
 use kafka_lab::words::count;
-use kafka_lab_design::topology::{Node, NodeKind, Setting};
+use kafka_lab_design::topology::{Finding, Node, NodeKind, Setting};
 
 #[cfg(feature = "ssr")]
 pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
@@ -58,8 +58,11 @@ pub(super) fn score(kept: usize, promises: usize, points: usize, total: usize) -
     format!("{kept} of {} kept ({points} of {total} points).", count(promises, "promise"))
 }
 
-pub(super) fn harm(harm: &str, is_current: bool) -> String {
-    format!("{}: {harm}", if is_current { "broken" } else { "last attack" })
+pub(super) fn harm(finding: &Finding, is_current: bool) -> String {
+    match finding.verdict.outcome {
+        Outcome::Unknown => "couldn't be checked".to_owned(),
+        _ => format!("{}: {}", if is_current { "broken" } else { "last attack" }, finding.harm),
+    }
 }
 
 pub(super) fn badge(number: usize, outcome: &str) -> String {

@@ -9,7 +9,7 @@ import { serve } from "../../../tools/server.mjs";
 import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
-  act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, tab,
+  act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, tab, typeDesign,
 } from "../support/canvas.mjs";
 import { tabAndEnter, tap } from "../support/input.mjs";
 
@@ -132,7 +132,7 @@ for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", 
     await select(page, "cluster", press);
     await press(setting(page, "zones"));
     await page.locator(".design-choices", { hasText: /Yes, it's the zones setting.*That keeps this promise/ }).waitFor();
-    const gauge = page.locator(".canvas-gauge", { hasText: "Write latency (calculated)" });
+    const gauge = page.locator(".canvas-gauges .canvas-gauge", { hasText: "Write latency (calculated)" });
     assert.match(await gauge.innerText(), /13 ms, over 10 ms.*batch 5 ms.*queue 0 ms.*replication 8 ms/s);
     await press(button(page.locator(".design-choices"), "1"));
     await gauge.getByText("9 ms of 10 ms").waitFor();
@@ -141,6 +141,19 @@ for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", 
     await closeClean(page);
   });
 }
+
+test("a guess that trades one promise for another says so, and the hint offers a better way", async () => {
+  const page = await openCanvas(lab, "#/09");
+  await typeDesign(page, "[topic orders]\npartitions=6\n[group ledger]\nconsumers=6");
+  await attack(page);
+  await act(page, "ordered", "Name the cause");
+  await select(page, "topic-0");
+  await button(page, "Blame this box").click();
+  await row(page, "ordered").getByText(/partitions.*would break promise 1/).waitFor();
+  await act(page, "ordered", "Hint");
+  await row(page, "ordered").getByText(/Set key to .customer/).waitFor();
+  await closeClean(page);
+});
 
 test("on a phone, attacking leaves the design and every verdict in view", async () => {
   const page = await openCanvas(lab, "#/09/payments", { width: 390 });

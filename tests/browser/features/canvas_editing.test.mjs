@@ -35,7 +35,7 @@ test("boxes are renamed, disconnected and removed, a refusal says why, and keys 
   await button(page, "Remove").click();
   await page.locator("#box-source:focus").press("Delete");
   await says(page, "can't be removed");
-  for (const [key, name] of [["z", /^topic sales(?!.*fed)/], ["z", /^topic sales.*fed/], ["y", /^topic sales(?!.*fed)/]]) {
+  for (const [key, name] of [["z", /^topic sales.*copy$/], ["z", /^topic sales.*fed/], ["y", /^topic sales.*copy$/]]) {
     await page.keyboard.press(`Control+${key}`);
     await page.getByRole("button", { name }).waitFor();
   }

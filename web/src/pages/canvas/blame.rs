@@ -1,11 +1,12 @@
 //! The learner blames a box or a setting by selecting it, or asks for a hint. Either way, the lab tries remedies.
 
-use kafka_lab_design::topology::{Diagnosis, Fix, NodeId, Setting};
+use kafka_lab::design::Check;
+use kafka_lab_design::topology::{Diagnosis, Fix, NodeId, Setting, System};
 use leptos::prelude::*;
 
 use super::attack_words as words;
 use super::attacking::{Cause, SEARCHED};
-use super::board::Board;
+use super::board::{Board, falls_behind};
 use super::editing::box_id;
 use crate::platform::focus::focus_soon;
 use crate::platform::slices::Slices;
@@ -68,9 +69,6 @@ impl Board {
 
     pub(super) fn hint(self, promise: usize) {
         let opener = format!("hint-{promise}");
-        if let Some(Cause { says, fix, .. }) = untrack(|| self.attacking.cause(promise)) {
-            return self.show_cause(Cause { promise, fix, says }, opener);
-        }
         let Some(case) = self.attacking.case(promise) else { return };
         let diagnosis = Diagnosis::hint(case, &self.opened.read_value().brief.solutions());
         self.blaming.run(promise, diagnosis, move |fix| {
@@ -80,11 +78,24 @@ impl Board {
 
     fn explain(self, promise: usize, mut says: String, fix: Option<Fix>, opener: String) {
         let Some(case) = self.attacking.case(promise) else { return };
+        if let Some(promise) = fix.as_ref().and_then(|fix| self.broken_by(&case.system, fix)) {
+            says = format!("{says} {}", words::would_break(promise + 1));
+        }
         if case.finding.is_migration() {
             says = format!("{says} {}", words::RELAUNCH);
         }
         self.attacking.explained.write().push(case.finding.verdict.says);
         self.show_cause(Cause { promise, fix, says }, opener);
+    }
+
+    /// A calculated promise that this fix would trade away, such as keeping up with only one partition.
+    fn broken_by(self, system: &System, fix: &Fix) -> Option<usize> {
+        let fixed = system.with_topology(fix.topology.clone());
+        let fails = |system: &System, check: &Check| match check {
+            Check::KeepsUp => falls_behind(system),
+            _ => system.gauge(check).is_some_and(|gauge| gauge.total() > gauge.limit),
+        };
+        self.promises.read_untracked().iter().position(|it| fails(&fixed, &it.check) && !fails(system, &it.check))
     }
 
     fn show_cause(self, cause: Cause, opener: String) {

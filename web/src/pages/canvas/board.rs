@@ -92,6 +92,10 @@ struct History {
     now: usize,
 }
 
+pub(super) fn falls_behind(system: &System) -> bool {
+    system.nodes().into_iter().any(|node| node.load.is_some_and(|load| load.lag.is_some()))
+}
+
 fn stored_as(opened: &Opened, what: &str) -> String {
     format!("canvas.{}.{what}", opened.name())
 }

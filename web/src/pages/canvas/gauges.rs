@@ -15,7 +15,7 @@ pub(super) fn Gauges(board: Board) -> impl IntoView {
     view! { <div class="canvas-gauges">{move || gauges()}</div> }
 }
 
-fn bar(gauge: Gauge) -> AnyView {
+pub(super) fn bar(gauge: Gauge) -> AnyView {
     let (total, limit) = (gauge.total(), gauge.limit);
     // The track is a little longer than the limit, so that the limit's mark is never at its end.
     let length = total.max(limit + limit / 8).max(1);

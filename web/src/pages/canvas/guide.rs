@@ -7,7 +7,7 @@ use kafka_lab::design::Knob;
 use kafka_lab_design::topology::{NodeId, System};
 use leptos::prelude::*;
 
-use super::board::Board;
+use super::board::{Board, falls_behind};
 use super::panels::{answer_to, question};
 use super::placement::reveal_soon;
 use crate::platform::focus::catch_focus;
@@ -40,7 +40,7 @@ impl Step {
     fn is_done(self, board: Board) -> bool {
         let (system, score) = (board.system.get(), board.score());
         let is_connected = system.gap().is_none();
-        let keeps_up = is_connected && system.nodes().into_iter().all(|it| it.load.is_none_or(|it| it.lag.is_none()));
+        let keeps_up = is_connected && !falls_behind(&system);
         let is_solved = score.as_ref().is_some_and(|score| score.solved);
         let has_cause = !board.attacking.causes.read().is_empty();
         let has_no_run = score.is_some() && board.attacking.findings.read().iter().all(|(_, it)| !it.has_run());

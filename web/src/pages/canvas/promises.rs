@@ -6,6 +6,7 @@ use kafka_lab_design::topology::{Finding, NodeId};
 use leptos::prelude::*;
 
 use super::board::Board;
+use super::gauges::bar;
 use super::{attack_words, words};
 use crate::platform::focus::focus_soon;
 
@@ -91,8 +92,8 @@ fn row(board: Board, place: usize, promise: Promise) -> AnyView {
     });
     let is_expanded = Memo::new(move |_| attacking.expanded.get() == Some(place));
     let harm = move || {
-        let finding = finding.get().filter(|finding| matches!(finding.verdict.outcome, Outcome::Broken(..)))?;
-        Some(view! { <p class="canvas-harm">{words::harm(&finding.harm, board.is_current.get())}</p> })
+        let finding = finding.get().filter(|finding| !finding.verdict.is_kept())?;
+        Some(view! { <p class="canvas-harm">{words::harm(&finding, board.is_current.get())}</p> })
     };
     let progress = move || {
         let is_next = attacking.is_running.get() && attacking.findings.with(Vec::len) == place;
@@ -157,13 +158,14 @@ fn details(board: Board, place: usize, finding: &Finding) -> AnyView {
                 aria-describedby=format!("promise-{place}") on:click=move |_| act(board, place)>{label}</button>
         }
     };
-    let is_unknown = move || board.attacking.cause(place).is_none();
+    let gauge = move || board.system.get().gauge(&board.promises.read().get(place)?.check).map(bar);
     view! {
         <p class="canvas-reason">{move || reason()}</p>
+        {move || gauge()}
         <p class="canvas-cause" id=format!("cause-{place}") tabindex="-1">{move || cause()}</p>
         <p class="canvas-row" hidden=move || !board.has_same_structure.get()>
             {has_run.then(|| action("watch", words::WATCH, Board::watch))}
-            {move || is_unknown().then(|| action("guess", attack_words::NAME_CAUSE, Board::ask_for_cause))}
+            {action("guess", attack_words::NAME_CAUSE, Board::ask_for_cause)}
             {action("hint", attack_words::HINT, Board::hint)}
         </p>
     }

@@ -37,7 +37,8 @@ pub(super) fn height(node: &Node, width: f64) -> f64 {
 
 /// The kind, the name and the facts, and the last baseline.
 fn heading(node: &Node, width: f64) -> (Vec<Line>, f64) {
-    let (inner, kind) = (width - 2.0 * PADDING, elide(node.kind.word(), TextStyle::Small, width - 2.0 * PADDING));
+    let kind = Some(node.kind.word()).filter(|kind| *kind != node.name).unwrap_or_default();
+    let (inner, kind) = (width - 2.0 * PADDING, elide(kind, TextStyle::Small, width - PADDING));
     let (room, mut y, kind) = match width > WIDE {
         true => {
             let room = inner - width_px(&kind, TextStyle::Small) - SPACE;

@@ -1,5 +1,7 @@
 //! Turns cells into pixels, and routes the wires between the boxes.
 
+use std::collections::BTreeMap;
+
 use kafka_lab_design::topology::{Edge, Node, NodeId, System};
 
 use super::boxes;
@@ -8,6 +10,8 @@ use crate::drawing::stage::shape::{Bounds, Point, point, rect};
 
 const MARGIN: f64 = 24.0;
 const BOX_WIDTH_MIN: f64 = 150.0;
+/// For a box and its gap, when another column is worth the squeeze.
+const PITCH_MIN: f64 = 170.0;
 const BOX_WIDTH_MAX: f64 = 224.0;
 const GAP_MIN: f64 = 36.0;
 const GAP_MAX: f64 = 110.0;
@@ -15,6 +19,7 @@ const GAP_MAX: f64 = 110.0;
 const ROW_GAP: f64 = 46.0;
 /// From a box's top to the wires at its sides.
 const PORT_Y: f64 = 62.0;
+const HANDLE: f64 = 16.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Layout {
@@ -43,11 +48,19 @@ pub(crate) struct Wire {
     pub label: Option<String>,
 }
 
+/// The cells, and whether records flow downwards.
+fn arrange(nodes: &[Node], edges: &[Edge], room: f64) -> (BTreeMap<NodeId, Cell>, bool) {
+    let columns =
+        [BOX_WIDTH_MIN + GAP_MIN, PITCH_MIN].map(|pitch| (((room + GAP_MIN) / pitch) as usize).max(VERTICAL_COLUMNS));
+    let [roomy, tight] = columns.map(|columns| (grid::arrange(nodes, edges, columns), columns == VERTICAL_COLUMNS));
+    let last_row = |cells: &BTreeMap<NodeId, Cell>| cells.values().map(|cell| cell.row).max().unwrap_or(0);
+    if last_row(&tight.0) + 2 <= last_row(&roomy.0) { tight } else { roomy }
+}
+
 impl Layout {
     pub(crate) fn new(system: &System, width: f64) -> Layout {
         let (mut nodes, edges, room) = (system.nodes(), system.edges(), width - 2.0 * MARGIN);
-        let columns_max = (((room + GAP_MIN) / (BOX_WIDTH_MIN + GAP_MIN)) as usize).max(VERTICAL_COLUMNS);
-        let (cells, is_vertical) = (grid::arrange(&nodes, &edges, columns_max), columns_max == VERTICAL_COLUMNS);
+        let (cells, is_vertical) = arrange(&nodes, &edges, room);
         let columns = cells.values().map(|cell| cell.column + 1).fold(VERTICAL_COLUMNS, usize::max) as f64;
         let spare = (room - columns * BOX_WIDTH_MIN) / (columns - 1.0);
         let gap = (GAP_MIN + (spare - GAP_MIN) * 0.35).clamp(GAP_MIN, GAP_MAX).floor();
@@ -138,10 +151,10 @@ impl PlacedNode {
 }
 
 impl Wire {
-    /// The point at this fraction of its length.
+    /// Where a record is after this fraction of its way. It starts clear of the handle.
     pub(super) fn at(&self, fraction: f64) -> Point {
         let length = |ends: &[Point]| (ends[1].x - ends[0].x).abs() + (ends[1].y - ends[0].y).abs();
-        let mut left = fraction * self.points.windows(2).map(length).sum::<f64>();
+        let mut left = HANDLE + fraction * (self.points.windows(2).map(length).sum::<f64>() - HANDLE);
         for ends in self.points.windows(2) {
             if left < length(ends) {
                 return ends[0].lerp(ends[1], left / length(ends));

@@ -42,9 +42,7 @@ pub(super) fn held(
     let slots =
         |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 3.0, "design-slot"));
     match (node.id, lanes) {
-        _ if node.kind == NodeKind::Region => (0..2)
-            .fold(shape, |shape, index| shape.rect(line(index), 3.0, "design-ghost"))
-            .text(label(0.0, line(2).y + 14.0, words::ONLY_CALCULATED.to_owned(), "cv-warning")),
+        _ if node.kind == NodeKind::Region => standby_cluster(shape, width),
         (NodeId::Destination(_), _) => {
             let records = lanes.first().map(|lane| latest(&lane.records, lines(node.kind))).unwrap_or_default();
             let shape = slots(shape, lines(node.kind));
@@ -66,6 +64,17 @@ pub(super) fn held(
         (_, [lane, ..]) => tape(shape, line(0), &lane.records, is_labelled).0,
         (_, []) => shape,
     }
+}
+
+/// The outlines of some brokers, which stay empty because they aren't simulated.
+fn standby_cluster(shape: Shape, width: f64) -> Shape {
+    let pitch = (width + SPACE) / 3.0;
+    let broker = |shape: Shape, x: f64| {
+        let log = |shape: Shape, y: f64| shape.rect(rect(x + 5.0, y, pitch - SPACE - 10.0, 7.0), 2.0, "cv-track");
+        [6.0, 17.0, 28.0].into_iter().fold(shape.rect(rect(x, 0.0, pitch - SPACE, 41.0), 4.0, "design-ghost"), log)
+    };
+    let note = label(0.0, 2.0 * PITCH + 14.0, words::ONLY_CALCULATED.to_owned(), "cv-warning");
+    [0.0, pitch, 2.0 * pitch].into_iter().fold(shape, broker).text(note)
 }
 
 /// Waiting records are listed in the box, and pile up in front of it.

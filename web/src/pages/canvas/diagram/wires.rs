@@ -23,7 +23,7 @@ fn arrow(shape: Shape, points: &[Point], class: &'static str) -> Shape {
 }
 
 pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
-    let (edge, end) = (wire.edge, wire.at(1.0));
+    let (edge, end) = (wire.edge, wire.points[wire.points.len() - 1]);
     let from = layout.node(edge.from).filter(|_| !edge.is_dead_letter);
     let tone = from.map_or("tone-quiet", |from| boxes::tone(from.node.kind));
     let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone);

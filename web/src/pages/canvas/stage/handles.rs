@@ -39,7 +39,7 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
         NodeId::Destination(_) => {
             board.system.get().topology.input(id) == Some(NodeId::Source) || board.can_connect(id, NodeId::Relay)
         }
-        _ => true,
+        _ => layout.read().as_ref().and_then(|layout| layout.input(id)).is_none_or(|wire| !wire.edge.is_dead_letter),
     };
     let is_loose = move || layout.read().as_ref().is_some_and(|layout| layout.output(id).is_none());
     let accepts = move || Some(board.can_connect(editing.connecting.get().filter(|from| *from != id)?, id).to_string());

@@ -78,7 +78,7 @@ fn ReplayTitle(board: Board, promise: usize) -> impl IntoView {
         <div class="canvas-replay" role="group" aria-labelledby="replay-title" tabindex="-1"
             on:keydown=move |event| on_key(board.player, &event)>
             <p id="replay-title"><b>{kind}</b> " " {says}</p>
-            <button class="button" type="button" hidden=move || board.attacking.cause(promise).is_some()
+            <button class="button" type="button"
                 on:click=move |_| board.ask_for_cause(promise)>{attack_words::NAME_CAUSE}</button>
             <button class="button" type="button" on:click=move |_| board.close()>{words::BACK}</button>
         </div>
