@@ -131,7 +131,7 @@ for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", 
     await page.locator("#box-source:focus").waitFor();
     await select(page, "cluster", press);
     await press(setting(page, "zones"));
-    await page.locator(".design-choices", { hasText: /Yes, it's the zones setting.*That keeps this promise/ }).waitFor();
+    await page.locator(".design-choices", { hasText: /Yes, it's the zones setting.*keeps this promise/ }).waitFor();
     const gauge = page.locator(".canvas-gauges .canvas-gauge", { hasText: "Write latency (calculated)" });
     assert.match(await gauge.innerText(), /13 ms, over 10 ms.*batch 5 ms.*queue 0 ms.*replication 8 ms/s);
     await press(button(page.locator(".design-choices"), "1"));

@@ -54,7 +54,8 @@ fn Phases(board: Board) -> impl IntoView {
         _ => build,
     });
     let has_launch = board.opened.read_value().brief.surprise.is_some();
-    let phases = words::PHASES.into_iter().filter(|phase| has_launch || *phase != launch).zip(1..).map(|(phase, number)| {
+    let phases = words::PHASES.into_iter().filter(|phase| has_launch || *phase != launch);
+    let phases = phases.zip(1..).map(|(phase, number)| {
         view! { <li aria-current=move || (current.get() == phase).then_some("step")>{format!("{number} {phase}")}</li> }
     });
     view! { <ol class="canvas-phases">{phases.collect_view()}</ol> }

@@ -85,7 +85,12 @@ impl<'a> Grid<'a> {
     }
 
     fn new_row(&self, column: usize) -> Cell {
-        Cell { row: self.cells.values().map(|cell| cell.row + 1).max().unwrap_or(0), column }
+        Cell { row: self.rows_from(0), column }
+    }
+
+    /// How many rows are in use in this column and to its right.
+    fn rows_from(&self, column: usize) -> usize {
+        self.cells.values().filter(|cell| cell.column >= column).map(|cell| cell.row + 1).max().unwrap_or(0)
     }
 
     fn cell_for_root(&self, id: NodeId) -> Cell {
@@ -133,7 +138,11 @@ impl<'a> Grid<'a> {
                 Some(column) if !is_dead_end => (Some(Cell { column, ..cell }), column, direction),
                 _ => (is_leaf.then_some(below), cell.column, -direction),
             };
-            let next = wanted.filter(|cell| self.is_free(*cell)).unwrap_or_else(|| self.new_row(column));
+            let next = wanted.filter(|cell| self.is_free(*cell)).unwrap_or_else(|| {
+                // A branch to the right only has to clear the boxes on that side.
+                let leftmost = if column > cell.column { column } else { 0 };
+                Cell { row: self.rows_from(leftmost), column }
+            });
             self.place(child.id, next, direction);
         }
     }

@@ -58,7 +58,8 @@ pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
         shapes.push(boxes::body(placed, boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load }));
         shapes.push(records::held(layout, placed, flow.map_or(&[], |flow| &flow.lanes), focus.is_some()));
         shapes.extend(focus.filter(|focus| !focus.nodes.contains(&placed.node.id)).map(|_| boxes::veil(placed)));
-        labels.extend(flow.and_then(|flow| Some(boxes::note(placed, flow.note.as_ref()?, flow.is_down))));
+        let note = flow.and_then(|flow| flow.note.as_deref()).or(is_down.then_some(words::DOWN));
+        labels.extend(note.map(|note| boxes::note(placed, note, is_down)));
         labels.extend(pinned.map(|(_, harm)| boxes::pinned_harm(placed, harm)));
     }
     labels.extend(contents.harm.iter().filter_map(|(at, harm)| Some(boxes::callout(layout, layout.node(*at)?, harm))));

@@ -24,7 +24,9 @@ use super::board::Board;
 use super::diagram::Layout;
 use super::editing::box_id;
 use super::guide::Guide;
-use super::{placement, words};
+use super::placement::{reveal, reveal_soon};
+use super::player::Player;
+use super::words;
 use crate::platform::signals::on_change;
 
 #[component]
@@ -41,8 +43,7 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
         Memo::new(move |_| Some(player.flow.read().caption.clone()).filter(|it| gap.read().as_ref() != Some(it)));
     let is_watching = Memo::new(move |_| player.promise().is_some());
     let has_brokers = Memo::new(move |_| !player.flow.read().brokers.is_empty());
-    let harmed = move || player.flow.read().harm.as_ref().map(|(node, _)| *node).filter(|it| *it != NodeId::Cluster);
-    on_change(harmed, |node| _ = node.map(|node| placement::reveal_soon(format!("#{}", box_id(node)), ".design-harm")));
+    follow_replay(player);
     view! {
         <section class="canvas-stage" aria-label=words::PICTURE>
             {board.opened.read_value().is_guided().then(|| view! { <Guide board/> })}
@@ -61,4 +62,13 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
             </div>
         </section>
     }
+}
+
+/// In a design that is taller than the window, keeps the moving record in view, and at the end the harm.
+fn follow_replay(player: Player) {
+    let selector = |node| format!("#{}", box_id(node));
+    let receiver = move || player.promise().and_then(|_| Some(player.flow.read().transfers.last()?.to));
+    on_change(receiver, move |node| _ = node.map(selector).map(|it| reveal(&it, &it)));
+    let harmed = move || player.flow.read().harm.as_ref().map(|(node, _)| *node).filter(|it| *it != NodeId::Cluster);
+    on_change(harmed, move |node| _ = node.map(|node| reveal_soon(selector(node), ".design-harm")));
 }

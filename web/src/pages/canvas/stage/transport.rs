@@ -26,7 +26,9 @@ pub(super) fn Transport(board: Board) -> impl IntoView {
         <div class="canvas-transport">
             {play_button(player)}
             {move || middle()}
-            <button class="canvas-link" type="button" hidden=board.host.is_some() on:click=open>{words::SANDBOX}</button>
+            <button class="canvas-link" type="button" hidden=board.host.is_some() on:click=open>
+                {words::SANDBOX}
+            </button>
         </div>
     }
 }
