@@ -128,6 +128,18 @@ fn lag_piles_up_at_the_slow_box_only() {
 }
 
 #[test]
+fn a_hot_key_fills_one_partition_until_it_is_rekeyed() {
+    let brief = brief("One very busy shop");
+    let flow = live(&changed(&brief, &brief.solutions()[0], "", false), 20_000);
+    for (topic, is_hot) in [(0, true), (1, false)] {
+        let lanes = &flow.nodes.iter().find(|it| it.node == NodeId::Topic(topic)).unwrap().lanes;
+        assert_eq!(lanes.iter().any(|lane| 2 * lane.total > total(&flow, NodeId::Topic(topic))), is_hot, "{lanes:?}");
+        let colours = lanes.iter().flat_map(|lane| lane.records.iter().map(|it| it.colour).collect::<BTreeSet<_>>());
+        assert_eq!(colours.count(), if is_hot { 3 } else { 5 }, "no colour is in two partitions");
+    }
+}
+
+#[test]
 fn a_bad_record_stops_the_live_model_unless_it_has_somewhere_to_go() {
     let brief = brief("Orders that nobody can read");
     let crashing = changed(

@@ -14,7 +14,7 @@ pub(super) const CANCEL: &str = "Cancel";
 pub(super) const CHECKING: &str = "Trying changes\u{2026}";
 pub(super) const NO_HINT: &str = "The lab found no single change that helps.";
 pub(super) const RELAUNCH: &str = "If you need the change, go back to before launch and make it there.";
-pub(super) const NEWLY_BROKEN: &str = "Your last change broke this.";
+pub(super) const NEWLY_BROKEN: &str = "This held in the last attack.";
 pub(super) const SHOW_MODEL_ANSWER: &str = "Compare with a model answer";
 pub(super) const FINISH_COURSE: &str = "Finish the course";
 
@@ -23,7 +23,7 @@ pub(super) fn select_cause(number: usize) -> String {
 }
 
 pub(super) fn setting_cleared(setting: &str) -> String {
-    format!("Changing \u{201c}{setting}\u{201d} alone doesn't help with this failure. Try another setting.")
+    format!("Changing \u{201c}{setting}\u{201d} alone doesn't help with this failure. Try another setting or box.")
 }
 
 pub(super) fn confirmed(fix: &Fix) -> String {
@@ -48,10 +48,10 @@ pub(super) fn would_break(number: usize) -> String {
     format!("On its own, though, that change would break promise {number}.")
 }
 
-/// What the learner's last change did.
+/// What the learner's changes since the last attack did.
 pub(super) fn effect(effect: &Effect) -> String {
     match effect {
-        Effect::Kept => "Fixed by your last change.".to_owned(),
+        Effect::Kept => "Fixed since the last attack.".to_owned(),
         Effect::Closed => "That hole is closed, but the attack found another.".to_owned(),
         Effect::Changed { figure, from, to, is_better } => {
             format!("{}: {figure} went from {from} to {to}.", if *is_better { "Better" } else { "Worse" })

@@ -97,7 +97,7 @@ pub(super) const DOWN: &str = "down";
 pub(super) const DISK: &str = "disk";
 pub(super) const NETWORK: &str = "network";
 pub(super) const ONLY_CALCULATED: &str = "only calculated";
-pub(super) const SMALL_MODEL: &str = "The records come from a small model. Rates and bars are calculated.";
+pub(super) const SMALL_MODEL: &str = "A small model runs up to 3 partitions. Rates and bars are calculated.";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
 pub(super) const NO_SANDBOX: &str = "The sandbox can't run this design yet. Check that everything is connected.";
 pub(super) const REPLAY: &str = "How it breaks:";
@@ -134,7 +134,7 @@ pub(super) fn disconnect(name: &str) -> String {
 }
 
 pub(super) fn title(node: &Node) -> String {
-    format!("{} {}", node.kind.word(), node.name)
+    if node.name == node.kind.word() { node.name.clone() } else { format!("{} {}", node.kind.word(), node.name) }
 }
 
 pub(super) fn instances(instances: u32) -> String {

@@ -29,7 +29,7 @@ test("the payments brief is solved, surprise and all, and ends in a one-page dec
   await configure(page, "destination-0", { write: "upsert by id" });
   assert.deepEqual(await attack(page), ["durable"]);
   assert.deepEqual(await page.locator(".canvas-effect").allTextContents(),
-    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed by your last change.")]);
+    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed since the last attack.")]);
   await configure(page, "topic-0", { "min.insync.replicas": "2" });
   assert.deepEqual(await attack(page), []);
   assert.match(await row(page, "durable").textContent(), /How it was checked.*all [\d,]+ states.*Limits: 2 failures/);
@@ -137,7 +137,7 @@ for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", 
     await press(button(page.locator(".design-choices"), "1"));
     await gauge.getByText("9 ms of 10 ms").waitFor();
     await attack(page, "Attack now", press);
-    assert.match(await row(page, "latency").innerText(), /Fixed by your last change/);
+    assert.match(await row(page, "latency").innerText(), /Fixed since the last attack/);
     await closeClean(page);
   });
 }

@@ -21,7 +21,12 @@ const SWATCHES: [&str; 5] = ["carried key-1", "carried key-2", "carried key-3", 
 /// The classes of a cell's box; a null key has no colour.
 #[must_use]
 pub fn class(key: Option<&str>) -> &'static str {
-    key.map_or("cell-box key-none", |key| CLASSES[index(key)])
+    class_at(key.map(index))
+}
+
+/// The same, for a picture that numbers its keys itself.
+pub(crate) fn class_at(index: Option<usize>) -> &'static str {
+    index.map_or("cell-box key-none", |index| CLASSES[index % CLASSES.len()])
 }
 
 /// The classes of a small square that stands for a record on its way.

@@ -110,7 +110,8 @@ fn durability(sizing: &Sizing) -> Pain {
         return (
             85,
             Knob::MinInSync,
-            "A record can be acknowledged while only one broker has it. Why is that better than refusing the write?"
+            "With a minimum of one copy in sync, a leader that has no followers left still accepts records. Why is \
+             that better than refusing them?"
                 .to_owned(),
         );
     }

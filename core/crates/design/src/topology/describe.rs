@@ -116,10 +116,15 @@ impl System {
                 let idle = self
                     .reading(index)
                     .map_or(0, |(hop, it)| usize::from(it.consumers).saturating_sub(hop.partitions_in_use()));
+                let isolation = topology
+                    .settings(node, &self.context)
+                    .contains(&Setting::Isolation)
+                    .then(|| topology.get(node, Setting::Isolation));
                 let new_key = worker.producer.key.as_ref().map(|key| format!("new key: {key}"));
                 new_key
                     .into_iter()
                     .chain((idle > 0).then(|| format!("{idle} idle")))
+                    .chain(isolation)
                     .chain([commit.to_owned()])
                     .take(2)
                     .collect()
@@ -169,7 +174,10 @@ impl System {
         let speed = match node {
             NodeId::Worker(index) => self.topology.output(node).and(self.reading(index)).map(|(hop, group)| {
                 let [speed, load] = [hop.consumer_speed(group), hop.consumer_load(group)].map(counted);
-                format!(" Each consumer can handle {speed} records a second, and the busiest gets {load} at the peak.")
+                format!(
+                    " Each consumer can handle {speed} records a second. At the peak, the busiest gets \
+                     {load}, if everything before it keeps up."
+                )
             }),
             NodeId::Destination(_) => {
                 let rate = workload.reader(self.topology.identifier(node)).rate;

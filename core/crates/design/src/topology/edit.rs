@@ -73,7 +73,10 @@ impl Topology {
     }
 
     fn free_name(&self, node: NodeId, base: &str) -> String {
-        let mut names = [base.to_owned()].into_iter().chain((2..100).map(|number| format!("{base:.240}-{number}")));
+        // `orders-2` would look like a partition of `orders`.
+        let dash = if node.topic().is_some() { "" } else { "-" };
+        let mut names =
+            [base.to_owned()].into_iter().chain((2..100).map(|number| format!("{base:.240}{dash}{number}")));
         names.find(|name| !self.is_taken(node, name)).unwrap_or_default()
     }
 

@@ -94,7 +94,7 @@ fn backlog(shape: Shape, line: Bounds, lane: &Lane, layout: &Layout, id: NodeId)
             true => rect(x + offset, y - 20.0, 5.0, 17.0),
             false => rect(if before.x < end.x { x - 23.0 } else { x + 3.0 }, y - offset - 5.0, 20.0, 5.0),
         };
-        shape.rect(slab, 1.0, key_fill::class(chip.key.as_deref())).rect(slab, 1.0, "design-waiting")
+        shape.rect(slab, 1.0, key_fill::class_at(chip.colour)).rect(slab, 1.0, "design-waiting")
     })
 }
 
@@ -146,7 +146,7 @@ fn row(shape: Shape, bounds: Bounds, chip: &Chip) -> Shape {
 
 /// A record's box, and the class of its text.
 fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
-    let filled = |shape: Shape| shape.rect(bounds, 3.0, key_fill::class(chip.key.as_deref()));
+    let filled = |shape: Shape| shape.rect(bounds, 3.0, key_fill::class_at(chip.colour));
     match chip.mark {
         Mark::Plain => (filled(shape), "cell-value"),
         Mark::Bad => (shape.rect(bounds, 3.0, "cv-danger"), "cv-cover"),

@@ -46,7 +46,7 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
             <p><b>{setting.name()}</b></p>
             <p class="canvas-choices">{choices}</p>
             <div role="status">
-                {move || lines("design-says canvas-bad", board.blame(node, setting))}
+                {move || lines("design-says", board.blame(node, setting))}
                 {move || lines("design-says canvas-bad", board.refusal().into_iter().collect())}
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}

@@ -46,12 +46,11 @@ fn timeline(player: Player, watched: &Watched) -> AnyView {
 }
 
 fn sandbox_query(board: Board) -> Option<Query> {
-    let (name, value) = match board.player.watched.get() {
-        Some(watched) => {
-            let run = watched.replay.scenario().play();
-            (link::RUN, link::write(&run, run.len()))
-        }
-        None => (live::SCRIPT, link::write_document(&board.system.get().sandbox()?.to_string())),
-    };
-    Some(Query(vec![(name.to_owned(), value)]))
+    if let Some(watched) = board.player.watched.get() {
+        let run = watched.replay.scenario().play();
+        return Some(Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]));
+    }
+    let scenario = board.system.get().sandbox()?;
+    let script = (live::SCRIPT.to_owned(), link::write_document(&scenario.to_string()));
+    Some(Query(vec![script, (live::TIME.to_owned(), scenario.duration_ms().to_string())]))
 }

@@ -123,7 +123,8 @@ impl Sizing {
                 Some(then),
                 format!(
                     "Each partition has {copies} and needs {needed} in sync. With fewer, acks=all is refused and \
-                     consumers get nothing new. The controllers are assumed to keep their majority."
+                     consumers get nothing new. The controllers are assumed to keep their majority. Commits and \
+                     transactions use internal topics, which can't spare more than one broker."
                 ),
             ),
             figure(

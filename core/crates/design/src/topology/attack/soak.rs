@@ -17,6 +17,9 @@ use crate::world::Process;
 const END: NodeId = NodeId::Destination(0);
 const KINDS: [&str; 4] = ["durable", "at-least-once", "exactly-once", "ordered"];
 
+/// Whether it is the gateway, and how often it has been started.
+type Sender = (bool, usize);
+
 struct Rng(u64, u64);
 
 impl Rng {
@@ -47,7 +50,7 @@ fn context(rng: &mut Rng) -> Context {
          [structure];{table};{{||bad-one-in=100}};[workload];librdkafka={{false|false|false|true}};\
          [[workload.keys]];name='shop';values=5;contains=['user'];[[workload.keys]];name='user';values=50;\
          [[workload.keys]];name='id';\
-         [[workload.groups]];name='end';rate=9;sink='{{database|database|database|topic|service}}';{own}"
+         [[workload.groups]];name='end';rate=9;sink='{{database|database|database|database|database|database|topic|service}}';{own}"
     );
     Brief::parse(&rng.expand(&brief)).expect("a brief").context(false)
 }
@@ -82,7 +85,7 @@ fn design(rng: &mut Rng) -> System {
     }
     let text = rng.expand(&(text + "[destination end];from=group end"));
     let mut topology = Topology::empty(&context).with(&text, &context).expect("a design");
-    let write = rng.expand("{insert|upsert|upsert|with-offset|with-offset}");
+    let write = rng.expand("{insert|upsert|upsert|upsert|with-offset|with-offset}");
     topology.apply(&Edit::Set(END, Setting::Write, write), &context).expect("an offered value");
     System::new(topology, context)
 }
@@ -138,7 +141,7 @@ fn recover(run: &mut Miniature) {
 }
 
 /// Returns the run, and the sender and the user of each record.
-fn play_faults(system: &System, rng: &mut Rng, cuts_power: bool) -> (Miniature, Vec<(bool, u64)>) {
+fn play_faults(system: &System, rng: &mut Rng, cuts_power: bool) -> (Miniature, Vec<(Sender, u64)>) {
     let work_ms = (0..system.topology.workers.len()).map(|it| (it, rng.pick(&[10, 60, 150]))).collect();
     let (mut run, mut users) =
         (Miniature::new(&system.topology, &system.context, Options { work_ms, ..Options::default() }), Vec::new());
@@ -148,7 +151,13 @@ fn play_faults(system: &System, rng: &mut Rng, cuts_power: bool) -> (Miniature, 
         let (user, from_gateway) = (rng.below(4) as u64, rng.below(2) == 0 && run.producer(NodeId::Gateway).is_some());
         let is_bad = system.context.has_bad_records() && rng.below(10) == 0;
         run.send(&Record { values: vec![user / 2, user, number as u64], is_bad, from_gateway });
-        users.push((from_gateway, user));
+        // With an outbox, the source sends nothing itself.
+        let sender = run
+            .producer(if from_gateway { NodeId::Gateway } else { NodeId::Source })
+            .filter(|_| !run.topology.has_relay);
+        let is_start = |it: &Command| matches!(it, Command::Producer { id, .. } if Some(*id) == sender);
+        let starts = run.scenario().statements().filter(|it| it.as_command().is_some_and(is_start)).count();
+        users.push(((from_gateway, starts), user));
         run.wait(rng.pick(&[1, 6, 8, 30, 102, 250]));
         if power_cut == Some(number) {
             let command =
@@ -191,7 +200,7 @@ fn numbers(run: &Miniature, node: NodeId) -> Vec<usize> {
 }
 
 /// Whether the run kept each of the [`KINDS`] of promise.
-fn outcome(run: &Miniature, users: &[(bool, u64)]) -> [bool; 4] {
+fn outcome(run: &Miniature, users: &[(Sender, u64)]) -> [bool; 4] {
     let (topology, delivered, stored) = (&run.topology, numbers(run, END), numbers(run, NodeId::Topic(0)));
     let parked = topology.find("topic dead").map(|node| numbers(run, node)).unwrap_or_default();
     let mut missing = (1..=users.len()).filter(|it| !delivered.contains(it) && !parked.contains(it));

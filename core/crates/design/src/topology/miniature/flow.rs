@@ -44,6 +44,8 @@ pub struct Lane {
 pub struct Chip {
     pub number: u32,
     pub key: Option<String>,
+    /// Counts the values of its key in the order in which they appear, so that the first few differ in colour.
+    pub colour: Option<usize>,
     pub label: String,
     pub mark: Mark,
 }

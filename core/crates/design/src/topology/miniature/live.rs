@@ -9,7 +9,6 @@ use super::{BAD, Chip, Flow, Miniature, Options, Record, Transfer};
 use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
 use crate::design::Key;
 use crate::design::units::{MILLION, scaled};
-use crate::random::{Purpose, draw};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
 use crate::topology::{NodeId, System};
@@ -25,8 +24,10 @@ const TRANSFER_MS: u32 = 420;
 const RECORDS_MAX: usize = 99;
 /// Far more often than in the workload, so that it can be seen.
 const BAD_EVERY: usize = 16;
-/// How many of a key's values each of the three partitions gets. So few random ones would often leave one empty.
-const VALUES: u64 = 2;
+/// A key has this many values in the model, so that each has its own colour.
+const VALUES: u64 = 5;
+/// From this share on, a key's busiest value gets most of the model's records.
+const HOT_PERCENT: u8 = 10;
 
 impl System {
     /// Each worker's time per record, if it gets one every `interval_ms(worker)`.
@@ -55,7 +56,7 @@ impl System {
         Miniature::new(&topology, &self.context, Options { repartitions: true, ..options })
     }
 
-    /// The design with up to 12 brokers and light traffic. `None` until the source writes to a topic.
+    /// The design with up to 12 brokers and light traffic, once it is running. `None` until the source writes to a topic.
     #[must_use]
     pub fn sandbox(&self) -> Option<Scenario> {
         const PER_SECOND: u32 = 3;
@@ -91,6 +92,7 @@ impl System {
             };
             run.execute(Command::OnTopic { topic, command: Box::new(traffic) });
         }
+        run.wait(2 * Miniature::JOIN_MS);
         (!run.is_refused).then(|| run.scenario())
     }
 }
@@ -99,15 +101,21 @@ impl Miniature {
     /// The next record of ordinary traffic.
     pub(in crate::topology) fn next_record(&self) -> Record {
         let number = self.trace.sent.len() as u64 + 1;
-        let random = |entity, bound| draw(0, entity, Purpose::RecordKey, number, bound);
-        let value = |key: &Key| match key.values {
-            None => number,
-            Some(_) if random(0, 100) < key.hot.first().copied().unwrap_or(0).into() => 0,
-            Some(values) => {
-                let is_in_turn =
-                    |it: &u64| partition_for_key(key.value(*it).as_bytes(), 3).map(u64::from) == Some(number % 3);
-                (0..values).filter(is_in_turn).nth(random(1, VALUES) as usize).unwrap_or(number % values)
-            }
+        // All of a record's keys follow from this, so a finer key's value always belongs to the same coarser one.
+        let entity = number * 2 % VALUES;
+        let value = |key: &Key| {
+            let Some(values) = key.values else { return number };
+            let index = match key.hot.first() {
+                Some(HOT_PERCENT..) => entity.saturating_sub(2),
+                _ if key.contains.is_empty() => entity,
+                _ => entity % 3,
+            };
+            // So few random values would often leave a partition empty.
+            let partition = |value| partition_for_key(key.value(value).as_bytes(), 3).map_or(0, u64::from);
+            (0..values)
+                .filter(|it| partition(*it) == (partition(0) + index) % 3)
+                .nth(usize::from(index >= 3))
+                .unwrap_or(index % values)
         };
         let values = self.context.workload.keys.iter().map(value).collect();
         Record {

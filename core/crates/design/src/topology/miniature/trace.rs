@@ -23,6 +23,8 @@ pub(in crate::topology) struct Trace {
     /// The partitions that a group member is reading.
     pub owned: BTreeSet<(PartitionId, ConsumerIndex)>,
     appended: BTreeMap<(PartitionId, Offset), RecordId>,
+    /// The values seen so far of each key, such as `shop`.
+    values: BTreeMap<String, Vec<String>>,
     handlers: BTreeSet<ConsumerIndex>,
 }
 
@@ -90,7 +92,12 @@ impl Trace {
         let (number, subject) = (carried.unwrap_or(next), self.cast.ordered_by.and_then(field).or(key.as_deref()));
         let words = subject.into_iter().chain(value.filter(|_| carried.is_none() && key.is_some()));
         let label = words.fold(format!("#{number}"), |label, word| label + " " + word);
-        let chip = Chip { number, key: key.clone(), label, mark };
+        let colour = key.as_ref().map(|key| {
+            let seen = self.values.entry(key.rsplit_once('-').map_or("", |(name, _)| name).to_owned()).or_default();
+            seen.extend((!seen.contains(key)).then(|| key.clone()));
+            seen.iter().take_while(|it| *it != key).count()
+        });
+        let chip = Chip { number, key: key.clone(), colour, label, mark };
         self.chips.insert(record, chip.clone());
         (number == next).then(|| self.sent.push((node, chip.clone()))).map(|()| chip)
     }
@@ -238,6 +245,11 @@ impl Trace {
         let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
         let broker = |id| self.cast.broker(id);
         Some(match kind {
+            EventKind::BatchAppended { batch, .. } if batch.batch.attributes.is_control() => {
+                // A control record's key ends with its type, and 0 is an abort.
+                batch.batch.records.first()?.key.as_ref().filter(|key| key.ends_with(&[0]))?;
+                format!("The unfinished transaction is aborted. Its record stays in {topic}, marked as aborted.")
+            }
             EventKind::SegmentsDeleted { .. } => format!("Topic {topic} deletes its oldest records."),
             EventKind::LogCleaned { cleaned, .. } if !cleaned.gone.is_empty() => {
                 format!("The log cleaner compacts {topic}.")
