@@ -15,7 +15,7 @@ fn a_request_waits_for_its_link_and_for_the_request_before_it() {
     client.execute("link app-1 latency.ms=70");
     let sent_at = client.gateway.now();
     let first = client.send(connection, FetchRequest { max_wait_ms: 1_234, ..fetch(&orders, 0) });
-    let second = client.send(connection, MetadataRequest { topics: None });
+    let second = client.send(connection, MetadataRequest { allow_auto_topic_creation: false, topics: None });
     for id in [first, second] {
         assert!(matches!(client.poll(connection, 5_000), Some(Output::Response(_, it)) if Ok(it.correlation_id) == id));
         assert_eq!(client.gateway.now(), sent_at.plus_ms(70 + 1_234 + 10));

@@ -89,7 +89,9 @@ fn a_removed_brokers_number_can_take_another_node_id() {
     }
     assert!(matches!(client.gateway.execute("node-ids 1001,0,1000"), Err(ExecuteError::Refused(_))));
     client.execute("remove-broker 3\nnode-ids 1001,0,1000\nadd-broker 3\nadd-broker\nwait 5s");
-    let metadata = expect_variant!(Metadata, client.call_any(MetadataRequest { topics: None })).unwrap();
+    let metadata =
+        expect_variant!(Metadata, client.call_any(MetadataRequest { allow_auto_topic_creation: false, topics: None }))
+            .unwrap();
     assert_eq!(metadata.brokers, [1001, 0, 1000, 1002].map(|id| (id, None)));
 }
 

@@ -64,6 +64,58 @@ impl Generator {
         ])
     }
 
+    fn admin_request(&mut self) -> Request {
+        use admin::*;
+        let (topic, count) =
+            (self.pick(&["orders", "orders", "other", ""]).to_owned(), self.pick(&[0, 1, 5, -1, i32::MAX]));
+        let (name, groups) = (PartitionName::new(&topic, self.pick(&[0, 1, -1])), vec!["g".to_owned()]);
+        let (timeout_ms, validate_only) = (self.pick(&[1, 15, 900]), self.pick(&[false, false, true]));
+        let replicas =
+            self.pick(&[None, Some(vec![0, 1001]), Some(vec![i32::MAX, 0, 1001]), Some(vec![0, 0]), Some(vec![])]);
+        let (assignments, value) = (replicas.clone().map(|it| vec![it]), count.to_string());
+        let resource = self.pick(&[
+            ConfigResource::Topic(topic.clone()),
+            ConfigResource::Broker(0),
+            ConfigResource::BrokerDefaults,
+        ]);
+        let setting =
+            self.pick(&["min.insync.replicas", "log.roll.ms", "cleanup.policy", "max.message.bytes"]).to_owned();
+        let op = self.pick(&[ConfigOp::Set(value), ConfigOp::Delete, ConfigOp::Append("compact".into())]);
+        let new = NewTopic { name: topic.clone(), assignments: assignments.clone(), ..NewTopic::default() };
+        self.pick(&[
+            CreateTopicsRequest { topics: vec![new], validate_only, timeout_ms }.into(),
+            CreatePartitionsRequest {
+                topics: vec![NewPartitions { topic, total_count: count, assignments }],
+                validate_only,
+                timeout_ms,
+            }
+            .into(),
+            DeleteTopicsRequest { topics: vec![TopicRef::Name("other".into())], timeout_ms }.into(),
+            DeleteRecordsRequest { partitions: vec![(name.clone(), Offset(count.into()))], timeout_ms }.into(),
+            DescribeConfigsRequest { resources: vec![resource.clone()] }.into(),
+            IncrementalAlterConfigsRequest { resources: vec![(resource, vec![(setting, op)])], validate_only }.into(),
+            AlterPartitionReassignmentsRequest {
+                partitions: vec![(name.clone(), replicas)],
+                allow_replication_factor_change: true,
+                timeout_ms,
+            }
+            .into(),
+            ElectLeadersRequest {
+                election_type: kafka_lab::command::ElectionType::Preferred,
+                partitions: None,
+                timeout_ms,
+            }
+            .into(),
+            DescribeGroupsRequest { groups: groups.clone() }.into(),
+            DeleteGroupsRequest { groups }.into(),
+            OffsetDeleteRequest { group_id: "g".into(), partitions: vec![name.clone()] }.into(),
+            DescribeProducersRequest { partitions: vec![name] }.into(),
+            ListGroupsRequest.into(),
+            ListTransactionsRequest.into(),
+            DescribeQuorumRequest.into(),
+        ])
+    }
+
     fn learn(&mut self, response: &Response) {
         match response {
             Response::InitProducerId(Ok(producer)) | Response::EndTxn(Ok(producer)) => {
@@ -106,7 +158,7 @@ fn every_request_gets_one_response_in_order_and_the_run_replays() {
         };
         let mut pending = Pending::new();
         for step in 0..300 {
-            let request = random.request();
+            let request = if step % 4 == 3 { random.admin_request() } else { random.request() };
             let api_key = request.api_key();
             client.versions = vec![(api_key, random.pick(&[*api_key.versions().start(), *api_key.versions().end()]))];
             for node in TestClient::NODES {

@@ -142,9 +142,12 @@ impl TestClient {
     }
 
     pub(super) fn describe(&mut self, topic: &TopicRef) -> ApiResult<TopicMetadata> {
-        expect_variant!(Metadata, self.call_any(MetadataRequest { topics: Some(vec![topic.clone()]) }))?
-            .topics
-            .remove(0)
+        expect_variant!(
+            Metadata,
+            self.call_any(MetadataRequest { allow_auto_topic_creation: false, topics: Some(vec![topic.clone()]) })
+        )?
+        .topics
+        .remove(0)
     }
 
     pub(super) fn find(&mut self, target: Target) -> Option<NodeId> {

@@ -1,9 +1,12 @@
 //! External connections: their inputs, their events and their state.
 
-use super::{ApiKey, ApiResult, NodeId, Request, RequestHeader, Response};
+use super::admin::{ConfigUpdate, DelayedRequest};
+use super::{ApiKey, ApiResult, Erased, NodeId, Request, RequestHeader, Response};
 use crate::command::{Acks, Link};
 use crate::ids::names::DYNAMIC;
-use crate::ids::{BrokerId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, RecordId, Tick};
+use crate::ids::{
+    BrokerId, GroupId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, RecordId, Tick,
+};
 use crate::state::RequestContext;
 use crate::world::RequestHandler;
 use litemap::LiteMap;
@@ -160,6 +163,18 @@ pub enum ConnectionEventKind {
     },
     RequestRead(ApiKey),
     RequestValidated(MessageId, Validated),
+    RequestDelayed(Erased<DelayedRequest>),
+    ConfigsChanged(ConfigUpdate),
+    /// A changed quota moves a throttled follower's next fetch.
+    FetchRescheduled {
+        partition: PartitionId,
+        follower: BrokerId,
+        until: Tick,
+    },
+    OffsetDeleted {
+        group: GroupId,
+        partition: PartitionId,
+    },
     /// To a producer without a transactional id.
     ProducerIdIssued(ProducerId),
     /// There is no response with `acks=0`, or if the client has gone.
@@ -198,6 +213,8 @@ pub(crate) struct Connection {
     pub responses: VecDeque<(Tick, ResponseEnvelope)>,
     /// The broker reads no further until it has completed this.
     pub in_progress: Option<(Envelope, Vec<ApiResult<PartitionId>>)>,
+    /// What the request in progress waits for, if it is an admin request.
+    pub delayed: Option<Erased<DelayedRequest>>,
     pub is_closed_by_client: bool,
     pub has_lost_message: bool,
 }

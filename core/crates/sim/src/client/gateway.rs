@@ -1,13 +1,14 @@
 //! Runs a cluster for external clients. The caller supplies the time.
 
+use super::admin::PartitionName;
 use super::{
-    CloseReason, ConnectionError, ConnectionEventKind, ConnectionId, ExternalInput, Input, NodeId, Request,
+    Batch, CloseReason, ConnectionError, ConnectionEventKind, ConnectionId, ExternalInput, Input, NodeId, Request,
     RequestHeader, ResponseEnvelope,
 };
 use crate::command::{Command, Problem};
 use crate::event::{ClusterRefusal, Event, EventKind, ProducerEvent, Refusal};
-use crate::ids::Tick;
-use crate::scenario::{Line, Scenario, Statement};
+use crate::ids::{BrokerId, Offset, PartitionId, Tick, TopicName};
+use crate::scenario::{Line, ParsedScenario, Scenario, Statement};
 use crate::timeline::LiveRun;
 use crate::world::{RequestHandler, World};
 use std::sync::Arc;
@@ -91,6 +92,45 @@ impl Gateway {
         self.run.world()
     }
 
+    /// No output can appear before this time. `None` if the run has stopped.
+    #[must_use]
+    pub fn next_activity(&self) -> Option<Tick> {
+        let next_line = self.run.next_line_at(&self.inputs).filter(|_| !self.run.is_cut())?;
+        Some(self.world().next_due_at().map_or(next_line, |due| due.min(next_line)))
+    }
+
+    /// Each broker's number in the script, and its `node.id`.
+    pub fn nodes(&self) -> impl Iterator<Item = (BrokerId, NodeId)> {
+        self.world().brokers.keys().map(|id| (*id, self.world().node_id(*id)))
+    }
+
+    /// Reads the segment with this base offset from a broker's disk, whether or not the broker is running.
+    #[must_use]
+    pub fn read_segment(&self, broker: BrokerId, name: &PartitionName, base: Offset) -> Option<Vec<Batch>> {
+        let id = PartitionId { topic: TopicName::handle(&name.topic)?, index: name.partition.try_into().ok()? };
+        let log = &self.world().partition(id).broker(broker)?.replica.log;
+        let mut bases = log.segments.iter().map(|segment| segment.base);
+        bases.find(|other| *other == base)?;
+        let end = bases.next().unwrap_or(log.log_end());
+        let batches = log.batches_from(base).take_while(|batch| batch.base_offset() < end);
+        Some(
+            batches
+                .map(|it| Batch { stored: Arc::clone(it), compressed: log.compressed_records(it).cloned() })
+                .collect(),
+        )
+    }
+
+    /// Parses script lines as [`Gateway::execute`] would.
+    #[must_use]
+    pub fn parse(&self, text: &str) -> ParsedScenario {
+        self.script.parse_insertion(self.world().names(), text)
+    }
+
+    /// The first refusal of one of the script's own lines since the last input.
+    pub fn take_refusal(&mut self) -> Option<Refusal> {
+        self.inbox.refusal.take()
+    }
+
     pub fn advance_to(&mut self, time: Tick) {
         self.run.play_to(&mut self.inputs, time.max(self.run.now()), &mut |event| self.inbox.observe(event));
     }
@@ -124,7 +164,7 @@ impl Gateway {
     /// # Errors
     /// If a line is invalid or refused.
     pub fn execute(&mut self, text: &str) -> Result<(), ExecuteError> {
-        let parsed = self.script.parse_insertion(self.world().names(), text);
+        let parsed = self.parse(text);
         if let Some(problem) = parsed.problems.into_iter().find(|problem| !problem.is_warning()) {
             return Err(ExecuteError::Parse(problem));
         }
@@ -162,6 +202,6 @@ impl Gateway {
         self.inbox.refusal = None;
         self.run.insert(&mut self.inputs, &[statement]);
         self.advance_to(self.now());
-        self.inbox.refusal.map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
+        self.take_refusal().map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
     }
 }

@@ -2,8 +2,10 @@
 //!
 //! Requests and responses have the fields of Kafka's, without a wire format. `kafka-lab` doesn't re-export this module.
 
+pub mod admin;
 mod batch;
 mod connection;
+mod erased;
 mod error;
 mod gateway;
 mod node_ids;
@@ -13,6 +15,7 @@ mod response;
 pub use crate::state::{IsolationLevel, OffsetAndMetadata};
 pub use batch::Batch;
 pub use connection::*;
+pub use erased::Erased;
 pub use error::{ApiError, ApiResult, Errors};
 pub use gateway::{ExecuteError, Gateway, Output};
 pub use node_ids::{NodeId, NodeIds};

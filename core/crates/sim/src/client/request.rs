@@ -1,6 +1,7 @@
 //! Requests. Where Kafka nests partitions in topics, these have one flat list.
 
-use super::Batch;
+use super::admin::AdminRequest;
+use super::{Batch, Erased};
 use crate::ids::{LeaderEpoch, MessageKind, Offset, ProducerIdAndEpoch};
 use crate::state::{IsolationLevel, OffsetAndMetadata};
 use std::ops::RangeInclusive;
@@ -28,24 +29,31 @@ pub struct RequestHeader {
 }
 
 macro_rules! requests {
-    ($($name:ident($body:ty) = $key:literal, $versions:expr, $kind:expr;)+) => {
+    (
+        $($name:ident($body:ty) = $key:literal, $versions:expr, $kind:expr;)+
+        [admin]
+        $($admin:ident = $admin_key:literal, $admin_versions:expr;)+
+    ) => {
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[non_exhaustive]
         pub enum Request {
-            $($name($body)),+
+            $($name($body),)+
+            Admin(ApiKey, Erased<AdminRequest>),
         }
 
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         #[non_exhaustive]
         pub enum ApiKey {
-            $($name = $key),+
+            $($name = $key,)+
+            $($admin = $admin_key,)+
         }
 
         impl Request {
             #[must_use]
             pub fn api_key(&self) -> ApiKey {
                 match self {
-                    $(Request::$name(_) => ApiKey::$name),+
+                    $(Request::$name(_) => ApiKey::$name,)+
+                    Request::Admin(api_key, _) => *api_key,
                 }
             }
         }
@@ -54,14 +62,16 @@ macro_rules! requests {
             #[must_use]
             pub fn versions(self) -> RangeInclusive<i16> {
                 match self {
-                    $(ApiKey::$name => $versions),+
+                    $(ApiKey::$name => $versions,)+
+                    $(ApiKey::$admin => $admin_versions,)+
                 }
             }
 
             /// What a script calls such a request, if simulated clients send it too.
             pub(crate) fn message_kind(self) -> Option<MessageKind> {
                 match self {
-                    $(ApiKey::$name => $kind),+
+                    $(ApiKey::$name => $kind,)+
+                    _ => None,
                 }
             }
         }
@@ -93,12 +103,40 @@ requests! {
     EndTxn(EndTxnRequest) = 26, 0..=5, Some(MessageKind::EndTxn);
     TxnOffsetCommit(TxnOffsetCommitRequest) = 28, 0..=5, Some(MessageKind::TxnOffsetCommit);
     ConsumerGroupHeartbeat(ConsumerGroupHeartbeatRequest) = 68, 0..=1, Some(MessageKind::GroupHeartbeat);
+
+    [admin]
+    DescribeGroups = 15, 0..=6;
+    ListGroups = 16, 0..=5;
+    ApiVersions = 18, 0..=4;
+    CreateTopics = 19, 2..=7;
+    DeleteTopics = 20, 1..=6;
+    DeleteRecords = 21, 0..=2;
+    WriteTxnMarkers = 27, 1..=1;
+    DescribeConfigs = 32, 1..=4;
+    DescribeLogDirs = 35, 1..=5;
+    CreatePartitions = 37, 0..=3;
+    DeleteGroups = 42, 0..=2;
+    ElectLeaders = 43, 0..=2;
+    IncrementalAlterConfigs = 44, 0..=1;
+    AlterPartitionReassignments = 45, 0..=1;
+    ListPartitionReassignments = 46, 0..=0;
+    OffsetDelete = 47, 0..=0;
+    DescribeQuorum = 55, 0..=2;
+    UpdateFeatures = 57, 0..=2;
+    DescribeCluster = 60, 0..=2;
+    DescribeProducers = 61, 0..=0;
+    DescribeTransactions = 65, 0..=0;
+    ListTransactions = 66, 0..=2;
+    ConsumerGroupDescribe = 69, 0..=1;
+    DescribeTopicPartitions = 75, 0..=0;
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MetadataRequest {
     /// `None` means all.
     pub topics: Option<Vec<TopicRef>>,
+    /// Has no effect before script version 4.
+    pub allow_auto_topic_creation: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

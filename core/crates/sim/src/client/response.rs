@@ -1,6 +1,7 @@
 //! Responses. A list of results has one for each item of the request, in the same order.
 
-use super::{ApiError, ApiResult, Batch, NodeId, Request, TopicPartition, Uuid};
+use super::admin::{AdminResponse, AdminResult};
+use super::{ApiError, ApiResult, Batch, Erased, Errors, NodeId, Request, TopicPartition, Uuid};
 use crate::ids::{LeaderEpoch, Offset, ProducerId, ProducerIdAndEpoch};
 use crate::state::OffsetAndMetadata;
 
@@ -32,6 +33,11 @@ pub enum Response {
     EndTxn(ApiResult<ProducerIdAndEpoch>),
     TxnOffsetCommit(Vec<ApiResult<()>>),
     ConsumerGroupHeartbeat(ApiResult<MemberUpdate>),
+    /// Read it with [`AdminApi::read`](super::admin::AdminApi::read).
+    Admin {
+        first_error: Option<Errors>,
+        result: Erased<AdminResult<AdminResponse>>,
+    },
 }
 
 impl Request {
@@ -48,6 +54,7 @@ impl Request {
             Request::TxnOffsetCommit(it) => Response::TxnOffsetCommit(vec![Err(error); it.commit.offsets.len()]),
             Request::OffsetFetch(it) => Response::OffsetFetch(vec![Err(error); it.groups.len()]),
             Request::FindCoordinator(it) => Response::FindCoordinator(vec![Err(error); it.keys.len()]),
+            Request::Admin(..) => Response::admin(Err(error.into())),
             Request::Metadata(_) => Response::Metadata(Err(error)),
             Request::Heartbeat(_) => Response::Heartbeat(Err(error)),
             Request::LeaveGroup(_) => Response::LeaveGroup(Err(error)),
@@ -71,6 +78,7 @@ impl Response {
             results.into_iter().find_map(|result| result.as_ref().err().copied())
         }
         match self {
+            Self::Admin { first_error, .. } => first_error.map(ApiError::from),
             Self::Produce(results) => first(results),
             Self::Fetch(results) => first(results),
             Self::ListOffsets(results) => first(results),
@@ -114,6 +122,9 @@ pub struct PartitionMetadata {
     pub replicas: Vec<NodeId>,
     pub isr: Vec<NodeId>,
     pub offline_replicas: Vec<NodeId>,
+    /// On the wire, only `DescribeTopicPartitions` has these two.
+    pub elr: Vec<NodeId>,
+    pub last_known_elr: Vec<NodeId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -6,7 +6,8 @@ use super::consumer::{
 };
 use super::{GroupAnswer, GroupRecord, GroupRequest, Who};
 use crate::assignors::{Assignment, Assignor, Group, assign};
-use crate::ids::{Endpoint, MessageId, PartitionId, Tick, TopicName};
+use crate::client::admin::{GroupDescription, GroupListing};
+use crate::ids::{Endpoint, MessageId, Names, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::{TopicIds, TopicSizes};
 use crate::rules::offset_expiry::OffsetOwner;
@@ -323,6 +324,29 @@ impl Coordinated {
         match &self.group {
             EitherGroup::Classic(group) => group.session(member),
             EitherGroup::Consumer(group) => group.session(member),
+        }
+    }
+
+    pub(crate) fn describe(&self, name: &str, names: &Names) -> GroupDescription {
+        let listing = |is_classic, protocol_type: &str| GroupListing {
+            group_id: name.to_owned(),
+            is_classic,
+            protocol_type: protocol_type.to_owned(),
+            state: format!("{:?}", self.state()),
+        };
+        match &self.group {
+            EitherGroup::Classic(group) => GroupDescription {
+                listing: listing(true, group.protocol().0),
+                assignor: group.protocol().1.filter(|_| group.state() == GroupState::Stable).unwrap_or("").to_owned(),
+                epochs: None,
+                members: group.describe_members(names),
+            },
+            EitherGroup::Consumer(group) => GroupDescription {
+                listing: listing(false, "consumer"),
+                assignor: group.assignor(ASSIGNORS),
+                epochs: Some(group.epochs()),
+                members: group.describe_members(names),
+            },
         }
     }
 

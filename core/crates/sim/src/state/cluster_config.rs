@@ -1,8 +1,10 @@
 //! The cluster-wide configuration, and the settings that it gives to new topics.
 
 use super::MetadataRecord;
-use crate::client::NodeIds;
+use crate::client::admin::DynamicConfigs;
+use crate::client::{Erased, NodeIds};
 use crate::command::{BrokerConfig, CleanupPolicy, ClusterSettings, LogSettings, TopicSettings};
+use crate::fingerprint::HashedIfSet;
 use crate::ids::TopicName;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -16,6 +18,8 @@ pub(crate) struct ClusterConfig {
     pub limits_fetch_bytes: bool,
     pub shuffles_replicas: bool,
     pub node_ids: NodeIds,
+    /// Set by the first admin request that changes a setting.
+    pub dynamic: HashedIfSet<Option<Erased<DynamicConfigs>>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -64,6 +68,7 @@ impl ClusterConfig {
             log_defaults,
             internal_topics,
             node_ids: NodeIds::default(),
+            dynamic: HashedIfSet::default(),
             shuffles_replicas: settings.shuffles_replicas(),
             limits_fetch_bytes: settings.limits_fetch_bytes(),
         }

@@ -101,6 +101,11 @@ impl LiveRun {
         }
     }
 
+    /// When the scenario's next line runs.
+    pub(crate) fn next_line_at(&self, scenario: &Scenario) -> Option<Tick> {
+        Some(self.wait?.started.plus_ms(self.wait_ms(scenario).into()))
+    }
+
     /// Removes the lines that have been played, including the part of a wait that has passed.
     pub(crate) fn take_played(&mut self, scenario: &mut Scenario, on_discard: &mut dyn FnMut(&Event)) -> Vec<Line> {
         self.insert(scenario, &[]);

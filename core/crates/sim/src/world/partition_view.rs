@@ -114,7 +114,8 @@ impl<'a> PartitionView<'a> {
     #[must_use]
     pub fn max_message_bytes(self, broker: BrokerId) -> u32 {
         let of_topic = self.state.known.get(&broker.into()).and_then(|known| known.max_message_bytes);
-        of_topic.unwrap_or(self.world.topic.config.broker.message_max_bytes)
+        let of_broker = self.world.network.external.handler.and_then(|it| (it.max_message_bytes)(self, broker));
+        of_broker.or(of_topic).unwrap_or(self.world.topic.config.broker.message_max_bytes)
     }
 
     /// The compressed form of a batch, from the request or the replica that it comes from. The released

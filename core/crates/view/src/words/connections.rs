@@ -12,7 +12,10 @@ pub(super) fn sentence(client: Sentence, event: &ConnectionEvent) -> Option<Sent
         Kind::Opened(_) => (" connects to ".into(), "."),
         Kind::RequestSent { envelope, .. } => (format!(" sends {:?} to ", envelope.request.api_key()), "."),
         Kind::RequestRead(api_key) => (format!("'s {api_key:?} request reaches "), "."),
-        Kind::RequestValidated(..) => ("'s request is being handled by ".into(), "."),
+        Kind::ConfigsChanged(_) => (" changes settings through ".into(), "."),
+        Kind::FetchRescheduled { .. } => (" updates a replication quota through ".into(), "."),
+        Kind::OffsetDeleted { .. } => (" deletes a committed offset at ".into(), "."),
+        Kind::RequestValidated(..) | Kind::RequestDelayed(_) => ("'s request is being handled by ".into(), "."),
         Kind::ProducerIdIssued(id) => (format!(" is given producer id {id} by "), "."),
         Kind::RequestCompleted { .. } => ("'s request is completed by ".into(), "."),
         Kind::ResponseReceived(envelope) => {

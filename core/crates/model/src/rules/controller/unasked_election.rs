@@ -8,7 +8,7 @@ use super::election::{BrokerList, Registration};
 use crate::ids::Tick;
 
 /// What an operator asks the controller to elect.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ElectionType {
     /// The first of the replica list, if it is fit.
     Preferred,

@@ -103,7 +103,7 @@ impl BrokerConfig {
     }
 
     /// Every numeric setting that has a value.
-    fn numbers(mut self) -> Vec<(&'static str, u32)> {
+    pub(crate) fn numbers(mut self) -> Vec<(&'static str, u32)> {
         let replicas = [
             ("default.replication.factor", self.default_replication_factor),
             ("offsets.topic.replication.factor", self.offsets_replication_factor),

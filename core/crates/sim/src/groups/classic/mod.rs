@@ -4,6 +4,7 @@
 //! A group is a value. A request goes in with a number of the caller's; answers come out with the numbers of the
 //! requests that they belong to, now or later. Time passes in [`ClassicGroup::advance`] alone.
 
+mod describe;
 mod joining;
 mod member;
 mod moving;

@@ -4,6 +4,7 @@
 //! A group is a value. Time passes in [`ConsumerGroup::advance`] alone.
 
 mod classic_member;
+mod describe;
 mod heartbeat;
 mod member;
 mod reconcile;

@@ -3,8 +3,9 @@
 use crate::client::{Connection, ConnectionEvent, ConnectionEventKind, Validated};
 use crate::command::Link;
 use crate::ids::{
-    BrokerId, Endpoint, GroupId, GroupIndex, MessageId, NameId, NameKind, ProducerIndex, TransactionalId,
+    BrokerId, Endpoint, GroupId, GroupIndex, MessageId, MessageKind, NameId, NameKind, ProducerIndex, TransactionalId,
 };
+use crate::state::Asking;
 use crate::world::World;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -24,6 +25,7 @@ impl World {
                     requests: VecDeque::new(),
                     responses: VecDeque::new(),
                     in_progress: None,
+                    delayed: None,
                     is_closed_by_client: false,
                     has_lost_message: false,
                 };
@@ -38,6 +40,15 @@ impl World {
             ConnectionEventKind::NameBound { id, name } => self.rebind(*id, name),
             ConnectionEventKind::RequestValidated(id, Validated { context: Some(context), .. }) => {
                 self.network.begin_request(*id, context)
+            }
+            ConnectionEventKind::ConfigsChanged(update) => self.topic.config = Arc::clone(&update.0),
+            &ConnectionEventKind::FetchRescheduled { partition, follower, until } => {
+                self.at_asking(partition, follower, MessageKind::Fetch, |fetch| *fetch = Asking::BackOff { until })
+            }
+            ConnectionEventKind::OffsetDeleted { group, partition } => {
+                let state = self.partition_mut(*partition);
+                state.committed.remove(group);
+                state.committed_at.remove(group);
             }
             ConnectionEventKind::ProducerIdIssued(id) => self.claim_producer_id(broker, *id),
             ConnectionEventKind::RequestCompleted { id, .. } => self.end_request(broker, *id),
@@ -62,6 +73,7 @@ impl World {
     fn rebind(&mut self, id: NameId, name: &str) {
         self.names.rebind(id, name);
         match id.kind {
+            NameKind::Topic => {}
             NameKind::Group => {
                 self.brokers.iter_mut().for_each(|(_, broker)| _ = broker.groups.remove(&GroupIndex(id.index)));
                 let group = GroupId::Named(GroupIndex(id.index));
@@ -102,9 +114,10 @@ impl Connection {
                 self.in_progress.iter_mut().for_each(|(_, partitions)| partitions.clone_from(&validated.partitions));
             }
             ConnectionEventKind::RequestCompleted { response, .. } => {
-                self.in_progress = None;
+                (self.in_progress, self.delayed) = (None, None);
                 self.responses.extend(response.clone());
             }
+            ConnectionEventKind::RequestDelayed(delayed) => self.delayed = Some(delayed.clone()),
             ConnectionEventKind::ResponseReceived(_) => _ = self.responses.pop_front(),
             ConnectionEventKind::MessageLost { .. } => self.has_lost_message = true,
             ConnectionEventKind::ClosedByClient => self.is_closed_by_client = true,

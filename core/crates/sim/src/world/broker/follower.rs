@@ -93,8 +93,10 @@ impl Acting<'_> {
         }
         self.learn_marks(id, fetched);
         let slow_ms = self.view().broker(id).map_or(0, |broker| broker.disk.slow_ms);
-        if wrote && slow_ms > 0 {
-            let until = self.world.tick.plus_ms(i64::from(slow_ms));
+        let quotas = self.world.network.external.handler.filter(|_| wrote);
+        let pause_ms = slow_ms.max(quotas.map_or(0, |it| (it.throttle_ms)(self.view(), id, fetched)));
+        if wrote && pause_ms > 0 {
+            let until = self.world.tick.plus_ms(i64::from(pause_ms));
             self.emit(EventKind::AskLater { request, until: Some(until) });
         }
     }

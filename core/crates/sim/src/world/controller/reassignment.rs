@@ -45,6 +45,31 @@ impl Acting<'_> {
         Ok(())
     }
 
+    /// Like [`Acting::reassign`], but supersedes a reassignment in progress.
+    pub(in crate::world) fn replace_reassignment(&mut self, target: &[BrokerId]) {
+        let Ok(controller) = self.view().managing_controller() else { return };
+        let record = controller.reassignment(superseding(&controller.known.partition, target), self.world.topic.elr);
+        self.write_metadata(controller.id, record.into_iter().collect());
+    }
+
+    /// Drops the replicas that are being added (`PartitionReassignmentRevert`). Returns `None` if that needs an unclean
+    /// election, and the topic doesn't allow one.
+    pub(in crate::world) fn cancel_reassignment(&mut self) -> Option<()> {
+        let controller = self.view().managing_controller().ok()?;
+        let partition = &controller.known.partition;
+        let original =
+            |all: &[BrokerId]| Vec::from_iter(all.iter().copied().filter(|id| !partition.adding.contains(id)));
+        let (replicas, isr) = (original(&partition.replicas), original(&partition.isr));
+        if replicas.is_empty() || isr.is_empty() && !controller.known.topic.unclean_elections {
+            return None;
+        }
+        let mut change = controller.change(isr, self.world.topic.elr);
+        change.reassign = Some(Assignment { replicas, adding: Vec::new(), removing: Vec::new() });
+        let record = controller.record(&change);
+        self.write_metadata(controller.id, record.into_iter().collect());
+        Some(())
+    }
+
     /// `--generate` and `--execute`. Like Kafka's tool, it places topics from scratch and doesn't minimise movement.
     pub(in crate::world) fn spread_replicas(
         &mut self,

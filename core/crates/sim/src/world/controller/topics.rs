@@ -33,7 +33,7 @@ impl World {
 
     /// The records that bring a topic up to this many partitions. An existing topic keeps its replication factor and
     /// configuration. Fenced replicas start outside the ISR.
-    pub(super) fn creation_records(
+    pub(in crate::world) fn creation_records(
         &self,
         controller: &Controller,
         topic: TopicName,

@@ -183,7 +183,7 @@ impl Acting<'_> {
 }
 
 /// The group with this `group.id`. A consumer without one is a group of its own.
-fn group_called(names: &Names, name: &str) -> Option<GroupId> {
+pub(in crate::world) fn group_called(names: &Names, name: &str) -> Option<GroupId> {
     let named = names.index_of(NameKind::Group, name).map(|index| GroupId::Named(GroupIndex(index)));
     named.or_else(|| Some(GroupId::Alone(ConsumerIndex(names.index_of(NameKind::Consumer, name)?))))
 }

@@ -17,6 +17,7 @@ use std::sync::Arc;
 pub(in crate::world) enum Step {
     DeliverResponse,
     ReadRequest,
+    Resume,
     Close,
 }
 
@@ -48,10 +49,13 @@ impl World {
             return (is_closed || !is_cut).then_some((self.tick, Step::Close));
         }
         let is_open = |link| !self.network.held.contains_key(&link);
-        let is_muted = connection.in_progress.is_some() && !is_closed;
+        let is_muted = connection.in_progress.is_some() && !is_closed || connection.delayed.is_some();
         let can_read = || !is_muted && is_open(link) && self.process(link.to) == Process::Up;
         let request = connection.requests.front().filter(|_| can_read()).map(|(at, _)| (*at, Step::ReadRequest));
         let response = connection.responses.front().filter(|_| !is_closed && is_open(link.back()));
+        let delayed = connection.delayed.as_ref().zip(self.network.external.handler);
+        let resume = delayed.and_then(|(it, handler)| (handler.resume_time)(self, connection.broker, it));
+        let request = request.or(resume.map(|at| (at, Step::Resume)));
         request.into_iter().chain(response.map(|(at, _)| (*at, Step::DeliverResponse))).min()
     }
 
@@ -143,6 +147,11 @@ impl Acting<'_> {
                 let response = connection.responses[0].1.clone();
                 if self.arrives(channel, response.api_key.message_kind().map(response_kind), link.back()) {
                     self.emit_on(channel, ConnectionEventKind::ResponseReceived(response));
+                }
+            }
+            Some((_, Step::Resume)) => {
+                if let Some(((envelope, _), delayed)) = connection.in_progress.clone().zip(connection.delayed.clone()) {
+                    self.resume_admin(channel, &envelope, &delayed);
                 }
             }
             Some((_, Step::Close)) => {

@@ -15,6 +15,7 @@ use std::sync::Arc;
 pub(super) enum Dispatch {
     Respond(Response),
     Forward(Forward),
+    Delayed,
 }
 
 /// A request in the handlers' terms.
@@ -108,6 +109,7 @@ impl Acting<'_> {
         let response = match dispatch {
             Err(error) => Some(envelope.request.error_response(error)),
             Ok(Dispatch::Respond(response)) => Some(response),
+            Ok(Dispatch::Delayed) => None,
             Ok(Dispatch::Forward(Forward { partitions, parts, .. })) if parts.is_empty() => {
                 Some(self.world.to_response(&HandlerReply { broker, envelope, partitions: &partitions, parts: &[] }))
             }
@@ -135,7 +137,14 @@ impl Acting<'_> {
         }
         let respond = |response| Ok(Dispatch::Respond(response));
         let forward = match &*envelope.request {
-            Request::Metadata(it) => return respond(self.world.metadata_cache(broker).metadata(it)),
+            Request::Admin(_, it) => {
+                let result = self.handle_admin(channel, it).transpose();
+                return Ok(result.map(Response::admin).map_or(Dispatch::Delayed, Dispatch::Respond));
+            }
+            Request::Metadata(it) => {
+                self.auto_create_topics(channel, it);
+                return respond(self.world.metadata_cache(broker).metadata(it));
+            }
             Request::FindCoordinator(it) => return respond(self.world.metadata_cache(broker).find_coordinator(it)),
             Request::ListOffsets(it) => return respond(self.world.list_offsets(broker, it, version)),
             Request::OffsetFetch(it) => return respond(self.world.offset_fetch(broker, it, version)),

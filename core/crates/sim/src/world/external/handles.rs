@@ -25,7 +25,7 @@ pub(super) fn check_name(name: &str, error: Errors) -> ApiResult<()> {
 }
 
 impl World {
-    pub(super) fn node_id(&self, broker: BrokerId) -> NodeId {
+    pub(crate) fn node_id(&self, broker: BrokerId) -> NodeId {
         self.topic.config.node_ids.of(broker)
     }
 

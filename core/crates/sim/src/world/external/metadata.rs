@@ -26,7 +26,7 @@ impl<'a> MetadataCache<'a> {
         self.world.partition(partition).state.known.get(&self.broker.into()).filter(|it| it.partition.is_known())
     }
 
-    fn topics(&self) -> impl Iterator<Item = TopicName> {
+    pub(super) fn topics(&self) -> impl Iterator<Item = TopicName> {
         self.world.partitions.keys().filter(|id| id.index == 0 && self.known(**id).is_some()).map(|id| id.topic)
     }
 
@@ -34,7 +34,7 @@ impl<'a> MetadataCache<'a> {
         Some(self.world.topic_uuid(topic, self.known(PartitionId { topic, index: 0 })?.topic_id))
     }
 
-    fn topic(&self, topic: &TopicRef) -> ApiResult<TopicName> {
+    pub(super) fn topic(&self, topic: &TopicRef) -> ApiResult<TopicName> {
         match topic {
             TopicRef::Id(id) => {
                 self.topics().find(|topic| self.topic_id(*topic) == Some(*id)).ok_or(Errors::UnknownTopicId.into())
@@ -56,8 +56,12 @@ impl<'a> MetadataCache<'a> {
         self.world.brokers.get(&self.broker).into_iter().flat_map(|it| &it.image.brokers).filter(|(_, it)| !it.fenced)
     }
 
-    fn is_alive(&self, broker: BrokerId) -> bool {
+    pub(super) fn is_alive(&self, broker: BrokerId) -> bool {
         self.alive_brokers().any(|(id, _)| *id == broker)
+    }
+
+    pub(super) fn brokers(&self) -> Vec<(NodeId, Option<String>)> {
+        self.alive_brokers().map(|(id, it)| (self.world.node_id(*id), it.rack.map(|rack| rack.to_string()))).collect()
     }
 
     fn leader(&self, known: &Known) -> Option<NodeId> {
@@ -73,20 +77,20 @@ impl<'a> MetadataCache<'a> {
             Some(topics) => topics.iter().map(describe).collect(),
             None => self.topics().map(|topic| self.describe(topic)).collect(),
         };
-        let brokers =
-            self.alive_brokers().map(|(id, it)| (self.world.node_id(*id), it.rack.map(|rack| rack.to_string())));
-        Response::Metadata(Ok(ClusterMetadata { brokers: brokers.collect(), topics }))
+        Response::Metadata(Ok(ClusterMetadata { brokers: self.brokers(), topics }))
     }
 
-    fn describe(&self, topic: TopicName) -> ApiResult<TopicMetadata> {
+    pub(super) fn describe(&self, topic: TopicName) -> ApiResult<TopicMetadata> {
         let node_id = |id: &BrokerId| self.world.node_id(*id);
         let partitions = self.world.partitions_of(topic).map_while(|id| self.known(id)).map(|known| {
-            let Registration { replicas, isr, leader_epoch, .. } = &known.partition;
+            let Registration { replicas, isr, elr, last_known_elr, leader_epoch, .. } = &known.partition;
             PartitionMetadata {
                 leader: self.leader(known).ok_or(Errors::LeaderNotAvailable.into()),
                 leader_epoch: *leader_epoch,
                 replicas: replicas.iter().map(node_id).collect(),
                 isr: isr.iter().map(node_id).collect(),
+                elr: elr.iter().map(node_id).collect(),
+                last_known_elr: last_known_elr.iter().map(node_id).collect(),
                 offline_replicas: replicas.iter().filter(|id| !self.is_alive(**id)).map(node_id).collect(),
             }
         });

@@ -1,5 +1,6 @@
 //! Serves external clients: carries their requests, validates them, and passes them to the brokers' handlers.
 
+mod admin;
 mod connections;
 mod dispatch;
 mod fetch;
@@ -10,12 +11,13 @@ mod offsets;
 mod produce;
 mod transactions;
 
+use crate::client::admin::DelayedRequest;
 use crate::client::{ConnectionError, ConnectionId, ExternalInput, Input};
 use crate::event::{ClusterRefusal, EventKind};
 use crate::ids::names::DYNAMIC;
-use crate::ids::{Endpoint, PartitionId};
-use crate::state::Body;
-use crate::world::{Acting, Recording, World};
+use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
+use crate::state::{Body, Fetched};
+use crate::world::{Acting, PartitionView, Recording, World};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
@@ -26,6 +28,9 @@ pub struct RequestHandler {
     submit: fn(&mut Acting<'_>, &Input) -> Result<(), ConnectionError>,
     pub(super) poll: fn(&mut Acting<'_>, ConnectionId),
     pub(super) respond: fn(&mut Acting<'_>, Body),
+    resume_time: fn(&World, BrokerId, &DelayedRequest) -> Option<Tick>,
+    pub(super) max_message_bytes: fn(PartitionView<'_>, BrokerId) -> Option<u32>,
+    pub(super) throttle_ms: fn(PartitionView<'_>, BrokerId, &Fetched) -> u32,
 }
 
 impl RequestHandler {
@@ -34,6 +39,9 @@ impl RequestHandler {
             submit: |acting, input| acting.submit(input),
             poll: |acting, id| acting.poll_connection(id),
             respond: |acting, body| acting.respond_externally(body),
+            resume_time: World::resume_time,
+            max_message_bytes: |view, broker| view.broker_max_message_bytes(broker),
+            throttle_ms: |view, follower, fetched| view.throttle_ms(follower, fetched),
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::world::{Acting, Process, World};
 
 impl World {
     /// Whether a request from `from` would be answered by `to`.
-    fn can_reach(&self, from: Endpoint, to: Endpoint) -> bool {
+    pub(in crate::world) fn can_reach(&self, from: Endpoint, to: Endpoint) -> bool {
         let is_open = |link: Link| !self.network.cut.contains_key(&link) && !self.network.held.contains_key(&link);
         self.process(to) == Process::Up && is_open(Link { from, to }) && is_open(Link { from, to }.back())
     }

@@ -1,0 +1,145 @@
+//! The names and types of the settings that admin requests read and change (Kafka: `ConfigDef`).
+
+use super::ConfigResource;
+use crate::settings::value::{Kind, Limit, Value, Verdict, Words, judge_value};
+use crate::settings::{SETTINGS, Scope};
+
+pub const LEADER_RATE: &str = "leader.replication.throttled.rate";
+pub const FOLLOWER_RATE: &str = "follower.replication.throttled.rate";
+pub const LEADER_REPLICAS: &str = "leader.replication.throttled.replicas";
+pub const FOLLOWER_REPLICAS: &str = "follower.replication.throttled.replicas";
+const RATES: [&str; 3] = [LEADER_RATE, FOLLOWER_RATE, "replica.alter.log.dirs.io.max.bytes.per.second"];
+
+/// A topic's setting, the broker's setting that is its default, and whether the engine acts on them.
+pub(crate) const TOPIC_DEFAULTS: [(&str, &str, bool); 28] = [
+    ("cleanup.policy", "log.cleanup.policy", true),
+    ("compression.gzip.level", "compression.gzip.level", false),
+    ("compression.lz4.level", "compression.lz4.level", false),
+    ("compression.type", "compression.type", false),
+    ("compression.zstd.level", "compression.zstd.level", false),
+    ("delete.retention.ms", "log.cleaner.delete.retention.ms", true),
+    ("file.delete.delay.ms", "log.segment.delete.delay.ms", false),
+    ("flush.messages", "log.flush.interval.messages", false),
+    ("flush.ms", "log.flush.interval.ms", false),
+    ("index.interval.bytes", "log.index.interval.bytes", false),
+    ("local.retention.bytes", "log.local.retention.bytes", false),
+    ("local.retention.ms", "log.local.retention.ms", false),
+    ("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", true),
+    ("max.message.bytes", "message.max.bytes", true),
+    ("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", false),
+    ("message.timestamp.before.max.ms", "log.message.timestamp.before.max.ms", false),
+    ("message.timestamp.type", "log.message.timestamp.type", false),
+    ("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", true),
+    ("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", true),
+    ("min.insync.replicas", "min.insync.replicas", true),
+    ("preallocate", "log.preallocate", false),
+    ("retention.bytes", "log.retention.bytes", true),
+    ("retention.ms", "log.retention.ms", true),
+    ("segment.bytes", "log.segment.bytes", true),
+    ("segment.index.bytes", "log.index.size.max.bytes", true),
+    ("segment.jitter.ms", "log.roll.jitter.ms", false),
+    ("segment.ms", "log.roll.ms", true),
+    ("unclean.leader.election.enable", "unclean.leader.election.enable", true),
+];
+
+/// How the names of the other dynamic broker settings start (`DynamicBrokerConfig`).
+const OTHER_DYNAMIC: [&str; 16] = [
+    "background.threads",
+    "listener",
+    "log.cleaner.backoff",
+    "log.cleaner.dedupe",
+    "log.cleaner.io",
+    "log.cleaner.threads",
+    "max.connection",
+    "metric.reporters",
+    "num.io.threads",
+    "num.network.threads",
+    "num.recovery.threads",
+    "num.replica.fetchers",
+    "producer.id.expiration.ms",
+    "sasl.",
+    "ssl.",
+    "transaction.partition.verification.enable",
+];
+
+pub(crate) fn is_dynamic(name: &str) -> bool {
+    RATES.contains(&name)
+        || TOPIC_DEFAULTS.iter().any(|(_, of_broker, _)| *of_broker == name)
+        || OTHER_DYNAMIC.iter().any(|start| name.starts_with(start))
+}
+
+impl ConfigResource {
+    /// Whether the engine acts on this setting. The others are only validated, stored and described.
+    #[must_use]
+    pub fn simulates(&self, name: &str) -> bool {
+        let mut simulated = TOPIC_DEFAULTS.iter().filter(|(.., is_simulated)| *is_simulated);
+        match self {
+            Self::Topic(_) => [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) || simulated.any(|it| it.0 == name),
+            Self::Broker(_) => [LEADER_RATE, FOLLOWER_RATE, "message.max.bytes"].contains(&name),
+            Self::BrokerDefaults => [LEADER_RATE, FOLLOWER_RATE].contains(&name) || simulated.any(|it| it.1 == name),
+        }
+    }
+}
+
+/// Every setting of a scope, with its default.
+pub(crate) fn config_defaults(scope: Scope) -> impl Iterator<Item = (&'static str, Option<&'static str>)> {
+    let throttles = [LEADER_REPLICAS, FOLLOWER_REPLICAS].into_iter().filter(move |_| scope == Scope::Topic);
+    let settings = SETTINGS.iter().filter(move |it| it.scope == scope).map(|it| match it.default {
+        "(null)" | "(required)" => (it.name, None),
+        empty if empty.starts_with("(empty") => (it.name, Some("")),
+        default => (it.name, Some(default)),
+    });
+    settings.chain(throttles.map(|name| (name, Some(""))))
+}
+
+/// A value as Kafka prints it, or the message of its `ConfigException`. `None` if there is no such setting.
+#[must_use]
+pub fn parse_config(scope: Scope, name: &str, text: &str) -> Option<Result<String, String>> {
+    let invalid = |value: &str, why: &str| Err(format!("Invalid value {value} for configuration {name}: {why}"));
+    let kind = match scope {
+        Scope::Broker if RATES.contains(&name) => Kind::Long(Limit::AtLeast(0)),
+        Scope::Topic if [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) => {
+            let is_replica = |item: &str| item.trim().split(':').map(|it| it.parse::<u32>().is_ok()).eq([true; 2]);
+            if !["", "*"].contains(&text.trim()) && !text.split(',').all(is_replica) {
+                return Some(invalid(text, "Expected * or a list of partition:broker"));
+            }
+            Kind::List(&[])
+        }
+        _ => SETTINGS.iter().find(|it| it.scope == scope && it.name == name)?.kind,
+    };
+    let one_of = |words: &[&str]| format!("String must be one of: {}", words.join(", "));
+    Some(match (judge_value(kind, text), kind) {
+        (Verdict::Accepted(Value::List(items)), _) => Ok(items.join(",")),
+        (Verdict::Accepted(_), Kind::Class) => Ok(text.trim().to_owned()),
+        (Verdict::Accepted(value), _) => Ok(value.to_string()),
+        (_, Kind::Boolean) => invalid(text, "Expected value to be either true or false"),
+        (_, Kind::Class) => invalid(text, &format!("Class {text} could not be found.")),
+        (_, Kind::Ratio) if let Ok(ratio) = text.trim().parse::<f64>() => {
+            let why = if ratio < 0.0 { "Value must be at least 0" } else { "Value must be no more than 1" };
+            invalid(&format!("{ratio:?}"), why)
+        }
+        (Verdict::WrongType, _) => {
+            invalid(text, &format!("Not a number of type {}", kind.to_string().split(',').next()?))
+        }
+        (_, Kind::Short(limit) | Kind::Int(limit) | Kind::Long(limit)) => invalid(text, &out_of_range(limit, text)),
+        (_, Kind::Text(Words::OneOf(words) | Words::OneOfAnyCase(words))) => invalid(text, &one_of(words)),
+        (_, Kind::Text(words)) => invalid(text, &format!("Expected {words}")),
+        (_, Kind::List(words) | Kind::FilledList(words)) if !words.is_empty() => {
+            invalid(text.split(',').map(str::trim).find(|item| !words.contains(item)).unwrap_or(text), &one_of(words))
+        }
+        _ => invalid(text, "Values must not be empty"),
+    })
+}
+
+fn out_of_range(limit: Limit, text: &str) -> String {
+    let (min, max) = match limit {
+        Limit::Any => (i64::MIN, i64::MAX),
+        Limit::AtLeast(min) => (min, i64::MAX),
+        Limit::Between(min, max) | Limit::BetweenOr(min, max, _) => (min, max),
+    };
+    if text.trim().parse().is_ok_and(|number: i64| number > max) {
+        format!("Value must be no more than {max}")
+    } else {
+        format!("Value must be at least {min}")
+    }
+}

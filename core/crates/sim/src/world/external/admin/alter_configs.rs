@@ -1,0 +1,150 @@
+//! `IncrementalAlterConfigs` (Kafka: `ConfigAdminManager`, `ConfigurationControlManager`).
+
+use super::Channel;
+use super::topic_config::TopicConfig;
+use crate::client::admin::{
+    AdminResult, ConfigMap, ConfigOp, ConfigResource, ConfigUpdate, DynamicConfigs, FOLLOWER_REPLICAS, LEADER_REPLICAS,
+    config_defaults, is_dynamic, parse_config,
+};
+use crate::client::{ConnectionEventKind, Erased, Errors, STRING_BYTES_MAX};
+use crate::command::TopicChange;
+use crate::ids::{PartitionId, TopicName};
+use crate::settings::Scope;
+use crate::state::MetadataRecord;
+use crate::world::Acting;
+use std::sync::Arc;
+
+/// The values after these operations, validated.
+pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, ConfigOp)]) -> AdminResult<ConfigMap> {
+    let invalid = if scope == Scope::Topic { Errors::InvalidConfig } else { Errors::InvalidRequest };
+    for (name, op) in ops {
+        let is_policy = name.ends_with("cleanup.policy");
+        let default = config_defaults(scope).find(|(other, _)| other == name).and_then(|(_, default)| default);
+        let current = values.remove(name);
+        let items = current.as_deref().or(default).unwrap_or_default().split(',').filter(|item| !item.is_empty());
+        let text = match op {
+            ConfigOp::Delete => continue,
+            ConfigOp::Set(text) => text.clone(),
+            _ if !is_policy && name != LEADER_REPLICAS && name != FOLLOWER_REPLICAS => {
+                return Err(Errors::InvalidConfig.because(format!("The type of {name} is not LIST.")));
+            }
+            ConfigOp::Append(added) => Vec::from_iter(items.chain([added.as_str()])).join(","),
+            ConfigOp::Subtract(gone) => {
+                Vec::from_iter(items.filter(|item| !gone.split(',').any(|it| it == *item))).join(",")
+            }
+        };
+        if text.len() > STRING_BYTES_MAX {
+            return Err(invalid.because("A value can have at most 32,767 bytes."));
+        }
+        let problem = match parse_config(scope, name, &text) {
+            None => format!("Unknown {} config name: {name}", scope.word()),
+            Some(_) if scope == Scope::Broker && !is_dynamic(name) => {
+                format!("Cannot update these configs dynamically: [{name}]")
+            }
+            Some(Err(message)) => message,
+            Some(Ok(value)) if is_policy && value.is_empty() => {
+                "The lab needs a cleanup policy. To keep everything, set retention.ms=-1.".into()
+            }
+            Some(Ok(value)) => {
+                values.insert(name.clone(), value);
+                continue;
+            }
+        };
+        return Err(invalid.because(problem));
+    }
+    Ok(values)
+}
+
+impl Acting<'_> {
+    pub(super) fn alter_configs(
+        &mut self,
+        channel: Channel,
+        resource: &ConfigResource,
+        ops: &[(String, ConfigOp)],
+        validate_only: bool,
+    ) -> AdminResult<()> {
+        let world = &*self.world;
+        let (mut configs, mut affected) = (world.dynamic_configs().into_owned(), Vec::new());
+        let minimum = ops.iter().find(|(name, _)| world.topic.elr && name == "min.insync.replicas").map(|(_, op)| op);
+        match resource {
+            ConfigResource::Topic(name) => {
+                let missing = || Errors::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist."));
+                let (topic, known) = world.managed_topic(name).ok_or_else(missing)?;
+                let overrides = altered(Scope::Topic, configs.overrides(topic, known), ops)?;
+                configs.inherited().with(&overrides).validated()?;
+                affected.push((topic, known.topic_id, overrides));
+            }
+            ConfigResource::Broker(node) if *node != world.node_id(channel.broker) => {
+                return Err(
+                    Errors::InvalidRequest.because(format!("Send the settings of broker {node} to that broker."))
+                );
+            }
+            ConfigResource::Broker(_) if minimum.is_some() => {
+                return Err(Errors::InvalidConfig
+                    .because("Broker-level min.insync.replicas cannot be altered while ELR is enabled."));
+            }
+            ConfigResource::Broker(_) => {
+                let values = configs.brokers.entry(channel.broker).or_default();
+                *values = altered(Scope::Broker, values.clone(), ops)?;
+            }
+            ConfigResource::BrokerDefaults if minimum == Some(&ConfigOp::Delete) => {
+                return Err(Errors::InvalidConfig
+                    .because("Cluster-level min.insync.replicas cannot be removed while ELR is enabled."));
+            }
+            ConfigResource::BrokerDefaults => {
+                affected.extend(
+                    world.managed_topics().map(|(topic, it)| (topic, it.topic_id, configs.overrides(topic, it))),
+                );
+                configs.broker_defaults = altered(Scope::Broker, configs.broker_defaults, ops)?;
+                configs.inherited().validated()?;
+            }
+        }
+        if validate_only {
+            return Ok(());
+        }
+        let throttled = world.throttled_followers();
+        for (topic, id, overrides) in affected {
+            self.write_effective_config(topic, configs.inherited(), &overrides)?;
+            configs.set_topic(topic, id, overrides);
+        }
+        self.store_configs(channel, configs);
+        self.reschedule_fetches(channel, &throttled);
+        Ok(())
+    }
+
+    /// Writes the metadata records for whatever changes.
+    fn write_effective_config(
+        &mut self,
+        topic: TopicName,
+        inherited: TopicConfig,
+        overrides: &ConfigMap,
+    ) -> AdminResult<()> {
+        let (first, after) = (PartitionId { topic, index: 0 }, inherited.with(overrides));
+        let before = TopicConfig::of(self.world.managed(first).ok_or(Errors::UnknownTopicOrPartition)?, inherited);
+        let mut change =
+            if after.replication == before.replication { TopicChange::default() } else { after.replication.into() };
+        change.max_message_bytes = Some(after.max_message_bytes).filter(|bytes| *bytes != before.max_message_bytes);
+        if change != TopicChange::default() {
+            self.on(first, |acting| acting.configure(change)).map_err(|_| Errors::NotController)?;
+        }
+        if after.log != before.log {
+            self.write_records(self.world.controller()?.id, vec![(first, MetadataRecord::LogConfig(after.log))]);
+        }
+        Ok(())
+    }
+
+    /// Also updates the defaults for topics that a script creates.
+    pub(super) fn store_configs(&mut self, channel: Channel, configs: DynamicConfigs) {
+        if configs == *self.world.dynamic_configs() {
+            return;
+        }
+        let (mut cluster, inherited) = ((*self.world.topic.config).clone(), configs.inherited());
+        (cluster.topic_defaults, cluster.broker.message_max_bytes) =
+            (inherited.replication, inherited.max_message_bytes);
+        if inherited.log != cluster.log_defaults.unwrap_or_default() {
+            cluster.log_defaults = Some(inherited.log);
+        }
+        cluster.dynamic.0 = Some(Erased::new(configs));
+        self.emit_on(channel, ConnectionEventKind::ConfigsChanged(ConfigUpdate(Arc::new(cluster))));
+    }
+}

@@ -1,0 +1,163 @@
+//! Where each setting's value comes from, and `DescribeConfigs` (Kafka: `ConfigHelper`).
+
+use super::topic_config::TopicConfig;
+use crate::client::Errors;
+use crate::client::admin::{
+    AdminResult, ConfigEntry, ConfigMap, ConfigResource, ConfigSource, ConfigSynonym, DynamicConfigs, PartitionName,
+    TOPIC_DEFAULTS, config_defaults,
+};
+use crate::ids::{BrokerId, TopicName};
+use crate::settings::Scope;
+use crate::state::{Known, TopicId};
+use crate::world::{PartitionView, World};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+fn broker_name(of_topic: &str) -> Option<&'static str> {
+    TOPIC_DEFAULTS.iter().find(|(name, ..)| *name == of_topic).map(|(_, name, _)| *name)
+}
+
+fn broker_default(name: &str) -> Option<&'static str> {
+    config_defaults(Scope::Broker).find(|(other, _)| *other == name)?.1
+}
+
+fn synonym(source: ConfigSource, name: &str, value: Option<impl Into<String>>) -> Option<ConfigSynonym> {
+    Some(ConfigSynonym { source, name: name.to_owned(), value: value?.into() })
+}
+
+fn entry(name: &str, synonyms: Vec<ConfigSynonym>, default: Option<&str>) -> ConfigEntry {
+    let value = synonyms.first().map(|it| it.value.as_str()).or(default).map(str::to_owned);
+    ConfigEntry { name: name.to_owned(), value, synonyms }
+}
+
+impl DynamicConfigs {
+    /// The configuration of a topic that overrides nothing.
+    pub(super) fn inherited(&self) -> TopicConfig {
+        let value = |name| self.broker_defaults.get(name).or(self.static_broker.get(name)).cloned();
+        let values =
+            TOPIC_DEFAULTS.iter().filter_map(|&(name, of_broker, _)| Some((name.to_owned(), value(of_broker)?)));
+        TopicConfig::default().with(&values.collect())
+    }
+
+    pub(super) fn of_topic(&self, topic: TopicName, known: &Known) -> Option<&ConfigMap> {
+        self.topics.get(&topic).filter(|(id, _)| *id == known.topic_id).map(|(_, values)| values)
+    }
+
+    pub(super) fn set_topic(&mut self, topic: TopicName, id: TopicId, overrides: ConfigMap) {
+        if overrides.is_empty() {
+            self.topics.remove_mut(&topic);
+        } else {
+            self.topics.insert_mut(topic, (id, overrides));
+        }
+    }
+
+    /// A script's `topic` and `config` lines only leave effective values, so any unexplained one is an override too.
+    pub(super) fn overrides(&self, topic: TopicName, known: &Known) -> ConfigMap {
+        let (inherited, mut overrides) = (self.inherited(), self.of_topic(topic, known).cloned().unwrap_or_default());
+        overrides.extend(TopicConfig::of(known, inherited).difference(inherited.with(&overrides)));
+        if topic == TopicName::TRANSACTIONS && !self.topics.contains_key(&topic) {
+            overrides.insert("min.insync.replicas".into(), known.topic.min_in_sync.to_string());
+            overrides.insert("unclean.leader.election.enable".into(), known.topic.unclean_elections.to_string());
+        }
+        overrides
+    }
+
+    fn synonyms(&self, broker: Option<BrokerId>, name: &str) -> Vec<ConfigSynonym> {
+        let layers = [
+            synonym(ConfigSource::DynamicBroker, name, broker.and_then(|id| self.brokers.get(&id)?.get(name))),
+            synonym(ConfigSource::DynamicDefaultBroker, name, self.broker_defaults.get(name)),
+            synonym(ConfigSource::StaticBroker, name, self.static_broker.get(name)),
+            synonym(ConfigSource::Default, name, broker_default(name).map(|list| list.replace(';', ","))),
+        ];
+        let mut synonyms: Vec<_> = layers.into_iter().flatten().collect();
+        if let Some(stem) = name.strip_suffix(".ms").filter(|_| !synonyms.is_empty()) {
+            let in_hours = format!("{stem}.hours");
+            synonyms.extend(synonym(ConfigSource::Default, &in_hours, broker_default(&in_hours)));
+        }
+        synonyms
+    }
+}
+
+impl World {
+    pub(super) fn dynamic_configs(&self) -> Cow<'_, DynamicConfigs> {
+        let cluster = &self.topic.config;
+        if let Some(configs) = &cluster.dynamic.0 {
+            return Cow::Borrowed(configs);
+        }
+        let defaults = TopicConfig {
+            replication: cluster.topic_defaults,
+            log: cluster.log_defaults.unwrap_or_default(),
+            max_message_bytes: cluster.broker.message_max_bytes,
+        };
+        let mut numbers = cluster.broker.numbers();
+        numbers.push(("replica.lag.time.max.ms", self.topic.lag_max_ms));
+        for (topic, name) in [
+            (TopicName::OFFSETS, "offsets.topic.num.partitions"),
+            (TopicName::TRANSACTIONS, "transaction.state.log.num.partitions"),
+        ] {
+            numbers.extend(cluster.internal_topic(topic).map(|topic| (name, topic.partitions.into())));
+        }
+        let mut static_broker: ConfigMap =
+            numbers.into_iter().map(|(name, value)| (name.into(), value.to_string())).collect();
+        let changed = defaults.difference(TopicConfig::default()).into_iter();
+        static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
+        static_broker.retain(|name, value| broker_default(name) != Some(value));
+        // With ELR, the first controller copies the minimum into the dynamic defaults.
+        let minimum = ("min.insync.replicas".to_owned(), defaults.replication.min_in_sync.to_string());
+        let broker_defaults = self.topic.elr.then_some(minimum).into_iter().collect();
+        Cow::Owned(DynamicConfigs { static_broker, broker_defaults, ..DynamicConfigs::default() })
+    }
+
+    pub(super) fn describe_configs(
+        &self,
+        broker: BrokerId,
+        resource: &ConfigResource,
+    ) -> AdminResult<Vec<ConfigEntry>> {
+        let (configs, node) = (self.dynamic_configs(), self.node_id(broker));
+        match resource {
+            ConfigResource::Topic(name) => {
+                let (id, replayed) = self.metadata_cache(broker).partition(&(&PartitionName::new(name, 0)).into())?;
+                let overrides = configs.overrides(id.topic, self.managed(id).unwrap_or(replayed));
+                let describe = |(name, default)| {
+                    let own = synonym(ConfigSource::DynamicTopic, name, overrides.get(name));
+                    let applies = |name| ConfigResource::Broker(node).simulates(name).then_some(broker);
+                    let inherited =
+                        broker_name(name).into_iter().flat_map(|name| configs.synonyms(applies(name), name));
+                    entry(name, own.into_iter().chain(inherited).collect(), default)
+                };
+                Ok(config_defaults(Scope::Topic).map(describe).collect())
+            }
+            ConfigResource::BrokerDefaults => {
+                let synonyms =
+                    |name, value| Vec::from_iter(synonym(ConfigSource::DynamicDefaultBroker, name, Some(value)));
+                Ok(configs
+                    .broker_defaults
+                    .iter()
+                    .map(|(name, value)| entry(name, synonyms(name, value), None))
+                    .collect())
+            }
+            ConfigResource::Broker(other) if *other != node => Err(Errors::InvalidRequest
+                .because(format!("Unexpected broker id, expected {node} or empty string, but received {other}"))),
+            ConfigResource::Broker(_) => {
+                let mut configs = configs.into_owned();
+                let rack = self.brokers.get(&broker).and_then(|it| Some(("broker.rack".into(), it.rack?.to_string())));
+                configs.static_broker.extend(["node.id", "broker.id"].map(|name| (name.into(), node.to_string())));
+                configs.static_broker.extend(rack);
+                let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).collect();
+                let dynamic = configs.brokers.get(&broker).into_iter().flatten().chain(&configs.broker_defaults);
+                all.extend(dynamic.map(|(name, _)| (name.as_str(), None)));
+                Ok(all.keys().map(|name| entry(name, configs.synonyms(Some(broker), name), None)).collect())
+            }
+        }
+    }
+}
+
+impl PartitionView<'_> {
+    /// A broker's own `message.max.bytes`, unless the topic overrides it.
+    pub(in crate::world::external) fn broker_max_message_bytes(self, broker: BrokerId) -> Option<u32> {
+        let configs = self.world.topic.config.dynamic.0.as_ref()?;
+        let bytes = configs.brokers.get(&broker)?.get("message.max.bytes")?.parse().ok();
+        let overrides = configs.overrides(self.id.topic, self.broker(broker)?.known);
+        bytes.filter(|_| !overrides.contains_key("max.message.bytes"))
+    }
+}

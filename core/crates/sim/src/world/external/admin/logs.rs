@@ -1,0 +1,58 @@
+//! `DeleteRecords` and `DescribeLogDirs` (Kafka: `ReplicaManager`).
+
+use super::Writes;
+use crate::client::Errors;
+use crate::client::admin::{AdminResult, PartitionName, ReplicaSize};
+use crate::event::EventKind;
+use crate::ids::{BrokerId, Offset, PartitionId};
+use crate::rules::log_start::{DeleteRecords, delete_records};
+use crate::world::{Acting, World};
+
+impl World {
+    /// The lowest log start offset of the replicas that a leader believes to be alive.
+    pub(super) fn low_watermark(&self, leader: BrokerId, id: PartitionId) -> Option<Offset> {
+        let replicas = self.partition(id).broker(leader)?.known.partition.replicas.iter();
+        let alive = replicas.filter(|broker| self.metadata_cache(leader).is_alive(**broker));
+        alive.filter_map(|broker| Some(self.replica(*broker, id)?.log.log_start)).min()
+    }
+
+    pub(super) fn replica_sizes(&self, broker: BrokerId) -> Vec<ReplicaSize> {
+        let cache = self.metadata_cache(broker);
+        let size = |id| {
+            let replica =
+                self.partition(id).broker(broker).filter(|it| it.known.partition.replicas.contains(&broker))?;
+            let size_bytes = replica.log.segments.iter().map(|segment| segment.size_bytes).sum();
+            Some(ReplicaSize { partition: self.partition_name(id), size_bytes })
+        };
+        cache.topics().filter(|it| self.is_listed(*it)).flat_map(|it| self.partitions_of(it)).filter_map(size).collect()
+    }
+}
+
+impl Acting<'_> {
+    pub(super) fn advance_log_start(
+        &mut self,
+        broker: BrokerId,
+        name: &PartitionName,
+        to: Offset,
+        writes: &mut Writes,
+    ) -> AdminResult<Offset> {
+        let (id, known) = self.world.metadata_cache(broker).partition(&name.into())?;
+        if id.topic.is_internal() {
+            return Err(Errors::InvalidTopicException.into());
+        }
+        let (leader, _) = self.world.partition(id).leader_in_epoch(broker, None)?;
+        if known.log.is_some_and(|log| !log.cleanup.deletes()) {
+            return Err(Errors::PolicyViolation.into());
+        }
+        let (from, to) = (leader.log.log_start, if to == Offset(-1) { leader.high_watermark } else { to });
+        match delete_records(to, from, leader.high_watermark) {
+            DeleteRecords::StartAt(to) => {
+                _ = self.on(id, |acting| acting.emit(EventKind::LogStartMoved { broker, from, to }))
+            }
+            DeleteRecords::Stays if to >= Offset::ZERO => {}
+            _ => return Err(Errors::OffsetOutOfRange.into()),
+        }
+        writes.push((id, to));
+        Ok(to.max(from))
+    }
+}

@@ -1,0 +1,100 @@
+//! Converts between Kafka's settings, as text, and the ones that the engine acts on.
+
+use crate::client::Errors;
+use crate::client::admin::{AdminResult, ConfigMap};
+use crate::command::{BrokerConfig, CleanupPolicy, LogSettings, TopicSettings};
+use crate::state::Known;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct TopicConfig {
+    pub replication: TopicSettings,
+    pub log: LogSettings,
+    pub max_message_bytes: u32,
+}
+
+impl Default for TopicConfig {
+    fn default() -> Self {
+        TopicConfig {
+            replication: TopicSettings::default(),
+            log: LogSettings::default(),
+            max_message_bytes: BrokerConfig::default().message_max_bytes,
+        }
+    }
+}
+
+impl TopicConfig {
+    pub(super) fn of(known: &Known, inherited: TopicConfig) -> Self {
+        TopicConfig {
+            replication: known.topic,
+            log: known.log.unwrap_or_default(),
+            max_message_bytes: known.max_message_bytes.unwrap_or(inherited.max_message_bytes),
+        }
+    }
+
+    /// Applies validated values.
+    pub(super) fn with(mut self, values: &ConfigMap) -> Self {
+        for (name, text) in values {
+            let number: i64 = text.parse().unwrap_or(0);
+            match name.as_str() {
+                "min.insync.replicas" => self.replication.min_in_sync = number.try_into().unwrap_or(u8::MAX),
+                "unclean.leader.election.enable" => self.replication.unclean_elections = text == "true",
+                "max.message.bytes" => self.max_message_bytes = number.try_into().unwrap_or(0),
+                "cleanup.policy" => self.log.cleanup = CleanupPolicy::read(text).unwrap_or_default(),
+                "segment.bytes" => self.log.segment_bytes = number.unsigned_abs(),
+                "segment.ms" => self.log.segment_ms = number.max(1),
+                "segment.index.bytes" => self.log.segment_index_bytes = number.unsigned_abs(),
+                "retention.ms" => self.log.retention_ms = number.max(-1),
+                "retention.bytes" => self.log.retention_bytes = number.max(-1),
+                "min.cleanable.dirty.ratio" => self.log.min_dirty_millionths = millionths(text).unwrap_or(0),
+                "delete.retention.ms" => self.log.delete_retention_ms = number,
+                "min.compaction.lag.ms" => self.log.min_compaction_lag_ms = number,
+                "max.compaction.lag.ms" => self.log.max_compaction_lag_ms = number,
+                _ => {}
+            }
+        }
+        self
+    }
+
+    fn values(self) -> [(&'static str, String); 13] {
+        let (log, ratio) = (self.log, self.log.min_dirty_millionths);
+        let fraction = format!("{:06}", ratio % 1_000_000);
+        [
+            ("min.insync.replicas", self.replication.min_in_sync.to_string()),
+            ("unclean.leader.election.enable", self.replication.unclean_elections.to_string()),
+            ("max.message.bytes", self.max_message_bytes.to_string()),
+            ("cleanup.policy", log.cleanup.word().to_owned()),
+            ("segment.bytes", log.segment_bytes.to_string()),
+            ("segment.ms", log.segment_ms.to_string()),
+            ("segment.index.bytes", log.segment_index_bytes.to_string()),
+            ("retention.ms", log.retention_ms.to_string()),
+            ("retention.bytes", log.retention_bytes.to_string()),
+            ("min.cleanable.dirty.ratio", format!("{}.{:0<1}", ratio / 1_000_000, fraction.trim_end_matches('0'))),
+            ("delete.retention.ms", log.delete_retention_ms.to_string()),
+            ("min.compaction.lag.ms", log.min_compaction_lag_ms.to_string()),
+            ("max.compaction.lag.ms", log.max_compaction_lag_ms.to_string()),
+        ]
+    }
+
+    /// The values that turn `base` into this.
+    pub(super) fn difference(self, base: TopicConfig) -> ConfigMap {
+        let changed = self.values().into_iter().zip(base.values()).filter(|(own, base)| own != base);
+        changed.map(|((name, value), _)| (name.to_owned(), value)).collect()
+    }
+
+    pub(super) fn validated(self) -> AdminResult<Self> {
+        let (min, max) = (self.log.min_compaction_lag_ms, self.log.max_compaction_lag_ms);
+        if min > max {
+            return Err(Errors::InvalidConfig.because(format!(
+                "conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})"
+            )));
+        }
+        Ok(self)
+    }
+}
+
+/// Reads a ratio as Java prints it: `0.5` or `5.0E-4`.
+fn millionths(text: &str) -> Option<u32> {
+    let (mantissa, exponent) = text.split_once("E-").unwrap_or((text, "0"));
+    let scaled: u32 = format!("{:0<7.7}", mantissa.replace('.', "")).parse().ok()?;
+    Some(scaled / 10_u32.checked_pow(exponent.parse().ok()?)?)
+}
