@@ -12,6 +12,7 @@ mod java_text;
 mod pipeline;
 mod progress;
 mod run;
+mod shell;
 mod soak;
 mod verify;
 
@@ -87,6 +88,8 @@ enum Command {
     Pipeline(PipelineArgs),
     /// Play a script and print what happened.
     Run(RunArgs),
+    /// Run Kafka's own commands, such as kafka-topics.sh, against a simulated cluster.
+    Shell(shell::ShellArgs),
     /// Play random runs full of faults and check every step.
     Soak(SoakArgs),
     /// Compare what the lab computes with answers from Kafka's own classes.
@@ -109,6 +112,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
         Command::Inspect(args) => inspect::run(args, &mut streams),
         Command::Run(args) => run::run(args, &mut streams),
         Command::Pipeline(args) => pipeline::run(args, &mut streams),
+        Command::Shell(args) => shell::run(args, &mut streams),
         Command::Soak(args) => soak::run(args, &mut streams),
         Command::Verify(args) => verify::run(args, &mut streams),
     };

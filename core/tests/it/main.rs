@@ -29,6 +29,7 @@ mod quorum;
 mod replication;
 mod run_command;
 mod sessions;
+mod shell;
 mod soak;
 mod transactions;
 mod vectors;

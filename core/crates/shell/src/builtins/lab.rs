@@ -1,0 +1,85 @@
+//! The script language's commands, such as `stop 2`, and advice for commands that don't exist.
+
+use crate::failure::{Failure, Outcome, unsupported};
+use crate::process::Process;
+use crate::terminal::SessionMode;
+use crate::tools;
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_sim::client::ExecuteError;
+use kafka_lab_sim::command::{Command, Expected};
+use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::world::{self, World};
+use kafka_lab_view::words::refused;
+
+/// These only make sense in a script.
+pub(super) const UNAVAILABLE: [&str; 3] = ["seed", "step", "version"];
+const BROKER_WAIT_MS_MAX: i64 = 15_000;
+
+pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed: &[String]) -> Outcome {
+    // Scripts have double quotes of their own, which tell `"null"` from `null`.
+    let needs_shell = typed.iter().any(|word| word.contains(['$', '\'']));
+    let requote = |word: &str| match word.split_once('=') {
+        Some((name, value)) if value.contains([' ', '"', '\\', '#']) => format!("{name}={value:?}"),
+        _ => word.to_owned(),
+    };
+    let line =
+        if needs_shell { tools::join([name].iter().chain(args).map(|it| requote(it)), " ") } else { typed.join(" ") };
+    let parsed = process.host.gateway.borrow().parse(&line);
+    if UNAVAILABLE.contains(&name)
+        || line.contains(['\n', '\r'])
+        || parsed.scenario.statements().any(Statement::counts_steps)
+    {
+        return unsupported(format!("`{line}` in the shell"));
+    }
+    for problem in &parsed.problems {
+        if problem.expected == Expected::CommandWord {
+            process.note(&format!("{name}: {}", not_found(name)));
+            return Err(Failure::Exit(127));
+        }
+        process.note(problem.to_string().trim_start_matches("line 1, "));
+    }
+    if let Some(ms) = parsed.scenario.statements().find_map(Statement::wait_ms) {
+        return super::sleep(process, ms.into()).await;
+    }
+    let result = process.host.gateway.borrow_mut().execute(&line);
+    if let Err(ExecuteError::Refused(refusal)) = result {
+        process.note(&format!("{name}: {}", process.host.gateway.borrow().world().names().resolve(refused(refusal))));
+    }
+    result.map_err(|_| Failure::Exit(1))?;
+    let (host, commands) = (&process.host, || parsed.scenario.statements().filter_map(Statement::as_command));
+    let deadline = host.after(if process.terminal.mode == SessionMode::Batch { BROKER_WAIT_MS_MAX } else { 0 });
+    while host.now() < deadline && commands().any(|command| is_pending(host.gateway.borrow().world(), command)) {
+        host.sleep(50).await;
+    }
+    Ok(())
+}
+
+/// Whether a broker is still stopping or starting.
+fn is_pending(world: &World, command: &Command) -> bool {
+    let running = |id| world.brokers.get(id).filter(|broker| broker.process == world::Process::Up);
+    match command {
+        Command::Stop { broker } => running(broker).is_some(),
+        Command::Start { at: Endpoint::Broker(id) } => {
+            running(id).is_some_and(|it| !it.duties.caught_up || it.image.brokers.get(id).is_none_or(|own| own.fenced))
+        }
+        _ => false,
+    }
+}
+
+fn not_found(path: &str) -> &'static str {
+    match tools::base_name(path) {
+        "kafka-server-start" | "kafka-storage" => "The cluster is already running. To restart a broker, use `start 1`.",
+        "kafka-server-stop" => "To stop a broker, use `stop 1`.",
+        "kafka-preferred-replica-election" => "This tool was removed. Use kafka-leader-election.sh.",
+        "kafka-consumer-offset-checker" => "This tool was removed. Use kafka-consumer-groups.sh --describe.",
+        "kafka-run-class" => "The lab has no Java. Use the tool's own script, such as kafka-get-offsets.sh.",
+        "docker" | "docker-compose" | "kubectl" | "ssh" | "sudo" => {
+            "There is only this shell. Type the Kafka command by itself."
+        }
+        name if name.starts_with("zookeeper-") => "Kafka 4 has no ZooKeeper. Try kafka-metadata-quorum.sh.",
+        name if name.starts_with("kafka-") || name.starts_with("connect-") => {
+            "The lab doesn't have this tool. `help` lists those that it has."
+        }
+        _ => "command not found. `help` lists the commands.",
+    }
+}

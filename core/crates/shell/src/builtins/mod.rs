@@ -1,0 +1,167 @@
+//! The commands that aren't Kafka's tools.
+
+mod filters;
+mod lab;
+mod print;
+
+pub(crate) use print::unescape;
+
+use crate::failure::{Failure, Outcome, terse, unsupported};
+use crate::process::Process;
+use crate::syntax::{COMMAND_BYTES_MAX, is_name};
+use crate::terminal::Signal;
+use crate::{datetime, tools};
+use kafka_lab_sim::command::reference::CommandDoc;
+use kafka_lab_sim::scenario::HELP;
+
+const SLEEP_MS_MAX: i64 = 3_600_000;
+
+/// Each command's name and arguments.
+pub(crate) const BUILTINS: [(&str, &str); 18] = [
+    ("cat", "[FILE...]"),
+    ("date", ""),
+    ("echo", "[-n] [-e] [TEXT...]"),
+    ("exit", "[CODE]"),
+    ("export", "NAME=VALUE"),
+    ("grep", "[-cEFioqvwx] PATTERN [FILE...]"),
+    ("head", "[-n COUNT] [FILE...]"),
+    ("help", "[COMMAND]"),
+    ("jobs", ""),
+    ("kill", "[-9] %JOB"),
+    ("ls", ""),
+    ("printf", "FORMAT [ARGUMENT...]"),
+    ("rm", "[-f] FILE..."),
+    ("seq", "[FIRST] LAST"),
+    ("sleep", "SECONDS"),
+    ("sort", "[-nru] [FILE...]"),
+    ("tail", "[-n COUNT] [FILE...]"),
+    ("wc", "-l [FILE...]"),
+];
+
+fn synopsis(name: &str) -> Option<String> {
+    BUILTINS.iter().find(|(other, _)| *other == name).map(|(_, args)| format!("{name} {args}").trim_end().to_owned())
+}
+
+fn misuse(name: &str) -> Failure {
+    Failure::Lab(format!("The lab only supports `{}`.", synopsis(name).unwrap_or_default()))
+}
+
+fn no_such_file(path: &str) -> Failure {
+    Failure::Lab(format!("{path}: No such file. Files are kept in memory; create one with `echo TEXT > FILE`."))
+}
+
+pub(crate) fn read(process: &Process, path: &str) -> Outcome<String> {
+    process.host.read_file(path).ok_or_else(|| no_such_file(path))
+}
+
+/// `typed` is the whole command, before expansion.
+pub(crate) async fn execute(process: &Process, name: &str, args: &[String], typed: &[String]) -> Outcome {
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match (name, args.as_slice()) {
+        ("true" | "^C" | "^D", []) => {}
+        ("false", []) => return Err(Failure::Exit(1)),
+        ("echo", args) => print::echo(process, args),
+        ("printf", [format, args @ ..]) => print::printf(process, format, args)?,
+        ("seq", [last]) => print::seq(process, "1", last)?,
+        ("seq", [first, last]) => print::seq(process, first, last)?,
+        ("cat", files) => filters::cat(process, files).await?,
+        ("grep", args) => filters::grep(process, args).await?,
+        ("head", args) => filters::head(process, args).await?,
+        ("tail", args) => filters::tail(process, args).await?,
+        ("sort", args) => filters::sort(process, args).await?,
+        ("wc", ["-l", files @ ..]) => filters::count_lines(process, files).await?,
+        ("date", []) => {
+            outln!(process, "{}Z", datetime::format(process.host.now()).replace(' ', "T").replace(',', "."))
+        }
+        ("sleep", [duration]) => sleep(process, parse_duration(duration).ok_or_else(|| misuse(name))?).await?,
+        ("ls", []) => {
+            let listing: String = process.host.files.borrow().keys().flat_map(|path| [path, "\n"]).collect();
+            process.print(&listing);
+        }
+        ("rm", ["-f", paths @ ..]) => paths.iter().for_each(|path| _ = process.host.remove_file(path)),
+        ("rm", paths @ [first, ..]) if !first.starts_with('-') => paths
+            .iter()
+            .try_for_each(|path| process.host.remove_file(path).then_some(()).ok_or_else(|| no_such_file(path)))?,
+        ("jobs", []) => {
+            process.terminal.jobs.borrow().iter().for_each(|(number, job)| outln!(process, "[{number}] {}", job.text))
+        }
+        ("kill", [job]) => kill(process, job, Signal::Interrupt).await?,
+        ("kill", ["-9" | "-KILL", job]) => kill(process, job, Signal::Kill).await?,
+        ("exit", [] | [_]) => {
+            let code = args
+                .first()
+                .map_or(Ok(process.terminal.exit_code.get()), |code| code.parse())
+                .map_err(|_| misuse(name))?;
+            process.terminal.is_exiting.set(!process.job.is_background);
+            return Err(Failure::Exit(code));
+        }
+        ("help", []) => overview(process),
+        ("help", [command]) => help(process, command)?,
+        _ if synopsis(name).is_some() => return Err(misuse(name)),
+        _ => lab::execute(process, name, &args, typed).await?,
+    }
+    Ok(())
+}
+
+pub(crate) fn assign(process: &Process, assignment: &str, is_export: bool) -> Outcome {
+    let Some((name, value)) = assignment.split_once('=').filter(|(name, _)| is_name(name)) else {
+        return if is_export && is_name(assignment) { Ok(()) } else { unsupported("a command after an assignment") };
+    };
+    let mut variables = process.terminal.variables.borrow_mut();
+    variables.remove(name);
+    if variables.iter().map(|(name, value)| name.len() + value.len()).sum::<usize>() > COMMAND_BYTES_MAX {
+        return unsupported("more than 256 KiB of variables");
+    }
+    variables.insert(name.to_owned(), value.to_owned());
+    Ok(())
+}
+
+fn parse_duration(text: &str) -> Option<i64> {
+    let units = [("s", 1), ("m", 60), ("h", 3_600), ("d", 86_400), ("", 1)];
+    let (number, seconds) = units.into_iter().find_map(|(unit, seconds)| Some((text.strip_suffix(unit)?, seconds)))?;
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    format!("0{whole}{fraction:0<3.3}").parse::<i64>().ok().filter(|_| !number.is_empty())?.checked_mul(seconds)
+}
+
+async fn sleep(process: &Process, ms: i64) -> Outcome {
+    if ms > SLEEP_MS_MAX {
+        return unsupported("waiting for more than an hour at a time in the shell");
+    }
+    process.host.sleep(ms).await;
+    Ok(())
+}
+
+/// In the foreground, it also waits for the job to end.
+async fn kill(process: &Process, job: &str, signal: Signal) -> Outcome {
+    let (jobs, number) = (&process.terminal.jobs, job.strip_prefix('%').and_then(|number| number.parse().ok()));
+    let Some(number) = number.filter(|number| jobs.borrow().contains_key(number)) else {
+        return terse(format!("kill: {job}: no such job. To kill a broker, use `crash`."));
+    };
+    jobs.borrow()[&number].signal.set(signal);
+    process.host.wait_until(|| process.job.is_background || !jobs.borrow().contains_key(&number)).await;
+    Ok(())
+}
+
+fn overview(process: &Process) {
+    outln!(process, "Kafka's tools, with --bootstrap-server localhost:9092:");
+    tools::TOOLS.iter().for_each(|tool| outln!(process, "  {:<30}{}", format!("{}.sh", tool.name), tool.summary));
+    let lab: Vec<_> = HELP.iter().map(|it| it.word).filter(|word| !lab::UNAVAILABLE.contains(word)).collect();
+    for (title, names) in
+        [("Shell commands", &BUILTINS.map(|(name, _)| name)[..]), ("The lab's commands, such as `stop 2`", &lab)]
+    {
+        outln!(process, "\n{title}:");
+        names.chunks(9).for_each(|row| outln!(process, "  {}", row.join(" ")));
+    }
+    outln!(process, "\nFor details, type `help COMMAND`.");
+}
+
+fn help(process: &Process, command: &str) -> Outcome {
+    if let Some(text) = tools::find(command).map(tools::Tool::help).or_else(|| synopsis(command)) {
+        outln!(process, "{text}");
+        return Ok(());
+    }
+    let doc = CommandDoc::find(command).ok_or_else(|| Failure::Lab(format!("There is no command `{command}`.")))?;
+    outln!(process, "{}\n{}", doc.help.usage, doc.help.says);
+    doc.options().for_each(|option| outln!(process, "  {}: {}", option.name, option.meaning));
+    Ok(())
+}

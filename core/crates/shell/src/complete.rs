@@ -1,0 +1,61 @@
+//! Tab completion. It reads the world directly, so that pressing Tab doesn't change a run.
+
+use crate::builtins::BUILTINS;
+use crate::client::addresses;
+use crate::host::Host;
+use crate::tools::{self, TOOLS};
+use kafka_lab_model::settings::{SETTINGS, Scope};
+use kafka_lab_sim::command::{Known, complete_with_names};
+use kafka_lab_sim::scenario::HELP;
+use std::collections::BTreeSet;
+
+pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
+    let command = line.rsplit(['|', ';', '&']).next().unwrap_or(line).trim_start().trim_start_matches("$ ");
+    let (before, partial) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
+    let words: Vec<_> = before.split_whitespace().collect();
+    let candidates = match words[..] {
+        [] | ["help"] => {
+            let folder = partial.trim_end_matches(|c| c != '/');
+            let others = BUILTINS.iter().map(|(name, _)| *name).chain(HELP.iter().map(|it| it.word));
+            TOOLS.iter().map(|tool| format!("{folder}{}.sh", tool.name)).chain(others.map(str::to_owned)).collect()
+        }
+        [.., "<" | ">" | ">>"] => values(host, "FILE"),
+        [name, ..] if let Some(tool) = tools::find(name) => {
+            match words.last().and_then(|word| tool.flag(word.strip_prefix("--")?)).filter(|flag| flag.needs_value()) {
+                Some(flag) => values(host, flag.value),
+                None => tool
+                    .flags()
+                    .map(|flag| format!("--{}", flag.name))
+                    .chain(tool.commands.iter().map(|it| it.0.into()))
+                    .collect(),
+            }
+        }
+        [name, ..] if BUILTINS.iter().any(|(other, _)| *other == name) => values(host, "FILE"),
+        _ => complete_with_names(command, &Known::default(), host.gateway.borrow().world().names()),
+    };
+    Vec::from_iter(candidates.into_iter().filter(|word| word.starts_with(partial)).collect::<BTreeSet<_>>())
+}
+
+/// The values for a flag's placeholder.
+fn values(host: &Host, placeholder: &str) -> Vec<String> {
+    let gateway = host.gateway.borrow();
+    let (world, names) = (gateway.world(), gateway.world().names());
+    match placeholder {
+        "TOPIC" | "TOPICS" | "ENTITY" => {
+            world.partitions_of_users().iter().filter(|id| id.index == 0).map(|id| names.resolve(id.topic)).collect()
+        }
+        "GROUP" => {
+            let loaded = world.brokers.values().flat_map(|broker| broker.groups.keys()).map(|id| names.resolve(id));
+            loaded
+                .chain(world.partition_views().flat_map(|it| it.state.committed.keys()).map(|id| names.resolve(id)))
+                .collect()
+        }
+        "BROKER" => gateway.nodes().map(|(_, node)| node.to_string()).collect(),
+        "HOST:PORT" => addresses(host).into_iter().map(|(_, address)| address).collect(),
+        "FILE" => host.files.borrow().keys().cloned().collect(),
+        "SETTING=VALUE" => {
+            SETTINGS.iter().filter(|it| it.scope == Scope::Topic).map(|it| format!("{}=", it.name)).collect()
+        }
+        choices => choices.split('|').filter(|it| it.starts_with(char::is_lowercase)).map(str::to_owned).collect(),
+    }
+}

@@ -1,0 +1,191 @@
+//! `kafka-console-consumer.sh`.
+
+mod formatter;
+
+use super::text::{full_match, join};
+use super::{Args, Tool};
+use crate::client::admin::{EARLIEST, LATEST};
+use crate::client::config::Properties;
+use crate::client::consumer::{Consumer, Source};
+use crate::failure::{Exception, Failure, Outcome, terse, unsupported, usage};
+use crate::host::race;
+use crate::process::Process;
+use crate::terminal::SessionMode;
+use formatter::Formatter;
+use kafka_lab_model::bytes::Record;
+use kafka_lab_model::ids::Tick;
+use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::admin::PartitionName;
+use std::cell::Cell;
+use std::collections::BTreeSet;
+
+pub(super) const TOOL: Tool = Tool {
+    name: "kafka-console-consumer",
+    summary: "Prints a topic's records as they arrive.",
+    commands: &[],
+    flags: "
+        topic TOPIC: What to read.
+        include TOPICS: Reads all topics that match a regular expression.
+        from-beginning: Starts at the oldest record, unless the group has committed an offset.
+        group GROUP: Joins this group, and commits what it prints.
+        partition NUMBER: Reads one partition, without a group.
+        offset earliest|latest|NUMBER: Where to start in that partition.
+        max-messages COUNT: Stops after this many records.
+        timeout-ms MS: Stops after this long without a record.
+        isolation-level LEVEL: With read_committed, hides open and aborted transactions.
+        formatter-property NAME=VALUE: What to print, as in print.key=true or print.offset=true.
+        formatter-config FILE: Formatter properties.
+        command-property NAME=VALUE: A consumer property, such as group.protocol=consumer.
+        formatter CLASS: Only DefaultMessageFormatter.
+        key-deserializer CLASS: Only StringDeserializer.
+        value-deserializer CLASS: Only StringDeserializer.
+        property NAME=VALUE: The old name of --formatter-property.
+        consumer-property NAME=VALUE: The old name of --command-property.
+        consumer.config FILE: The old name of --command-config.",
+    unsupported: "--enable-systest-events --skip-message-on-error",
+    run: |process, args| Box::pin(run(process, args)),
+    report: |process, _, exception| {
+        process.log("ERROR", LOGGER, "Unknown error when running consumer: ");
+        Failure::Terse(exception.trace())
+    },
+};
+
+const LOGGER: &str = "tools.consumer.ConsoleConsumer";
+/// In a batch session: how long to read on after catching up, and how long to wait for a record at most.
+const FOLLOW_MS: i64 = 5_000;
+const IDLE_MS_MAX: i64 = 60_000;
+
+/// Whichever of a flag's two names was used.
+fn spelling(process: &Process, args: &Args, new: &'static str, old: &'static str) -> Outcome<&'static str> {
+    if !args.has(old) {
+        return Ok(new);
+    }
+    if args.has(new) {
+        return usage(format!("Options --{old} and --{new} cannot be specified together."));
+    }
+    outln!(process, "Option --{old} is deprecated and will be removed in a future version. Use --{new} instead.");
+    Ok(old)
+}
+
+fn source(args: &Args) -> Outcome<Source> {
+    let topic = match (args.value("topic")?, args.value("include")?) {
+        (Some(topic), None) | (None, Some(topic)) => topic,
+        _ => return usage("Exactly one of the following arguments is required: [topic], [include]"),
+    };
+    let partition = match args.number("partition")? {
+        Some(_) if args.has("include") => return usage("The topic is required when partition is specified."),
+        Some(partition) => PartitionName::new(topic, partition),
+        None if args.has("offset") => return usage("The partition is required when offset is specified."),
+        None if args.has("include") => return full_match(topic).map(Source::Pattern),
+        None => return Ok(Source::Topic(topic.to_owned())),
+    };
+    let start = match (args.value("offset")?.map(str::to_lowercase).as_deref(), args.has("from-beginning")) {
+        (Some(_), true) => return usage("Options from-beginning and offset cannot be specified together."),
+        (Some("earliest"), _) | (None, true) => EARLIEST,
+        (Some("latest") | None, _) => LATEST,
+        (Some(text), _) if let Ok(offset @ 0..) = text.parse::<i64>() => offset,
+        (Some(text), _) => {
+            return usage(format!(
+                "The provided offset value '{text}' is incorrect. Valid values are 'earliest', 'latest', or a \
+                 non-negative long."
+            ));
+        }
+    };
+    Ok(Source::Partition(partition, start))
+}
+
+fn consumer_properties(process: &Process, args: &Args) -> Outcome<Properties> {
+    let flag = spelling(process, args, "command-property", "consumer-property")?;
+    let mut properties =
+        args.properties(process, spelling(process, args, "command-config", "consumer.config")?, flag)?;
+    let groups: BTreeSet<_> =
+        properties.remove("group.id").into_iter().chain(args.value("group")?.map(String::from)).collect();
+    let group = match groups.first() {
+        _ if groups.len() > 1 => {
+            return usage(format!(
+                "The group ids provided in different places (directly using '--group', via '--consumer-property', or \
+                 via '--consumer.config') do not match. Detected group ids: '{}'",
+                join(groups, "', '")
+            ));
+        }
+        Some(_) if args.has("partition") => return usage("Options group and partition cannot be specified together."),
+        Some(group) => group.clone(),
+        None => {
+            properties.entry("enable.auto.commit".into()).or_insert("false".into());
+            format!("console-consumer-{}", process.host.random(100_000))
+        }
+    };
+    if args.has("from-beginning")
+        && let Some(other) = properties.insert("auto.offset.reset".into(), "earliest".into())
+        && other != "earliest"
+    {
+        return terse(format!(
+            "Can't simultaneously specify --from-beginning and 'auto.offset.reset={other}', please remove one option"
+        ));
+    }
+    properties.insert("group.id".into(), group);
+    properties.extend(args.value("isolation-level")?.map(|level| ("isolation.level".into(), level.into())));
+    properties.entry("client.id".into()).or_insert("console-consumer".into());
+    Ok(properties)
+}
+
+fn formatter(process: &Process, args: &Args) -> Outcome<Formatter> {
+    if args.value("formatter")?.is_some_and(|class| !class.ends_with(".DefaultMessageFormatter")) {
+        return unsupported("formatters other than DefaultMessageFormatter");
+    }
+    let mut properties =
+        args.properties(process, "formatter-config", spelling(process, args, "formatter-property", "property")?)?;
+    for flag in ["key-deserializer", "value-deserializer"] {
+        properties.extend(args.value(flag)?.map(|class| (flag.replace('-', "."), class.to_owned())));
+    }
+    Formatter::new(process, properties)
+}
+
+async fn run(process: &Process, args: &Args) -> Outcome {
+    let (host, source, bootstrap) = (&process.host, source(args)?, args.required("bootstrap-server")?);
+    let (properties, formatter) = (consumer_properties(process, args)?, formatter(process, args)?);
+    let limit = args.number::<i32>("max-messages")?.filter(|limit| *limit != -1).map(i64::from);
+    let timeout_ms = args.number::<i64>("timeout-ms")?.filter(|ms| *ms >= 0);
+    let consumer = Consumer::new(process, &properties, bootstrap, source)?;
+    if consumer.is_classic() && !args.has("partition") {
+        errln!(
+            process,
+            "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. \
+             See https://kafka.apache.org/documentation/#consumer_rebalance_protocol"
+        );
+    }
+    process.traps_interrupt.set(true);
+    let (count, last_record) = (Cell::new(0), Cell::new(host.now()));
+    let is_done =
+        || limit.is_some_and(|limit| count.get() >= limit) || process.is_interrupted() || process.is_stdout_closed();
+    let print = |name: &PartitionName, record: &Record| {
+        process.print(&formatter.format(name.partition, record));
+        count.update(|count| count + 1);
+        last_record.set(host.now());
+        !is_done()
+    };
+    let is_idle_for = |ms| host.has_reached(Tick(last_record.get().0.saturating_add(ms)));
+    let give_up = async {
+        if timeout_ms.is_some() || process.terminal.mode == SessionMode::Live || process.job.is_background {
+            host.wait_until(|| timeout_ms.is_some_and(is_idle_for)).await;
+            return Err(Exception::with_message(Errors::RequestTimedOut, ""));
+        }
+        let caught_up = async {
+            host.wait_until(|| limit.is_none() && consumer.is_caught_up()).await;
+            host.sleep(FOLLOW_MS).await;
+        };
+        let why = host
+            .unless(|| is_idle_for(IDLE_MS_MAX), caught_up)
+            .await
+            .map_or("has had no record for a minute", |()| "has caught up");
+        process.note(&format!("The consumer {why}, so it stops here. To keep it running, end the command with &."));
+        Ok(())
+    };
+    if let Some(Err(exception)) = host.unless(is_done, race(Box::pin(consumer.run(&print)), give_up)).await {
+        process.log("ERROR", LOGGER, "Error processing message, terminating consumer process: ");
+        errln!(process, "{exception}");
+    }
+    consumer.close().await;
+    errln!(process, "Processed a total of {} messages", count.get());
+    Ok(())
+}
