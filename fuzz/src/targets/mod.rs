@@ -15,6 +15,7 @@ mod records;
 mod round_trip;
 mod segment_decode;
 mod segment_decode_compressed;
+mod shell;
 mod time_index;
 mod transaction_index;
 
@@ -33,6 +34,7 @@ pub use records::records;
 pub use round_trip::round_trip;
 pub use segment_decode::segment_decode;
 pub use segment_decode_compressed::segment_decode_compressed;
+pub use shell::shell;
 pub use time_index::time_index;
 pub use transaction_index::transaction_index;
 
@@ -61,4 +63,5 @@ pub const TARGETS: &[(&str, fn(&[u8]))] = &[
     ("lesson", lesson),
     ("link", link),
     ("script", script),
+    ("shell", shell),
 ];
