@@ -3,6 +3,7 @@
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random [--write] [--seeds A..B]
 #        ./lab interop designs
+#        ./lab interop tools [--write] [TRANSCRIPT…]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
 #                append, and the lab reads the result
@@ -15,6 +16,8 @@
 #   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100, a quarter
 #                of an hour). Logs, reads, positions, committed offsets and errors must match the lab's after every
 #                step. A script that differs is printed with both results
+#   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
+#                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
@@ -61,7 +64,18 @@ case "$*" in
     more=("$seeds") patience_s=$((900 + 30 * count))
     export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     ;;
-  *) wrong "'interop' takes segments, cleanings, partitions, programs, designs, cluster or random, found '$*'" ;;
+  tools | tools\ *)
+    verb=Transcript patience_s=900 transcripts=tests/fixtures/transcripts
+    shift
+    [[ ${1:-} == --write ]] && mode='write' && shift
+    for name in "$@"; do
+      more+=("$transcripts/$name.txt")
+      [[ -f ${more[-1]} ]] || wrong "there is no transcript '$name' in $transcripts"
+    done
+    ((${#more[@]})) || more=("$transcripts"/*.txt)
+    export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+    ;;
+  *) wrong "'interop' takes segments, cleanings, partitions, programs, designs, tools, cluster or random, found '$*'" ;;
 esac
 began=$SECONDS
 need_rust
@@ -69,7 +83,7 @@ need_jdk
 need_kafka_jars
 [[ $verb != Programs ]] || want_python_client
 
-step "compiling the lab's part (a minute, once)" \
+[[ $verb == Transcript ]] || step "compiling the lab's part (a minute, once)" \
   cargo_native kafka-lab-tests --package kafka-lab --features kafka-lab/cli --example interop --bin kafka-lab
 work=$(mktemp -d)
 finish() {
@@ -79,6 +93,22 @@ finish() {
 trap finish EXIT
 step "compiling the part with the broker" \
   javac -Xlint:all,-path,-processing,-classfile -d "$work/classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
+if [[ $verb == Transcript ]]; then
+  java_folder=$PWD/tests/interop/java
+  record() (
+    cd "$(mktemp -d "$work/cluster.XXXXXX")" || exit
+    timeout --foreground "$patience_s" java -Xmx512m -cp "$work/classes:$kafka_jars/*" \
+      -Dlog4j2.configurationFile="$java_folder/tools-log4j2.properties" Transcript "$1" "$java_folder/log4j2.properties"
+  )
+  cp "$transcripts"/*.txt "$work"
+  for file in "${more[@]}"; do
+    step "recording $file" record "$work/${file##*/}"
+    [[ $mode != write ]] || cp "$work/${file##*/}" "$file"
+  done
+  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --package kafka-lab --test it shell::transcripts
+  say "a real Kafka and the lab agree, $((SECONDS - began)) s"
+  exit
+fi
 # A minute is usual; a broker that never stops must not keep anybody waiting.
 timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log" \
   -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" \
