@@ -173,7 +173,7 @@ export async function partsLoaded(page) {
   await page.waitForFunction(() => {
     const all = (selector) => [...document.querySelectorAll(selector)];
     const placeholders = all(`[class$="-late"], .practice, .answer-place, .verdict-place, .open-batch-place,
-      .compare, .embed-page, .help-keys, .metrics, .settings-panel, .spacetime`);
+      .compare, .embed-page, .help-keys, .metrics, .settings-panel, .spacetime, .live-shell`);
     return placeholders.every((placeholder) => placeholder.childElementCount > 0)
       && !all(".note[role=status]").some((note) => note.textContent.startsWith("Loading"))
       && all("link[rel=stylesheet]").every((link) => link.sheet);

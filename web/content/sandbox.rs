@@ -75,6 +75,11 @@ pub(super) const WITHOUT_CHANGE: &str = "A, without your last change: ";
 pub(super) const WITH_CHANGE: &str = "B, with it: ";
 pub(super) const NO_STEPS: &str = "A running cluster can't be stepped. Use wait, or choose Look inside.";
 pub(super) const BAD_LINK: &str = "This link couldn't be opened, so here is a new cluster instead";
+pub(super) const BAD_JOURNAL: &str = "its terminal session is damaged, or needs a newer version of the lab";
+pub(super) const KAFKA_COMMANDS: &str = "The same with Kafka's tools";
+pub(super) const NO_TOOLS_IN_LESSONS: &str =
+    "A lesson can't include Kafka's tools. Rewind to before the first one, or undo it.";
+pub(super) const SHARE_THE_CLUSTER: &str = " To share a run that uses Kafka's tools, go back to the cluster.";
 pub(super) const AT_LIMIT: &str =
     "The clock has stopped, because this cluster needs too much memory. You can still rewind or start over.";
 

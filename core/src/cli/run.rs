@@ -12,6 +12,7 @@ use crate::text;
 use crate::timeline::{Moment, Run};
 use crate::words::{Passage, describe, describe_limit, describe_summary, folded_story, story, with_partitions};
 use clap::Args;
+use kafka_lab_shell::player::Player;
 use kafka_lab_sim::scenario::{ParsedScenario, Scenario};
 use kafka_lab_view::shared_run::{self, Decoded, SharedRun};
 use refusals::Refusals;
@@ -73,7 +74,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
             return Ok(Exit::Usage);
         }
     };
-    let link = shared_run::read_live(&text).or_else(|| link::find(&text).map(shared_run::read));
+    let link = read_live(&text).or_else(|| link::find(&text).map(shared_run::read));
     let is_link = link.is_some();
     let Given { scenario, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
     let name = if is_link { "link".into() } else { args.script.to_string_lossy() };
@@ -146,6 +147,18 @@ fn of_script(text: &str) -> Given {
         unparsed: unparsed.map(ToString::to_string).collect(),
         shared: None,
     }
+}
+
+/// Plays a link's terminal sessions, if it has any, to get the requests that they send.
+fn read_live(address: &str) -> Option<Decoded> {
+    shared_run::read_live_with(address, &|packed, time| {
+        let rules = carried_code(address, true).ok().flatten().map(|code| code.rules());
+        let Some((mut player, mut live)) = Player::open(&link::read_document(packed)?, rules) else {
+            return shared_run::unpack_live(packed, time);
+        };
+        player.seek(&mut live, shared_run::live_time(time));
+        Ok((live.scenario().clone(), live.now()))
+    })
 }
 
 fn of_link(read: Decoded) -> Given {

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 
 import { launch, openPage, startSite } from "../harness.mjs";
 import { runCommand } from "../support/stage.mjs";
+import { lastOutput } from "../support/terminal.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { share, watchFrames } from "./trace.mjs";
 
@@ -29,7 +30,7 @@ async function run(...commands) {
   await button("Terminal").click();
   for (const command of commands) {
     await runCommand(page, command);
-    assert.equal(await page.locator(".terminal-answer").last().textContent(), "done", command);
+    assert.equal(await lastOutput(page), "", command);
     await page.locator('.live[aria-busy="false"]').waitFor({ timeout: 1_800_000 });
   }
   await button("Terminal").click();

@@ -6,6 +6,7 @@ import { closeClean, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
 import { runCommand } from "../support/stage.mjs";
+import { enter, settled } from "../support/terminal.mjs";
 import { animationFrames, until } from "../support/waiting.mjs";
 
 const lab = await useLab();
@@ -17,11 +18,6 @@ const seconds = async (page) => parseFloat(await page.locator(".live-time").text
 const description = (page) => page.locator(".cluster-description").textContent();
 const counter = (page, name) => page.locator(".live-counters button", { hasText: name });
 const count = async (page, name) => parseInt(await counter(page, name).textContent(), 10);
-
-async function settled(page) {
-  await page.locator('.live[aria-busy="false"]').waitFor();
-  await animationFrames(page);
-}
 
 async function openPaused(address = "#/sandbox", options = {}) {
   const page = await lab.open(address, { reducedMotion: true, clock: "real", ...options });
@@ -207,14 +203,9 @@ test("a damaged link says so, and the terminal helps, completes and runs command
   await line.fill("traffic ch");
   await line.press("Tab");
   assert.equal(await line.inputValue(), "traffic checkout ");
-  const answers = [["help", /add-broker/], ["help freeze", /freeze 2/], ["step 1", /can't be stepped/],
-    ["crash 9", /no broker 9/], ["crash 2", /^done$/], ["wait 2s", /^done$/]];
-  for (const [command, answer] of answers) {
-    await line.fill("");
-    await runCommand(page, command);
-    assert.match(await page.locator(".terminal-answer").last().textContent(), answer);
-  }
-  await settled(page);
+  const answers = [["help", /add-broker/], ["help freeze", /freeze 2/], ["step 1", /doesn't support/],
+    ["crash 9", /no broker 9/], ["crash 2", /^$/], ["wait 2s", /^$/]];
+  for (const [command, answer] of answers) assert.match(await enter(page, command), answer);
   assert.equal(await seconds(page), 12);
   assert.match(await entity(page, "broker 2").getAttribute("aria-label"), /crashed/);
   await closeClean(page);
@@ -223,20 +214,18 @@ test("a damaged link says so, and the terminal helps, completes and runs command
 test("commands find their topic, and stay in the run through a rewind, Compare, a fork and both links", async () => {
   const page = await openPaused();
   const { skip } = controls(page, click);
-  const answer = async (command) => {
-    await runCommand(page, command);
-    return page.locator(".terminal-answer").last().textContent();
-  };
+  const answer = (command) => enter(page, command);
   await button(page, "Terminal").click();
-  assert.match(await answer("elect preferred"), /orders already has its preferred leader/);
+  await answer("elect preferred");
+  assert.match(await page.locator(".live-status").textContent(), /orders already has its preferred leader/);
   for (const command of ["send checkout key=order-42 value=hello", "config min.insync.replicas=2", "topic payments"]) {
-    assert.equal(await answer(command), "done");
+    assert.equal(await answer(command), "");
   }
   assert.match(await answer("elect preferred"), /which topic\? Use `topic=orders` or `topic=payments`/);
   await skip(10);
   const acknowledged = await count(page, "acknowledged");
   await skip(-10);
-  assert.equal(await answer("send checkout count=7 partition=2"), "done");
+  assert.equal(await answer("send checkout count=7 partition=2"), "");
   await skip(10);
   assert.equal(await count(page, "acknowledged"), acknowledged + 7);
 

@@ -239,7 +239,7 @@ fn known(world: &World) -> Known {
 }
 
 /// An election that isn't needed succeeds, but "done" would suggest that leaders moved.
-fn needless_election(mut world: World, typed: &Scenario) -> Option<String> {
+pub(crate) fn needless_election(mut world: World, typed: &Scenario) -> Option<String> {
     let mut recording = Recording::at_most(usize::MAX);
     world.execute(typed.statements().find(|it| matches!(it.unscoped(), Some(Command::Elect(_))))?, &mut recording);
     let last = recording.events.last()?;
@@ -278,7 +278,7 @@ fn said_of(problem: &Problem) -> String {
 }
 
 /// The beginning that two words share.
-fn in_common<'a>(one: &'a str, other: &str) -> &'a str {
+pub(crate) fn in_common<'a>(one: &'a str, other: &str) -> &'a str {
     let same = one.char_indices().zip(other.chars()).take_while(|((_, a), b)| a == b);
     let end = same.last().map_or(0, |((at, letter), _)| at + letter.len_utf8());
     &one[..end]

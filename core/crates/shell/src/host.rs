@@ -24,7 +24,7 @@ pub(crate) struct Host {
     pub next_timer: Cell<Option<Tick>>,
     /// A task has resumed, which may have unblocked another.
     pub has_progressed: Cell<bool>,
-    draws: Cell<u64>,
+    pub draws: Cell<u64>,
 }
 
 impl Host {

@@ -16,16 +16,20 @@ macro_rules! errln {
 
 mod builtins;
 mod client;
+mod client_trace;
 mod complete;
 mod datetime;
+mod equivalent;
 mod failure;
 mod host;
 mod interpreter;
+pub mod player;
 mod process;
 mod shell;
 mod syntax;
 mod terminal;
 mod tools;
 
+pub use equivalent::kafka_equivalent;
 pub use shell::{DEFAULT_CLUSTER, Input, START_TIME, SessionId, Shell};
 pub use terminal::{Output, SessionMode, Status, Stream};

@@ -1,5 +1,10 @@
 //! The interface for a terminal: sessions, their input and output, and the clock.
 
+mod tabs;
+
+pub(crate) use tabs::Snapshot;
+pub use tabs::TABS_MAX;
+
 use crate::host::{Host, Task};
 use crate::terminal::{Output, SessionMode, Status, Terminal};
 use crate::{complete, interpreter};
@@ -39,7 +44,7 @@ struct Session {
 /// Sessions that share a cluster and files. Their output depends on when each input was sent, but not on the steps in
 /// which time advanced.
 pub struct Shell {
-    host: Rc<Host>,
+    pub(crate) host: Rc<Host>,
     sessions: BTreeMap<SessionId, Session>,
     next_session: u32,
 }
@@ -125,12 +130,12 @@ impl Shell {
         complete::complete(&self.host, line)
     }
 
-    fn terminal(&self, session: SessionId) -> Option<&Terminal> {
+    pub(crate) fn terminal(&self, session: SessionId) -> Option<&Terminal> {
         Some(&self.sessions.get(&session)?.terminal)
     }
 
     /// Returns false if the run has stopped for good.
-    fn step(&mut self, limit: Tick) -> bool {
+    pub(crate) fn step(&mut self, limit: Tick) -> bool {
         let Some(activity) = self.gateway().next_activity() else {
             for session in self.sessions.values_mut().filter(|session| !session.tasks.is_empty()) {
                 session.tasks.clear();
@@ -148,7 +153,7 @@ impl Shell {
     }
 
     /// Polls every task until none can go on.
-    fn poll(&mut self) {
+    pub(crate) fn poll(&mut self) {
         let mut context = Context::from_waker(Waker::noop());
         loop {
             self.host.next_timer.set(None);

@@ -1,10 +1,11 @@
 //! One session's state: its queued input, its output, its variables and its jobs.
 
+use crate::client_trace::ClientTrace;
 use crate::host::{BUFFER_BYTES_MAX, Host, Task};
 use kafka_lab_model::text;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionMode {
@@ -65,6 +66,7 @@ pub(crate) struct Terminal {
     pub variables: RefCell<BTreeMap<String, String>>,
     pub foreground: Rc<Job>,
     pub jobs: RefCell<BTreeMap<usize, Rc<Job>>>,
+    pub clients: RefCell<Vec<Weak<ClientTrace>>>,
     pub spawned: RefCell<Vec<Task<'static, ()>>>,
     /// `None` is Ctrl-D.
     input: RefCell<VecDeque<Option<String>>>,
@@ -84,6 +86,7 @@ impl Terminal {
             variables: RefCell::default(),
             foreground: Rc::default(),
             jobs: RefCell::default(),
+            clients: RefCell::default(),
             spawned: RefCell::default(),
             input: RefCell::default(),
             output: RefCell::default(),

@@ -61,16 +61,29 @@ pub fn read(link: &str) -> Decoded {
 /// The first thing that is wrong with the script.
 pub fn unpack_live(script: &str, time: Option<&str>) -> Result<(Scenario, Tick), LinkProblem> {
     let parsed = Scenario::parse_saved(&read_document(script)?);
-    let time = Tick(time.and_then(|ms| ms.parse::<u32>().ok()).unwrap_or(0).into());
+    let time = live_time(time);
     parsed.problems.into_iter().next().map_or(Ok((parsed.scenario, time)), |problem| Err(LinkProblem::Line(problem)))
+}
+
+#[must_use]
+pub fn live_time(parameter: Option<&str>) -> Tick {
+    Tick(parameter.and_then(|ms| ms.parse::<u32>().ok()).unwrap_or(0).into())
 }
 
 /// Reads an address as a run that ends at the link's time. Returns `None` if it isn't a live link.
 #[must_use]
 pub fn read_live(address: &str) -> Option<Decoded> {
+    read_live_with(address, &unpack_live)
+}
+
+type Unpack<'a> = &'a dyn Fn(&str, Option<&str>) -> Result<(Scenario, Tick), LinkProblem>;
+
+/// Like [`read_live`], with another function in place of [`unpack_live`].
+#[must_use]
+pub fn read_live_with(address: &str, unpack: Unpack<'_>) -> Option<Decoded> {
     let address = Some(address.trim()).filter(|address| !address.contains(char::is_whitespace))?;
     let parameter = |name: &str| address.split(['?', '&']).find_map(|part| part.strip_prefix(name)?.strip_prefix('='));
-    Some(match unpack_live(parameter(live::SCRIPT)?, parameter(live::TIME)) {
+    Some(match unpack(parameter(live::SCRIPT)?, parameter(live::TIME)) {
         Ok((scenario, time)) => {
             let scenario = ending_at(&scenario, time);
             let shared = SharedRun { place: Place::after(scenario.lines.len()), scenario, picture: None, beside: None };

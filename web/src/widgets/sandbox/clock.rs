@@ -6,6 +6,7 @@ use kafka_lab::ids::Tick;
 use leptos::prelude::*;
 
 use super::replay::{Replay, SLICE_MS};
+use super::shell::Awaited;
 use super::state::Sandbox;
 use crate::drawing::cluster::Turns;
 use crate::platform::animation::{use_animation_frames, wall_ms};
@@ -29,6 +30,8 @@ pub(super) fn use_clock(sandbox: Sandbox) {
             if sandbox.now() >= seek.to {
                 sandbox.seeking.set(None);
             }
+        } else if let Some(awaited) = sandbox.shell.awaited.get_untracked() {
+            finish_command(sandbox, awaited, started_ms + FAST_FORWARD_BUDGET_MS);
         } else {
             advance(sandbox, sandbox.now().plus_ms(due_ms as i64), started_ms + BUDGET_MS);
         }
@@ -47,6 +50,16 @@ fn advance(sandbox: Sandbox, to: Tick, deadline_ms: f64) {
         if next == to || wall_ms() >= deadline_ms {
             return;
         }
+    }
+}
+
+fn finish_command(sandbox: Sandbox, awaited: Awaited, deadline_ms: f64) {
+    const STEP_MS: i64 = 10;
+    while wall_ms() < deadline_ms {
+        if awaited.is_over(&sandbox.session.read_untracked()) {
+            return sandbox.shell.awaited.set(None);
+        }
+        advance(sandbox, sandbox.now().plus_ms(STEP_MS), deadline_ms);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Opens an excerpt of the run on a lesson's stage, with its drawer and its comparison.
 
 use kafka_lab::words::describe_counts;
+use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
 use super::replay::{Comparison, Excerpt, Inspection};
@@ -31,6 +32,8 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
     });
     let group = if let Inspection::Group(id) = inspection { Some(id) } else { None };
     let (note, end) = (words::excerpt_note(run.world_at(0).tick, run.end().tick), Moment(run.len()));
+    // A link to a replay is a script, which can't hold the requests of Kafka's tools.
+    let has_requests = run.scenario().statements().any(|statement| matches!(statement, Statement::External(_)));
     let lab = Lab::recorded(run, end, baseline, group);
     match inspection {
         Inspection::Overview | Inspection::Group(_) | Inspection::Comparison => {}
@@ -50,10 +53,10 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
     let base = Route::Sandbox { query: Query::default() };
     let route = Signal::stored(base.clone());
     view! {
-        <div class="live-inspector">
+        <div class="live-inspector" class:has-requests=has_requests>
             <div class="live-toolbar">
                 <button class="button primary live-back" type="button" on:click=move |_| back()>{words::BACK}</button>
-                <p class="note">{note}</p>
+                <p class="note">{note}{has_requests.then_some(words::SHARE_THE_CLUSTER)}</p>
                 {outcomes}
             </div>
             <div class="scene"><StageColumn lab base route/></div>

@@ -9,6 +9,8 @@ mod recorder;
 mod replay;
 mod saving;
 mod session;
+mod shell;
+mod simulation;
 mod state;
 #[cfg(test)]
 mod tests;

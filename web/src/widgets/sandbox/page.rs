@@ -5,6 +5,7 @@ use std::sync::Arc;
 use kafka_lab::cluster::ClusterFrame;
 use kafka_lab::seam::SharedRules;
 use kafka_lab::world::World;
+use kafka_lab_shell::player::tab_of;
 use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
@@ -15,11 +16,12 @@ use super::popup::{Popup, PopupButton, PopupDialog};
 use super::recorder::split_at_changes;
 use super::replay::Inspection;
 use super::saving::{RestoreButton, use_saving};
+use super::shell::shell_panel;
 use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
 use crate::drawing::cluster::{ClusterView, Selection, Turn, Turns};
-use crate::platform::focus::focus_soon;
+use crate::platform::late::Late;
 use crate::platform::route::{Query, Route};
 use crate::widgets::controls::guarded_button;
 use crate::widgets::menu::{Target, words as menu_words};
@@ -73,9 +75,10 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
     let limit = Memo::new(move |_| sandbox.limit());
     let progress = Memo::new(move |_| sandbox.progress());
     let is_busy = Memo::new(move |_| progress.get().is_some());
-    let has_terminal = RwSignal::new(false);
+    // A lesson is a script, so its editor only takes the lab's own commands.
+    let is_recording = sandbox.recording_from.get_untracked().is_some();
     view! {
-        <div class="live" aria-busy=move || is_busy.get().to_string()>
+        <div class="live" aria-busy=move || (is_busy.get() || sandbox.shell.is_busy()).to_string()>
             <div class="live-toolbar">
                 <Show when=move || sandbox.recording_from.get().is_none()>
                     <PopupButton sandbox popup=Popup::Starts label=words::START_FROM/>
@@ -93,11 +96,18 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
                     <button class="button" type="button" on:click=move |_| sandbox.pause()>{words::STOP}</button>
                 </div>
             </Show>
-            <Picture sandbox/>
+            <div class="live-body">
+                <Picture sandbox/>
+                <Show when=move || sandbox.shell.is_open.get() && !is_recording>
+                    <Late class="live-shell" part=move || shell_panel(sandbox)/>
+                </Show>
+            </div>
             <div class="live-controls">
                 <Transport sandbox/>
-                <Tools sandbox has_terminal/>
-                <Show when=move || has_terminal.get()><TerminalPanel host=terminal_host(sandbox)/></Show>
+                <Tools sandbox/>
+                <Show when=move || sandbox.shell.is_open.get() && is_recording>
+                    <TerminalPanel host=terminal_host(sandbox)/>
+                </Show>
             </div>
         </div>
     }
@@ -108,22 +118,30 @@ fn Picture(sandbox: Sandbox) -> impl IntoView {
     let turns = Turns::from_context();
     let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
         (Some(shown), Some(_)) => Arc::clone(shown),
-        (Some(shown), _) if !turns.is_due(Turn::ReadState) => Arc::new(sandbox.session.read().live().frame_from(shown)),
-        _ => Arc::new(sandbox.session.read().live().frame()),
+        (Some(shown), _) if !turns.is_due(Turn::ReadState) => Arc::new(sandbox.session.read().frame(Some(shown))),
+        _ => Arc::new(sandbox.session.read().frame(None)),
     });
     let selected = Signal::derive(move || match sandbox.popup.get() {
         Some((Popup::Menu(Target::Entity(entity)), _)) => Some(entity),
-        _ => None,
+        _ => sandbox.shell.pointed.get(),
     });
-    let on_select = Callback::new(move |Selection { entity, anchor }| {
-        sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor)));
+    let on_select = Callback::new(move |Selection { entity, anchor }| match tab_of(entity) {
+        Some(tab) => {
+            sandbox.shell.tab.set(tab);
+            sandbox.shell.open();
+        }
+        None => sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor))),
     });
     let playing = Signal::derive(move || sandbox.is_running());
-    view! { <div class="live-picture"><ClusterView frame selected on_select playing is_live=true/></div> }
+    view! {
+        <div class="live-picture" class:is-pointed=move || sandbox.shell.pointed.get().is_some()>
+            <ClusterView frame selected on_select playing is_live=true/>
+        </div>
+    }
 }
 
 #[component]
-fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
+fn Tools(sandbox: Sandbox) -> impl IntoView {
     let is_unchanged = Memo::new(move |_| sandbox.session.read().change_times().next().is_none());
     let targets = move || {
         vec![ShareTarget::new(share::words::CLUSTER, crate::platform::words::sandbox::HEADING, sandbox.route())]
@@ -136,10 +154,8 @@ fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
         None
     });
     let is_embedded = use_context::<crate::platform::links::Frame>().is_some();
-    let toggle_terminal = move |_| {
-        has_terminal.update(|is_open| *is_open = !*is_open);
-        focus_soon(".terminal-line");
-    };
+    let has_terminal = sandbox.shell.is_open;
+    let toggle_terminal = move |_| if has_terminal.get() { has_terminal.set(false) } else { sandbox.shell.open() };
     view! {
         <div class="live-tools">
             {guarded_button("button-plain", words::UNDO, move || !is_unchanged.get(), move || sandbox.undo())}
@@ -163,6 +179,9 @@ fn Tools(sandbox: Sandbox, has_terminal: RwSignal<bool>) -> impl IntoView {
 }
 
 fn make_lesson(sandbox: Sandbox) {
+    if sandbox.session.read_untracked().has_used_tools() {
+        return sandbox.status.set(words::NO_TOOLS_IN_LESSONS.to_owned());
+    }
     let recording = kafka_lab::link::write_document(&split_at_changes(&sandbox.session.read_untracked()));
     crate::platform::links::navigate(&Route::Author {
         query: Query(vec![(crate::platform::query::RECORDING.to_owned(), recording)]),

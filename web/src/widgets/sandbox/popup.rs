@@ -1,5 +1,6 @@
 //! The panel that opens next to whatever was selected. On a phone, it is a sheet at the bottom.
 
+use kafka_lab_shell::kafka_equivalent;
 use leptos::html::Dialog;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -15,7 +16,7 @@ use crate::platform::dom::set_style_px;
 use crate::platform::events::closest;
 use crate::platform::links::href;
 use crate::platform::route::{Query, Route};
-use crate::widgets::menu::{Item, Target, words as menu_words};
+use crate::widgets::menu::{Item, Row, Target, words as menu_words};
 
 const GAP_PX: f64 = 8.0;
 
@@ -130,6 +131,18 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         Some(true) => sandbox.popup.set(None),
         _ => sandbox.choose(&item.script),
     };
+    let commands = kafka_commands(&menu.rows);
     let rows = menu.rows.into_iter().map(|row| row.view(choose));
-    (menu.title, view! { {details} {nothing} {rows.collect_view()} }.into_any())
+    (menu.title, view! { {details} {nothing} {rows.collect_view()} {commands} }.into_any())
+}
+
+fn kafka_commands(rows: &[Row]) -> Option<AnyView> {
+    let items = rows.iter().flat_map(|row| row.items.iter().map(move |item| (row, item)));
+    let entries = items.filter(|(_, item)| item.is_current != Some(true)).filter_map(|(row, item)| {
+        let command = kafka_equivalent(&item.script)?;
+        let label = if row.label.is_empty() { item.label.clone() } else { format!("{}: {}", row.label, item.label) };
+        Some(view! { <dt>{label}</dt><dd><code>{command}</code></dd> })
+    });
+    let entries = Some(entries.collect::<Vec<_>>()).filter(|entries| !entries.is_empty())?;
+    Some(view! { <details><summary>{words::KAFKA_COMMANDS}</summary><dl>{entries}</dl></details> }.into_any())
 }

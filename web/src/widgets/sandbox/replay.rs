@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use kafka_lab::cluster::{LiveCluster, Recorder};
+use kafka_lab::cluster::Recorder;
 use kafka_lab::ids::{EventId, GroupIndex, PartitionId, Tick};
 use kafka_lab::summary::Counts;
 use kafka_lab::timeline::Run;
 
 use super::session::Session;
+use super::simulation::Simulation;
 
 /// The simulated time between two checks of a frame's budget.
 pub(super) const SLICE_MS: i64 = 50;
@@ -31,21 +32,20 @@ pub(super) enum Inspection {
 
 pub(super) struct Replay {
     inspection: Inspection,
-    recorder: Recorder,
+    /// The run's, and then the baseline's in a comparison.
+    recorders: Vec<Recorder>,
     /// Where the excerpt ends.
     until: Tick,
     comparison: Option<PendingComparison>,
-    /// Everything moves on one clock, which goes from `start` to `end`.
-    start: Tick,
-    now: Tick,
-    end: Tick,
+    played_ms: i64,
 }
 
+/// Both clusters are played before they are recorded, because their terminals add to their scenarios on the way.
 struct PendingComparison {
-    baseline: Recorder,
     /// Without the change, and with it.
-    clusters: [LiveCluster; 2],
+    clusters: [Simulation; 2],
     changed_at: Tick,
+    counted_at: Tick,
 }
 
 #[derive(Clone)]
@@ -68,45 +68,63 @@ pub(super) struct Comparison {
 impl Replay {
     pub(super) fn new(session: &Session, inspection: Inspection) -> Self {
         let live = session.live();
-        let mut end = if let Inspection::Event(_, at, _) = inspection { at } else { live.now() };
-        let (mut from, mut until, mut comparison) = (end.plus_ms(-LOOK_BACK_MS), end, None);
+        let until = if let Inspection::Event(_, at, _) = inspection { at } else { live.now() };
+        let mut replay = Replay { inspection, recorders: Vec::new(), until, comparison: None, played_ms: 0 };
         if inspection == Inspection::Comparison
-            && let Some((other, changed_at)) = session.without_last_change()
+            && let Some((clusters, changed_at)) = session.around_last_change()
         {
-            end = end.max(changed_at.plus_ms(COMPARED_MS_MIN));
-            (from, until) = (changed_at.plus_ms(-1), end.min(changed_at.plus_ms(COMPARED_MS_MAX)));
-            let (baseline, clusters) = (other.recorder(from), [other, live.clone()]);
-            comparison = Some(PendingComparison { baseline, clusters, changed_at });
+            let counted_at = until.max(changed_at.plus_ms(COMPARED_MS_MIN));
+            replay.until = counted_at.min(changed_at.plus_ms(COMPARED_MS_MAX));
+            replay.comparison = Some(PendingComparison { clusters, changed_at, counted_at });
+        } else {
+            replay.recorders.push(live.recorder(until.plus_ms(-LOOK_BACK_MS)));
         }
-        let recorder = live.recorder(from);
-        Replay { inspection, until, comparison, start: recorder.now(), now: recorder.now(), end, recorder }
+        replay
     }
 
     pub(super) fn percent(&self) -> i64 {
-        percent(self.start, self.now, self.end)
+        let remaining_ms: i64 = match &self.comparison {
+            Some(pending) if self.recorders.is_empty() => {
+                let recording_ms = self.until.0 - pending.changed_at.0 + LOOK_BACK_MS;
+                pending.clusters.iter().map(|it| (pending.counted_at.0 - it.live.now().0).max(0) + recording_ms).sum()
+            }
+            _ => self.recorders.iter().map(|recorder| self.until.0 - recorder.now().0).sum(),
+        };
+        percent(Tick::ZERO, Tick(self.played_ms), Tick(self.played_ms + remaining_ms))
     }
 
-    /// Plays one slice, and returns whether it was the last.
+    /// Plays one slice, and returns whether there was none left.
     pub(super) fn step(&mut self) -> bool {
-        self.now = self.end.min(self.now.plus_ms(SLICE_MS));
-        self.recorder.advance(self.now.min(self.until));
-        if let Some(PendingComparison { baseline, clusters, .. }) = &mut self.comparison {
-            baseline.advance(self.now.min(self.until));
-            clusters.iter_mut().filter(|cluster| cluster.now() < self.now).for_each(|cluster| cluster.seek(self.now));
+        self.played_ms += SLICE_MS;
+        if self.recorders.is_empty()
+            && let Some(PendingComparison { clusters, changed_at, counted_at }) = &mut self.comparison
+        {
+            match clusters.iter_mut().find(|it| it.live.now() != *counted_at && !it.live.is_at_limit()) {
+                Some(cluster) => {
+                    cluster.live.jump_towards(*counted_at);
+                    cluster.seek(cluster.live.now().plus_ms(SLICE_MS).min(*counted_at));
+                }
+                None => self.recorders.extend(clusters.iter().rev().map(|it| it.live.recorder(changed_at.plus_ms(-1)))),
+            }
+            return false;
         }
-        self.now == self.end
+        !self.recorders.iter_mut().any(|recorder| {
+            let before = recorder.now();
+            recorder.advance(self.until.min(before.plus_ms(SLICE_MS)));
+            recorder.now() > before
+        })
     }
 
     pub(super) fn finish(mut self) -> Excerpt {
-        let (run, earlier) = self.recorder.finish();
+        let (run, earlier) = self.recorders.remove(0).finish();
         if let Inspection::Event(id, ..) = &mut self.inspection {
             id.0 = id.0.saturating_sub(earlier as u32);
         }
-        let comparison = self.comparison.map(|pending| Comparison {
-            baseline: Arc::new(pending.baseline.finish().0),
+        let comparison = self.comparison.zip(self.recorders.pop()).map(|(pending, baseline)| Comparison {
+            baseline: Arc::new(baseline.finish().0),
             changed_at: pending.changed_at,
-            counts: pending.clusters.map(|cluster| cluster.summarizer().counts()),
-            counted_at: self.end,
+            counts: pending.clusters.map(|cluster| cluster.live.summarizer().counts()),
+            counted_at: pending.counted_at,
         });
         Excerpt { inspection: self.inspection, run: Arc::new(run), comparison }
     }

@@ -3,6 +3,7 @@
 use kafka_lab::ids::Tick;
 use kafka_lab::link::live;
 use kafka_lab::parts::LINK_PARAMETER;
+use kafka_lab_shell::player::Journal;
 use leptos::prelude::*;
 
 use super::session::Session;
@@ -72,13 +73,27 @@ pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
     }
 }
 
+fn is_link(query: &Query) -> bool {
+    query.get(live::SCRIPT).or(query.get(LINK_PARAMETER)).is_some()
+}
+
 impl Sandbox {
+    fn work_at(self, query: &Query) -> Work {
+        let name =
+            if is_link(query) { format!("link.{}", checksum(&query.to_string())) } else { work::SANDBOX.to_owned() };
+        Work::new(self.saving.keep, &name)
+    }
+
+    pub(super) fn has_saved_journal(self, query: &Query) -> bool {
+        self.work_at(query)
+            .load()
+            .is_some_and(|saved| saved.versions.last().is_some_and(|(_, text)| Journal::is_in(text)))
+    }
+
     /// Restores the work that was done at this address, or else calls `open`.
     pub(super) fn restore_or(self, query: &Query, open: impl FnOnce()) {
-        let is_link = query.get(live::SCRIPT).or(query.get(LINK_PARAMETER)).is_some();
-        let name = if is_link { format!("link.{}", checksum(&query.to_string())) } else { work::SANDBOX.to_owned() };
         self.stop_saving();
-        let work = Work::new(self.saving.keep, &name);
+        let (is_link, work) = (is_link(query), self.work_at(query));
         let mut saved = work.load();
         self.saving.offer.set(saved.take_if(|_| is_link && !history::is_edited() && !history::is_framed()));
         let is_restored = saved.is_some_and(|snapshot| self.restore(&snapshot));
@@ -98,7 +113,7 @@ impl Sandbox {
         let rules = self.rules.get_untracked();
         let parked = in_memory::<Parked>().0.write_value().take();
         let parked = parked.filter(|session| rules.is_none() && session.versions() == snapshot.versions);
-        let Some(session) = parked.or_else(|| Session::restore(&snapshot.versions, rules)) else { return false };
+        let Some(session) = parked.or_else(|| self.restore_session(&snapshot.versions)) else { return false };
         let is_changed = session.change_times().next().is_some();
         self.load(session);
         self.saving.marked_actions.set_value(marked_actions);

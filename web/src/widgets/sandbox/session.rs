@@ -1,16 +1,20 @@
 //! A live cluster with its undo history. Nothing here depends on the browser.
 
-use kafka_lab::cluster::LiveCluster;
+use kafka_lab::cluster::{ClusterFrame, LiveCluster};
+use kafka_lab::command::Command;
 use kafka_lab::event::Refusal;
 use kafka_lab::ids::Tick;
 use kafka_lab::seam::SharedRules;
+use kafka_lab_shell::Status;
+use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::scenario::{Scenario, Statement};
 
+use super::simulation::{OpenJournal, Simulation, Terminals};
 use crate::playback::run::refusal::try_statements;
 use crate::widgets::menu::{Menu, Target, parse_lines, possible_menu};
 
 pub(super) struct Session {
-    live: LiveCluster,
+    simulation: Simulation,
     /// The latest time that the clock has shown.
     horizon: Tick,
     changes: Vec<Change>,
@@ -19,14 +23,13 @@ pub(super) struct Session {
 struct Change {
     at: Tick,
     /// As text, so that saving doesn't print every version again.
-    script_before: String,
+    before: String,
 }
 
 impl Session {
     /// Starts a script at time 0.
     pub(super) fn new(script: &Scenario, rules: Option<SharedRules>) -> Self {
-        let live = LiveCluster::start(script, rules);
-        Session { live, horizon: Tick::ZERO, changes: Vec::new() }
+        Session { simulation: Simulation::new(script, rules), horizon: Tick::ZERO, changes: Vec::new() }
     }
 
     /// Plays a starting point to its end.
@@ -38,23 +41,55 @@ impl Session {
     }
 
     pub(super) fn live(&self) -> &LiveCluster {
-        &self.live
+        &self.simulation.live
     }
 
-    /// The script before each change with that change's time, and then the current script with the horizon.
+    pub(super) fn player(&self) -> Option<&Player> {
+        self.simulation.terminals.as_ref().map(|terminals| terminals.player())
+    }
+
+    pub(super) fn status(&self, tab: u8) -> Status {
+        self.player().map_or(Status::Prompt, |player| player.screen(tab).status(self.live().now()))
+    }
+
+    pub(super) fn document(&self) -> String {
+        self.simulation.document()
+    }
+
+    /// Given an `earlier` frame, it only updates the moving records.
+    pub(super) fn frame(&self, earlier: Option<&ClusterFrame>) -> ClusterFrame {
+        let mut frame = earlier.map_or_else(|| self.live().frame(), |earlier| self.live().frame_from(earlier));
+        if let Some(terminals) = &self.simulation.terminals {
+            terminals.add_consoles(&mut frame);
+        }
+        frame
+    }
+
+    /// The document before each change with that change's time, and then the current one with the horizon.
     pub(super) fn versions(&self) -> Vec<(usize, String)> {
-        let earlier = self.changes.iter().map(|change| (change.at.0 as usize, change.script_before.clone()));
-        earlier.chain([(self.horizon.0 as usize, self.live.scenario().to_string())]).collect()
+        let earlier = self.changes.iter().map(|change| (change.at.0 as usize, change.before.clone()));
+        earlier.chain([(self.horizon.0 as usize, self.document())]).collect()
     }
 
     /// The inverse of [`Session::versions`], at time 0.
-    pub(super) fn restore(versions: &[(usize, String)], rules: Option<SharedRules>) -> Option<Self> {
-        let ((horizon_ms, script), earlier) = versions.split_last()?;
-        let mut session = Session::new(&parse_saved(script)?, rules);
-        session.horizon = Tick(*horizon_ms as i64);
-        let changes = earlier.iter().cloned().map(|(ms, script_before)| Change { at: Tick(ms as i64), script_before });
-        session.changes = changes.collect();
-        Some(session)
+    pub(super) fn restore(
+        versions: &[(usize, String)],
+        rules: Option<SharedRules>,
+        shell: Option<OpenJournal>,
+    ) -> Option<Self> {
+        let ((horizon_ms, document), earlier) = versions.split_last()?;
+        let simulation = Simulation::open(document, rules, shell)?;
+        let changes = earlier.iter().cloned().map(|(ms, before)| Change { at: Tick(ms as i64), before });
+        Some(Session { simulation, horizon: Tick(*horizon_ms as i64), changes: changes.collect() })
+    }
+
+    /// Whether one of Kafka's tools has connected by now. A script can't express that.
+    pub(super) fn has_used_tools(&self) -> bool {
+        self.live()
+            .scenario()
+            .statements()
+            .take(self.live().run().line())
+            .any(|it| matches!(it, Statement::External(_)))
     }
 
     pub(super) fn horizon(&self) -> Tick {
@@ -66,20 +101,20 @@ impl Session {
     }
 
     pub(super) fn jump_towards(&mut self, to: Tick) {
-        self.live.jump_towards(to);
+        self.simulation.live.jump_towards(to);
     }
 
     pub(super) fn seek(&mut self, to: Tick) {
-        self.live.seek(to);
-        self.horizon = self.horizon.max(self.live.now());
+        self.simulation.seek(to);
+        self.horizon = self.horizon.max(self.live().now());
     }
 
     pub(super) fn menu(&self, target: Target) -> Menu {
-        possible_menu(self.live.scenario(), self.live.world(), target)
+        possible_menu(self.live().scenario(), self.live().world(), target)
     }
 
     pub(super) fn parse(&self, lines: &str) -> Option<Vec<Statement>> {
-        parse_lines(self.live.scenario(), self.live.world(), lines)
+        parse_lines(self.live().scenario(), self.live().world(), lines)
     }
 
     /// Keeps the changes so far from being undone.
@@ -87,30 +122,61 @@ impl Session {
         self.changes.clear();
     }
 
-    /// Applies all of the statements as one change, or none of them.
+    /// Applies all of the statements as one change, or none of them. The clock may end up earlier.
     pub(super) fn act(&mut self, statements: &[Statement]) -> Result<(), Refusal> {
-        try_statements(self.live.world().clone(), statements)?;
-        self.changes.push(Change { at: self.live.now(), script_before: self.live.scenario().to_string() });
-        self.live.execute(statements);
+        try_statements(self.live().world().clone(), statements)?;
+        self.begin_change();
+        let Simulation { live, terminals } = &mut self.simulation;
+        match terminals {
+            Some(terminals) => {
+                let lines = print_insertion(live, statements);
+                terminals.insert(live, Action::Script(lines));
+            }
+            None => live.execute(statements),
+        }
         Ok(())
+    }
+
+    /// Does something in a terminal. Undo and Compare pass over it unless it `is_change`. The clock may end up earlier.
+    pub(super) fn perform(
+        &mut self,
+        action: Action,
+        is_change: bool,
+        attach: fn(&mut LiveCluster) -> Box<dyn Terminals>,
+    ) {
+        if is_change {
+            self.begin_change();
+        }
+        let Simulation { live, terminals } = &mut self.simulation;
+        terminals.get_or_insert_with(|| attach(live)).insert(live, action);
+    }
+
+    fn begin_change(&mut self) {
+        self.changes.push(Change { at: self.live().now(), before: self.document() });
     }
 
     /// Removes the last change, and returns when it was made. The clock ends up at or before that time.
     pub(super) fn undo(&mut self) -> Option<Tick> {
         let change = self.changes.pop()?;
-        self.live.revert_to(parse_saved(&change.script_before)?, change.at);
+        self.simulation.revert_to(&change.before, change.at)?;
         Some(change.at)
     }
 
-    /// The cluster as it would be without the last change, and the time of that change.
-    pub(super) fn without_last_change(&self) -> Option<(LiveCluster, Tick)> {
-        let (change, mut other) = (self.changes.last()?, self.live.clone());
-        other.revert_to(parse_saved(&change.script_before)?, change.at);
-        Some((other, change.at))
+    /// The cluster without the last change and with it, and the time of that change.
+    pub(super) fn around_last_change(&self) -> Option<([Simulation; 2], Tick)> {
+        let (change, mut without) = (self.changes.last()?, self.simulation.fork());
+        without.revert_to(&change.before, change.at)?;
+        Some(([without, self.simulation.fork()], change.at))
     }
 }
 
-fn parse_saved(text: &str) -> Option<Scenario> {
-    let parsed = Scenario::parse_saved(text);
-    parsed.problems.is_empty().then_some(parsed.scenario)
+/// The statements as they would be typed now. The script so far supplies the version and the names.
+fn print_insertion(live: &LiveCluster, statements: &[Statement]) -> String {
+    let played = live.scenario().statements().take(live.run().line());
+    let context = played.filter(|it| it.wait_ms().is_none() && !matches!(it, Statement::External(_)));
+    let printed = Scenario::of(0, context.chain(statements).cloned()).printed_lines();
+    let lines = printed.into_iter().rev().zip(statements.iter().rev()).rev();
+    // A name gets its id when the line is played, because a change before it may take this one.
+    let lines = lines.filter(|(_, statement)| !matches!(statement.as_command(), Some(Command::Name { .. })));
+    lines.filter_map(|(line, _)| line).collect::<Vec<_>>().join("\n")
 }

@@ -4,6 +4,7 @@ use kafka_lab::command::Command;
 use kafka_lab::ids::Tick;
 use kafka_lab::link::{self, live};
 use kafka_lab::seam::SharedRules;
+use kafka_lab_shell::player::Journal;
 use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_view::shared_run;
 use leptos::prelude::*;
@@ -12,6 +13,7 @@ use super::popup::Popup;
 use super::replay::{Excerpt, Inspection, Replay, percent};
 use super::saving::Saving;
 use super::session::Session;
+use super::shell::ShellState;
 use super::words;
 use crate::drawing::stage::shape::Bounds;
 use crate::platform::animation::wants_motion;
@@ -48,6 +50,7 @@ pub(super) struct Sandbox {
     /// In the lesson editor, everything before this time is part of the lesson and can't be changed here.
     pub recording_from: RwSignal<Option<Tick>>,
     pub saving: Saving,
+    pub shell: ShellState,
 }
 
 impl Sandbox {
@@ -64,6 +67,7 @@ impl Sandbox {
             rules: RwSignal::new(None),
             status: RwSignal::new(String::new()),
             saving: Saving::new(),
+            shell: ShellState::default(),
         }
     }
 
@@ -74,6 +78,12 @@ impl Sandbox {
 
     /// Opens a shared cluster, paused at its time, or else the reader's own.
     pub(super) fn open(self, query: &Query) {
+        if self.shell.open_journal.read_value().is_none()
+            && (linked_journal(query).is_some() || self.has_saved_journal(query))
+        {
+            return self.open_with_shell(query.clone());
+        }
+        self.shell.loading.set(None);
         let linked = query.clone();
         with_linked_rules(query, move |rules| {
             self.rules.set(rules.clone().ok().flatten());
@@ -96,6 +106,14 @@ impl Sandbox {
     }
 
     fn open_script(self, query: &Query) {
+        if let Some(document) = linked_journal(query) {
+            let Some(session) = self.restore_session(&[(0, document)]) else {
+                self.start(words::STARTS[0].script);
+                return self.status.set(format!("{}: {}.", words::BAD_LINK, words::BAD_JOURNAL));
+            };
+            self.load(session);
+            return self.seek(shared_run::live_time(query.get(live::TIME)));
+        }
         match query.get(live::SCRIPT).map(|script| shared_run::unpack_live(script, query.get(live::TIME))) {
             Some(Ok((script, time))) => {
                 self.load(Session::new(&script, self.rules.get_untracked()));
@@ -109,8 +127,16 @@ impl Sandbox {
         }
     }
 
+    pub(super) fn restore_session(self, versions: &[(usize, String)]) -> Option<Session> {
+        Session::restore(versions, self.rules.get_untracked(), self.shell.open_journal.get_value())
+    }
+
     pub(super) fn load(self, session: Session) {
         self.pause();
+        if session.player().is_some() {
+            self.shell.is_open.set(true);
+        }
+        self.shell.reset.notify();
         self.session.set(session);
         self.popup.set(None);
         self.excerpt.set(None);
@@ -120,8 +146,9 @@ impl Sandbox {
 
     /// The address of what is shown now.
     pub(super) fn route(self) -> Route {
-        let script = link::write_document(&self.session.read_untracked().live().scenario().to_string());
-        let parameters = vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.now().0.to_string())];
+        let script = link::write_document(&self.session.read_untracked().document());
+        let parameters =
+            vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.shown_time().0.to_string())];
         Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
     }
 
@@ -134,6 +161,10 @@ impl Sandbox {
         self.session.read_untracked().live().now()
     }
 
+    fn shown_time(self) -> Tick {
+        untrack(|| self.returning_to()).unwrap_or_else(|| self.now())
+    }
+
     pub(super) fn earliest(self) -> Tick {
         self.recording_from.get_untracked().unwrap_or(Tick::ZERO)
     }
@@ -141,12 +172,16 @@ impl Sandbox {
     pub(super) fn pause(self) {
         self.playing.set(false);
         self.seeking.set(None);
+        self.shell.awaited.set(None);
         self.replay.set(None);
     }
 
-    /// Whether the clock is playing, seeking or replaying.
+    /// Whether the clock is playing, seeking, replaying or finishing a command.
     pub(super) fn is_running(self) -> bool {
-        self.playing.get() || self.seeking.get().is_some() || self.replay.read().is_some()
+        self.playing.get()
+            || self.seeking.get().is_some()
+            || self.replay.read().is_some()
+            || self.shell.awaited.get().is_some()
     }
 
     pub(super) fn toggle(self) {
@@ -156,6 +191,7 @@ impl Sandbox {
     /// Jumps to the nearest checkpoint, and leaves the rest of the way to the clock.
     pub(super) fn seek(self, to: Tick) {
         let to = to.max(self.earliest());
+        self.shell.awaited.set(None);
         self.replay.set(None);
         self.session.write().jump_towards(to);
         let is_return = to <= self.session.read_untracked().horizon();
@@ -180,21 +216,33 @@ impl Sandbox {
     /// Carries out statements now, or says why not. A `wait` only moves the clock.
     pub(super) fn act(self, statements: &[Statement]) -> Result<(), String> {
         match statements {
-            [] => {}
-            _ if let Some(limit) = untrack(|| self.limit()) => return Err(limit),
-            [Statement::Command(Command::Wait { ms })] => self.skip(i64::from(*ms)),
-            _ if untrack(|| self.returning_to()).is_some() || self.now() < self.earliest() => {
-                return Err(words::STILL_SEEKING.to_owned());
+            [] => Ok(()),
+            [Statement::Command(Command::Wait { ms })] if untrack(|| self.limit()).is_none() => {
+                self.skip(i64::from(*ms));
+                Ok(())
             }
-            _ if statements.iter().any(Statement::counts_steps) => return Err(words::NO_STEPS.to_owned()),
-            _ => {
-                self.replay.set(None);
-                let result = self.session.write().act(statements);
-                let session = self.session.read_untracked();
-                result.map_err(|refusal| describe_refusal(session.live().world(), statements, refusal))?;
-                self.record_change();
-            }
+            _ if statements.iter().any(Statement::counts_steps) => Err(words::NO_STEPS.to_owned()),
+            _ => self.change(|session| {
+                session.act(statements).map_err(|refusal| describe_refusal(session.live().world(), statements, refusal))
+            }),
         }
+    }
+
+    /// Changes the session at the current time and saves it, or says why not.
+    pub(super) fn change(self, edit: impl FnOnce(&mut Session) -> Result<(), String>) -> Result<(), String> {
+        let at = self.now();
+        if let Some(limit) = untrack(|| self.limit()) {
+            return Err(limit);
+        }
+        if untrack(|| self.returning_to()).is_some() || at < self.earliest() {
+            return Err(words::STILL_SEEKING.to_owned());
+        }
+        self.replay.set(None);
+        edit(&mut self.session.write())?;
+        if self.now() < at {
+            self.seek(at);
+        }
+        self.record_change();
         Ok(())
     }
 
@@ -219,4 +267,8 @@ impl Sandbox {
         self.popup.set(None);
         self.replay.set(Some(Replay::new(&self.session.read_untracked(), inspection)));
     }
+}
+
+fn linked_journal(query: &Query) -> Option<String> {
+    link::read_document(query.get(live::SCRIPT)?).ok().filter(|document| Journal::is_in(document))
 }

@@ -7,6 +7,7 @@ pub(crate) mod consumer;
 mod membership;
 pub(crate) mod producer;
 
+use crate::client_trace::ClientTrace;
 use crate::failure::{Exception, Outcome};
 use crate::host::Host;
 use crate::process::Process;
@@ -16,6 +17,7 @@ use kafka_lab_sim::client::{
     Output, Request, RequestHeader, Response, TopicMetadata, TopicRef,
 };
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Broker 1 is at `localhost:9092`, broker 2 at `localhost:9093`, and so on.
@@ -68,6 +70,7 @@ impl Drop for Connection<'_> {
 pub(crate) struct Client<'a> {
     pub process: &'a Process,
     host: &'a Host,
+    trace: Rc<ClientTrace>,
     config: Config,
     /// Where to send a request that any broker can answer. A broker that fails moves to the end.
     nodes: RefCell<Vec<NodeId>>,
@@ -96,6 +99,7 @@ impl<'a> Client<'a> {
         let client = Client {
             process,
             host,
+            trace: ClientTrace::register(process, &config),
             config,
             nodes: RefCell::new(nodes.clone()),
             idle: RefCell::default(),
@@ -177,6 +181,7 @@ impl<'a> Client<'a> {
             _ => *request.api_key().versions().end(),
         };
         let header = RequestHeader { correlation_id: self.correlation_id.get(), api_version };
+        self.trace.on_request(self.process, connection.node, &request);
         let is_sent = self.host.gateway.borrow_mut().send(connection.id, header, request.clone()).is_ok();
         let timeout_ms = match &request {
             _ if !is_sent => 0,
@@ -190,6 +195,7 @@ impl<'a> Client<'a> {
         let output = self.host.wait_for(|| self.host.inbox.borrow_mut().get_mut(&connection.id)?.take());
         let error = match self.host.before(self.host.after(timeout_ms), output).await {
             Some(Output::Response(_, envelope)) => {
+                self.trace.on_response(&request, &envelope.response);
                 self.idle.borrow_mut().push(connection);
                 return Arc::unwrap_or_clone(envelope.response);
             }

@@ -64,6 +64,9 @@ fn size_upper_bound(record: &Record) -> usize {
 impl<'a> Producer<'a> {
     pub(crate) fn new(process: &'a Process, properties: &Properties, bootstrap: &str, topic: &'a str) -> Outcome<Self> {
         let config = Config::new(process, "Producer", Scope::Producer, &SUPPORTED, properties)?;
+        if !cfg!(feature = "codecs") && config.text("compression.type") != "none" {
+            return crate::failure::unsupported("compression in the browser");
+        }
         let given = properties.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         let given = given.filter(|(name, _)| SUPPORTED.contains(name) || *name == "request.timeout.ms");
         let chosen = settings::check(Scope::Producer, given).map_err(|refused| {
@@ -222,7 +225,11 @@ impl<'a> Producer<'a> {
         }
         let compression = Compression::ALL.into_iter().find(|it| it.name() == config.text("compression.type"))?;
         batch.attributes = batch.attributes.with_compression(compression);
-        let partitions = vec![(name.into(), Batch::decode(&batch.encode_packed().ok()?).ok()?)];
+        #[cfg(feature = "codecs")]
+        let bytes = batch.encode_packed().ok()?;
+        #[cfg(not(feature = "codecs"))]
+        let bytes = batch.encode();
+        let partitions = vec![(name.into(), Batch::decode(&bytes).ok()?)];
         Some(ProduceRequest {
             transactional_id: None,
             acks: self.acks,

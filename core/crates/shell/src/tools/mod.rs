@@ -72,7 +72,7 @@ pub(crate) struct Tool {
 pub(crate) struct Flag {
     pub name: &'static str,
     pub value: &'static str,
-    help: &'static str,
+    pub help: &'static str,
 }
 
 impl Flag {

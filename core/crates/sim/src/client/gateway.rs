@@ -1,5 +1,7 @@
 //! Runs a cluster for external clients. The caller supplies the time.
 
+mod borrowed;
+
 use super::admin::PartitionName;
 use super::{
     Batch, CloseReason, ConnectionError, ConnectionEventKind, ConnectionId, ExternalInput, Input, NodeId, Request,
@@ -44,6 +46,8 @@ pub struct Gateway {
 struct Inbox {
     outputs: Vec<Output>,
     refusal: Option<Refusal>,
+    /// Only kept while the run is borrowed.
+    events: Option<Vec<Arc<Event>>>,
 }
 
 impl Inbox {
@@ -123,7 +127,7 @@ impl Gateway {
     /// Parses script lines as [`Gateway::execute`] would.
     #[must_use]
     pub fn parse(&self, text: &str) -> ParsedScenario {
-        self.script.parse_insertion(self.world().names(), text)
+        self.parsing_context().parse_insertion(self.world().names(), text)
     }
 
     /// The first refusal of one of the script's own lines since the last input.
@@ -132,7 +136,12 @@ impl Gateway {
     }
 
     pub fn advance_to(&mut self, time: Tick) {
-        self.run.play_to(&mut self.inputs, time.max(self.run.now()), &mut |event| self.inbox.observe(event));
+        self.run.play_sharing_events(&mut self.inputs, time.max(self.run.now()), &mut |event| {
+            self.inbox.observe(event);
+            if let Some(events) = &mut self.inbox.events {
+                events.push(Arc::clone(event));
+            }
+        });
     }
 
     /// # Errors

@@ -7,6 +7,7 @@ use crate::ids::Tick;
 use crate::scenario::{Executed, Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::world::{OpenWait, World};
+use std::sync::Arc;
 
 /// A position in a scenario. The caller owns the scenario, and may change whatever comes after that position.
 ///
@@ -55,6 +56,13 @@ impl LiveRun {
         self.now
     }
 
+    /// The index of the scenario line in progress.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn line(&self) -> usize {
+        self.line
+    }
+
     /// The world after everything up to and including `now`. Its own tick is that of its last event.
     #[must_use]
     pub fn world(&self) -> &World {
@@ -69,6 +77,15 @@ impl LiveRun {
 
     /// Plays up to and including `to`, appending waits to a scenario that ends earlier.
     pub fn play_to(&mut self, scenario: &mut Scenario, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
+        self.play_sharing_events(scenario, to, &mut |event| on_discard(event));
+    }
+
+    pub(crate) fn play_sharing_events(
+        &mut self,
+        scenario: &mut Scenario,
+        to: Tick,
+        on_discard: &mut dyn FnMut(&Arc<Event>),
+    ) {
         let mut has_arrived = false;
         while !has_arrived && !self.is_cut {
             match self.wait {
@@ -85,7 +102,7 @@ impl LiveRun {
             }
             self.is_cut = self.run.is_cut();
             if !matches!(self.mode, Mode::Recording { .. }) {
-                self.run.recording.events.iter().for_each(|event| on_discard(event));
+                self.run.recording.events.iter().for_each(&mut *on_discard);
                 self.run.recording.forget();
                 self.run.executed.clear();
             }

@@ -7,6 +7,7 @@ mod compat;
 
 use super::{ClusterFrame, TREND_INTERVAL_MS};
 use crate::command::Script;
+use crate::event::Event;
 use crate::fold::Fold;
 use crate::ids::Tick;
 use crate::scenario::{Scenario, Statement};
@@ -41,14 +42,31 @@ struct State {
 impl State {
     fn new(scenario: &mut Scenario, rules: Option<SharedRules>) -> Self {
         let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), fold: Fold::default() };
-        state.advance(scenario, Tick::ZERO);
+        state.playhead(scenario).play_to(Tick::ZERO);
         state
     }
 
-    fn advance(&mut self, scenario: &mut Scenario, to: Tick) {
-        self.run.play_to(scenario, to, &mut |event| {
-            self.fold.push(event);
-        });
+    fn playhead<'a>(&'a mut self, scenario: &'a mut Scenario) -> Playhead<'a> {
+        Playhead { run: &mut self.run, scenario, fold: &mut self.fold }
+    }
+}
+
+/// A cluster's run and scenario, for a caller that inserts statements while the clock advances.
+#[derive(Debug)]
+pub struct Playhead<'a> {
+    pub run: &'a mut LiveRun,
+    pub scenario: &'a mut Scenario,
+    fold: &'a mut Fold,
+}
+
+impl Playhead<'_> {
+    pub fn play_to(&mut self, to: Tick) {
+        self.run.play_to(self.scenario, to, &mut |event| self.fold.push(event));
+    }
+
+    /// A caller that plays the run itself must pass on every event.
+    pub fn observe(&mut self, event: &Event) {
+        self.fold.push(event);
     }
 }
 
@@ -73,6 +91,11 @@ impl LiveCluster {
     #[must_use]
     pub fn world(&self) -> &World {
         self.state.run.world()
+    }
+
+    #[must_use]
+    pub fn run(&self) -> &LiveRun {
+        &self.state.run
     }
 
     /// Includes what is still to come.
@@ -113,6 +136,11 @@ impl LiveCluster {
 
     /// Moves the clock in either direction.
     pub fn seek(&mut self, to: Tick) {
+        self.seek_with(to, &mut |head, to| head.play_to(to));
+    }
+
+    /// Like [`LiveCluster::seek`], but `play` plays each stretch. It may only insert after the last checkpoint.
+    pub fn seek_with(&mut self, to: Tick, play: &mut dyn FnMut(&mut Playhead<'_>, Tick)) {
         self.script.take();
         self.jump_towards(to);
         while self.now() < to && !self.is_at_limit() {
@@ -124,17 +152,24 @@ impl LiveCluster {
             if now.0 % TREND_INTERVAL_MS == 0 {
                 self.state.fold.activity.sample_backlogs(self.state.run.world(), &self.state.fold.summarizer, now);
             }
-            self.state.advance(&mut self.scenario, to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS)));
+            let next = to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS));
+            play(&mut self.state.playhead(&mut self.scenario), next);
         }
     }
 
     /// Executes statements now. Later ones stay in the scenario, and keep their times.
     pub fn execute(&mut self, statements: &[Statement]) {
+        let mut head = self.edit();
+        head.run.insert(head.scenario, statements);
+        head.play_to(head.run.now());
+    }
+
+    /// Prepares for insertions at the current time, by dropping the checkpoints that they would invalidate.
+    pub fn edit(&mut self) -> Playhead<'_> {
         self.script.take();
         let now = self.now();
         self.checkpoints.retain(|state| state.run.now() < now);
-        self.state.run.insert(&mut self.scenario, statements);
-        self.state.advance(&mut self.scenario, now);
+        self.state.playhead(&mut self.scenario)
     }
 
     /// Goes back to the scenario that it had before an insertion. The clock ends up at or before that insertion.

@@ -17,12 +17,13 @@ mod words;
 pub use activity::Activity;
 pub(crate) use clients::group_lag;
 pub use lesson::Lesson;
-pub use live::{LiveCluster, Recorder};
+pub use live::{LiveCluster, Playhead, Recorder};
 pub use transfers::{HOP_MS, Transfer};
 pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, zone_label};
 
 use crate::bytes::Record;
 use crate::command::Link;
+use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, PartitionId, ProducerIndex, Rack, Tick};
 use crate::summary::Summarizer;
 use crate::world::World;
@@ -47,6 +48,14 @@ pub enum Entity {
     Group(GroupIndex),
     /// Any consumer, with or without a group.
     Member(ConsumerIndex),
+}
+
+impl Entity {
+    /// A client that isn't simulated, so its backlog is unknown.
+    #[must_use]
+    pub fn is_external(self) -> bool {
+        matches!(self, Entity::Producer(ProducerIndex(id)) | Entity::Member(ConsumerIndex(id)) if DYNAMIC.contains(&id))
+    }
 }
 
 impl From<Endpoint> for Entity {

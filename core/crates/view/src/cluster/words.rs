@@ -248,7 +248,7 @@ impl ClusterFrame {
         let with_backlog = |node: &Node, backlog: &Backlog| {
             let peak = backlog.trend.iter().max().filter(|peak| **peak > backlog.records);
             let peak = peak.map(|peak| format!(" (up to {peak} in the {TREND_LABEL})")).unwrap_or_default();
-            node.describe(Some(backlog.label(node.entity) + &peak))
+            node.describe((!node.entity.is_external()).then(|| backlog.label(node.entity) + &peak))
         };
         let mut lines: Vec<_> = self.state.controllers.iter().map(|node| node.describe(None)).collect();
         lines.extend(self.state.producers.iter().map(|client| with_backlog(&client.node, &client.backlog)));

@@ -32,6 +32,10 @@ impl Card {
     }
 
     pub(super) fn client(client: &Client, width: f64, size: Size, has_trends: bool) -> Card {
+        if client.node.entity.is_external() {
+            let card = Card::new(&client.node, width, 0.0);
+            return Card { button: card.bounds, ..card };
+        }
         let is_producer = matches!(client.node.entity, Entity::Producer(_));
         let counter_px = if is_producer { BUFFER_PX } else { LAG_PX };
         let inline_trend_px = if has_trends && width >= 328.0 { 44.0 } else { 0.0 };

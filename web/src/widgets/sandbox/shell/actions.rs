@@ -1,0 +1,65 @@
+//! What typing into the terminal does to the sandbox.
+
+use kafka_lab_shell::player::Action;
+use kafka_lab_shell::{Input, Status};
+use kafka_lab_sim::scenario::Scenario;
+use leptos::prelude::*;
+
+use super::{Awaited, player, words};
+use crate::widgets::sandbox::state::Sandbox;
+use crate::widgets::terminal::needless_election;
+
+/// Keeps a session small enough to be saved and shared.
+const DOCUMENT_BYTES_MAX: usize = 256 << 10;
+
+impl Sandbox {
+    /// Types into the current tab. Returns whether the text was accepted; otherwise the status line says why not.
+    pub(super) fn submit(self, text: &str) -> bool {
+        let (tab, session) = (self.shell.tab.get_untracked(), self.session.read_untracked());
+        if session.document().len() + text.len() > DOCUMENT_BYTES_MAX {
+            self.status.set(words::TOO_LONG.to_owned());
+            return false;
+        }
+        let is_command = matches!(session.status(tab), Status::Prompt | Status::Exited)
+            && !text.contains(['\n', ';', '&', '>', '|']);
+        let statements = is_command.then(|| session.parse(text)).flatten().unwrap_or_default();
+        let wait_ms = statements.first().and_then(|statement| statement.wait_ms());
+        let remark = needless_election(session.live().world().clone(), &Scenario::of(0, statements));
+        drop(session);
+        let is_change =
+            !is_command || !matches!(text.split_whitespace().next(), None | Some("help" | "clear" | "wait"));
+        let action = match wait_ms {
+            Some(_) => Action::Echo(tab, text.to_owned()),
+            None => Action::Input(tab, Input::Text(text.to_owned())),
+        };
+        let is_accepted = self.perform(action, is_change);
+        match (wait_ms, remark) {
+            (Some(ms), _) if is_accepted => self.skip(ms.into()),
+            (_, Some(remark)) if is_accepted => self.status.set(remark),
+            _ => {}
+        }
+        is_accepted
+    }
+
+    /// Ctrl-C or Ctrl-D, which only mean something to a command.
+    pub(super) fn signal(self, input: Input) {
+        let tab = self.shell.tab.get_untracked();
+        if !matches!(self.session.read_untracked().status(tab), Status::Prompt | Status::Exited) {
+            self.perform(Action::Input(tab, input), true);
+        }
+    }
+
+    pub(super) fn perform(self, action: Action, is_change: bool) -> bool {
+        let awaited = Awaited { tab: self.shell.tab.get_untracked(), since: self.now() };
+        let result = self.change(|session| {
+            session.perform(action, is_change, player::attach);
+            Ok(())
+        });
+        let is_accepted = result.is_ok();
+        if is_accepted && !self.playing.get_untracked() && !awaited.is_over(&self.session.read_untracked()) {
+            self.shell.awaited.set(Some(awaited));
+        }
+        self.status.set(result.err().unwrap_or_else(|| words::HINT.to_owned()));
+        is_accepted
+    }
+}

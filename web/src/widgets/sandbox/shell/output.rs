@@ -1,0 +1,123 @@
+//! A tab's rows. Pointing at one marks its subject in the picture, and explains the column.
+
+use std::sync::Arc;
+
+use kafka_lab_shell::player::{Row, RowKind};
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, PointerEvent};
+
+use super::prompt::Editor;
+use super::words;
+use crate::platform::dom::find;
+use crate::platform::events::closest;
+use crate::platform::signals::set_if_changed;
+use crate::widgets::sandbox::state::Sandbox;
+
+/// A command's later rows aren't split into cells, so that a long listing is quick to show.
+const EXPLAINED_ROWS_MAX: usize = 50;
+
+/// A name and its meaning.
+type Column = (&'static str, &'static str);
+
+fn find_column(name: &str) -> Option<Column> {
+    words::COLUMNS.iter().copied().find(|(other, _)| *other == name)
+}
+
+#[component]
+pub(super) fn Output(sandbox: Sandbox, tab: u8, column: RwSignal<Option<Column>>, editor: Editor) -> impl IntoView {
+    let revision = Memo::new(move |shown: Option<&u64>| {
+        let session = sandbox.session.read();
+        let latest = session.player().map_or(0, |player| player.screen(tab).revision(session.live().now()));
+        shown.copied().filter(|_| latest > 0 && sandbox.returning_to().is_some()).unwrap_or(latest)
+    });
+    let screen = Memo::new(move |_| {
+        revision.track();
+        let session = sandbox.session.read_untracked();
+        session.player().map(|player| player.screen(tab).rows(session.live().now())).unwrap_or_default()
+    });
+    let point = move |event: PointerEvent| {
+        let attribute = |name| closest(&event, &format!("[{name}]"))?.get_attribute(name);
+        let id = attribute("data-row").and_then(|id| id.parse().ok());
+        let row = screen.read().0.iter().find(|row| Some(row.id) == id && row.kind != RowKind::Input).cloned();
+        set_if_changed(sandbox.shell.pointed, row.and_then(|row| row.subject(sandbox.session.read().live().world())));
+        set_if_changed(column, attribute("data-column").and_then(|name| find_column(&name)));
+        request_animation_frame(|| _ = reveal_subject());
+    };
+    // A finger leaves as soon as it has tapped.
+    let leave = move |event: PointerEvent| {
+        if event.pointer_type() != "touch" {
+            sandbox.shell.pointed.set(None);
+            column.set(None);
+        }
+    };
+    let columns = Memo::new(move |_| last_columns(&screen.read().0));
+    view! {
+        <Show when=move || revision.get() == 0>{welcome(editor)}</Show>
+        <Show when=move || screen.read().1><p class="shell-note">{words::DROPPED}</p></Show>
+        <div class="shell-log" role="log" aria-label=words::OUTPUT tabindex=move || (revision.get() != 0).then_some("0")
+            class:has-subject=move || sandbox.shell.pointed.get().is_some()
+            on:pointerover=point on:pointerleave=leave on:keydown=|event| event.stop_propagation()>
+            <For each=move || screen.get().0 key=|row| row.id children=|row| row_view(&row)/>
+        </div>
+        {move || legend(columns.get())}
+    }
+}
+
+fn explained_cells(row: &Row) -> Vec<(Option<Column>, &str)> {
+    let cells = if row.kind == RowKind::Stdout && row.index <= EXPLAINED_ROWS_MAX { row.cells() } else { Vec::new() };
+    cells.into_iter().map(|(name, text)| (name.and_then(find_column), text)).collect()
+}
+
+fn row_view(row: &Row) -> AnyView {
+    let class = match row.kind {
+        RowKind::Input => "is-input",
+        RowKind::Stderr => "is-stderr",
+        RowKind::Stdout if row.header.is_some() || row.text.starts_with('\t') => "is-table",
+        RowKind::Stdout => "is-stdout",
+    };
+    let cells = explained_cells(row);
+    let content = if cells.iter().any(|(column, _)| column.is_some()) {
+        let cells = cells.into_iter().map(|(column, text)| {
+            view! { <span data-column=column.map(|(name, _)| name)>{text.to_owned()}</span> }
+        });
+        cells.collect_view().into_any()
+    } else {
+        row.text.clone().into_any()
+    };
+    view! { <div class=class data-row=row.id.to_string()>{content}</div> }.into_any()
+}
+
+/// The columns in the output of the last command.
+fn last_columns(rows: &[Arc<Row>]) -> Vec<Column> {
+    let (last, mut columns) = (rows.rsplit(|row| row.kind == RowKind::Input).next().unwrap_or_default(), Vec::new());
+    for column in last.iter().flat_map(|row| explained_cells(row)).filter_map(|(column, _)| column) {
+        if !columns.contains(&column) {
+            columns.push(column);
+        }
+    }
+    columns
+}
+
+/// The explanations, for readers without a pointer.
+fn legend(columns: Vec<Column>) -> Option<AnyView> {
+    let entries = columns.iter().map(|&(name, meaning)| view! { <dt>{name}</dt><dd>{meaning}</dd> }).collect_view();
+    let legend = view! { <details class="shell-note"><summary>{words::LEGEND}</summary><dl>{entries}</dl></details> };
+    (!columns.is_empty()).then(|| legend.into_any())
+}
+
+fn welcome(editor: Editor) -> AnyView {
+    let examples = words::EXAMPLES.map(|line| {
+        view! { <button class="shell-choice" type="button" on:click=move |_| editor.set(line)>{line}</button> }
+    });
+    view! { <div class="shell-note"><p>{words::WELCOME}</p>{examples.collect_view()}</div> }.into_any()
+}
+
+/// Scrolls the picture, but never the page.
+fn reveal_subject() -> Option<()> {
+    let button: HtmlElement = find(".live .cluster-button.is-selected[tabindex='0']")?.unchecked_into();
+    let canvas = button.closest(".cluster-canvas").ok()??;
+    let lowest = button.offset_top() + button.offset_height() - canvas.client_height();
+    canvas.set_scroll_top(canvas.scroll_top().max(lowest).min(button.offset_top()));
+    Some(())
+}
