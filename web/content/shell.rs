@@ -20,6 +20,7 @@ pub(super) const KEYS: &str = "Tab completes a word, and Up recalls a command.";
 pub(super) const RUNNING: &str = "The command is running. Ctrl-C stops it.";
 pub(super) const PAUSED: &str = "The command is waiting for the clock. Press Play.";
 pub(super) const READING: &str = "The command reads each line that you type, until Ctrl-C.";
+pub(super) const ALL_BUSY: &str = "Every tab is busy. Stop a command with Ctrl-C first.";
 pub(super) const DROPPED: &str = "Earlier output isn't shown.";
 pub(super) const LEGEND: &str = "What these columns mean";
 pub(super) const TOO_LONG: &str =

@@ -307,6 +307,14 @@ pub enum Inline {
 }
 
 impl Inline {
+    /// Its text, if it is a call of one of Kafka's tools and not just a tool's name.
+    #[must_use]
+    pub fn command(&self) -> Option<&str> {
+        let Inline::Code(text) = self else { return None };
+        let (start, _) = text.split_once(".sh ")?;
+        start.rsplit(' ').next()?.starts_with("kafka-").then_some(text)
+    }
+
     /// The text without its style. A value that hasn't been computed yet reads as `0`.
     #[must_use]
     pub fn text(&self) -> &str {

@@ -4,12 +4,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::Scene;
 use crate::glossary::StepLink;
-use crate::model::Inline;
+use crate::model::{Block, Inline};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewText {
     /// Each scene's slug and its card.
     pub cards: Vec<(String, String)>,
+    /// The slug of each scene that has Kafka commands, and those commands.
+    pub commands: Vec<(String, Vec<String>)>,
     pub questions: Vec<(StepLink, String)>,
     /// Each brief's slug and its title.
     pub briefs: Vec<(String, String)>,
@@ -20,10 +22,16 @@ impl ReviewText {
 
     #[must_use]
     pub fn new(scenes: &[Scene], briefs: Vec<(String, String)>) -> Self {
-        let mut review = ReviewText { cards: Vec::new(), questions: Vec::new(), briefs };
+        let mut review = ReviewText { cards: Vec::new(), commands: Vec::new(), questions: Vec::new(), briefs };
         for Scene { text, practice, .. } in scenes {
             let Some(practice) = practice else { continue };
             review.cards.push((text.slug.clone(), practice.card.clone()));
+            let paragraphs = practice.production.iter().flat_map(|block| match block {
+                Block::Paragraph(spans) => std::slice::from_ref(spans),
+                Block::List(items) => items.as_slice(),
+            });
+            let commands: Vec<_> = paragraphs.flatten().filter_map(Inline::command).map(str::to_owned).collect();
+            review.commands.extend((!commands.is_empty()).then(|| (text.slug.clone(), commands)));
             for beat in &text.beats {
                 let Some(ask) = &beat.ask else { continue };
                 // What follows the question mark explains the controls.

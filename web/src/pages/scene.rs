@@ -14,7 +14,7 @@ use crate::playback::run::lab::Lab;
 use crate::widgets::inside::Inside;
 use crate::widgets::lesson::hook::hook_stage;
 use crate::widgets::lesson::loading::loaded;
-use crate::widgets::lesson::picture_column::PictureColumn;
+use crate::widgets::lesson::picture_column::{PictureColumn, StageOverride};
 use crate::widgets::lesson::steps::{LessonTools, Step, StepList, Steps};
 use crate::widgets::scroll::focus_beat;
 
@@ -71,8 +71,11 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     Effect::new(move |_| steps.here().iter().for_each(|here| progress.stand_at(here)));
     let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
     let inside = Inside::new();
+    let stage = StageOverride::default();
+    provide_context(stage);
     let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
         Some(hook) => untrack(|| hook_stage(hook)),
+        None if let Some(view) = stage.0.get() => view.run(),
         None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
     };
     view! {

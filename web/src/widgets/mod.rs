@@ -6,6 +6,7 @@ pub(crate) mod audit;
 pub(crate) mod checker;
 pub(crate) mod cluster_player;
 pub(crate) mod code_editor;
+pub(crate) mod command;
 pub(crate) mod compare;
 pub(crate) mod contents;
 pub(crate) mod controls;

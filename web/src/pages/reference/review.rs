@@ -1,4 +1,4 @@
-//! The course's last page: My Kafka, the cards, the missed questions and what to do next.
+//! The course's last page: My Kafka, the cards, the missed questions, what to do next and Kafka's commands.
 
 use std::sync::Arc;
 
@@ -13,12 +13,13 @@ use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::query::{FROM, OWN_BRIEF};
 use crate::platform::route::{Query, REVIEW, Route};
+use crate::widgets::command::{command, words as command_words};
 use crate::widgets::contents::{ContinueButton, summary};
 
 pub(crate) fn page(query: Query) -> AnyView {
     let progress = Progress::use_context();
     with_file(ReviewText::FILE, move |text: Arc<ReviewText>| {
-        let cards = cards(&text);
+        let (cards, commands) = (cards(&text), commands(&text));
         view! {
             <p class="review-row">
                 <span>{move || summary(progress)}</span>
@@ -31,6 +32,7 @@ pub(crate) fn page(query: Query) -> AnyView {
                 </div>
                 {cards}
             </div>
+            {commands}
         }
         .into_any()
     })
@@ -56,6 +58,26 @@ fn cards(text: &ReviewText) -> AnyView {
                 <button class="button" type="button" on:click=|_| drop(window().print())>{words::PRINT}</button>
             </div>
             <ol>{cards.collect_view()}</ol>
+        </section>
+    }
+    .into_any()
+}
+
+fn commands(text: &ReviewText) -> AnyView {
+    let scenes = text.commands.iter().filter_map(|(slug, commands)| {
+        let scene = SceneId::from_slug(slug)?;
+        Some(view! {
+            <section>
+                <h3><a href=href(&Route::beat(scene, "production"))>{scene.entry().title}</a></h3>
+                {commands.iter().map(|text| command(text, None)).collect_view()}
+            </section>
+        })
+    });
+    view! {
+        <section class="review-commands">
+            <h2>{command_words::HEADING}</h2>
+            <p class="note">{command_words::ABOUT}</p>
+            <div>{scenes.collect_view()}</div>
         </section>
     }
     .into_any()

@@ -15,6 +15,10 @@ use crate::widgets::scroll::{look_at, look_at_acts};
 use crate::widgets::stage_column::{Panels, forking};
 use crate::widgets::transport::Forking;
 
+/// In a scene's context. A step sets it to show something else in place of the picture's column.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct StageOverride(pub RwSignal<Option<ViewFn>>);
+
 #[component]
 pub(crate) fn PictureColumn(
     lab: Lab,

@@ -18,7 +18,7 @@ pub(crate) fn still(blocks: &[Block]) -> AnyView {
     laid_out(blocks, &spans)
 }
 
-fn laid_out(blocks: &[Block], spans: &dyn Fn(&[Inline]) -> AnyView) -> AnyView {
+pub(super) fn laid_out(blocks: &[Block], spans: &dyn Fn(&[Inline]) -> AnyView) -> AnyView {
     let blocks = blocks.iter().map(|block| match block {
         Block::Paragraph(words) => view! { <p>{spans(words)}</p> }.into_any(),
         Block::List(items) => {

@@ -22,6 +22,7 @@ use leptos::prelude::*;
 
 pub(crate) use self::page::{LivePage, custom_cluster};
 pub(crate) use self::recorder::Recorder;
+pub(crate) use self::shell::practice_cluster;
 
 /// Opens the script page without a saved run.
 pub(crate) const SCRIPT_VIEW: (&str, &str) = ("view", "script");

@@ -6,6 +6,7 @@ mod challenge;
 mod deployment;
 mod myths;
 mod pipeline;
+mod production;
 mod proof;
 
 use std::sync::Arc;
@@ -79,9 +80,7 @@ fn Shown(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead, practic
             view! { <div class="production">{blocks(text, &sight)} <Pipeline lab/> <Shortcuts to=TO_SEARCH/></div> }
                 .into_any()
         }
-        PartKind::Production => {
-            view! { <div class="production">{blocks(&practice.production, &sight)}</div> }.into_any()
-        }
+        PartKind::Production => production::production(scene, &practice.production, &sight),
         PartKind::Myths => view! { <Myths lab myths=practice.myths.clone()/> }.into_any(),
         PartKind::Card => view! { <End scene practice/> }.into_any(),
     }

@@ -4,6 +4,7 @@ mod actions;
 mod output;
 mod panel;
 mod player;
+mod practice;
 mod prompt;
 #[cfg(test)]
 mod tests;
@@ -17,6 +18,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use self::panel::Panel;
+use self::practice::PracticeCluster;
 use super::session::Session;
 use super::simulation::OpenJournal;
 use super::state::Sandbox;
@@ -83,6 +85,12 @@ pub(super) fn shell_panel(sandbox: Sandbox) -> AnyView {
 chunk! { shell:
 fn journal_opener() -> OpenJournal {
     player::open_journal as OpenJournal
+}
+}
+
+chunk! { shell:
+pub(crate) fn practice_cluster(script: String, queue: RwSignal<Vec<String>>) -> AnyView {
+    view! { <PracticeCluster script queue/> }.into_any()
 }
 }
 
