@@ -203,7 +203,7 @@ test("a damaged link says so, and the terminal helps, completes and runs command
   await line.fill("traffic ch");
   await line.press("Tab");
   assert.equal(await line.inputValue(), "traffic checkout ");
-  const answers = [["help", /add-broker/], ["help freeze", /freeze 2/], ["step 1", /doesn't support/],
+  const answers = [["help", /add-broker/], ["help send", /^send checkout/], ["step 1", /doesn't support/],
     ["crash 9", /no broker 9/], ["crash 2", /^$/], ["wait 2s", /^$/]];
   for (const [command, answer] of answers) assert.match(await enter(page, command), answer);
   assert.equal(await seconds(page), 12);

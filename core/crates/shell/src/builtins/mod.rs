@@ -12,7 +12,7 @@ use crate::syntax::{COMMAND_BYTES_MAX, is_name};
 use crate::terminal::Signal;
 use crate::{datetime, tools};
 use kafka_lab_sim::command::reference::CommandDoc;
-use kafka_lab_sim::scenario::HELP;
+use kafka_lab_sim::scenario::{HELP, example};
 
 const SLEEP_MS_MAX: i64 = 3_600_000;
 
@@ -161,7 +161,8 @@ fn help(process: &Process, command: &str) -> Outcome {
         return Ok(());
     }
     let doc = CommandDoc::find(command).ok_or_else(|| Failure::Lab(format!("There is no command `{command}`.")))?;
-    outln!(process, "{}\n{}", doc.help.usage, doc.help.says);
+    let example = example(&doc.help, process.host.gateway.borrow().world());
+    outln!(process, "{example}\n{}", doc.help.says);
     doc.options().for_each(|option| outln!(process, "  {}: {}", option.name, option.meaning));
     Ok(())
 }
