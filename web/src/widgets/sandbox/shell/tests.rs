@@ -102,7 +102,8 @@ fn any_mix_of_edits_equals_its_document_played_from_the_start() {
 
 #[test]
 fn version_1_of_the_journal_is_read_whole_or_not_at_all() {
-    let document = "version 4\ncluster brokers=3\nterminal 1\n0 type 0 \"cat\\n\\\"a\\\"\"\n5 end 0\n5 script \"crash 2\"\n\
+    let document = "version 4\ncluster brokers=3\nterminal 1\n0 type 0 \"cat\\n\\\"a\\\"\"\n5 end 0\n\
+        5 script \"crash 2\"\n\
         6 echo 0 \"wait 1\"\n7 type 1 \"sleep 9\"\n8 interrupt 1\n9 close 1\n";
     let open = |text: &str| Session::restore(&[(0, text.to_owned())], None, Some(open_journal));
     let mut session = open(document).unwrap();
