@@ -198,6 +198,9 @@ impl ConsumerGroup {
         for member in self.members.values_mut() {
             member.session_until = member.session_until.map(|until| until.max(retry_at));
             member.revoke_until = member.revoke_until.map(|(until, epoch)| (until.max(retry_at), epoch));
+            for deadline in [&mut member.join_until, &mut member.sync_until] {
+                *deadline = deadline.map(|until| if until <= now { retry_at } else { until });
+            }
         }
     }
 
