@@ -8,6 +8,9 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+/// Beyond this, a writer that can wait does so.
+const PIPE_BYTES: usize = 64 << 10;
+
 #[derive(Default)]
 pub(crate) struct Pipe {
     bytes: RefCell<VecDeque<u8>>,
@@ -86,10 +89,11 @@ impl Process {
         }
     }
 
-    /// Waits until the next command in the pipeline has read every complete line.
-    pub(crate) async fn flush(&self) {
+    /// Waits while the next command in the pipeline is behind.
+    pub(crate) async fn wait_for_reader(&self) {
         if let Sink::Pipe(pipe) = &self.stdout {
-            self.host.wait_until(|| pipe.is_closed.get() || !pipe.bytes.borrow().contains(&b'\n')).await;
+            let is_full = |bytes: &VecDeque<u8>| bytes.len() > PIPE_BYTES && bytes.contains(&b'\n');
+            self.host.wait_until(|| pipe.is_closed.get() || !is_full(&pipe.bytes.borrow())).await;
         }
     }
 

@@ -84,3 +84,11 @@ fn many_records_arrive_in_order_with_every_codec() {
     assert!(console.run("@console-consumer --topic a --from-beginning 2>/dev/null") == console.run("seq 5000"));
     console.expect("@console-consumer --topic a --from-beginning | head -n 2", "1\n2\n!");
 }
+
+#[test]
+fn a_record_without_a_key_fails_its_whole_batch_in_a_compacted_topic() {
+    let mut console = Console::new("\ntopic a cleanup.policy=compact");
+    console.run(r"printf 'parse.key=true\nignore.error=true' > reader");
+    let output = console.run(r"printf 'k\tv\nv' | @console-producer --topic a --reader-config reader");
+    assert_eq!([output.matches("part of a batch").count(), output.matches("without key").count()], [1, 1], "{output}");
+}

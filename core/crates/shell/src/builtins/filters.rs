@@ -18,7 +18,7 @@ async fn for_each_line(process: &Process, files: &[&str], mut visit: impl FnMut(
     }
     while files.is_empty() && !process.is_stdout_closed() && process.read_line().await.is_some_and(|line| visit(&line))
     {
-        process.flush().await;
+        process.wait_for_reader().await;
     }
     Ok(())
 }

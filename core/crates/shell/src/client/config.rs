@@ -29,6 +29,7 @@ impl Config {
         let defaults = SETTINGS.iter().filter(|it| it.scope == scope && !it.default.starts_with('('));
         // The table separates the items of a list with semicolons.
         let mut values: Properties = defaults.map(|it| (it.name.to_owned(), it.default.replace(';', ","))).collect();
+        values.insert("security.protocol".into(), "PLAINTEXT".into());
         for (name, text) in given {
             if COMMON.iter().chain(supported).any(|it| it == name) {
                 let value = parse_config(scope, name, text).unwrap_or_else(|| Ok(text.clone()));

@@ -319,7 +319,7 @@ impl<'a> Consumer<'a> {
                         if !handler(name, record) {
                             return false;
                         }
-                        self.client.process.flush().await;
+                        self.client.process.wait_for_reader().await;
                     }
                 }
             }

@@ -61,6 +61,21 @@ fn size_upper_bound(record: &Record) -> usize {
     HEADER_BYTES + RECORD_OVERHEAD_MAX + fields + headers
 }
 
+/// Responses have no errors for single records, but this producer's can only be invalid for lack of a key.
+fn record_exception(error: Errors, partition: &PartitionName, record: &Record) -> Exception {
+    match error {
+        Errors::InvalidRecord if record.key.is_some() => Exception::kafka(
+            "common.KafkaException",
+            "Failed to append record because it was part of a batch which had one more more invalid records",
+        ),
+        Errors::InvalidRecord => Exception::with_message(
+            error,
+            format!("Compacted topic cannot accept message without key in topic partition {partition}"),
+        ),
+        _ => Exception::of(error),
+    }
+}
+
 impl<'a> Producer<'a> {
     pub(crate) fn new(process: &'a Process, properties: &Properties, bootstrap: &str, topic: &'a str) -> Outcome<Self> {
         let config = Config::new(process, "Producer", Scope::Producer, &SUPPORTED, properties)?;
@@ -167,27 +182,20 @@ impl<'a> Producer<'a> {
                 } else {
                     None
                 };
-                let error = match result {
-                    Some(Ok(())) => None,
-                    Some(Err(Errors::MessageTooLarge)) if count > 1 => {
-                        max_count = count / 2;
-                        continue;
-                    }
-                    Some(Err(error @ Errors::InvalidRecord)) => Some(Exception::with_message(
-                        error,
-                        format!("Compacted topic cannot accept message without key in topic partition {name}"),
-                    )),
-                    Some(Err(error)) => Some(Exception::of(error)),
-                    None => Some(Exception::with_message(
-                        Errors::RequestTimedOut,
-                        format!(
-                            "Expiring {count} record(s) for {name}:{timeout_ms} ms has passed since batch creation"
-                        ),
-                    )),
-                };
-                if let Some(error) = error {
+                if result == Some(Err(Errors::MessageTooLarge)) && count > 1 {
+                    max_count = count / 2;
+                    continue;
+                }
+                if result != Some(Ok(())) {
+                    let expiry = format!(
+                        "Expiring {count} record(s) for {name}:{timeout_ms} ms has passed since batch creation"
+                    );
+                    let exception = |record| match result {
+                        Some(Err(error)) => record_exception(error, &name, record),
+                        _ => Exception::with_message(Errors::RequestTimedOut, &expiry),
+                    };
                     self.bump_epoch(partition);
-                    failures.extend(rest[..count].iter().map(|record| (record.clone(), error.clone())));
+                    failures.extend(rest[..count].iter().map(|record| (record.clone(), exception(record))));
                 }
                 rest = &rest[count..];
             }
