@@ -112,7 +112,8 @@ fn topics_add_up_on_the_brokers_and_along_a_route() {
         solved(
             OUTBOX,
             1,
-            "[processor copy];from=topic orders;consumers=3;[topic copy];from=processor copy;partitions=3;replication.factor=3",
+            "[processor copy];from=topic orders;consumers=3;\
+             [topic copy];from=processor copy;partitions=3;replication.factor=3",
         ),
     );
     let disk = |system: &System| system.brokers()[0].disk_millionths;
@@ -137,7 +138,8 @@ fn the_export_covers_every_box() {
     let mut system = solved(
         BAD_RECORDS,
         1,
-        "[processor validator];commit=transaction;[group billing];isolation.level=read_committed;[destination billing];write=with-offset",
+        "[processor validator];commit=transaction;[group billing];isolation.level=read_committed;\
+         [destination billing];write=with-offset",
     );
     let files = system.configuration();
     for (name, line) in [

@@ -95,6 +95,7 @@ step "compiling the part with the broker" \
   javac -Xlint:all,-path,-processing,-classfile -d "$work/classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
 if [[ $verb == Transcript ]]; then
   java_folder=$PWD/tests/interop/java
+  # shellcheck disable=SC2317 # `step` calls it
   record() (
     cd "$(mktemp -d "$work/cluster.XXXXXX")" || exit
     timeout --foreground "$patience_s" java -Xmx512m -cp "$work/classes:$kafka_jars/*" \

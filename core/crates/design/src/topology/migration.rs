@@ -9,17 +9,32 @@ impl System {
     /// Why the launched design can't be turned into this one, if it can't.
     #[must_use]
     pub fn migration_refusal(&self, launched: &System) -> Option<String> {
-        launched.topology.topics.iter().find_map(|old| {
-            let (name, partitions) = (&old.name, old.partitions);
-            match self.topology.topics.iter().find(|new| new.name == *name) {
-                None => Some(format!("Topic {name} is in production. Kafka can't rename it, and deleting it would lose its records.")),
-                Some(new) if new.partitions < partitions => Some(format!("Kafka can't remove partitions, and {name} launched with {partitions}.")),
-                Some(_) => None,
-            }
-        }).or_else(|| {
-            let [old, new] = [launched.first_hop()?, self.first_hop()?].map(|hop| &hop.design.topic.name);
-            (old != new).then(|| format!("The source launched with topic {old}. Moving it to another needs a cutover, which the canvas doesn't model."))
-        })
+        launched
+            .topology
+            .topics
+            .iter()
+            .find_map(|old| {
+                let (name, partitions) = (&old.name, old.partitions);
+                match self.topology.topics.iter().find(|new| new.name == *name) {
+                    None => Some(format!(
+                        "Topic {name} is in production. Kafka can't rename it, and deleting it would lose its \
+                     records."
+                    )),
+                    Some(new) if new.partitions < partitions => {
+                        Some(format!("Kafka can't remove partitions, and {name} launched with {partitions}."))
+                    }
+                    Some(_) => None,
+                }
+            })
+            .or_else(|| {
+                let [old, new] = [launched.first_hop()?, self.first_hop()?].map(|hop| &hop.design.topic.name);
+                (old != new).then(|| {
+                    format!(
+                        "The source launched with topic {old}. Moving it to another needs a cutover, which the canvas \
+                     doesn't model."
+                    )
+                })
+            })
     }
 
     /// The first worker on this route that has no offsets in a launched topic, and so reads it from the start.

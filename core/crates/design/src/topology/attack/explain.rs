@@ -8,7 +8,7 @@ use crate::topology::{NodeId, NodeKind, Setting, System};
 
 impl Trial {
     pub(super) fn explain(&self, system: &System) -> Finding {
-        let (topology, end, route) = (&system.topology, system.name(self.end), system.topology.route(self.end));
+        let end = system.name(self.end);
         let knob = |node, knob| (node, Some(Setting::Knob(knob)));
         let write = (system.kind(self.end) == NodeKind::Database).then_some((self.end, Some(Setting::Write)));
         let name = |worker| system.name(NodeId::Worker(worker));
@@ -16,50 +16,75 @@ impl Trial {
             Fault::SourceCrash => (
                 Failure::Unsent,
                 (NodeId::Source, None),
-                "Saving a row and sending its record are two separate writes. After a crash between them, nobody sends it.".to_owned(),
+                "Saving a row and sending its record are two separate writes. After a crash between them, \
+                     nobody sends it."
+                    .to_owned(),
             ),
             Fault::RelayCrash => (
                 Failure::Duplicated,
                 write.unwrap_or((NodeId::Relay, None)),
-                format!("A relay that crashes before it deletes a row sends it again. The copy has a new offset, so {end} gets both."),
+                format!(
+                    "A relay that crashes before it deletes a row sends it again. The copy has a new offset, so \
+                     {end} gets both."
+                ),
             ),
             Fault::CrashBeforeWork(worker) => (
                 Failure::Skipped(0),
                 knob(NodeId::Worker(worker), Knob::Commit),
-                format!("A consumer in {} that commits first and then crashes skips the records it just polled.", name(worker)),
+                format!(
+                    "A consumer in {} that commits first and then crashes skips the records it just polled.",
+                    name(worker)
+                ),
             ),
             Fault::CrashBeforeCommit(worker) => return self.explain_repeat(system, worker),
             Fault::LostReply => (
                 Failure::Duplicated,
                 knob(NodeId::Source, Knob::Idempotence),
-                format!("When a reply is lost, the producer sends the record again. The topic stores it twice, and {end} gets both."),
+                format!(
+                    "When a reply is lost, the producer sends the record again. The topic stores it twice, and \
+                     {end} gets both."
+                ),
             ),
             Fault::FailedRequest(_) | Fault::Scatter(_) => (
                 Failure::Reordered,
                 knob(NodeId::Source, Knob::Idempotence),
-                "With several requests in flight and no sequence numbers, a retry can land after a newer record.".to_owned(),
+                "With several requests in flight and no sequence numbers, a retry can land after a newer \
+                     record."
+                    .to_owned(),
             ),
             Fault::Stall { worker, .. } => (
                 Failure::Reordered,
                 knob(NodeId::Worker(worker), Knob::Commit),
-                format!("If a consumer in {} commits first and then stalls, its replacement starts after the records that it still holds.", name(worker)),
+                format!(
+                    "If a consumer in {} commits first and then stalls, its replacement starts after the records \
+                     that it still holds.",
+                    name(worker)
+                ),
             ),
-            Fault::BadRecord => {
-                let worker = route.into_iter().find_map(NodeId::worker).unwrap_or(0);
-                let fate = match &topology.workers[worker] {
-                    it if it.skips => "drops it, and nothing keeps a copy to repair",
-                    it if it.group.commit == Commit::BeforeWork => "crashes, and has already committed past it",
-                    _ => "crashes on it after every restart, and the records behind it never get through",
-                };
-                (Failure::BadRecord, (NodeId::Worker(worker), None), format!("A bad record has nowhere to go, so the {} group {fate}.", name(worker)))
-            }
+            Fault::BadRecord => return self.explain_bad_record(system),
             Fault::NewGroup(worker) => (
                 Failure::Reread,
                 write.unwrap_or((NodeId::Worker(worker), None)),
-                format!("The {} group has no offsets in a topic that was already in use. It starts at the oldest record, so {end} gets them all again.", name(worker)),
+                format!(
+                    "The {} group has no offsets in a topic that was already in use. It starts at the oldest \
+                     record, so {end} gets them all again.",
+                    name(worker)
+                ),
             ),
         };
         system.broken(failure, suspect, says)
+    }
+
+    fn explain_bad_record(&self, system: &System) -> Finding {
+        let worker = system.topology.route(self.end).into_iter().find_map(NodeId::worker).unwrap_or(0);
+        let fate = match &system.topology.workers[worker] {
+            it if it.skips => "drops it, and nothing keeps a copy to repair",
+            it if it.group.commit == Commit::BeforeWork => "crashes, and has already committed past it",
+            _ => "crashes on it after every restart, and the records behind it never get through",
+        };
+        let node = NodeId::Worker(worker);
+        let says = format!("A bad record has nowhere to go, so the {} group {fate}.", system.name(node));
+        system.broken(Failure::BadRecord, (node, None), says)
     }
 
     fn explain_repeat(&self, system: &System, index: usize) -> Finding {

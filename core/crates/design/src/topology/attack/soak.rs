@@ -50,7 +50,8 @@ fn context(rng: &mut Rng) -> Context {
          [structure];{table};{{||bad-one-in=100}};[workload];librdkafka={{false|false|false|true}};\
          [[workload.keys]];name='shop';values=5;contains=['user'];[[workload.keys]];name='user';values=50;\
          [[workload.keys]];name='id';\
-         [[workload.groups]];name='end';rate=9;sink='{{database|database|database|database|database|database|topic|service}}';{own}"
+         [[workload.groups]];name='end';rate=9;\
+         sink='{{database|database|database|database|database|database|topic|service}}';{own}"
     );
     Brief::parse(&rng.expand(&brief)).expect("a brief").context(false)
 }

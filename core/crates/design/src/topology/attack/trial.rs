@@ -84,7 +84,7 @@ impl TrialCache {
     }
 }
 
-/// A record is accounted for if it is at the destination, or in a dead-letter topic on the way. Good records come first.
+/// A record is safe if it is at the destination, or in a dead-letter topic on the way. Good records come first.
 fn harms(run: &Miniature, end: NodeId) -> Vec<(Harm, u32)> {
     let records = |node| run.lanes(node).into_iter().flat_map(|lane| lane.records);
     let parked =

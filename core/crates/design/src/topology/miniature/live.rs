@@ -56,7 +56,7 @@ impl System {
         Miniature::new(&topology, &self.context, Options { repartitions: true, ..options })
     }
 
-    /// The design with up to 12 brokers and light traffic, once it is running. `None` until the source writes to a topic.
+    /// The design with up to 12 brokers and light traffic, once it is running. `None` if no topic is connected.
     #[must_use]
     pub fn sandbox(&self) -> Option<Scenario> {
         const PER_SECOND: u32 = 3;
