@@ -1,10 +1,11 @@
 //! The command language by hand: a line, what came of it, and how it may go on.
 
-use kafka_lab::command::{Command, Expected, Known, Problem, complete_with_names};
+use kafka_lab::command::{Command, Expected, Problem};
 use kafka_lab::event::{ClusterEvent, EventKind};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use kafka_lab::world::{Recording, World};
+use kafka_lab_shell::complete_statement;
 use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -190,7 +191,7 @@ impl Terminal {
             return false;
         }
         let (_, world) = self.host.context.run(());
-        let ways = complete_with_names(line.strip_prefix("help ").unwrap_or(&line), &known(&world), world.names());
+        let ways = complete_statement(&world, line.strip_prefix("help ").unwrap_or(&line));
         let Some(first) = ways.first() else { return false };
         let common = ways.iter().fold(first.as_str(), |common, way| in_common(common, way));
         let begun = line.rsplit_once(' ').map_or(0, |(before, _)| before.len() + 1);
@@ -227,14 +228,6 @@ impl Terminal {
         let line = said.len().checked_sub(back).and_then(|at| said.get(at)).map(|said| said.line.clone());
         self.line.set(line.unwrap_or_default());
         true
-    }
-}
-
-fn known(world: &World) -> Known {
-    let producers = world.producers.keys().map(ToString::to_string);
-    Known {
-        clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),
-        messages: world.network.on_the_way.keys().map(ToString::to_string).collect(),
     }
 }
 

@@ -7,6 +7,7 @@ use crate::tools::{self, TOOLS};
 use kafka_lab_model::settings::{SETTINGS, Scope};
 use kafka_lab_sim::command::{Known, complete_with_names};
 use kafka_lab_sim::scenario::HELP;
+use kafka_lab_sim::world::World;
 use std::collections::BTreeSet;
 
 pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
@@ -31,9 +32,20 @@ pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
             }
         }
         [name, ..] if BUILTINS.iter().any(|(other, _)| *other == name) => values(host, "FILE"),
-        _ => complete_with_names(command, &Known::default(), host.gateway.borrow().world().names()),
+        _ => complete_statement(host.gateway.borrow().world(), command),
     };
     Vec::from_iter(candidates.into_iter().filter(|word| word.starts_with(partial)).collect::<BTreeSet<_>>())
+}
+
+/// Completes one of the lab's own commands, with this world's clients and messages.
+#[must_use]
+pub fn complete_statement(world: &World, line: &str) -> Vec<String> {
+    let producers = world.producers.keys().map(ToString::to_string);
+    let known = Known {
+        clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),
+        messages: world.network.on_the_way.keys().map(ToString::to_string).collect(),
+    };
+    complete_with_names(line, &known, world.names())
 }
 
 /// The values for a flag's placeholder.

@@ -30,6 +30,7 @@ mod syntax;
 mod terminal;
 mod tools;
 
+pub use complete::complete_statement;
 pub use equivalent::kafka_equivalent;
 pub use shell::{DEFAULT_CLUSTER, Input, START_TIME, SessionId, Shell};
 pub use terminal::{Output, SessionMode, Status, Stream};
