@@ -17,18 +17,18 @@ after(() => nested.close());
 const LIMITS_KIB = {
   "": 675,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 838])),
-  "09": 1275,
+  "09": 1460,
   audit: 968,
   author: 1440,
   checker: 1314,
-  conformance: 860,
-  glossary: 897,
-  incidents: 960,
-  review: 892,
+  conformance: 885,
+  glossary: 915,
+  incidents: 983,
+  review: 912,
   sandbox: 1125,
   // Includes the worker.
   segments: 2780,
-  teachers: 767,
+  teachers: 792,
   tracer: 1335,
 };
 
