@@ -184,7 +184,8 @@ test("after launch a change is a migration, also after a reload, and going back 
   assert.deepEqual(await attack(page, "Put it into production"), ["ordered"]);
   await configure(page, "gateway", { partitioner: "murmur2_random" });
   await configure(page, "worker-0", { commit: "before the work" });
-  assert.deepEqual(await attack(page), ["no-gaps"]);
+  // A consumer that commits first can also stall, and be overtaken by its replacement.
+  assert.deepEqual(await attack(page), ["ordered", "no-gaps"]);
   await configure(page, "worker-0", { commit: "after the work" });
 
   await configure(page, "topic-0", { partitions: "18" });
