@@ -7,6 +7,7 @@ mod names;
 mod random;
 mod records;
 mod requests;
+mod served;
 mod test_client;
 
 use kafka_lab::bytes::{Bytes, Compression, Header, Record, RecordBatch};

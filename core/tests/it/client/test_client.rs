@@ -48,6 +48,14 @@ impl TestClient {
     pub(super) const NODES: [NodeId; 3] = [1001, 0, i32::MAX];
 
     pub(super) fn new(lines: &str) -> Self {
+        Self::with_gateway(lines, |script| Gateway::start(script, START))
+    }
+
+    pub(super) fn served(lines: &str, options: ServeOptions) -> Self {
+        Self::with_gateway(lines, |script| Gateway::serve(script, START, options))
+    }
+
+    fn with_gateway(lines: &str, start: impl FnOnce(&Scenario) -> Gateway) -> Self {
         let parsed = Scenario::parse(&format!(
             "version 4
              cluster brokers=3 default.replication.factor=3 min.insync.replicas=2 \
@@ -56,7 +64,7 @@ impl TestClient {
              {lines}"
         ));
         assert_eq!(parsed.problems, []);
-        let mut gateway = Gateway::start(&parsed.scenario, START);
+        let mut gateway = start(&parsed.scenario);
         gateway.advance_to(START.plus_ms(parsed.scenario.duration_ms() + 2_000));
         TestClient {
             gateway,

@@ -1,6 +1,9 @@
 //! Runs a cluster for external clients. The caller supplies the time.
 
 mod borrowed;
+mod served;
+
+pub use served::ServeOptions;
 
 use super::admin::PartitionName;
 use super::{
@@ -10,9 +13,10 @@ use super::{
 use crate::command::{Command, Problem};
 use crate::event::{ClusterRefusal, Event, EventKind, ProducerEvent, Refusal};
 use crate::ids::{BrokerId, Offset, PartitionId, Tick, TopicName};
-use crate::scenario::{Line, ParsedScenario, Scenario, Statement};
+use crate::scenario::{ParsedScenario, Scenario, Statement};
 use crate::timeline::LiveRun;
 use crate::world::{RequestHandler, World};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Something that has reached a client.
@@ -39,15 +43,27 @@ pub struct Gateway {
     script: Scenario,
     /// The inputs that haven't been taken, and the rest of the script.
     inputs: Scenario,
+    /// From [`Gateway::schedule`], soonest first.
+    scheduled: VecDeque<(Tick, Statement)>,
+    mode: Mode,
     inbox: Inbox,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Mode {
+    /// Keeps inputs.
+    Recorded,
+    /// Keeps inputs and events.
+    Borrowed,
+    /// Keeps events.
+    Served,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Inbox {
     outputs: Vec<Output>,
     refusal: Option<Refusal>,
-    /// Only kept while the run is borrowed.
-    events: Option<Vec<Arc<Event>>>,
+    events: Vec<Arc<Event>>,
 }
 
 impl Inbox {
@@ -70,18 +86,25 @@ fn external(input: Input) -> Statement {
     Statement::External(ExternalInput { input, handler: RequestHandler::new() })
 }
 
+fn is_name(statement: &Statement) -> bool {
+    matches!(statement.as_command(), Some(Command::Name { .. }))
+}
+
 impl Gateway {
     /// Plays a script up to its first wait; the rest follows as time advances. For records with real timestamps,
     /// `now` is the Unix time.
     #[must_use]
     pub fn start(script: &Scenario, now: Tick) -> Self {
+        Gateway::new(LiveRun::new(script.seed), Mode::Recorded, script, now)
+    }
+
+    fn new(run: LiveRun, mode: Mode, script: &Scenario, now: Tick) -> Self {
         // Names come first, so that a group has one handle even if an external client uses it before the script does.
         let statements = script.statements().filter(|it| !it.counts_steps()).cloned();
-        let (names, rest): (Vec<_>, Vec<_>) =
-            statements.partition(|it| matches!(it.as_command(), Some(Command::Name { .. })));
+        let (names, rest): (Vec<_>, Vec<_>) = statements.partition(is_name);
         let inputs = Scenario::of(script.seed, [vec![external(Input::StartClock(now))], names, rest].concat());
         let mut gateway =
-            Gateway { run: LiveRun::new(script.seed), script: script.clone(), inputs, inbox: Inbox::default() };
+            Gateway { run, script: script.clone(), inputs, scheduled: VecDeque::new(), mode, inbox: Inbox::default() };
         gateway.advance_to(now);
         gateway
     }
@@ -100,7 +123,8 @@ impl Gateway {
     #[must_use]
     pub fn next_activity(&self) -> Option<Tick> {
         let next_line = self.run.next_line_at(&self.inputs).filter(|_| !self.run.is_cut())?;
-        Some(self.world().next_due_at().map_or(next_line, |due| due.min(next_line)))
+        let others = [self.world().next_due_at(), self.scheduled.front().map(|(at, _)| *at)];
+        Some(others.into_iter().flatten().fold(next_line, Tick::min))
     }
 
     /// Each broker's number in the script, and its `node.id`.
@@ -136,12 +160,23 @@ impl Gateway {
     }
 
     pub fn advance_to(&mut self, time: Tick) {
+        while let Some((at, statement)) = self.scheduled.pop_front_if(|(at, _)| *at <= time) {
+            self.play_to(at);
+            self.run.insert(&mut self.inputs, &[statement]);
+        }
+        self.play_to(time);
+    }
+
+    fn play_to(&mut self, time: Tick) {
         self.run.play_sharing_events(&mut self.inputs, time.max(self.run.now()), &mut |event| {
             self.inbox.observe(event);
-            if let Some(events) = &mut self.inbox.events {
-                events.push(Arc::clone(event));
+            if self.mode != Mode::Recorded {
+                self.inbox.events.push(Arc::clone(event));
             }
         });
+        if self.mode == Mode::Served {
+            self.run.take_finished(&mut self.inputs);
+        }
     }
 
     /// # Errors
@@ -173,12 +208,8 @@ impl Gateway {
     /// # Errors
     /// If a line is invalid or refused.
     pub fn execute(&mut self, text: &str) -> Result<(), ExecuteError> {
-        let parsed = self.parse(text);
-        if let Some(problem) = parsed.problems.into_iter().find(|problem| !problem.is_warning()) {
-            return Err(ExecuteError::Parse(problem));
-        }
         let mut result = Ok(());
-        for Line { statement, .. } in parsed.scenario.lines {
+        for statement in self.statements(text)? {
             match statement.wait_ms() {
                 Some(ms) => self.advance_to(self.now().plus_ms(ms.into())),
                 None => result = result.and(self.insert(statement)),
@@ -195,6 +226,14 @@ impl Gateway {
     pub fn take_inputs(&mut self) -> Vec<Statement> {
         let lines = self.run.take_played(&mut self.inputs, &mut |event| self.inbox.observe(event));
         lines.into_iter().map(|line| line.statement).collect()
+    }
+
+    fn statements(&self, text: &str) -> Result<Vec<Statement>, ExecuteError> {
+        let parsed = self.parse(text);
+        match parsed.problems.into_iter().find(|problem| !problem.is_warning()) {
+            Some(problem) => Err(ExecuteError::Parse(problem)),
+            None => Ok(parsed.scenario.lines.into_iter().map(|line| line.statement).collect()),
+        }
     }
 
     fn submit(&mut self, input: Input) -> Result<(), ConnectionError> {

@@ -17,7 +17,7 @@ pub use batch::Batch;
 pub use connection::*;
 pub use erased::Erased;
 pub use error::{ApiError, ApiResult, Errors};
-pub use gateway::{ExecuteError, Gateway, Output};
+pub use gateway::{ExecuteError, Gateway, Output, ServeOptions};
 pub use node_ids::{NodeId, NodeIds};
 pub use request::*;
 pub use response::*;

@@ -100,7 +100,7 @@ fingerprinted_by_hash! {
 }
 
 /// A value that leaves a hash unchanged while it is the default, so that runs which don't use it keep theirs.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HashedIfSet<T>(pub T);
 
 impl<T: Default + PartialEq + Hash> Hash for HashedIfSet<T> {

@@ -47,7 +47,11 @@ impl LiveRun {
     /// Like [`LiveRun::new`], with custom rules if there are any.
     #[must_use]
     pub fn with_rules(seed: u64, rules: Option<SharedRules>) -> Self {
-        let run = Run::starting_at(rules.into_iter().fold(World::live(seed), World::with_rules), &[]);
+        LiveRun::of(World::live(seed), rules)
+    }
+
+    pub(crate) fn of(world: World, rules: Option<SharedRules>) -> Self {
+        let run = Run::starting_at(rules.into_iter().fold(world, World::with_rules), &[]);
         LiveRun { run, line: 0, wait: None, now: Tick::ZERO, mode: Mode::Discarding, is_cut: false }
     }
 
@@ -127,6 +131,11 @@ impl LiveRun {
     pub(crate) fn take_played(&mut self, scenario: &mut Scenario, on_discard: &mut dyn FnMut(&Event)) -> Vec<Line> {
         self.insert(scenario, &[]);
         self.play_to(scenario, self.now, on_discard);
+        self.take_finished(scenario)
+    }
+
+    /// Removes the lines before the one in progress.
+    pub(crate) fn take_finished(&mut self, scenario: &mut Scenario) -> Vec<Line> {
         scenario.lines.drain(..std::mem::take(&mut self.line)).collect()
     }
 

@@ -33,6 +33,7 @@ mod producer;
 mod producer_view;
 mod recording;
 mod seam;
+mod served;
 mod statements;
 mod topic_ids;
 mod topic_inference;
@@ -134,6 +135,8 @@ struct History {
     skips_causes: bool,
     /// See [`World::live`].
     is_live: bool,
+    /// See [`World::served`].
+    memory_bytes_max: Option<u64>,
     /// See [`World::without_skipping`].
     plays_idle_time: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.

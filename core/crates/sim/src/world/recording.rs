@@ -56,7 +56,7 @@ impl World {
 
     /// Whether a recording of everything that has happened would be past [`HISTORY_MIB_MAX`].
     pub(crate) fn is_history_too_large(&self) -> bool {
-        self.memory_bytes() >= HISTORY_MIB_MAX << 20
+        !self.is_served() && self.memory_bytes() >= HISTORY_MIB_MAX << 20
     }
 
     /// An estimate of the memory that a recording of this world takes, or that a live world takes by itself.
@@ -136,7 +136,7 @@ pub(super) fn retained_bytes(event: &EventKind) -> u64 {
 }
 
 /// What an event adds to the databases and the table of origins, which nothing deletes.
-fn stored_bytes(event: &EventKind) -> usize {
+pub(super) fn stored_bytes(event: &EventKind) -> usize {
     const ENTRY: usize = 300;
     match event {
         EventKind::Consumer(_, ConsumerEvent::Handler(event)) => match **event {

@@ -91,9 +91,16 @@ pub const RETENTION_FIRST_CHECK_MS: i64 = 30_000;
 /// The first look at `from` or later, of a broker that started at `up_since`.
 #[must_use]
 pub fn next_retention_check(up_since: Tick, from: Tick) -> Tick {
+    next_retention_check_every(RETENTION_CHECK_INTERVAL_MS, up_since, from)
+}
+
+/// The same, with another `log.retention.check.interval.ms`.
+#[doc(hidden)]
+#[must_use]
+pub fn next_retention_check_every(interval_ms: i64, up_since: Tick, from: Tick) -> Tick {
     let first = up_since.plus_ms(RETENTION_FIRST_CHECK_MS);
-    let looks = (from.0 - first.0 + RETENTION_CHECK_INTERVAL_MS - 1) / RETENTION_CHECK_INTERVAL_MS;
-    first.plus_ms(looks.max(0) * RETENTION_CHECK_INTERVAL_MS)
+    let looks = (from.0 - first.0 + interval_ms - 1) / interval_ms;
+    first.plus_ms(looks.max(0) * interval_ms)
 }
 
 /// How many of the segments go, oldest first. If that is all of them, the log gets a new active one at its end.

@@ -1,6 +1,6 @@
 //! Lets a gateway drive a run that someone else owns, and can rewind.
 
-use super::Gateway;
+use super::{Gateway, Mode};
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::timeline::LiveRun;
@@ -11,18 +11,19 @@ impl Gateway {
     /// Swaps in another run, until [`Gateway::return_run`]. Inputs are inserted into that run's scenario.
     pub fn borrow_run(&mut self, run: &mut LiveRun, scenario: &mut Scenario) {
         self.swap(run, scenario);
-        self.inbox.events = Some(Vec::new());
+        self.mode = Mode::Borrowed;
     }
 
     /// Swaps the run back, and returns what has happened in it.
     pub fn return_run(&mut self, run: &mut LiveRun, scenario: &mut Scenario) -> Vec<Arc<Event>> {
         self.swap(run, scenario);
-        self.inbox.events.take().unwrap_or_default()
+        self.mode = Mode::Recorded;
+        self.take_events()
     }
 
     /// The scenario that decides how a new line is parsed.
     pub(super) fn parsing_context(&self) -> &Scenario {
-        if self.inbox.events.is_some() { &self.inputs } else { &self.script }
+        if self.mode == Mode::Borrowed { &self.inputs } else { &self.script }
     }
 
     fn swap(&mut self, run: &mut LiveRun, scenario: &mut Scenario) {

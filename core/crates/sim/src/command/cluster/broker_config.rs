@@ -3,9 +3,12 @@
 use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::topic::parse::PARTITIONS_MOST;
 use crate::command::{LogSettings, MAX_BROKERS};
+use crate::fingerprint::HashedIfSet;
 use crate::rules::offset_expiry::{OFFSETS_CHECK_INTERVAL_MS, OFFSETS_RETENTION_MS};
+use crate::rules::retention::RETENTION_CHECK_INTERVAL_MS;
 use std::fmt;
 
+const RETENTION_CHECK: &str = "log.retention.check.interval.ms";
 pub(super) const TRANSACTIONAL_ID_CHECK: &str = "transaction.remove.expired.transaction.cleanup.interval.ms";
 
 /// Part of every broker's `server.properties`.
@@ -20,6 +23,8 @@ pub struct BrokerConfig {
     pub num_partitions: u16,
     /// `message.max.bytes`.
     pub message_max_bytes: u32,
+    /// `log.retention.check.interval.ms`.
+    retention_check_ms: HashedIfSet<Option<u32>>,
     /// `offsets.topic.replication.factor`. `None` means the same as `t1`.
     pub offsets_replication_factor: Option<u8>,
     /// `offsets.topic.segment.bytes`.
@@ -52,6 +57,7 @@ impl Default for BrokerConfig {
             default_replication_factor: None,
             num_partitions: 1,
             message_max_bytes: 1_048_588,
+            retention_check_ms: HashedIfSet(None),
             offsets_replication_factor: None,
             offsets_segment_bytes: segment_bytes,
             offsets_retention_minutes: u32::try_from(OFFSETS_RETENTION_MS / 60_000).unwrap_or(u32::MAX),
@@ -74,6 +80,7 @@ impl BrokerConfig {
             topic_defaults: yes_or_no(rest, "topic.defaults")?.unwrap_or(default.topic_defaults),
             default_replication_factor: rest.number("default.replication.factor", 1, max_replicas)?,
             num_partitions: rest.number("num.partitions", 1, PARTITIONS_MOST)?.unwrap_or(default.num_partitions),
+            retention_check_ms: HashedIfSet(rest.number(RETENTION_CHECK, 1, i32::MAX.into())?),
             offsets_replication_factor: rest.number("offsets.topic.replication.factor", 1, max_replicas)?,
             transaction_replication_factor: rest.number("transaction.state.log.replication.factor", 1, max_replicas)?,
             transaction_min_isr: rest
@@ -85,6 +92,10 @@ impl BrokerConfig {
             *value = rest.number(name, min, i32::MAX.into())?.unwrap_or(*value);
         }
         Ok(config)
+    }
+
+    pub(crate) fn retention_check_ms(&self) -> i64 {
+        self.retention_check_ms.0.map_or(RETENTION_CHECK_INTERVAL_MS, i64::from)
     }
 
     /// Each setting's name, minimum and value.
@@ -113,6 +124,7 @@ impl BrokerConfig {
         let mut numbers = vec![("num.partitions", self.num_partitions.into())];
         numbers.extend(replicas.into_iter().filter_map(|(name, value)| Some((name, u32::from(value?)))));
         numbers.extend(self.sizes_and_times().map(|(name, _, value)| (name, *value)));
+        numbers.extend(self.retention_check_ms.0.map(|ms| (RETENTION_CHECK, ms)));
         numbers
     }
 }

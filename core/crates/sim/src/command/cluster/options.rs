@@ -88,6 +88,11 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
             "Largest batch for a topic that doesn't set `max.message.bytes`.",
         ),
         option(
+            "log.retention.check.interval.ms",
+            Value(|| cluster().broker.retention_check_ms().to_string()),
+            "How often a broker looks for segments to delete. It first looks 30 seconds after it starts.",
+        ),
+        option(
             "offsets.topic.replication.factor",
             Described("as for `t1`"),
             "Replicas of `__consumer_offsets`. Until there are this many brokers, groups have no coordinator.",

@@ -81,6 +81,7 @@ impl World {
     /// Ends every promise about the topic's records. Brokers keep their replicas until they replay the deletion.
     fn retire_topic(&mut self, controller: ControllerId, topic: TopicName, next_id: TopicId) {
         let clients: Vec<_> = self.client_metadata.keys().copied().collect();
+        let has_ledger = !self.is_served();
         for partition in self.partitions_of(topic).collect::<Vec<_>>() {
             let is_recreated = self.registered(controller, partition).is_some_and(|partition| partition.is_known());
             let state = self.partition_mut(partition);
@@ -91,7 +92,7 @@ impl World {
             state.committed.clear();
             state.committed_at.clear();
             state.ledger.read = Default::default();
-            let batches = state.replicas.values().flat_map(|replica| replica.log.batches());
+            let batches = state.replicas.values().filter(|_| has_ledger).flat_map(|replica| replica.log.batches());
             for record in batches.flat_map(|batch| &batch.names).chain(state.ledger.acknowledged.keys()) {
                 state.ledger.deleted.insert_mut(*record, ());
             }
@@ -107,9 +108,10 @@ impl World {
 
     /// A leader that hasn't learned of a deletion still takes records, which go with the topic.
     pub(super) fn note_doomed_records(&mut self, partition: PartitionId, id: BrokerId, records: &[RecordId]) {
-        if self.partition(partition).has_deleted_topic(id) {
-            let deleted = &mut self.partition_mut(partition).ledger.deleted;
-            records.iter().for_each(|record| deleted.insert_mut(*record, ()));
+        if self.partition(partition).has_deleted_topic(id)
+            && let Some(ledger) = self.record_ledger(partition)
+        {
+            records.iter().for_each(|record| ledger.deleted.insert_mut(*record, ()));
         }
     }
 }

@@ -94,10 +94,11 @@ impl World {
                 self.at_place(partition, id, |place| place.buffer.clone_from(batches));
             }
             EventKind::RecordsRead { records, position, epoch, busy_until, .. } => {
-                let read = &mut self.partition_mut(partition).ledger.read;
-                for (offset, record) in records {
-                    if !read.contains_key(offset) {
-                        read.insert_mut(*offset, *record);
+                if let Some(ledger) = self.record_ledger(partition) {
+                    for (offset, record) in records {
+                        if !ledger.read.contains_key(offset) {
+                            ledger.read.insert_mut(*offset, *record);
+                        }
                     }
                 }
                 let count = u32::try_from(records.len()).unwrap_or(u32::MAX);

@@ -47,13 +47,15 @@ impl World {
 
     pub(super) fn apply(&mut self, event: &Event) {
         self.tick = event.over_at();
-        self.history.next_event = event.id.0 + 1;
+        self.history.next_event = event.id.0.wrapping_add(1);
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         if !self.history.skips_causes {
             self.history.recorded_bytes += super::recording::recorded_bytes(&event.kind);
             for subject in event.kind.subjects() {
                 self.history.touched.insert_mut(History::key(subject, partition), event.id);
             }
+        } else if self.is_served() {
+            self.history.recorded_bytes += super::recording::stored_bytes(&event.kind) as u64;
         } else if self.history.is_live {
             self.history.recorded_bytes += super::recording::retained_bytes(&event.kind);
         }
@@ -370,8 +372,8 @@ impl World {
     }
 
     fn replace_log(&mut self, partition: PartitionId, id: BrokerId, cleaned: &CleanedLog) {
-        for gone in &cleaned.gone {
-            self.partition_mut(partition).ledger.cleaned.insert_mut(gone.record, ());
+        if let Some(ledger) = self.record_ledger(partition) {
+            cleaned.gone.iter().for_each(|gone| ledger.cleaned.insert_mut(gone.record, ()));
         }
         let now = self.tick;
         self.at_replica(partition, id, |at| {

@@ -38,9 +38,10 @@ impl World {
             }
             EventKind::FlushAsked { producer } => self.at_accumulator(*producer, RecordAccumulator::begin_flush),
             EventKind::Acknowledged { producer, records, base } => {
-                let acknowledged = &mut self.partition_mut(partition).ledger.acknowledged;
-                for (offset, record) in (base.0..).zip(records) {
-                    acknowledged.insert_mut(*record, Offset(offset));
+                if let Some(ledger) = self.record_ledger(partition) {
+                    for (offset, record) in (base.0..).zip(records) {
+                        ledger.acknowledged.insert_mut(*record, Offset(offset));
+                    }
                 }
                 self.at_accumulator(*producer, |it| it.complete(partition, records));
                 self.at_producer(*producer, |it| it.failed = None);

@@ -159,6 +159,7 @@ impl Acting<'_> {
             return Ok((base, self.acknowledgement(id, acks, cached.last_offset, admitted.is_some())?));
         }
         refusal_of(judged).map_or(Ok(()), Err)?;
+        self.check_memory(sent)?;
         let batch = Arc::new(sent.placed(base, leading.epoch));
         let last = batch.last_offset();
         self.check_disk_space(id)?;

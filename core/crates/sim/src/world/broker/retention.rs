@@ -6,7 +6,7 @@ use crate::event::{EventKind, Refusal};
 use crate::ids::{BrokerId, Offset, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
 use crate::rules::log_start::{DeleteRecords, delete_records};
-use crate::rules::retention::{Retention, Verdict, judge_segment, next_retention_check, segments_to_delete};
+use crate::rules::retention::{Retention, Verdict, judge_segment, next_retention_check_every, segments_to_delete};
 use crate::rules::roll::{NextBatch, Roll, should_roll};
 use crate::world::{Acting, Broker, Replica, StoredBatch, World};
 
@@ -40,17 +40,19 @@ impl World {
         let too_old_ms =
             oldest.largest_timestamp_ms.map(|newest| newest.saturating_add(settings.retention_ms).saturating_add(1));
         let at = goes_at(now_ms).or_else(|| goes_at(too_old_ms?.max(now_ms)))?;
-        Some(broker.next_look_at_log(settings, at.max(self.tick)))
+        Some(self.next_look_at_log(broker, settings, at.max(self.tick)))
     }
-}
 
-impl Broker {
-    /// Its first regular check of a log with these settings, at `from` or later.
-    pub(in crate::world) fn next_look_at_log(&self, settings: LogSettings, from: Tick) -> Tick {
+    pub(in crate::world) fn next_retention_check(&self, broker: &Broker, from: Tick) -> Tick {
+        next_retention_check_every(self.topic.config.broker.retention_check_ms(), broker.duties.up_since, from)
+    }
+
+    /// A broker's first regular check of a log with these settings, at `from` or later.
+    pub(in crate::world) fn next_look_at_log(&self, broker: &Broker, settings: LogSettings, from: Tick) -> Tick {
         // Compacted logs are left to the cleaner (Kafka: `LogCleanerManager.deletableLogs`).
         match settings.cleanup.compacts() {
-            true => next_cleaner_look(self.cleaner_since(), from),
-            false => next_retention_check(self.duties.up_since, from),
+            true => next_cleaner_look(broker.cleaner_since(), from),
+            false => self.next_retention_check(broker, from),
         }
     }
 }

@@ -45,7 +45,7 @@ impl World {
         if let Some(log) = log.filter(|_| self.runs_by_itself()) {
             match &replica.compaction.running {
                 Some(running) => soonest.offer(running.until, Due::Cleaned(id)),
-                None if !soonest.could_be(broker.next_look_at_log(log, self.tick)) => {}
+                None if !soonest.could_be(self.next_look_at_log(broker, log, self.tick)) => {}
                 None => {
                     soonest.offer_if(self.retention_due(broker, replica, log), Due::Retention(id));
                     soonest.offer_if(self.cleaning_due(broker, replica, log), Due::Cleaner(id));

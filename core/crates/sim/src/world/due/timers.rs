@@ -8,7 +8,6 @@ use super::queue::DueQueue;
 use crate::command::LogSettings;
 use crate::ids::{BrokerId, ControllerId, Endpoint, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
-use crate::rules::retention::next_retention_check;
 use crate::rules::unasked_election::{next_election_check, unasked_election};
 use crate::state::{Asking, PartitionState, Process, Replica, Role};
 use crate::world::{PartitionView, World};
@@ -66,7 +65,7 @@ impl Gate {
             Gate::FetcherIdle { follower, leader } => (working(follower).is_some()
                 && !queue.has_timers(Gate::FetchInFlight { follower, leader }))
             .then_some(now),
-            Gate::Check(Check::Retention(id)) => Some(next_retention_check(working(id)?.duties.up_since, now)),
+            Gate::Check(Check::Retention(id)) => Some(world.next_retention_check(working(id)?, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
             Gate::Check(Check::ProducerExpiry(id)) => Some(world.next_producer_id_check(working(id)?, now)),
             Gate::Check(Check::Election(id)) => {

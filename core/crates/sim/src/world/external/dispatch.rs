@@ -135,6 +135,7 @@ impl Acting<'_> {
         if !envelope.request.api_key().versions().contains(&version) {
             return Err(Errors::UnsupportedVersion.into());
         }
+        self.world.check_memory_reserve(envelope.request.api_key())?;
         let respond = |response| Ok(Dispatch::Respond(response));
         let forward = match &*envelope.request {
             Request::Admin(_, it) => {

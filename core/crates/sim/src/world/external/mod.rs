@@ -6,6 +6,7 @@ mod dispatch;
 mod fetch;
 mod groups;
 mod handles;
+mod memory;
 mod metadata;
 mod offsets;
 mod produce;

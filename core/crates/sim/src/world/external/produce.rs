@@ -2,11 +2,12 @@
 
 use super::connections::Channel;
 use super::dispatch::{Forward, HandlerReply};
+use super::memory::memory_full;
 use crate::bytes::{RecordBatch, TimestampType};
 use crate::client::{ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, Response};
 use crate::ids::{BrokerId, Offset, RecordId};
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
-use crate::state::{Body, InTransaction, RequestContext, StoredBatch};
+use crate::state::{Body, ErrorCode, InTransaction, RequestContext, StoredBatch};
 use crate::transactions::TransactionSupport;
 use crate::world::{Acting, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
@@ -91,6 +92,9 @@ impl World {
     pub(super) fn produce_response(&self, reply: &HandlerReply) -> Response {
         Response::Produce(reply.by_partition(|partition, body| {
             let Body::ProduceResponse { answer, .. } = *body else { return None };
+            if answer == Err(ErrorCode::KafkaStorageError) && self.is_memory_full() {
+                return Some(Err(memory_full()));
+            }
             let log_start_offset = self.replica(reply.broker, partition)?.log.log_start;
             Some(answer.map(|base_offset| AppendInfo { base_offset, log_start_offset }).map_err(ApiError::from))
         }))

@@ -17,7 +17,7 @@ impl Acting<'_> {
             return (handler.respond)(self, body);
         }
         let kind = kind_of(&body);
-        let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0) + 1;
+        let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0).wrapping_add(1);
         let id = MessageId { kind, from, to, count };
         let due = self.due(Link { from, to }, id);
         // An answer is about what was asked, whichever partition the handler works on.
@@ -62,7 +62,7 @@ impl Acting<'_> {
             _ => 0,
         };
         // What a broker tells itself takes no time.
-        let latency_ms = if link.from == link.to { 0 } else { latency_ms };
+        let latency_ms = if link.from == link.to { 0 } else { latency_ms }.max(self.min_latency_ms());
         let late_ms = i64::from(latency_ms) + i64::from(disk_ms) + i64::try_from(jitter_ms).unwrap_or(0);
         let due = self.world.tick.plus_ms(late_ms);
         // A postponed loop's message counts as not yet sent.

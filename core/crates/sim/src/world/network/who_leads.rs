@@ -105,7 +105,7 @@ impl LeaderKnown {
 impl World {
     /// Whether a client can connect to the broker. One that stands still has its connections open; one that starts
     /// opens its door when it has caught up with the metadata (`BrokerServer.startup`).
-    pub(in crate::world) fn accepts_connections(&self, id: BrokerId) -> bool {
+    pub(crate) fn accepts_connections(&self, id: BrokerId) -> bool {
         !self.is_down(id.into()) && self.brokers.get(&id).is_some_and(|broker| broker.duties.caught_up)
     }
 

@@ -2,7 +2,6 @@
 
 use crate::ids::{BrokerId, Tick};
 use crate::rules::record_retention::RecordFacts;
-use crate::rules::retention::RETENTION_CHECK_INTERVAL_MS;
 use crate::seam::{Part, Question, SegmentInput, Value};
 use crate::world::PartitionView;
 
@@ -51,7 +50,7 @@ impl PartitionView<'_> {
     /// a segment would also delete it later. For any other rule it still finds only checks that do something.
     pub(in crate::world) fn custom_retention_due(&self, id: BrokerId, next_check: Tick) -> Option<Option<Tick>> {
         let rules = self.world.rules()?;
-        let time = |check: i64| next_check.plus_ms(check * RETENTION_CHECK_INTERVAL_MS);
+        let time = |check: i64| next_check.plus_ms(check * self.world.topic.config.broker.retention_check_ms());
         let is_idle =
             |check| Some(matches!(rules.answer(&self.retention_question(id, time(check))?), Ok(Value::Int(0))));
         let (mut idle, mut busy) = (-1, 0);

@@ -1,0 +1,48 @@
+//! A world that serves real clients for as long as its process runs.
+
+use super::{Acting, ErrorCode, Ledger, StoredBatch, World};
+use crate::ids::PartitionId;
+
+/// After this many events without a return to the caller, messages take at least a millisecond.
+const INSTANT_EVENTS_MAX: usize = 2_000;
+
+impl World {
+    /// Like [`World::live`], but it has no latency, forgets deleted records, and refuses writes instead of stopping.
+    pub(crate) fn served(seed: u64, memory_bytes_max: u64) -> Self {
+        let mut world = World::live(seed);
+        world.network.latency_ms = 0;
+        world.history.memory_bytes_max = Some(memory_bytes_max);
+        world
+    }
+
+    pub(super) fn is_served(&self) -> bool {
+        self.history.memory_bytes_max.is_some()
+    }
+
+    /// For entries about single records, which nothing ever removes.
+    pub(super) fn record_ledger(&mut self, partition: PartitionId) -> Option<&mut Ledger> {
+        (!self.is_served()).then(|| &mut self.partition_mut(partition).ledger)
+    }
+
+    pub(crate) fn is_memory_full(&self) -> bool {
+        self.history.memory_bytes_max.is_some_and(|max| self.memory_bytes() >= max - max / 8)
+    }
+
+    /// The last eighth is reserved for coordinators, so that groups can still read a full cluster.
+    pub(super) fn is_memory_reserve_full(&self) -> bool {
+        self.history.memory_bytes_max.is_some_and(|max| self.memory_bytes() >= max)
+    }
+}
+
+impl Acting<'_> {
+    /// Only refuses producers. Markers and coordinators' records finish work that has already been accepted.
+    pub(super) fn check_memory(&self, batch: &StoredBatch) -> Result<(), ErrorCode> {
+        let is_produced = !self.partition.topic.is_internal() && !batch.batch.attributes.is_control();
+        if is_produced && self.world.is_memory_full() { Err(ErrorCode::KafkaStorageError) } else { Ok(()) }
+    }
+
+    /// Without latency, a request that is repeated at once, as under a wrong truncation rule, would stop the clock.
+    pub(super) fn min_latency_ms(&self) -> u32 {
+        (self.world.is_served() && self.recording.events.len() > INSTANT_EVENTS_MAX).into()
+    }
+}
