@@ -45,9 +45,15 @@ pub(crate) const LATENCY: &str = "Network latency";
 
 pub(crate) const CRASH_LEADER: &str = "Crash its leader";
 pub(crate) const ELECT_PREFERRED: &str = "Elect the preferred leader";
+pub(crate) const ELECT_ALL_PREFERRED: &str = "Elect preferred leaders";
 pub(crate) const ELECT_UNCLEAN: &str = "Force an unclean election";
 pub(crate) const ADD_PARTITION: &str = "Add a partition";
 pub(crate) const DELETE_TOPIC: &str = "Delete the topic";
+pub(crate) const CLEANUP: &str = "Old records";
+pub(crate) const KEEP_A_WEEK: &str = "Keep 7 days";
+pub(crate) const KEEP_BRIEFLY: &str = "Keep 5 s";
+pub(crate) const COMPACT: &str = "Compact";
+pub(crate) const CHECK_RETENTION: &str = "Apply retention now";
 
 pub(crate) const RATE: &str = "Records per second";
 pub(crate) const SKEW: &str = "Records with the hot key";
@@ -61,10 +67,21 @@ pub(crate) const REMOVE_MEMBER: &str = "Remove a member";
 pub(crate) const REMOVE_GROUP: &str = "Remove this group";
 pub(crate) const REMOVE_CONSUMER: &str = "Remove this consumer";
 pub(crate) const REMOVE_PRODUCER: &str = "Remove this producer";
+pub(crate) const TRANSACTION: &str = "Transaction";
+pub(crate) const BEGIN: &str = "Begin";
+pub(crate) const COMMIT: &str = "Commit";
+pub(crate) const ABORT: &str = "Abort";
+pub(crate) const ROLLING_RESTART: &str = "Rolling restart";
+pub(crate) const PROTOCOL: &str = "Rebalance protocol (a rolling restart)";
+pub(crate) const ISOLATION: &str = "isolation.level (a rolling restart)";
 
 pub(crate) const NO_SHRINKING: &str = "Kafka can't remove one partition, because its records would have nowhere to go.";
 pub(crate) const REMOVAL_KEEPS_REPLICAS: &str = "Kafka won't replace its replicas, so move them away first.";
 pub(crate) const OFFSETS_REMAIN: &str = "A removed group's committed offsets stay until they expire.";
+pub(crate) const ROLLING_NOTE: &str = "Every 10 s, one member closes cleanly and returns 2 s later.";
+pub(crate) const TRANSACTIONAL_NOTE: &str = "It only sends during a transaction. Begin one from its menu.";
+pub(crate) const AUTOMATIC_ELECTIONS: &str = "The controller also does this every five minutes.";
+pub(crate) const CLEANUP_NOTE: &str = "Brokers compact every 15 s, but only apply retention every five minutes.";
 
 pub(crate) const CLOCK_IS_STOPPED: &str = "Time only passes when you wait.";
 
@@ -74,4 +91,8 @@ pub(crate) const CHOOSE_TARGET: &str = "Select something to change";
 
 pub(crate) fn wait(seconds: u32) -> String {
     format!("Wait {seconds} s")
+}
+
+pub(crate) fn in_transactions(topic: impl std::fmt::Display) -> String {
+    format!("{topic}, in transactions")
 }

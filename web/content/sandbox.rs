@@ -122,3 +122,123 @@ pub(super) mod counters {
     ];
     pub(crate) const WHY: &str = "Show why";
 }
+
+pub(super) mod graphs {
+    use kafka_lab::cluster::Series;
+    use kafka_lab::ids::Tick;
+
+    pub(crate) const LABEL: &str = "Metrics";
+    pub(crate) const TOGGLE: &str = "Graphs";
+    pub(crate) const NOW: &str = "now";
+    pub(crate) const IN_KAFKA: &str = "In Kafka: ";
+    pub(crate) const METHOD: &str = "Sampled every second. A long run's graph keeps each interval's highest value. \
+        Unlike Kafka's metrics, these leave out internal topics.";
+
+    pub(crate) struct Metric {
+        pub name: &'static str,
+        pub short_name: &'static str,
+        pub definition: &'static str,
+        pub in_kafka: &'static str,
+    }
+
+    pub(crate) fn metric(series: Series) -> Metric {
+        match series {
+            Series::CommittedLag => Metric {
+                name: "consumer lag",
+                short_name: "lag",
+                definition: "How far all groups' committed offsets are behind. It drops with each commit, so a healthy \
+                    group draws a sawtooth. A partition without a commit doesn't count. A consumer's “to do” is \
+                    different: the records that it hasn't processed yet.",
+                in_kafka: "kafka-consumer-groups.sh --describe",
+            },
+            Series::UnderReplicated => Metric {
+                name: "under-replicated",
+                short_name: "under-repl.",
+                definition: "Partitions that have a leader, but a replica outside the ISR. A crashed broker stays in \
+                    the ISR until its session expires.",
+                in_kafka: "kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions",
+            },
+            Series::Offline => Metric {
+                name: "offline partitions",
+                short_name: "offline",
+                definition: "Partitions for which the controller has no leader. They can't be read or written.",
+                in_kafka: "kafka.controller:type=KafkaController,name=OfflinePartitionsCount",
+            },
+            Series::RecordsPerSecond => Metric {
+                name: "records in / s",
+                short_name: "in / s",
+                definition: "Records that leaders appended in the last whole second, without transaction markers.",
+                in_kafka: "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec",
+            },
+        }
+    }
+
+    pub(crate) fn ago(duration: &str) -> String {
+        format!("\u{2212}{duration}")
+    }
+
+    pub(crate) fn go_to_peak(value: i64, at: Tick) -> String {
+        format!("Rewind to the peak: {value} near {}", super::time(at))
+    }
+}
+
+pub(super) mod details {
+    use kafka_lab::ids::{Offset, Tick};
+    use kafka_lab::words::count;
+
+    pub(crate) const OFFSET_COLUMNS: [&str; 4] = ["Partition", "Committed", "Log end", "Lag"];
+    pub(crate) const PARTITIONS: &str = "Its partitions";
+
+    pub(crate) fn offsets_of(group: &str, at: Tick) -> String {
+        format!("Offsets of {group} at {}", super::time(at))
+    }
+
+    pub(crate) fn log([start, stable, high_watermark, end]: [Offset; 4], bytes: u64, segments: usize) -> String {
+        let stable = if stable < high_watermark { format!(" last stable offset {stable},") } else { String::new() };
+        let segments = count(segments, "segment");
+        format!("{bytes} bytes in {segments}. Log start {start},{stable} high watermark {high_watermark}, end {end}.")
+    }
+}
+
+pub(super) mod record {
+    use kafka_lab::cluster::{RecordKind, Slot};
+
+    pub(crate) const OFFSET: &str = "Record at offset";
+    pub(crate) const OLDER: &str = "Older record";
+    pub(crate) const NEWER: &str = "Newer record";
+    pub(crate) const KEY: &str = "key";
+    pub(crate) const VALUE: &str = "value";
+    pub(crate) const HEADER: &str = "header";
+
+    pub(crate) fn more_bytes(bytes: usize) -> String {
+        if bytes == 0 { String::new() } else { format!(" and {}", kafka_lab::words::count(bytes, "more byte")) }
+    }
+
+    pub(crate) fn status(slot: &Slot, is_replicated: bool) -> &'static str {
+        match slot {
+            Slot::Deleted => "This offset is below the log start, so its record has been deleted.",
+            Slot::Compacted => "Compaction has removed this record.",
+            Slot::NotWritten => "This replica has no record here yet.",
+            Slot::Record(_, kind) => match kind {
+                RecordKind::CommitMarker => "A marker that commits a transaction. Applications never see it.",
+                RecordKind::AbortMarker => "A marker that aborts a transaction. Applications never see it.",
+                RecordKind::Aborted => "Its transaction was aborted, so read_committed consumers skip it.",
+                RecordKind::InOpenTransaction => "Its transaction is open, so read_committed consumers wait.",
+                RecordKind::InCommittedTransaction => "Its transaction was committed.",
+                RecordKind::Plain if is_replicated => "",
+                RecordKind::Plain => "This replica's high watermark hasn't passed it yet.",
+            },
+        }
+    }
+}
+
+pub(super) mod forms {
+    pub(crate) const TOPIC: &str = "Topic";
+    pub(crate) const KEY: &str = "Key";
+    pub(crate) const VALUE: &str = "Value";
+    pub(crate) const SEND: &str = "Send one record";
+    pub(crate) const NAME: &str = "Name";
+    pub(crate) const PARTITIONS: &str = "Partitions";
+    pub(crate) const REPLICAS: &str = "Replicas";
+    pub(crate) const CREATE: &str = "Create";
+}

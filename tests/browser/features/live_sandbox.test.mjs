@@ -53,7 +53,8 @@ for (const [device, press, theme] of [["mouse", click, "light"], ["keyboard", ta
     for (const name of ["broker 4", "partition orders-5", "consumer billing-3"]) await entity(page, name).waitFor();
 
     const leaderNow = async () => (await state("partition orders-0")).match(/leader on (broker \d)/)[1];
-    const lag = async () => Number((await description(page)).match(/Group billing:.*?lag (\d+)/)[1]);
+    const lag = async () =>
+      [...(await description(page)).matchAll(/to do (\d+)/g)].reduce((sum, match) => sum + Number(match[1]), 0);
     const [leader, usualLag] = [await leaderNow(), await lag()];
     await choose(entity(page, leader), "Crash");
     await settled(page);

@@ -256,7 +256,7 @@ pub(crate) fn help(command: Option<&str>, world: &World, no_steps: Option<&str>)
     format!("{}\n{usage}", help.says)
 }
 
-fn said_of(problem: &Problem) -> String {
+pub(crate) fn said_of(problem: &Problem) -> String {
     if let Some(advice) = problem.advice() {
         return format!("{} {}: {advice}", words::COLUMN, problem.column);
     }

@@ -1,17 +1,26 @@
 //! The Kafka command that does the same as a line of a script.
 
+use kafka_lab_sim::world::World;
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+
 /// Covers the lines that the sandbox's menus write. Faults have no such command.
 #[must_use]
-pub fn kafka_equivalent(line: &str) -> Option<String> {
+pub fn kafka_equivalent(world: &World, line: &str) -> Option<String> {
     let words: Vec<_> = line.split([' ', '=']).collect();
     let (tool, flags) = match words[..] {
+        ["elect", kind, ..] if line.contains('\n') => {
+            ("leader-election", format!("--election-type {kind} --all-topic-partitions"))
+        }
+        _ if line.contains('\n') => return None,
         ["topic", name, "partitions", count, "replication.factor", factor] => {
             ("topics", format!("--create --topic {name} --partitions {count} --replication-factor {factor}"))
         }
         ["topic", name, "partitions", count] => ("topics", format!("--alter --topic {name} --partitions {count}")),
         ["delete-topic", name] => ("topics", format!("--delete --topic {name}")),
-        ["config", setting, value, "topic", name] => {
-            ("configs", format!("--alter --entity-type topics --entity-name {name} --add-config {setting}={value}"))
+        ["config", ref settings @ .., "topic", name] => {
+            let settings = settings.chunks(2).map(|pair| pair.join("=")).collect::<Vec<_>>().join(",");
+            ("configs", format!("--alter --entity-type topics --entity-name {name} --add-config {settings}"))
         }
         ["elect", kind, "partition", partition] => {
             let (name, index) = partition.rsplit_once('-')?;
@@ -20,7 +29,24 @@ pub fn kafka_equivalent(line: &str) -> Option<String> {
         ["consumer", _, "group.id", group, "topic", name] => {
             ("console-consumer", format!("--topic {name} --group {group}"))
         }
+        ["spread-replicas"] => {
+            let brokers: Vec<_> = world.brokers.keys().map(|id| world.names().resolve(id)).collect();
+            return Some(reassignment(world, &brokers.join(",")));
+        }
+        ["spread-replicas", "brokers", brokers] => return Some(reassignment(world, brokers)),
         _ => return None,
     };
-    Some(format!("kafka-{tool}.sh --bootstrap-server localhost:9092 {flags}"))
+    Some(format!("kafka-{tool}.sh {SERVER} {flags}"))
+}
+
+/// Unlike `spread-replicas`, this leaves the internal topics where they are.
+fn reassignment(world: &World, brokers: &str) -> String {
+    let topics =
+        world.user_topics().iter().map(|name| format!(r#"{{"topic":"{name}"}}"#)).collect::<Vec<_>>().join(",");
+    let tool = format!("kafka-reassign-partitions.sh {SERVER}");
+    format!(
+        "echo '{{\"version\":1,\"topics\":[{topics}]}}' > topics.json\n\
+         {tool} --generate --topics-to-move-json-file topics.json --broker-list {brokers} | tail -n 1 > plan.json\n\
+         {tool} --execute --reassignment-json-file plan.json"
+    )
 }

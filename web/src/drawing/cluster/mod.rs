@@ -13,8 +13,9 @@ mod turns;
 mod view;
 
 pub use kafka_lab::cluster::Entity;
+pub use surface::Selection;
 pub(crate) use turns::{Turn, Turns};
-pub use view::{ClusterView, Selection};
+pub use view::ClusterView;
 
 use kafka_lab::cluster::ClusterFrame;
 

@@ -4,7 +4,8 @@ use std::mem;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use kafka_lab::cluster::{ClusterFrame, Entity};
+use kafka_lab::cluster::{ClusterFrame, Entity, ReplicaRole, ReplicaRow};
+use kafka_lab::ids::BrokerId;
 use leptos::prelude::document;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
@@ -17,6 +18,15 @@ use crate::drawing::stage::element::number;
 use crate::drawing::stage::painter::Painter;
 use crate::drawing::stage::shape::{Bounds, Plane, Shape};
 use crate::platform::animation::wants_motion;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Selection {
+    pub entity: Entity,
+    /// The button that was pressed, in viewport coordinates.
+    pub anchor: Bounds,
+    /// For a partition: the broker whose replica was pressed, and the offset under the pointer.
+    pub replica: Option<(BrokerId, Option<i64>)>,
+}
 
 pub(super) struct Surface {
     painter: Painter,
@@ -90,6 +100,7 @@ impl Surface {
     }
 
     pub(super) fn select(&mut self, selected: Option<Entity>) -> Result<(), JsValue> {
+        let selected = selected.and_then(|entity| self.visible_entity(entity));
         for shown in &mut self.buttons {
             if shown.is_selected != (selected == Some(shown.button.entity)) {
                 shown.is_selected = shown.element.class_list().toggle("is-selected")?;
@@ -98,8 +109,26 @@ impl Surface {
         Ok(())
     }
 
-    pub(super) fn entity_of(&self, element: &HtmlElement) -> Option<Entity> {
-        self.buttons.iter().find(|shown| shown.element == *element).map(|shown| shown.button.entity)
+    /// `px` is the pointer's distance from the button's left edge.
+    pub(super) fn selection(&self, element: &HtmlElement, anchor: Bounds, px: f64) -> Option<Selection> {
+        let Button { entity, card, .. } = self.buttons.iter().find(|shown| shown.element == *element)?.button;
+        let replica = match (entity, card) {
+            (Entity::Partition(partition), Entity::Broker(broker)) => {
+                Some((broker, self.drawn.as_ref()?.layout.card(card)?.tile(partition)?.offset_at(px)))
+            }
+            _ => None,
+        };
+        Some(Selection { entity, anchor, replica })
+    }
+
+    /// A partition that has no button is represented by its leader.
+    fn visible_entity(&self, entity: Entity) -> Option<Entity> {
+        if self.buttons.iter().any(|shown| shown.button.entity == entity) {
+            return Some(entity);
+        }
+        let leads = |row: &ReplicaRow| row.role == ReplicaRole::Leader && Entity::Partition(row.partition) == entity;
+        let brokers = &self.drawn.as_ref()?.frame.state.brokers;
+        brokers.iter().find(|broker| broker.replicas.iter().any(leads)).map(|broker| broker.node.entity)
     }
 
     /// A button keeps its element for as long as it exists, and so keeps the focus.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab::cluster::{ClusterFrame, Entity, HOP_MS, LiveCluster, RECORDS_MAX};
+use kafka_lab::cluster::{ClusterFrame, Entity, HOP_MS, LiveCluster, RECORDS_MAX, ReplicaCounts};
 use kafka_lab::ids::{Endpoint, Tick};
 use kafka_lab_sim::scenario::Scenario;
 
@@ -101,6 +101,7 @@ fn labels_and_buttons_never_overlap_or_clip() {
         for partitions in [48, 36, 24, 16, 12, 8, 6, 4, 3, 2, 1] {
             for broker in &mut frame.state.brokers {
                 broker.replicas.retain(|at| at.partition.topic.as_str() == "t1" || at.partition.index + 1 < partitions);
+                broker.counts = ReplicaCounts { followers: broker.replicas.len(), ..ReplicaCounts::default() };
             }
             assert_legible(&frame);
         }
@@ -141,7 +142,7 @@ fn a_new_member_starts_a_rebalance() {
 
 #[test]
 fn lag_counts_the_records_that_a_group_has_not_read() {
-    let stop = "traffic checkout rate=0\nwait 1s\nfreeze mailer-1\nfreeze mailer-2";
+    let stop = "traffic checkout rate=0\nwait 6s\nfreeze mailer-1\nfreeze mailer-2";
     check(&format!("{stop}\nsend checkout topic=orders count=17 keys=9\nwait 2s"), "lag 17", "cv-warning", "froze");
 }
 
@@ -203,9 +204,9 @@ fn moving_records_cover_no_text() {
 }
 
 #[test]
-fn lag_includes_polled_records_until_they_are_processed_and_leaves_a_trend() {
+fn a_backlog_includes_polled_records_until_they_are_processed_and_leaves_a_trend() {
     let burst = "work mailer-1 ms=1000\nwork mailer-2 ms=1000\nsend checkout topic=orders count=9 key=ada";
-    assert!(play(&[SHOP, burst, "wait 2500"]).describe().contains("lag 7 (up to 9 in the last 30 s)"));
+    assert!(play(&[SHOP, burst, "wait 2500"]).describe().contains("to do 7 (up to 9 in the last 30 s)"));
     check(
         &format!("traffic checkout rate=0\n{burst}\nwait 15s"),
         "last 30 s",

@@ -9,21 +9,13 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, MouseEvent};
 
 use super::layout::rect;
-use super::surface::Surface;
+use super::surface::{Selection, Surface};
 use super::turns::{Turn, Turns};
-use crate::drawing::stage::shape::Bounds;
 use crate::platform::dom::observe_size;
 
 const WIDTH_PX_MIN: f64 = 300.0;
 /// How often the description changes during playback, in real time.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Selection {
-    pub entity: Entity,
-    /// The button that was pressed, in viewport coordinates.
-    pub anchor: Bounds,
-}
 
 /// Draws `frame` whenever it changes. It fills its parent, which must be a flex column with a definite height.
 #[component]
@@ -64,11 +56,12 @@ pub fn ClusterView(
     let on_click = move |event: MouseEvent| {
         let Some(on_select) = on_select else { return };
         let Some(button) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
-        let Some(entity) = mounted.with_value(|mounted| mounted.as_ref()?.entity_of(&button)) else { return };
+        let at = button.get_bounding_client_rect();
+        let (anchor, px) = (rect(at.x(), at.y(), at.width(), at.height()), f64::from(event.client_x()) - at.x());
+        let Some(selection) = mounted.with_value(|it| it.as_ref()?.selection(&button, anchor, px)) else { return };
         // Safari doesn't focus a button that is clicked.
         _ = button.focus();
-        let at = button.get_bounding_client_rect();
-        on_select.run(Selection { entity, anchor: rect(at.x(), at.y(), at.width(), at.height()) });
+        on_select.run(selection);
     };
     let caption = Memo::new(move |_| frame.get().caption.clone());
     let described_at = StoredValue::new(0.0);

@@ -16,6 +16,11 @@ pub(crate) fn try_statements(mut world: World, statements: &[Statement]) -> Resu
     })
 }
 
+/// Tries the statements before the first wait. What happens to later ones depends on what else is done by then.
+pub(crate) fn try_first_step(world: &World, statements: &[Statement]) -> Result<(), Refusal> {
+    try_statements(world.clone(), statements.split(|it| it.wait_ms().is_some()).next().unwrap_or_default())
+}
+
 /// The refusal in words, including any names that the statements would have introduced.
 pub(crate) fn describe_refusal(world: &World, statements: &[Statement], refusal: Refusal) -> String {
     let mut names = world.names().clone();

@@ -8,6 +8,7 @@ use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicNam
 use kafka_lab::world::{Consumer, Process, Producer, World};
 use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
+use super::deploys::rolling_deploys;
 use super::servers::{network, process, restore};
 use super::{Row, action, choice, duration, lines, row, words};
 
@@ -20,7 +21,15 @@ pub(super) fn new_producer(world: &World) -> Vec<Row> {
         return Vec::new();
     };
     let add = |topic| action(topic, format!("producer {name}\ntraffic {name} rate=5 keys={KEY_COUNT} topic={topic}"));
-    vec![row(words::WRITES_TO, world.user_topics().into_iter().map(add))]
+    let transactional = |topic| {
+        let script =
+            format!("producer {name} transactional.id={name}\ntraffic {name} rate=1 keys={KEY_COUNT} topic={topic}");
+        action(words::in_transactions(topic), script)
+    };
+    vec![
+        row(words::WRITES_TO, world.user_topics().into_iter().map(add)),
+        row("", world.user_topics().into_iter().map(transactional)).with_note(words::TRANSACTIONAL_NOTE),
+    ]
 }
 
 pub(super) fn new_group(world: &World) -> Vec<Row> {
@@ -55,6 +64,16 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     };
     let linger = |ms| choice(ms, ms == current.linger_ms, restart(ProducerSettings { linger_ms: ms, ..current }));
     let mut rows = traffic(world, producer);
+    if current.transactional_id.is_some() {
+        let call = |(label, verb)| action(label, format!("transaction {id} {verb}"));
+        rows.insert(
+            0,
+            row(
+                words::TRANSACTION,
+                [(words::BEGIN, "begin"), (words::COMMIT, "commit"), (words::ABORT, "abort")].map(call),
+            ),
+        );
+    }
     // A transaction needs acks=all.
     rows.extend(
         current.transactional_id.is_none().then(|| row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks))),
@@ -106,16 +125,21 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
     let Some(model) = members.last() else { return Vec::new() };
     let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
     let settings = ConsumerSettings { member, assigned: false, ..model.settings };
-    let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
     let name = member_name(world, &world.names().resolve(id));
-    let add = format!("consumer {name} {settings}{auto_commit} topic={}", model.topic());
+    let add = start_consumer(&name, settings, model.topic());
     let closes: Vec<_> = members.iter().filter(|member| !is_removed(member)).map(|it| remove(world, it.id)).collect();
     let actions = [
         action(words::ADD_MEMBER, lines([add].into_iter().chain(copy_handler(world, model, &name)))),
         action(words::REMOVE_MEMBER, closes.last().cloned().unwrap_or_default()),
         action(words::REMOVE_GROUP, lines(closes)),
     ];
-    [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)].into_iter().chain(writes(&members)).collect()
+    let rows = [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)];
+    rows.into_iter().chain(writes(&members)).chain(rolling_deploys(&members)).collect()
+}
+
+pub(super) fn start_consumer(id: impl Display, settings: ConsumerSettings, topic: TopicName) -> String {
+    let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
+    format!("consumer {id} {settings}{auto_commit} topic={topic}")
 }
 
 /// A new member does what the others do, with a producer and a transactional id of its own.

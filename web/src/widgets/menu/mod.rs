@@ -1,6 +1,7 @@
 //! What can be done to each part of a cluster: a pure function from a world to script lines.
 
 mod clients;
+mod deploys;
 mod servers;
 mod topics;
 #[path = "../../../content/menu.rs"]
@@ -12,8 +13,9 @@ use kafka_lab::world::World;
 use kafka_lab_sim::scenario::{Scenario, Statement};
 use leptos::prelude::*;
 
+pub(crate) use self::topics::unused_topic_name;
 use crate::drawing::cluster::Entity;
-use crate::playback::run::refusal::try_statements;
+use crate::playback::run::refusal::try_first_step;
 
 /// What a menu belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,7 +119,7 @@ fn duration(ms: u32) -> String {
 pub(crate) fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
     let mut menu = menu(world, target);
     let is_possible = |lines: &str| {
-        parse_lines(script, world, lines).is_some_and(|statements| try_statements(world.clone(), &statements).is_ok())
+        parse_lines(script, world, lines).is_some_and(|statements| try_first_step(world, &statements).is_ok())
     };
     for row in &mut menu.rows {
         row.items.retain(|item| item.is_current == Some(true) || is_possible(&item.script));

@@ -1,5 +1,6 @@
 //! Menus for brokers, controllers and the whole cluster, and the faults that clients share with them.
 
+use kafka_lab::cluster::misplaced_leaders;
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, Rack};
 use kafka_lab::world::{Process, World};
 
@@ -18,7 +19,8 @@ pub(super) fn cluster(world: &World) -> Vec<Row> {
     let restore_all = action(words::RESTORE_ALL, lines(links.chain(disks).chain(processes).chain(producers)));
     let (latency_ms, jitter_ms) = (world.network.latency_ms, world.network.jitter_ms);
     let latency = |ms| choice(duration(ms), ms == latency_ms, format!("network latency.ms={ms} jitter.ms={jitter_ms}"));
-    let rows = [row("", [restore_all, spread()]), row(words::LATENCY, [10, 100, 300].map(latency))];
+    let rows =
+        [row("", [restore_all, spread()]), elect_preferred(world), row(words::LATENCY, [10, 100, 300].map(latency))];
     rows.into_iter().chain(racks(world).into_iter().map(|rack| zone(world, rack))).collect()
 }
 
@@ -44,6 +46,7 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
     ];
     rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
+    rows.push(elect_preferred(world));
     rows.push(row("", [action(words::REMOVE, format!("remove-broker {id}"))]).with_note(words::REMOVAL_KEEPS_REPLICAS));
     rows
 }
@@ -83,6 +86,11 @@ pub(super) fn zone(world: &World, rack: Rack) -> Row {
     let lose = action(words::LOSE_ZONE, lines(alive.map(|broker| format!("crash {}", broker.id))));
     let restore = action(words::RESTORE_ZONE, lines(brokers().map(|broker| restore(world, broker.id.into()))));
     row(format!("{} {rack}", words::ZONE), [lose, restore])
+}
+
+fn elect_preferred(world: &World) -> Row {
+    let script = lines(misplaced_leaders(world).map(|id| format!("elect preferred partition={id}")));
+    row("", [action(words::ELECT_ALL_PREFERRED, script)]).with_note(words::AUTOMATIC_ELECTIONS)
 }
 
 fn spread() -> Item {

@@ -1,14 +1,18 @@
 //! Menus for topics and their partitions.
 
-use kafka_lab::ids::{Endpoint, PartitionId};
+use kafka_lab::command::{CleanupPolicy, LogSettings};
+use kafka_lab::ids::{Endpoint, PartitionId, TopicName};
 use kafka_lab::world::World;
 
-use super::{Row, action, choice, row, words};
+use super::{Row, action, choice, lines, row, words};
+
+pub(crate) fn unused_topic_name(world: &World) -> Option<&'static str> {
+    let taken = world.user_topics();
+    words::TOPIC_NAMES.into_iter().find(|name| taken.iter().all(|topic| topic.as_str() != *name))
+}
 
 pub(super) fn new_topic(world: &World) -> Vec<Row> {
-    let taken = world.user_topics();
-    let name = words::TOPIC_NAMES.into_iter().find(|name| taken.iter().all(|topic| topic.as_str() != *name));
-    let Some(name) = name else { return Vec::new() };
+    let Some(name) = unused_topic_name(world) else { return Vec::new() };
     let replicas = world.brokers.len().min(3);
     let create = |count| action(count, format!("topic {name} partitions={count} replication.factor={replicas}"));
     vec![row(words::PARTITIONS, [1, 2, 3, 6, 12].map(create))]
@@ -40,5 +44,29 @@ pub(super) fn partition(world: &World, id: PartitionId) -> Vec<Row> {
         let unclean = settings.unclean_elections.to_string();
         rows.push(setting("unclean.leader.election.enable", unclean, &["false", "true"]));
     }
+    rows.extend(known.into_iter().flat_map(|known| cleanup(world, topic, known.log.unwrap_or_default())));
     rows
+}
+
+/// Kafka only cleans closed segments, so the quick policies also close one every five seconds.
+fn cleanup(world: &World, topic: TopicName, current: LogSettings) -> [Row; 2] {
+    let default = LogSettings::default();
+    let set = |label, is_current, settings: &str| choice(label, is_current, format!("config {settings} topic={topic}"));
+    let delete = |label, retention_ms, segment_ms| {
+        let is_current = (current.cleanup, current.retention_ms) == (CleanupPolicy::Delete, retention_ms);
+        set(label, is_current, &format!("cleanup.policy=delete retention.ms={retention_ms} segment.ms={segment_ms}"))
+    };
+    let compacts = current.cleanup == CleanupPolicy::Compact;
+    let policies = [
+        delete(words::KEEP_A_WEEK, default.retention_ms, default.segment_ms),
+        delete(words::KEEP_BRIEFLY, 5_000, 5_000),
+        set(words::COMPACT, compacts, "cleanup.policy=compact segment.ms=5000 min.cleanable.dirty.ratio=0.01"),
+    ];
+    let may_delete = !compacts && (current.retention_ms < default.retention_ms || current.retention_bytes >= 0);
+    let partitions = world.partitions_of_users().into_iter().filter(|id| may_delete && id.topic == topic);
+    let checks = partitions.filter_map(|id| Some(format!("check-retention {} partition={id}", world.leader_of(id)?.0)));
+    [
+        row(words::CLEANUP, policies).with_note(words::CLEANUP_NOTE),
+        row("", [action(words::CHECK_RETENTION, lines(checks))]),
+    ]
 }

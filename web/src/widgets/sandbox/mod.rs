@@ -2,9 +2,15 @@
 
 mod clock;
 mod counters;
+mod details;
+mod forms;
+mod graphs;
 mod inspector;
+#[cfg(test)]
+mod operator_tests;
 mod page;
 mod popup;
+mod record;
 mod recorder;
 mod replay;
 mod saving;

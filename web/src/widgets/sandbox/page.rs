@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::cluster::ClusterFrame;
+use kafka_lab::cluster::{ClusterFrame, Entity};
 use kafka_lab::seam::SharedRules;
 use kafka_lab::world::World;
 use kafka_lab_shell::player::tab_of;
@@ -11,6 +11,7 @@ use leptos::prelude::*;
 
 use super::clock::use_clock;
 use super::counters::Counters;
+use super::graphs::Graphs;
 use super::inspector::Inspector;
 use super::popup::{Popup, PopupButton, PopupDialog};
 use super::recorder::split_at_changes;
@@ -119,22 +120,30 @@ fn Picture(sandbox: Sandbox) -> impl IntoView {
     let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
         (Some(shown), Some(_)) => Arc::clone(shown),
         (Some(shown), _) if !turns.is_due(Turn::ReadState) => Arc::new(sandbox.session.read().frame(Some(shown))),
-        _ => Arc::new(sandbox.session.read().frame(None)),
+        _ => {
+            let mut frame = sandbox.session.read().frame(None);
+            if let Some(record) = sandbox.selected_record() {
+                frame.state.mark(record.partition, record.offset);
+            }
+            Arc::new(frame)
+        }
     });
     let selected = Signal::derive(move || match sandbox.popup.get() {
         Some((Popup::Menu(Target::Entity(entity)), _)) => Some(entity),
         _ => sandbox.shell.pointed.get(),
     });
-    let on_select = Callback::new(move |Selection { entity, anchor }| match tab_of(entity) {
-        Some(tab) => {
+    let on_select = Callback::new(move |Selection { entity, anchor, replica }| match (tab_of(entity), entity) {
+        (Some(tab), _) => {
             sandbox.shell.tab.set(tab);
             sandbox.shell.open();
         }
-        None => sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor))),
+        (_, Entity::Partition(partition)) => sandbox.open_partition(partition, replica, anchor),
+        _ => sandbox.popup.set(Some((Popup::Menu(Target::Entity(entity)), anchor))),
     });
     let playing = Signal::derive(move || sandbox.is_running());
     view! {
         <div class="live-picture" class:is-pointed=move || sandbox.shell.pointed.get().is_some()>
+            <Graphs sandbox/>
             <ClusterView frame selected on_select playing is_live=true/>
         </div>
     }

@@ -1,5 +1,7 @@
 //! The panel that opens next to whatever was selected. On a phone, it is a sheet at the bottom.
 
+use kafka_lab::cluster::Series;
+use kafka_lab::world::World;
 use kafka_lab_shell::kafka_equivalent;
 use leptos::html::Dialog;
 use leptos::prelude::*;
@@ -7,9 +9,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, MouseEvent};
 
 use super::counters::{Counter, explanation};
+use super::record::record_viewer;
 use super::replay::Inspection;
 use super::state::Sandbox;
-use super::{SCRIPT_VIEW, words};
+use super::{SCRIPT_VIEW, details, forms, words};
 use crate::drawing::cluster::Entity;
 use crate::drawing::stage::shape::Bounds;
 use crate::platform::dom::set_style_px;
@@ -25,6 +28,7 @@ pub(super) enum Popup {
     Menu(Target),
     Starts,
     Counter(Counter),
+    Metric(Series),
 }
 
 impl Sandbox {
@@ -80,16 +84,19 @@ pub(super) fn PopupDialog(sandbox: Sandbox) -> impl IntoView {
     }
 }
 
-/// Opens below the anchor, or else above it, or else wherever it fits.
+/// Opens below the anchor, or else above it, or else beside it.
 fn show(dialog: &HtmlDialogElement, anchor: Bounds) -> Option<()> {
     dialog.show_modal().ok()?;
     let (size, viewport) = (dialog.get_bounding_client_rect(), document().document_element()?);
     let left_max = f64::from(viewport.client_width()) - size.width() - GAP_PX;
     let top_max = f64::from(viewport.client_height()) - size.height() - GAP_PX;
     let tops = [anchor.y + anchor.height + GAP_PX, anchor.y - GAP_PX - size.height()];
-    let top = tops.into_iter().find(|top| (GAP_PX..=top_max).contains(top)).unwrap_or(top_max);
-    set_style_px(dialog, "--popup-left", anchor.x.min(left_max).max(GAP_PX));
-    set_style_px(dialog, "--popup-top", top.max(GAP_PX));
+    let top = tops.into_iter().find(|top| (GAP_PX..=top_max).contains(top));
+    let sides = [anchor.x + anchor.width + GAP_PX, anchor.x - GAP_PX - size.width()];
+    let beside = sides.into_iter().find(|left| (GAP_PX..=left_max).contains(left)).unwrap_or(left_max);
+    set_style_px(dialog, "--popup-left", top.map_or(beside, |_| anchor.x.min(left_max)).max(GAP_PX));
+    set_style_px(dialog, "--popup-top", top.unwrap_or(top_max).max(GAP_PX));
+    dialog.set_scroll_top(0);
     Some(())
 }
 
@@ -97,6 +104,7 @@ fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
     match popup {
         Popup::Menu(target) => menu(sandbox, target),
         Popup::Starts => (words::START_FROM.to_owned(), starts(sandbox)),
+        Popup::Metric(series) => details::metric(sandbox, series),
         Popup::Counter(counter) => explanation(sandbox, counter),
     }
 }
@@ -116,7 +124,16 @@ fn starts(sandbox: Sandbox) -> AnyView {
 }
 
 fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
-    let menu = sandbox.session.read().menu(target);
+    let session = sandbox.session.read();
+    let (menu, world) = (session.menu(target), session.live().world());
+    let (above, below) = match target {
+        Target::Entity(Entity::Partition(id)) => (vec![record_viewer(sandbox), details::log(world, id)], None),
+        Target::Entity(Entity::Group(id)) => (vec![Some(details::offsets(world, id))], None),
+        Target::Entity(Entity::Producer(id)) => (Vec::new(), forms::send_record(sandbox, world, id)),
+        Target::Entity(Entity::Broker(id)) => (Vec::new(), details::replicas(sandbox, world, id)),
+        Target::NewTopic => (Vec::new(), Some(forms::new_topic(sandbox, world))),
+        _ => (Vec::new(), None),
+    };
     let details = match target {
         Target::Entity(Entity::Partition(id)) => Some((words::SHOW_REPLICAS, Inspection::Partition(id))),
         Target::Entity(Entity::Group(id)) => Some((words::SHOW_LANES, Inspection::Group(id))),
@@ -126,20 +143,21 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         let open = move |_| sandbox.inspect(inspection);
         view! { <button class="button primary" type="button" on:click=open>{label}</button> }
     });
-    let nothing = menu.rows.is_empty().then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
+    let nothing =
+        (menu.rows.is_empty() && below.is_none()).then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
     let choose = move |item: &Item| match item.is_current {
         Some(true) => sandbox.popup.set(None),
         _ => sandbox.choose(&item.script),
     };
-    let commands = kafka_commands(&menu.rows);
+    let commands = kafka_commands(world, &menu.rows);
     let rows = menu.rows.into_iter().map(|row| row.view(choose));
-    (menu.title, view! { {details} {nothing} {rows.collect_view()} {commands} }.into_any())
+    (menu.title, view! { {details} {above} {nothing} {rows.collect_view()} {below} {commands} }.into_any())
 }
 
-fn kafka_commands(rows: &[Row]) -> Option<AnyView> {
+fn kafka_commands(world: &World, rows: &[Row]) -> Option<AnyView> {
     let items = rows.iter().flat_map(|row| row.items.iter().map(move |item| (row, item)));
     let entries = items.filter(|(_, item)| item.is_current != Some(true)).filter_map(|(row, item)| {
-        let command = kafka_equivalent(&item.script)?;
+        let command = kafka_equivalent(world, &item.script)?;
         let label = if row.label.is_empty() { item.label.clone() } else { format!("{}: {}", row.label, item.label) };
         Some(view! { <dt>{label}</dt><dd><code>{command}</code></dd> })
     });

@@ -10,7 +10,7 @@ use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::scenario::{Scenario, Statement};
 
 use super::simulation::{OpenJournal, Simulation, Terminals};
-use crate::playback::run::refusal::try_statements;
+use crate::playback::run::refusal::try_first_step;
 use crate::widgets::menu::{Menu, Target, parse_lines, possible_menu};
 
 pub(super) struct Session {
@@ -124,7 +124,7 @@ impl Session {
 
     /// Applies all of the statements as one change, or none of them. The clock may end up earlier.
     pub(super) fn act(&mut self, statements: &[Statement]) -> Result<(), Refusal> {
-        try_statements(self.live().world().clone(), statements)?;
+        try_first_step(self.live().world(), statements)?;
         self.begin_change();
         let Simulation { live, terminals } = &mut self.simulation;
         match terminals {

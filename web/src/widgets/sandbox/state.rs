@@ -10,6 +10,7 @@ use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::popup::Popup;
+use super::record::RecordLocation;
 use super::replay::{Excerpt, Inspection, Replay, percent};
 use super::saving::Saving;
 use super::session::Session;
@@ -17,11 +18,14 @@ use super::shell::ShellState;
 use super::words;
 use crate::drawing::stage::shape::Bounds;
 use crate::platform::animation::wants_motion;
+use crate::platform::dom::matches_media;
 use crate::platform::parts;
 use crate::platform::parts::{with_linked_rules, with_rules};
 use crate::platform::route::{Query, Route};
 use crate::playback::run::refusal::describe_refusal;
 use crate::widgets::menu::words as menu_words;
+
+const ROOM_FOR_GRAPHS: &str = "(min-width: 48rem) and (min-height: 50rem)";
 
 /// A jump of the clock that takes several frames to simulate.
 #[derive(Clone, Copy)]
@@ -40,6 +44,9 @@ pub(super) struct Sandbox {
     pub seeking: RwSignal<Option<Seek>>,
     /// With the bounds of what opened it, in the viewport.
     pub popup: RwSignal<Option<(Popup, Bounds)>>,
+    /// The record that a partition's popup shows.
+    pub record: RwSignal<Option<RecordLocation>>,
+    pub has_graphs: RwSignal<bool>,
     /// Prepares the `excerpt` that the inspector shows.
     pub replay: RwSignal<Option<Replay>>,
     pub excerpt: RwSignal<Option<Excerpt>>,
@@ -61,6 +68,8 @@ impl Sandbox {
             speed: RwSignal::new(1.0),
             seeking: RwSignal::new(None),
             popup: RwSignal::new(None),
+            record: RwSignal::new(None),
+            has_graphs: RwSignal::new(cfg!(feature = "csr") && matches_media(ROOM_FOR_GRAPHS)),
             replay: RwSignal::new(None),
             excerpt: RwSignal::new(None),
             recording_from: RwSignal::new(None),

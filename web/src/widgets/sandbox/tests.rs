@@ -20,11 +20,11 @@ use crate::playback::run::refusal::try_statements;
 use crate::widgets::menu::{Target, menu, parse_lines};
 use crate::widgets::terminal::help;
 
-fn act(session: &mut Session, lines: &str) {
+pub(super) fn act(session: &mut Session, lines: &str) {
     session.act(&session.parse(lines).unwrap()).unwrap();
 }
 
-fn targets(world: &World) -> Vec<Target> {
+pub(super) fn targets(world: &World) -> Vec<Target> {
     let toolbar = [Target::Cluster, Target::NewBroker, Target::NewTopic, Target::NewProducer, Target::NewGroup];
     let mut all: Vec<_> = world.brokers.values().filter_map(|broker| broker.rack).take(1).map(Entity::Zone).collect();
     all.extend(world.brokers.keys().copied().map(Entity::Broker));
@@ -50,7 +50,7 @@ fn inspect(session: &Session, inspection: Inspection) -> Excerpt {
 }
 
 /// Plays the session's link as the command-line program does.
-fn assert_equals_its_link(session: &Session) -> Run {
+pub(super) fn assert_equals_its_link(session: &Session) -> Run {
     let (live, text) = (session.live(), session.live().scenario().to_string());
     let address = format!("?live={}&ms={}", link::write_document(&text), live.now().0);
     let run = shared_run::read_live(&address).unwrap().shared.unwrap().scenario.play();
@@ -62,7 +62,7 @@ fn assert_equals_its_link(session: &Session) -> Run {
 }
 
 /// A starting point with small internal topics, which makes it quicker to check.
-fn small_start(index: usize) -> Session {
+pub(super) fn small_start(index: usize) -> Session {
     let cluster = "cluster offsets.topic.num.partitions=3 transaction.state.log.num.partitions=1";
     Session::start(&STARTS[index].script.replace("cluster", cluster), None)
 }

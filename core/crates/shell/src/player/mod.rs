@@ -130,11 +130,25 @@ impl Player {
     }
 
     /// Adds an action at the cluster's time. The clock ends up at or before that time.
+    ///
+    /// A script's `wait` lines schedule the lines that follow them.
     pub fn insert(&mut self, live: &mut LiveCluster, action: Action) {
-        let at = live.now();
-        let index = self.journal.entries.partition_point(|entry| entry.at <= at);
-        self.journal.entries.insert(index, Entry { at, action });
-        self.resume(live, index, at);
+        let (now, entries) = (live.now(), &mut self.journal.entries);
+        let index = entries.partition_point(|entry| entry.at <= now);
+        let mut add = |at, action| entries.insert(entries.partition_point(|it| it.at <= at), Entry { at, action });
+        if let Action::Script(script) = &action {
+            let (mut at, lines) = (now, script.lines().collect::<Vec<_>>());
+            for step in lines.chunk_by(|a, b| !a.starts_with("wait ") && !b.starts_with("wait ")) {
+                if step[0].starts_with("wait ") {
+                    at = at.plus_ms(Scenario::parse(step[0]).scenario.duration_ms());
+                } else {
+                    add(at, Action::Script(step.join("\n")));
+                }
+            }
+        } else {
+            add(now, action);
+        }
+        self.resume(live, index, now);
     }
 
     /// Goes back to an earlier version of the journal. The clock ends up at or before the first difference.

@@ -327,6 +327,16 @@ impl Coordinated {
         }
     }
 
+    /// The id and client id of a member that a rebalance is waiting for.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn awaited_member(&self) -> Option<(&str, &str)> {
+        match &self.group {
+            EitherGroup::Classic(group) => group.awaited_member(),
+            EitherGroup::Consumer(group) => group.awaited_member(),
+        }
+    }
+
     pub(crate) fn describe(&self, name: &str, names: &Names) -> GroupDescription {
         let listing = |is_classic, protocol_type: &str| GroupListing {
             group_id: name.to_owned(),

@@ -1,7 +1,8 @@
 //! The recent past, which a world doesn't remember: elections, truncations, faults and records on the move.
 
+use super::log_changes::LogChanges;
 use super::transfers::Transfers;
-use super::{Entity, Source, TREND_SAMPLES};
+use super::{Entity, History, Source, TREND_SAMPLES};
 use crate::command::Link;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::groups::{GroupPhase, GroupTurn};
@@ -12,13 +13,16 @@ use crate::world::World;
 use std::collections::BTreeMap;
 
 /// How long something counts as recent.
-const RECENT_MS: i64 = 8_000;
+pub(super) const RECENT_MS: i64 = 8_000;
 const CHANGES_MAX: usize = 256;
 
 /// A fold over a run's events. Its size doesn't grow with the run.
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
     pub(super) transfers: Transfers,
+    /// Only a live cluster samples it.
+    pub history: History,
+    pub(super) log_changes: LogChanges,
     changes: Vec<(Tick, Change)>,
     leaders: BTreeMap<PartitionId, BrokerId>,
     trends: Vec<(Entity, Vec<i64>)>,
@@ -52,6 +56,11 @@ impl Activity {
     pub fn push(&mut self, event: &Event) {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         self.transfers.push(event, partition);
+        self.history.push(event);
+        // In a finished run, every record is sent by a command, so none of them stands out.
+        if !(self.history.is_empty() && matches!(event.kind, EventKind::Commanded(_))) {
+            self.log_changes.push(event, partition, |broker| self.leaders.get(&partition) == Some(&broker));
+        }
         match &event.kind {
             EventKind::ClusterStarted(settings) => {
                 for (partition, replicas) in first_partitions(settings) {
@@ -96,6 +105,10 @@ impl Activity {
     /// player must set each frame's `now` to that clock too.
     pub fn set_playback_time(&mut self, time: Tick) {
         self.transfers.playback_time = Some(time);
+    }
+
+    pub(super) fn has_changed_since(&self, time: Tick) -> bool {
+        self.changes.last().is_some_and(|(at, _)| *at >= time)
     }
 
     /// Newest first.

@@ -1,18 +1,76 @@
 //! Brokers and the replicas that they hold.
 
 use super::activity::Change;
-use super::{BrokerBox, Cell, Health, KeyHash, Note, PARTITIONS_MAX, RECORDS_MAX, ReplicaRole, ReplicaRow, Source};
-use crate::bytes::Record;
-use crate::ids::{BrokerId, LeaderEpoch, Offset};
+use super::records::{log_size_bytes, records_from};
+use super::{
+    BrokerBox, Cell, Health, Note, PARTITIONS_MAX, RECORDS_MAX, ReplicaCounts, ReplicaRole, ReplicaRow, Source,
+};
+use crate::command::CleanupPolicy;
+use crate::ids::{BrokerId, PartitionId};
 use crate::state::Known;
 use crate::world::{
-    Broker, BrokerView, HEARTBEAT_INTERVAL_MS, PartitionView, Process, ReplicaLog, Role, SESSION_TIMEOUT_MS,
+    Broker, BrokerView, HEARTBEAT_INTERVAL_MS, PartitionView, Process, Role, SESSION_TIMEOUT_MS, World,
 };
 
 /// A follower is always briefly behind. It is only pointed out once the first record that it lacks is this old.
 const LAGGING_MS: i64 = 500;
+/// Likewise for an open transaction.
+const OPEN_TRANSACTION_MS: i64 = 1_000;
 
-impl<'a> Source<'a> {
+#[derive(Clone, Copy)]
+pub(super) enum PartitionHealth {
+    Healthy,
+    UnderReplicated,
+    Offline,
+}
+
+impl PartitionHealth {
+    /// As in Kafka's metrics, a replica that is still being added isn't missing.
+    pub(super) fn of(Known { partition, .. }: &Known) -> Self {
+        match partition.leader {
+            None if partition.is_known() => PartitionHealth::Offline,
+            _ if partition.isr.len() + partition.adding.len() < partition.replicas.len() => {
+                PartitionHealth::UnderReplicated
+            }
+            _ => PartitionHealth::Healthy,
+        }
+    }
+}
+
+/// The active controller's metadata for a partition, or else the newest that anyone has.
+#[must_use]
+pub fn metadata(view: PartitionView<'_>) -> Option<&Known> {
+    match view.world.active_controller() {
+        Some(controller) => view.state.known.get(&controller.id.into()),
+        None => view.state.known.values().max_by_key(|known| known.partition.partition_epoch),
+    }
+}
+
+/// The partitions that a preferred election would give another leader.
+pub fn misplaced_leaders(world: &World) -> impl Iterator<Item = PartitionId> {
+    world.partitions_of_users().into_iter().filter(|id| {
+        metadata(world.partition(*id)).is_some_and(|Known { partition, .. }| {
+            partition
+                .replicas
+                .first()
+                .is_some_and(|first| partition.leader != Some(*first) && partition.isr.contains(first))
+        })
+    })
+}
+
+impl ReplicaCounts {
+    fn add(&mut self, broker: BrokerId, known: &Known) {
+        *match (PartitionHealth::of(known), known.partition.leader == Some(broker)) {
+            (PartitionHealth::Offline, _) => &mut self.offline,
+            (PartitionHealth::Healthy, true) => &mut self.healthy_leaders,
+            (PartitionHealth::UnderReplicated, true) => &mut self.under_replicated_leaders,
+            _ if known.partition.isr.contains(&broker) => &mut self.followers,
+            _ => &mut self.out_of_sync,
+        } += 1;
+    }
+}
+
+impl Source<'_> {
     pub(super) fn brokers(self) -> Vec<BrokerBox> {
         let mut boxes: Vec<BrokerBox> = Vec::new();
         for broker in self.world.brokers.values() {
@@ -35,12 +93,13 @@ impl<'a> Source<'a> {
         if node.health == Health::Up {
             node.notes.extend(self.workload(id));
         }
-        let (mut replicas, mut hidden) = (Vec::new(), 0);
+        let (mut replicas, mut counts, mut hidden) = (Vec::new(), ReplicaCounts::default(), 0);
         for (index, partition) in self.partitions.iter().enumerate() {
             let view = self.world.partition(*partition);
-            let Some(known) = self.metadata(view).filter(|known| known.partition.replicas.contains(&id)) else {
+            let Some(known) = metadata(view).filter(|known| known.partition.replicas.contains(&id)) else {
                 continue;
             };
+            counts.add(id, known);
             if index >= PARTITIONS_MAX {
                 hidden += 1;
             } else if let Some(replica) = view.broker(id) {
@@ -48,7 +107,7 @@ impl<'a> Source<'a> {
             }
         }
         node.notes.extend((hidden > 0).then_some(Note::NotDrawn(hidden)));
-        BrokerBox { node, zone: broker.rack, replicas }
+        BrokerBox { node, zone: broker.rack, replicas, counts }
     }
 
     fn workload(self, id: BrokerId) -> impl Iterator<Item = Note> {
@@ -65,12 +124,28 @@ impl<'a> Source<'a> {
         (slow_ms > 0).then_some(Note::SlowDisk(slow_ms)).into_iter().chain([Note::Leads { partitions, internal }])
     }
 
-    /// The active controller's metadata for a partition, or else the newest that anyone has.
-    pub(super) fn metadata(self, view: PartitionView<'a>) -> Option<&'a Known> {
-        match self.world.active_controller() {
-            Some(controller) => view.state.known.get(&controller.id.into()),
-            None => view.state.known.values().max_by_key(|known| known.partition.partition_epoch),
+    /// What a leader says about its log, as long as its replicas give no cause for concern.
+    fn log_note(self, partition: PartitionId, known: &Known, leader: BrokerView<'_>) -> Option<Note> {
+        let (log, last_stable) = (&leader.log, leader.last_stable_offset());
+        if last_stable < leader.high_watermark && self.age_ms(partition, last_stable) > OPEN_TRANSACTION_MS {
+            return Some(Note::OpenTransaction(last_stable.0));
         }
+        let is_compacted = known.log.is_some_and(|settings| settings.cleanup != CleanupPolicy::Delete);
+        (is_compacted || log.log_start.0 > 0).then(|| Note::Retained {
+            is_compacted,
+            log_start: log.log_start.0,
+            size_bytes: log_size_bytes(log),
+        })
+    }
+
+    fn recent_note(self, replica: (PartitionId, BrokerId), leads: bool) -> Option<Note> {
+        self.activity.recent(self.now).find_map(|change| match change {
+            Change::Elected { partition, new, .. } if leads && (partition, new) == replica => Some(Note::NewLeader),
+            Change::Truncated { partition, broker, records, to } if (partition, broker) == replica => {
+                Some(Note::Truncated { records, to })
+            }
+            _ => None,
+        })
     }
 
     /// An in-sync follower that is holding back the high watermark.
@@ -99,15 +174,7 @@ impl<'a> Source<'a> {
         let mut notes = Vec::new();
         let lost = Some(self.summarizer.lost_in(view.id)).filter(|lost| *lost > 0);
         notes.extend(lost.filter(|_| metadata.leader.is_none_or(|id| id == replica.id)).map(Note::Lost));
-        notes.extend(self.activity.recent(self.now).find_map(|change| match change {
-            Change::Elected { partition, new, .. } if (new, partition) == (replica.id, view.id) => {
-                (role == ReplicaRole::Leader).then_some(Note::NewLeader)
-            }
-            Change::Truncated { partition, broker, records, to } if (broker, partition) == (replica.id, view.id) => {
-                Some(Note::Truncated { records, to })
-            }
-            _ => None,
-        }));
+        notes.extend(self.recent_note((view.id, replica.id), role == ReplicaRole::Leader));
         let (in_sync, replicas) = (metadata.isr.len(), metadata.replicas.len());
         notes.extend(match role {
             ReplicaRole::Leader if in_sync < known.min_in_sync() => Some(Note::BelowMinIsr),
@@ -121,28 +188,27 @@ impl<'a> Source<'a> {
             ReplicaRole::InSync => None,
         });
 
-        let tail = records_from(&replica.log, target_end.plus(-i64::from(RECORDS_MAX))).map(|(epoch, record)| Cell {
-            offset: record.offset.0,
-            key: KeyHash::of(record),
-            diverged: leader.is_some_and(|(_, leading)| epoch < leading.epoch && record.offset >= leading.epoch_start),
+        if matches!(notes[..], [Note::Isr { .. }]) && in_sync == replicas {
+            let recent = self.activity.log_changes.note(view.id, self.now);
+            notes.splice(..0, recent.into_iter().chain(self.log_note(view.id, known, replica)));
+        }
+
+        let tail = records_from(&replica.log, target_end.plus(-i64::from(RECORDS_MAX))).map(|(batch, record)| {
+            let diverged =
+                leader.is_some_and(|(_, it)| batch.leader_epoch() < it.epoch && record.offset >= it.epoch_start);
+            Cell::new(&replica.log, batch, record, diverged)
         });
         ReplicaRow {
             partition: view.id,
             role,
+            log_start: replica.log.log_start.0,
             log_end: log_end.0,
             target_end: target_end.0,
             high_watermark: replica.high_watermark.0,
+            last_stable_offset: replica.last_stable_offset().0,
             tail: tail.collect(),
+            marked: self.activity.log_changes.sent_offset(view.id, self.now),
             notes,
         }
     }
-}
-
-pub(super) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (LeaderEpoch, &Record)> {
-    let from = from.max(log.log_start);
-    log.batches_from(from).flat_map(move |stored| {
-        let records = &stored.batch.records;
-        let first = records.partition_point(|record| record.offset < from);
-        records[first..].iter().map(|record| (stored.leader_epoch(), record))
-    })
 }

@@ -1,15 +1,25 @@
 //! The caption: the latest change, or else the worst thing that is still wrong.
 
 use super::activity::{Change, Transition};
+use super::brokers::{metadata, misplaced_leaders};
 use super::words::{full_name, partition_list};
-use super::{ClusterState, Entity, Health, Node, Note, ReplicaRole, Source};
-use crate::ids::{BrokerId, Endpoint, PartitionId};
+use super::{Client, ClusterState, Entity, Health, Node, Note, ReplicaRole, Source};
+use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId};
+use crate::rules::last_stable_offset::Unstable;
 use crate::words::{count, sentence_case};
+
+pub(super) const IMBALANCE: &str = " A preferred election would move some leaders back.";
 
 impl Source<'_> {
     pub(super) fn caption(self, state: &ClusterState, lost: usize) -> String {
         let latest = self.activity.recent(self.now).next().map(|change| self.describe_change(change, state));
-        let text = sentence_case(latest.or_else(|| self.problem(state)).unwrap_or_else(|| self.overview(state)));
+        let routine =
+            self.activity.log_changes.caption(self.now).filter(|(at, _)| !self.activity.has_changed_since(*at));
+        let text = match routine {
+            Some((_, text)) => self.problem(state).unwrap_or(text),
+            None => latest.or_else(|| self.problem(state)).unwrap_or_else(|| self.overview(state)),
+        };
+        let text = sentence_case(text);
         if lost == 0 { text } else { format!("{text} Records lost so far: {lost}.") }
     }
 
@@ -38,9 +48,32 @@ impl Source<'_> {
             Change::Truncated { partition, broker, records, .. } => {
                 format!("broker {broker} truncated its copy of {partition}, dropping {}.", count(records, "record"))
             }
-            Change::Rebalancing(id) => format!("group {} is rebalancing its partitions among its members.", group(id)),
+            Change::Rebalancing(id) => self.describe_rebalance(id),
             Change::Rebalanced(id) => format!("group {} has assigned its partitions to its members.", group(id)),
         }
+    }
+
+    fn describe_rebalance(self, id: GroupIndex) -> String {
+        let group = self.world.names().resolve(id);
+        match self.awaited_member(id) {
+            Some((name, Some(_))) => {
+                format!("{name} restarted without leaving, so group {group} is waiting for its old session to expire.")
+            }
+            Some((name, None)) => format!("group {group} is rebalancing, and is waiting for {name}."),
+            None => format!("group {group} is rebalancing its partitions among its members."),
+        }
+    }
+
+    /// Why a `read_committed` consumer has stopped, if an open transaction is the reason.
+    fn open_transaction(self, client: &Client) -> Option<String> {
+        let Entity::Member(id) = client.node.entity else { return None };
+        let mut delayed = client.backlog.delayed.iter().filter(|_| client.node.notes.contains(&Note::ReadsCommitted));
+        delayed.find_map(|partition| {
+            let (first, Unstable::Open(_)) = self.world.leader_of(*partition)?.1.first_unstable? else { return None };
+            let name = client.node.full_name();
+            (self.world.partition(*partition).place(id)?.position >= first)
+                .then(|| format!("an open transaction holds {name} at the last stable offset, {first} in {partition}."))
+        })
     }
 
     fn describe_election(self, partition: PartitionId, old: BrokerId, new: BrokerId) -> String {
@@ -53,6 +86,9 @@ impl Source<'_> {
 
     fn problem(self, state: &ClusterState) -> Option<String> {
         if let Some(node) = state.nodes().find(|node| node.session.is_some()) {
+            if let Entity::Group(id) = node.entity {
+                return Some(self.describe_rebalance(id));
+            }
             return Some(format!("no heartbeats are arriving from {}.{}", node.full_name(), outlook(node)));
         }
         if !state.controllers.is_empty() && self.world.active_controller().is_none() {
@@ -79,7 +115,7 @@ impl Source<'_> {
             let (name, partitions) = (client.node.full_name(), partition_list(&client.backlog.delayed));
             return Some(match client.node.entity {
                 Entity::Producer(_) => format!("{name} is still waiting to deliver records to {partitions}."),
-                _ => format!("{name} is lagging behind."),
+                _ => self.open_transaction(client).unwrap_or_else(|| format!("{name} is lagging behind.")),
             });
         }
         let fault = state.nodes().find_map(|node| {
@@ -98,7 +134,7 @@ impl Source<'_> {
     }
 
     fn overview(self, state: &ClusterState) -> String {
-        let mut metadata = self.partitions.iter().filter_map(|id| self.metadata(self.world.partition(*id)));
+        let mut metadata = self.partitions.iter().filter_map(|id| metadata(self.world.partition(*id)));
         let text = if state.brokers.is_empty() {
             "there is no cluster yet."
         } else if self.partitions.is_empty() {
@@ -108,7 +144,7 @@ impl Source<'_> {
         } else {
             "every partition has a leader, but not every replica is in sync."
         };
-        text.into()
+        text.to_owned() + misplaced_leaders(self.world).next().map_or("", |_| IMBALANCE)
     }
 }
 

@@ -1,19 +1,45 @@
 //! Producers, consumers and groups.
 
-use super::brokers::records_from;
-use super::{Activity, Backlog, Client, Countdown, Entity, Group, Health, KeyHash, Node, Note, RECORDS_MAX, Source};
+use super::offsets::committed_lag;
+use super::records::{readable_replica, records_from};
+use super::{
+    Activity, Backlog, Client, Countdown, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX, Source,
+};
 use crate::bytes::Record;
+use crate::command::{GroupProtocol, Membership};
 use crate::groups::GroupPhase;
 use crate::groups::member::{Member, Step};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId};
 use crate::state::Place;
 use crate::summary::Summarizer;
+use crate::transactions::ProducerStep;
 use crate::world::{Consumer, Process, Producer, World};
 use kafka_lab_sim::application::{DatabaseRole, SaveMode};
 
 const DELAYED_MS: i64 = 1_000;
 /// Under the consumer protocol the coordinator sets the interval, so no heartbeat counts as overdue before this.
 const HEARTBEAT_MS_MIN: u32 = 5_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RebalanceProtocol {
+    Eager,
+    Cooperative,
+    /// KIP-848.
+    Consumer,
+}
+
+impl RebalanceProtocol {
+    pub const ALL: [Self; 3] = [Self::Eager, Self::Cooperative, Self::Consumer];
+
+    #[must_use]
+    pub fn of(member: Membership) -> Self {
+        match member.protocol {
+            GroupProtocol::Consumer => Self::Consumer,
+            GroupProtocol::Classic if member.strategies.are_cooperative() => Self::Cooperative,
+            GroupProtocol::Classic => Self::Eager,
+        }
+    }
+}
 
 impl Backlog {
     fn add<'a>(&mut self, partition: PartitionId, count: i64, records: impl Iterator<Item = &'a Record>, age_ms: i64) {
@@ -25,7 +51,7 @@ impl Backlog {
     }
 }
 
-/// The lag on a group's card. `None` if it has no card, or has no position in a partition that has records.
+/// The lag on a group's card in a lesson. `None` without a card, or a position in each partition with records.
 pub(crate) fn group_lag(world: &World, summarizer: &Summarizer, id: GroupIndex) -> Option<i64> {
     let (activity, partitions) = (&Activity::default(), &world.partitions_of_users());
     let source = Source { world, activity, summarizer, now: world.tick, partitions };
@@ -41,7 +67,7 @@ pub(crate) fn group_lag(world: &World, summarizer: &Summarizer, id: GroupIndex) 
     (!positions.is_empty()).then_some(lag.records)
 }
 
-fn open_consumers(world: &World) -> impl Iterator<Item = &Consumer> {
+pub(super) fn open_consumers(world: &World) -> impl Iterator<Item = &Consumer> {
     world.consumers.values().filter(|consumer| consumer.process() != Process::Down { clean: true })
 }
 
@@ -71,6 +97,13 @@ impl Source<'_> {
         node.notes.extend(producer.blocked_send().map(|_| Note::Blocked));
         node.notes.extend((producer.given_up > 0).then_some(Note::Failed(producer.given_up)));
         node.notes.extend(self.application_notes(producer));
+        // A handler's transactions are too brief to follow.
+        let transaction = producer.transacting.as_ref().filter(|_| self.world.handler_with(producer.id).is_none());
+        node.notes.extend(transaction.and_then(|it| match it.client.step() {
+            ProducerStep::Ready => Some(Note::InTransaction(false)),
+            ProducerStep::InTransaction => Some(Note::InTransaction(true)),
+            _ => None,
+        }));
         let saves_only = matches!(producer.database_role(), Some((_, DatabaseRole::Saves(SaveMode::Outbox))));
         let is_used = |partition: &PartitionId| {
             let to = producer.traffic().map(|it| it.to).filter(|to| to.topic == partition.topic && !saves_only);
@@ -121,10 +154,38 @@ impl Source<'_> {
             None | Some((GroupPhase::Empty, _)) => Note::Empty,
             Some(_) => Note::Rebalancing,
         }];
+        let members_use = |protocol: &RebalanceProtocol| {
+            consumers
+                .iter()
+                .any(|it| !it.settings.assigned && it.settings.member.map(RebalanceProtocol::of) == Some(*protocol))
+        };
+        notes.extend(RebalanceProtocol::ALL.into_iter().filter(members_use).map(Note::Protocol));
         notes.extend((unread > 0).then_some(Note::Unread(unread)));
+        let departed = self.awaited_member(id).and_then(|(name, session)| Some((name, session?)));
+        let session = departed.as_ref().map(|(_, session)| *session);
+        notes.extend(departed.map(|(name, _)| Note::AwaitsOldProcess(name)));
+        let committed = committed_lag(self.world, id);
+        lag.counter = LagCounter::Committed(committed);
+        let lacks_commit =
+            |at: &&PartitionId| !self.world.partition(**at).state.committed.contains_key(&GroupId::Named(id));
+        let uncounted = lag.delayed.iter().filter(lacks_commit).count();
+        notes.extend((committed.is_some() && uncounted > 0).then_some(Note::WithoutCommit(uncounted)));
         let name = format!("group {}", self.world.names().resolve(id));
-        let node = Node { entity: Entity::Group(id), name, health: Health::Up, notes, session: None };
+        let node = Node { entity: Entity::Group(id), name, health: Health::Up, notes, session };
         Group { node: Some(node), members, lag }
+    }
+
+    /// The client that a rebalance is waiting for. If it has since restarted, this also has its old session.
+    pub(super) fn awaited_member(self, group: GroupIndex) -> Option<(String, Option<Countdown>)> {
+        let coordinated = self.world.brokers.get(&self.world.coordinator_of(group)?)?.groups.get(&group)?;
+        let (id, client) = coordinated.awaited_member()?;
+        let name = self.world.names().resolve(client);
+        let has_restarted = open_consumers(self.world).any(|consumer| {
+            consumer.membership.as_ref().is_some_and(|it| !it.member.id.is_empty() && it.member.id != id)
+                && self.name(consumer.id.into()) == name
+        });
+        let session = coordinated.session(id).filter(|_| has_restarted);
+        Some((name, session.and_then(|session| self.countdown(Health::Crashed, session, 0))))
     }
 
     /// Each subscribed partition, whether a member owns it, and how far the group has got in it.
@@ -162,6 +223,7 @@ impl Source<'_> {
                 Some(Step::Joining | Step::Syncing) if assigned.is_empty() => Note::Joining,
                 _ => Note::Assigned(assigned),
             });
+            node.notes.extend(consumer.settings.reads_committed.then_some(Note::ReadsCommitted));
             node.notes.extend((consumer.busy_until > self.now.plus_ms(DELAYED_MS)).then_some(Note::Busy));
         }
         node.notes.extend(consumer.handler().into_iter().flat_map(|handler| self.handler_notes(handler)));
@@ -184,10 +246,9 @@ impl Source<'_> {
     }
 
     fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
-        let view = self.world.partition(partition);
-        let furthest = || view.state.replicas.values().max_by_key(|replica| replica.high_watermark);
-        let replica = view.leader().map(|(leader, _)| leader.replica).or_else(furthest);
-        let (Some(replica), Some(position)) = (replica, position) else { return };
+        let (Some((_, replica)), Some(position)) = (readable_replica(self.world.partition(partition)), position) else {
+            return;
+        };
         let end = replica.high_watermark;
         let records = records_from(&replica.log, position).map(|(_, record)| record);
         lag.add(

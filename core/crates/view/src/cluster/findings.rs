@@ -44,7 +44,7 @@ fn harm(finding: &Finding) -> Option<String> {
         (FindingKind::Reordered, _) => "out of order",
         (FindingKind::Stuck, _) => return Some("stuck".into()),
         (_, Cause::IdleMembers { idle, .. }) => return Some(format!("{idle} idle")),
-        (_, Cause::MarkerLag { lag }) => return Some(format!("committed lag {lag}")),
+        (_, Cause::MarkerLag { lag }) => return Some(format!("marker lag {lag}")),
         _ => return None,
     };
     Some(format!("{} {what}", finding.records))

@@ -1,6 +1,7 @@
 //! Adapts a cluster frame to a lesson, which has a subject and hasn't explained every term yet.
 
-use super::{ClusterFrame, ClusterState, Entity, Node, Note, ReplicaRole};
+use super::caption::IMBALANCE;
+use super::{ClusterFrame, ClusterState, Entity, LagCounter, Node, Note, ReplicaRole};
 use crate::frame::{Term, Terms};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +23,10 @@ impl ClusterFrame {
     pub fn adapt_to(&mut self, lesson: Lesson) {
         let (state, knows) = (&mut self.state, |term| lesson.terms.contains(term));
         let simplify_notes = |notes: &mut Vec<Note>| {
-            notes.retain(|note| term_of(note).is_none_or(knows));
+            notes.retain(|note| {
+                !matches!(note, Note::Protocol(_) | Note::WithoutCommit(_) | Note::ReadsCommitted)
+                    && term_of(note).is_none_or(knows)
+            });
             for note in notes {
                 if let Note::Leads { internal, .. } = note {
                     *internal = 0;
@@ -43,7 +47,10 @@ impl ClusterFrame {
         state.producers.iter_mut().for_each(|producer| simplify(&mut producer.node));
         for group in &mut state.groups {
             group.node.iter_mut().chain(group.members.iter_mut().map(|member| &mut member.node)).for_each(simplify);
+            let backlogs = group.members.iter_mut().map(|member| &mut member.backlog).chain([&mut group.lag]);
+            backlogs.for_each(|backlog| backlog.counter = LagCounter::Lag);
         }
+        self.caption = self.caption.replace(IMBALANCE, "");
         // Computed captions speak of leaders and in-sync replicas.
         if !knows(Term::InSyncReplicas) {
             self.caption.clear();

@@ -5,12 +5,12 @@
 
 mod compat;
 
-use super::{ClusterFrame, TREND_INTERVAL_MS};
-use crate::command::Script;
+use super::{ClusterFrame, SAMPLE_INTERVAL_MS, Sample, TREND_INTERVAL_MS};
+use crate::command::{Command, Script};
 use crate::event::Event;
 use crate::fold::Fold;
 use crate::ids::Tick;
-use crate::scenario::{Scenario, Statement};
+use crate::scenario::{Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::summary::Summarizer;
 use crate::timeline::{LiveRun, Run};
@@ -121,6 +121,12 @@ impl LiveCluster {
         ClusterFrame { now, state, transfers: self.state.fold.activity.transfers.unfinished(now), caption }
     }
 
+    /// The metrics from time 0 until now.
+    #[must_use]
+    pub fn samples(&self) -> Vec<Sample> {
+        self.state.fold.activity.history.samples(self.world(), self.now())
+    }
+
     /// Whether the clock can't advance, for lack of memory or because a custom rule failed.
     #[must_use]
     pub fn is_at_limit(&self) -> bool {
@@ -145,22 +151,33 @@ impl LiveCluster {
         self.jump_towards(to);
         while self.now() < to && !self.is_at_limit() {
             let now = self.now();
-            // Both wait until the clock leaves a time, because commands can be inserted there until then.
+            // These wait until the clock leaves a time, because commands can be inserted there until then.
             if now.0 % CHECKPOINT_MS == 0 {
                 self.save_checkpoint();
             }
             if now.0 % TREND_INTERVAL_MS == 0 {
                 self.state.fold.activity.sample_backlogs(self.state.run.world(), &self.state.fold.summarizer, now);
             }
+            if now.0 % SAMPLE_INTERVAL_MS == 0 {
+                self.state.fold.activity.history.sample(self.state.run.world(), now);
+            }
             let next = to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS));
             play(&mut self.state.playhead(&mut self.scenario), next);
         }
     }
 
-    /// Executes statements now. Later ones stay in the scenario, and keep their times.
+    /// Executes statements now, or after the waits that precede them. Those already in the scenario keep their times.
     pub fn execute(&mut self, statements: &[Statement]) {
         let mut head = self.edit();
-        head.run.insert(head.scenario, statements);
+        let (immediate, later) = statements.split_at(statements.iter().take_while(|it| it.wait_ms().is_none()).count());
+        head.run.insert(head.scenario, immediate);
+        let mut at = head.run.now();
+        for statement in later {
+            match statement.wait_ms() {
+                Some(ms) => at = at.plus_ms(ms.into()),
+                None => schedule(head.scenario, at, statement),
+            }
+        }
         head.play_to(head.run.now());
     }
 
@@ -211,6 +228,25 @@ impl LiveCluster {
         self.checkpoints.retain(|state| is_kept(number(state), current, last, sparseness));
         let freed_bytes = self.world().freed_bytes();
         self.checkpoints.retain(|state| state.run.world().freed_bytes().abs_diff(freed_bytes) <= PINNED_BYTES_MAX);
+    }
+}
+
+/// Inserts a statement after everything else that happens at that time.
+fn schedule(scenario: &mut Scenario, at: Tick, statement: &Statement) {
+    let wait =
+        |ms: i64| (ms > 0).then(|| Line::unnumbered(Command::Wait { ms: u32::try_from(ms).unwrap_or(u32::MAX) }));
+    let (mut index, mut remaining_ms, mut rest_ms) = (0, at.0, 0);
+    while let Some(line) = scenario.lines.get(index) {
+        let ms = i64::from(line.statement.wait_ms().unwrap_or(0));
+        if ms > remaining_ms {
+            rest_ms = ms - remaining_ms;
+            scenario.lines.remove(index);
+            break;
+        }
+        (index, remaining_ms) = (index + 1, remaining_ms - ms);
+    }
+    for line in [wait(rest_ms), Some(Line::unnumbered(statement.clone())), wait(remaining_ms)].into_iter().flatten() {
+        scenario.lines.insert(index, line);
     }
 }
 

@@ -8,18 +8,27 @@ mod brokers;
 mod caption;
 mod clients;
 mod findings;
+mod history;
 mod lesson;
 mod live;
+mod log_changes;
 mod nodes;
+mod offsets;
+mod records;
 mod transfers;
 mod words;
 
 pub use activity::Activity;
+pub use brokers::{metadata, misplaced_leaders};
+pub use clients::RebalanceProtocol;
 pub(crate) use clients::group_lag;
+pub use history::{History, SAMPLE_INTERVAL_MS, Sample, Series};
 pub use lesson::Lesson;
 pub use live::{LiveCluster, Playhead, Recorder};
+pub use offsets::{PartitionLag, committed_lag, groups_with_offsets};
+pub use records::{RecordKind, Slot, log_size_bytes, readable_replica};
 pub use transfers::{HOP_MS, Transfer};
-pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, zone_label};
+pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, zone_label};
 
 use crate::bytes::Record;
 use crate::command::Link;
@@ -122,17 +131,40 @@ pub struct BrokerBox {
     pub zone: Option<Rack>,
     /// In ascending order, without those of internal topics.
     pub replicas: Vec<ReplicaRow>,
+    pub counts: ReplicaCounts,
+}
+
+/// All of a broker's replicas except those of internal topics, each counted once.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ReplicaCounts {
+    pub healthy_leaders: usize,
+    pub under_replicated_leaders: usize,
+    pub followers: usize,
+    pub out_of_sync: usize,
+    /// Replicas of partitions without a leader.
+    pub offline: usize,
+}
+
+impl ReplicaCounts {
+    #[must_use]
+    pub fn total(self) -> usize {
+        self.healthy_leaders + self.under_replicated_leaders + self.followers + self.out_of_sync + self.offline
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaRow {
     pub partition: PartitionId,
     pub role: ReplicaRole,
+    pub log_start: i64,
     pub log_end: i64,
     /// The end of the log that it should be copying, or else its own.
     pub target_end: i64,
     pub high_watermark: i64,
+    pub last_stable_offset: i64,
     pub tail: Vec<Cell>,
+    /// The offset that was just sent by hand, or is selected.
+    pub marked: Option<i64>,
     /// The most important one comes first.
     pub notes: Vec<Note>,
 }
@@ -152,6 +184,7 @@ pub enum ReplicaRole {
 pub struct Cell {
     pub offset: i64,
     pub key: Option<KeyHash>,
+    pub kind: RecordKind,
     /// The current leader was elected without this record.
     pub diverged: bool,
 }
@@ -191,6 +224,19 @@ pub struct Backlog {
     pub delayed: Vec<PartitionId>,
     /// Its recent sizes, oldest first. Only a [`LiveCluster`] samples them.
     pub trend: Vec<i64>,
+    pub counter: LagCounter,
+}
+
+/// The number on a consumer's or a group's card.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LagCounter {
+    /// The backlog's size.
+    #[default]
+    ToDo,
+    /// The same number under the name that lessons give it.
+    Lag,
+    /// See [`committed_lag`].
+    Committed(Option<i64>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,9 @@
 //! The cluster view's labels. The picture and its text description print the same ones.
 
-use super::{Backlog, ClusterFrame, ClusterState, Countdown, Entity, Health, Node, ReplicaRole, ReplicaRow};
+use super::{
+    Backlog, ClusterFrame, ClusterState, Countdown, Entity, Health, LagCounter, Node, RebalanceProtocol, ReplicaRole,
+    ReplicaRow,
+};
 use crate::command::{Acks, Rate};
 use crate::frame::Term;
 use crate::ids::{BrokerId, PartitionId, Rack};
@@ -24,16 +27,25 @@ pub enum Note {
     Fenced,
     DiskFull,
     SlowDisk(u32),
-    Leads { partitions: usize, internal: usize },
+    Leads {
+        partitions: usize,
+        internal: usize,
+    },
     NotDrawn(usize),
     Role(ReplicaRole),
     NewLeader,
     NoLeader,
-    Isr { in_sync: usize, replicas: usize },
+    Isr {
+        in_sync: usize,
+        replicas: usize,
+    },
     BelowMinIsr,
     WaitingFor(BrokerId),
     Behind(i64),
-    Truncated { records: i64, to: i64 },
+    Truncated {
+        records: i64,
+        to: i64,
+    },
     Lost(usize),
     Acks(Acks),
     Rate(Rate),
@@ -57,6 +69,26 @@ pub enum Note {
     InOutbox(usize),
     PartOf(String),
     Finding(String),
+    Protocol(RebalanceProtocol),
+    AwaitsOldProcess(String),
+    /// Partitions that are behind, but that a group's lag leaves out.
+    WithoutCommit(usize),
+    ReadsCommitted,
+    InTransaction(bool),
+    /// With the last stable offset.
+    OpenTransaction(i64),
+    Retained {
+        is_compacted: bool,
+        log_start: i64,
+        size_bytes: u64,
+    },
+    Compacted(usize),
+    DeletedBelow(i64),
+    Sent(i64),
+    Follows(usize),
+    UnderReplicated(usize),
+    OutOfSync(usize),
+    Offline(usize),
 }
 
 /// How much attention a note deserves.
@@ -81,6 +113,11 @@ impl Note {
             Note::Rebalancing | Note::Joining | Note::WaitingFor(_) | Note::Role(ReplicaRole::OutOfSync) => {
                 Tone::Warning
             }
+            Note::Protocol(_) | Note::ReadsCommitted | Note::InTransaction(false) => Tone::Quiet,
+            Note::Retained { .. } | Note::Follows(_) => Tone::Quiet,
+            Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
+            Note::AwaitsOldProcess(_) | Note::WithoutCommit(_) | Note::OpenTransaction(_) => Tone::Warning,
+            Note::UnderReplicated(_) | Note::OutOfSync(_) => Tone::Warning,
             _ => Tone::Danger,
         }
     }
@@ -140,7 +177,42 @@ impl fmt::Display for Note {
             Note::DuplicateRows(rows) => write!(f, "{}", count(*rows, "duplicate")),
             Note::InOutbox(rows) => write!(f, "{rows} in outbox"),
             Note::PartOf(consumer) => write!(f, "part of {consumer}"),
+            Note::Protocol(protocol) => write!(f, "{protocol}"),
+            Note::AwaitsOldProcess(name) => write!(f, "waits for old {name}"),
+            Note::WithoutCommit(partitions) => write!(f, "no commit in {}", count(*partitions, "partition")),
+            Note::ReadsCommitted => f.write_str("read_committed"),
+            Note::InTransaction(is_open) => f.write_str(if *is_open { "in transaction" } else { "no transaction" }),
+            Note::OpenTransaction(offset) => write!(f, "txn open at {}", abbreviate(*offset)),
+            Note::Retained { is_compacted: true, size_bytes, .. } => write!(f, "compact, {}", size(*size_bytes)),
+            Note::Retained { log_start: at, size_bytes, .. } => {
+                write!(f, "from {}, {}", abbreviate(*at), size(*size_bytes))
+            }
+            Note::Compacted(records) => write!(f, "{records} compacted"),
+            Note::DeletedBelow(offset) => write!(f, "deleted to {}", abbreviate(*offset)),
+            Note::Sent(offset) => write!(f, "offset {offset}"),
+            Note::Follows(replicas) => write!(f, "follows {replicas}"),
+            Note::UnderReplicated(partitions) => write!(f, "{partitions} under-replicated"),
+            Note::OutOfSync(replicas) => write!(f, "{replicas} out of sync"),
+            Note::Offline(partitions) => write!(f, "{partitions} offline"),
         }
+    }
+}
+
+impl fmt::Display for RebalanceProtocol {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            RebalanceProtocol::Eager => "eager",
+            RebalanceProtocol::Cooperative => "cooperative",
+            RebalanceProtocol::Consumer => "KIP-848",
+        })
+    }
+}
+
+fn size(bytes: u64) -> String {
+    match bytes {
+        ..1_000 => format!("{bytes}B"),
+        1_000..1_000_000 => format!("{}kB", bytes / 1_000),
+        _ => format!("{}MB", bytes / 1_000_000),
     }
 }
 
@@ -154,7 +226,8 @@ impl fmt::Display for Countdown {
 }
 
 /// At most four characters, up to a billion.
-fn abbreviate(number: i64) -> String {
+#[must_use]
+pub fn abbreviate(number: i64) -> String {
     match number {
         ..10_000 => number.to_string(),
         10_000..1_000_000 => format!("{}k", number / 1_000),
@@ -209,7 +282,14 @@ impl Node {
 impl Backlog {
     #[must_use]
     pub fn label(&self, owner: Entity) -> String {
-        format!("{} {}", if matches!(owner, Entity::Producer(_)) { "buffer" } else { "lag" }, abbreviate(self.records))
+        let (name, records) = match (owner, self.counter) {
+            (Entity::Producer(_), _) => ("buffer", self.records),
+            (_, LagCounter::ToDo) => ("to do", self.records),
+            (_, LagCounter::Lag) => ("lag", self.records),
+            (_, LagCounter::Committed(Some(lag))) => ("lag", lag),
+            (_, LagCounter::Committed(None)) => return "no commit".into(),
+        };
+        format!("{name} {}", abbreviate(records))
     }
 }
 

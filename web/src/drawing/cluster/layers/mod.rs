@@ -1,6 +1,7 @@
 //! A frame and its layout as shapes. Moving records have the front plane to themselves, so they repaint nothing else.
 
 mod backlogs;
+mod bars;
 mod cards;
 mod records;
 mod replicas;
@@ -26,6 +27,7 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         backlogs::trends,
         wires::rails,
         replicas::rows,
+        bars::bars,
         wires::broken,
     ];
     layers.into_iter().flat_map(|layer| layer(state, layout)).chain(subjects::highlights(state, layout)).collect()

@@ -27,11 +27,15 @@ pub(crate) fn moving(frame: &ClusterFrame, layout: &Layout, motion: bool) -> Vec
         if frame.now < transfer.start {
             continue;
         }
-        let Some(tile) = from.tile(transfer.partition).or(to.tile(transfer.partition)) else { continue };
+        let tile = from.tile(transfer.partition).or(to.tile(transfer.partition));
+        if tile.is_none() && from.bar.or(to.bar).is_none() {
+            continue;
+        }
         let elapsed = if motion { (frame.now.0 - transfer.start.0) as f64 / HOP_MS as f64 } else { 0.5 };
         let at = position(layout, transfer, (from, to), if transfer.dropped { elapsed.min(0.5) } else { elapsed });
         let size_max = if layout.is_stacked { 12.0 } else { RECORD_PX_MAX };
-        let size = tile.cell(tile.window.start).map_or(10.0, |cell| cell.width.clamp(10.0, size_max));
+        let size =
+            tile.and_then(|tile| tile.cell(tile.window.start)).map_or(10.0, |cell| cell.width.clamp(10.0, size_max));
         records.push(record(transfer, at, size));
     }
     shapes.append(&mut records);

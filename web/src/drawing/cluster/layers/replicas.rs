@@ -1,10 +1,11 @@
 //! Each replica: a chip that shows its role, the end of its log, and its most important note.
 
-use kafka_lab::cluster::{ClusterState, Health, Note, ReplicaRole, ReplicaRow, Tone};
+use kafka_lab::cluster::{Cell, ClusterState, Health, Note, RecordKind, ReplicaRole, ReplicaRow, Tone};
 use kafka_lab::frame::Term;
 
 use super::{cross, xy};
 use crate::drawing::cluster::layout::{Layout, Tile, grow, label, rect, tone_class};
+use crate::drawing::stage::element::number;
 use crate::drawing::stage::key_fill::swatch_of_hash;
 use crate::drawing::stage::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point};
 use crate::drawing::stage::text::{elide, width_px};
@@ -48,18 +49,54 @@ fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) ->
     let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
     for cell in &row.tail {
         let Some(bounds) = tile.cell(cell.offset) else { continue };
-        // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
-        shape = shape.rect(bounds, 2.0, if cell.diverged { "cv-diverged" } else { swatch_of_hash(cell.key) });
+        shape = record(shape, cell, bounds);
         if leads && state.shows(Term::Committed) && !cell.diverged && cell.offset >= row.high_watermark {
             shape = shape.ink(Ink::Hatch { bounds, radius: 2.0 });
         }
     }
     let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
     shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
+    shape = removed(shape, row, tile);
+    if let Some(bounds) = row.marked.filter(|offset| *offset < row.log_end).and_then(|offset| tile.cell(offset)) {
+        shape = shape.rect(grow(bounds, 1.0), 3.0, "cv-marked");
+    }
+    if let Some(x) =
+        tile.boundary(row.last_stable_offset).filter(|_| leads && row.last_stable_offset < row.high_watermark)
+    {
+        shape = shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "cv-marker");
+    }
     match tile.boundary(row.high_watermark).filter(|_| leads && state.shows(Term::HighWatermark)) {
         Some(x) => shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "high-watermark-fill"),
         None => shape,
     }
+}
+
+fn record(shape: Shape, cell: &Cell, bounds: Bounds) -> Shape {
+    let (swatch, radius) = (swatch_of_hash(cell.key), bounds.width / 2.0);
+    let marker = |shape: Shape, sign: String| shape.rect(bounds, radius, "cv-marker").path(sign, "cv-marker-sign");
+    match cell.kind {
+        // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
+        _ if cell.diverged => shape.rect(bounds, 2.0, "cv-diverged"),
+        RecordKind::Plain | RecordKind::InCommittedTransaction => shape.rect(bounds, 2.0, swatch),
+        RecordKind::InOpenTransaction => shape.rect(grow(bounds, -2.5), 1.0, swatch).rect(bounds, 2.0, "cv-open"),
+        RecordKind::Aborted => {
+            shape.rect(bounds, 2.0, "cv-aborted").path(cross(bounds.center(), radius as u8 - 1), "cv-aborted")
+        }
+        RecordKind::CommitMarker => marker(shape, format!("M{}m-3 0l2 2.5l4 -5", xy(bounds.center()))),
+        RecordKind::AbortMarker => marker(shape, cross(bounds.center(), 2)),
+    }
+}
+
+/// A dash for each offset that has been compacted away or deleted, and a bracket at the log start.
+fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let is_gone =
+        |offset: &i64| *offset < row.log_end && row.tail.binary_search_by_key(offset, |cell| cell.offset).is_err();
+    let gaps = tile.window.clone().filter(is_gone).filter_map(|offset| tile.cell(offset));
+    let mut path: String = gaps.map(|cell| format!("M{}m-2 0h4", xy(cell.center()))).collect();
+    if let Some(x) = tile.boundary(row.log_start).filter(|_| row.log_start > 0) {
+        path += &format!("M{}h-4v{}h4", xy(point(x + 4.0, tile.chip.y - 1.0)), number(tile.chip.height + 2.0));
+    }
+    if path.is_empty() { shape } else { shape.path(path, "cv-removed") }
 }
 
 fn lost(shape: Shape, bounds: Bounds) -> Shape {

@@ -1,8 +1,8 @@
-//! A broker's replicas, from full rows down to numbered chips.
+//! A broker's replicas, from full rows down to numbered chips or one bar.
 
 use std::ops::Range;
 
-use kafka_lab::cluster::{BrokerBox, ClusterState, RECORDS_MAX, ReplicaRow, Tone, zone_label};
+use kafka_lab::cluster::{BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRow, Tone, zone_label};
 use kafka_lab::ids::PartitionId;
 
 use super::card::{BASELINE, Card, PADDING};
@@ -79,6 +79,12 @@ impl Tile {
         is_visible.then(|| self.chip.right() + 4.0 + (offset - self.window.start) as f64 * self.pitch)
     }
 
+    /// The offset whose cell is at this distance from the tile's left edge.
+    pub(crate) fn offset_at(&self, px: f64) -> Option<i64> {
+        let cells = (self.bounds.x + px - self.boundary(self.window.start)?) / self.pitch;
+        Some(self.window.start + cells.floor() as i64).filter(|offset| self.window.contains(offset))
+    }
+
     pub(crate) fn cell(&self, offset: i64) -> Option<Bounds> {
         let (x, size) = (self.boundary(offset).filter(|_| offset < self.window.end)?, self.pitch - 3.0);
         Some(rect(x + 1.5, self.bounds.center().y - size / 2.0, size, size))
@@ -99,6 +105,35 @@ impl Card {
         card
     }
 
+    /// A heading with as many counts as fit on its line, and a bar below it.
+    pub(super) fn summary(broker: &BrokerBox, width: f64, bar_px: f64) -> Card {
+        let counts = broker.counts;
+        let notes = broker.node.notes.iter().filter_map(|note| match *note {
+            Note::NotDrawn(_) => None,
+            Note::Leads { partitions, .. } => Some(Note::Leads { partitions, internal: 0 }),
+            _ => Some(note.clone()),
+        });
+        let node = Node { notes: notes.collect(), ..broker.node.clone() };
+        let mut heading = BrokerBox { node, zone: broker.zone, replicas: Vec::new(), counts };
+        let mut card = Card::broker(&heading, width);
+        let optional = [
+            (counts.offline, Note::Offline as fn(usize) -> Note),
+            (counts.under_replicated_leaders, Note::UnderReplicated),
+            (counts.out_of_sync, Note::OutOfSync),
+            (if broker.node.health == Health::Up { counts.followers } else { 0 }, Note::Follows),
+        ];
+        for (count, note) in optional.into_iter().filter(|(count, _)| *count > 0) {
+            heading.node.notes.push(note(count));
+            card =
+                Some(Card::broker(&heading, width)).filter(|longer| longer.overflow == card.overflow).unwrap_or(card);
+        }
+        // A session's meter takes the last few pixels of a heading.
+        let top = card.button.height - if broker.node.session.is_some() { 0.0 } else { 4.0 };
+        card.bar = Some(rect(PADDING, top, width - 2.0 * PADDING, bar_px));
+        card.bounds.height = top + bar_px + 3.0;
+        card
+    }
+
     pub(super) fn with_replicas(mut self, replicas: &[ReplicaRow], detail: Detail) -> Card {
         self.tiles.reserve(replicas.len());
         match detail {
@@ -115,7 +150,7 @@ impl Card {
         self.button.width += px;
         self.lines.iter_mut().for_each(|line| line.at.x += px);
         let tiles = self.tiles.iter_mut().flat_map(|tile| [&mut tile.bounds, &mut tile.chip]);
-        tiles.chain(&mut self.zone_button).for_each(|bounds| bounds.x += px);
+        tiles.chain(&mut self.zone_button).chain(&mut self.bar).for_each(|bounds| bounds.x += px);
     }
 
     fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {

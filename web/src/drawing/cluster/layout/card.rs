@@ -27,6 +27,8 @@ pub(crate) struct Card {
     pub trend: Option<Bounds>,
     /// One for each of a broker's replicas, in the same order.
     pub tiles: Vec<Tile>,
+    /// Instead of tiles: a bar of a broker's replicas.
+    pub bar: Option<Bounds>,
     /// The height of the lines that its notes needed beyond their first.
     pub overflow: f64,
 }
@@ -75,6 +77,7 @@ impl Card {
             queues: Vec::new(),
             trend: None,
             tiles,
+            bar: None,
             overflow,
         }
     }

@@ -1,6 +1,6 @@
 //! The cards of producers, consumers and groups.
 
-use kafka_lab::cluster::{Backlog, Client, Entity, Health, Node, TREND_LABEL, Tone};
+use kafka_lab::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
 
 use super::card::{BASELINE, Card, PADDING};
 use super::{label, rect, tone_class};
@@ -12,6 +12,7 @@ const QUEUE_PX: f64 = 23.0;
 const QUEUES_MAX: usize = 8;
 /// Room for the longest counter, so that a changing number moves nothing.
 const LAG_PX: f64 = 62.0;
+const TO_DO_PX: f64 = 74.0;
 const BUFFER_PX: f64 = 84.0;
 
 #[derive(Clone, Copy)]
@@ -26,7 +27,8 @@ pub(super) enum Size {
 
 impl Card {
     pub(super) fn group(node: &Node, lag: &Backlog, width: f64) -> Card {
-        let mut card = Card::new(node, width, LAG_PX);
+        let mut card =
+            Card::new(node, width, if lag.counter == LagCounter::Committed(None) { TO_DO_PX } else { LAG_PX });
         card.add_counter(lag, BASELINE, TextStyle::Small);
         card
     }
@@ -37,7 +39,11 @@ impl Card {
             return Card { button: card.bounds, ..card };
         }
         let is_producer = matches!(client.node.entity, Entity::Producer(_));
-        let counter_px = if is_producer { BUFFER_PX } else { LAG_PX };
+        let counter_px = match client.backlog.counter {
+            _ if is_producer => BUFFER_PX,
+            LagCounter::ToDo => TO_DO_PX,
+            _ => LAG_PX,
+        };
         let inline_trend_px = if has_trends && width >= 328.0 { 44.0 } else { 0.0 };
         let reserved = if matches!(size, Size::Small) { counter_px + inline_trend_px } else { 0.0 };
         let mut card = Card::new(&client.node, width, reserved);

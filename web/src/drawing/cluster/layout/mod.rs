@@ -26,6 +26,8 @@ const CONTENT_PX_MAX: f64 = 1_840.0;
 const MARGIN: f64 = 6.0;
 const GAP: f64 = 6.0;
 const ZONE_PADDING: f64 = 4.0;
+/// Up to this many brokers scroll if their replicas don't fit. More of them become bars, so that none is out of view.
+const SCROLLING_BROKERS_MAX: usize = 6;
 
 #[derive(Debug)]
 pub(super) struct Layout {
@@ -165,17 +167,23 @@ impl Layout {
     fn brokers(&mut self, state: &ClusterState, width: f64, height: f64) -> Column {
         self.rails = Rails::new(state, width);
         let width = width - self.rails.width();
-        let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, width)).collect();
-        let column = |detail| {
+        let stack = |gap: f64, card: &dyn Fn(usize) -> Card| {
             let mut column = Column::default();
             for (index, broker) in state.brokers.iter().enumerate() {
                 let shares_zone = state.brokers.get(index + 1).is_some_and(|next| next.zone == broker.zone);
-                let card = headings[index].clone().with_replicas(&broker.replicas, detail);
-                column.push(card, 0.0, if shares_zone { GAP } else { 2.0 * GAP });
+                column.push(card(index), 0.0, if shares_zone { gap } else { gap + GAP });
             }
             column
         };
-        let mut column = Column::fitting(Detail::levels(state, width, height).map(column), height);
+        let is_complete = state.brokers.iter().all(|broker| broker.counts.total() == broker.replicas.len());
+        let is_large = state.brokers.len() > SCROLLING_BROKERS_MAX;
+        let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, width)).collect();
+        let details = Detail::levels(state, width, height).filter(|_| is_complete || !is_large).map(|detail| {
+            stack(GAP, &|index| headings[index].clone().with_replicas(&state.brokers[index].replicas, detail))
+        });
+        let bars = [22.0, 14.0, 8.0, 4.0].into_iter().filter(|_| is_large || !is_complete);
+        let bars = bars.map(|bar_px| stack(3.0, &|index| Card::summary(&state.brokers[index], width, bar_px)));
+        let mut column = Column::fitting(details.chain(bars), height);
         column.cards.iter_mut().for_each(|card| card.indent(self.rails.width()));
         column
     }

@@ -144,11 +144,32 @@ fn a_menu_item_does_the_same_with_a_terminal_and_as_its_kafka_command() {
         [Target::NewTopic, Target::Entity(Entity::Partition(session.live().world().partitions_of_users()[0]))];
     let items = targets.into_iter().flat_map(|target| session.menu(target).rows).flat_map(|row| row.items);
     for item in items.filter(|item| !item.script.starts_with("crash")) {
-        let [ours, kafkas] = [item.script.clone(), kafka_equivalent(&item.script).unwrap()].map(|line| {
-            let mut session = Session::start(CLUSTER, None);
-            type_in(&mut session, 0, &line, 1_000);
-            (session.live().world().partitions_of_users(), format!("{:?}", session.menu(targets[1])))
-        });
+        let [ours, kafkas] = [item.script.clone(), kafka_equivalent(session.live().world(), &item.script).unwrap()]
+            .map(|line| {
+                let mut session = Session::start(CLUSTER, None);
+                type_in(&mut session, 0, &line, 1_000);
+                (session.live().world().partitions_of_users(), format!("{:?}", session.menu(targets[1])))
+            });
         assert_eq!(ours, kafkas, "{}", item.script);
     }
+}
+
+#[test]
+fn scheduled_lines_run_at_the_same_times_with_a_terminal() {
+    let [mut plain, mut journalled] = [(); 2].map(|()| Session::start(CLUSTER, None));
+    type_in(&mut journalled, 0, "help", 0);
+    for session in [&mut plain, &mut journalled] {
+        session.act(&session.parse("crash 1\nwait 2s\nstart 1\nwait 12s\ncrash 2").unwrap()).unwrap();
+        session.seek(session.live().now().plus_ms(15_000));
+    }
+    assert!(plain.live().frame().caption.starts_with("Broker 2 crashed"));
+    assert_eq!(plain.live().frame(), journalled.live().frame());
+}
+
+#[test]
+fn the_kafka_commands_for_draining_a_broker_do_that() {
+    let mut session = Session::start(&format!("{CLUSTER}\nadd-broker\nwait 3s"), None);
+    let commands = kafka_equivalent(session.live().world(), "spread-replicas brokers=2,3,4").unwrap();
+    type_in(&mut session, 0, &commands, 10_000);
+    assert_eq!(Vec::from_iter(session.live().frame().state.brokers.iter().map(|it| it.replicas.len())), [0, 1, 1, 1]);
 }

@@ -226,6 +226,13 @@ impl ClassicGroup {
         Some((member.expires?, member.session_ms))
     }
 
+    /// The id and client id of the member that has yet to rejoin and is closest to expiring.
+    pub(super) fn awaited_member(&self) -> Option<(&str, &str)> {
+        let missing = self.members.iter().filter(|(_, member)| member.joins.is_none());
+        let (id, member) = missing.min_by_key(|(_, member)| member.expires)?;
+        (self.state == GroupState::PreparingRebalance).then_some((id, &member.client))
+    }
+
     /// Time passes; what is due happens.
     pub fn advance(&mut self, to: Tick) {
         while let Some(due) = self.due().filter(|due| *due <= to) {

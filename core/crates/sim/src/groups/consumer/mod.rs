@@ -175,6 +175,13 @@ impl ConsumerGroup {
         Some((member.session_until?, member.classic.as_ref().map_or(self.settings.session_ms, |side| side.session_ms)))
     }
 
+    /// The id and client id of the member that has yet to reach the assignment's epoch and is closest to expiring.
+    pub(super) fn awaited_member(&self) -> Option<(&str, &str)> {
+        let behind = self.members.iter().filter(|(_, member)| member.epoch != self.epochs().1);
+        let (id, member) = behind.min_by_key(|(_, member)| member.session_until)?;
+        Some((id, &member.client))
+    }
+
     /// Time passes. Who has not been heard of, or has not let go of its partitions in time, is removed.
     pub fn advance(&mut self, to: Tick, topics: &TopicSizes) {
         while let Some(due) = self.due().filter(|due| *due <= to) {

@@ -1,0 +1,127 @@
+//! A few metrics over a whole run, in bounded space. Internal topics are left out.
+
+use super::brokers::{PartitionHealth, metadata};
+use super::offsets::{committed_lag, groups_with_offsets};
+use crate::event::{Event, EventKind};
+use crate::ids::Tick;
+use crate::world::World;
+use std::sync::Arc;
+
+pub const SAMPLE_INTERVAL_MS: i64 = 1_000;
+/// At this many samples, neighbours are merged.
+const SAMPLES_MAX: usize = 160;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Series {
+    /// Summed over all groups.
+    CommittedLag,
+    UnderReplicated,
+    Offline,
+    RecordsPerSecond,
+}
+
+impl Series {
+    pub const ALL: [Series; 4] =
+        [Series::CommittedLag, Series::UnderReplicated, Series::Offline, Series::RecordsPerSecond];
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sample {
+    pub at: Tick,
+    values: [i64; 4],
+}
+
+impl Sample {
+    fn read(world: &World, at: Tick, records_per_second: i64) -> Sample {
+        let lag = groups_with_offsets(world).into_iter().filter_map(|group| committed_lag(world, group)).sum();
+        let (mut under_replicated, mut offline) = (0, 0);
+        for known in world.partitions_of_users().into_iter().filter_map(|id| metadata(world.partition(id))) {
+            match PartitionHealth::of(known) {
+                PartitionHealth::Healthy => {}
+                PartitionHealth::UnderReplicated => under_replicated += 1,
+                PartitionHealth::Offline => offline += 1,
+            }
+        }
+        Sample { at, values: [lag, under_replicated, offline, records_per_second] }
+    }
+
+    #[must_use]
+    pub fn value(&self, series: Series) -> i64 {
+        self.values[series as usize]
+    }
+
+    /// Keeps the peaks, so that a short outage still shows in a long run.
+    fn merged(self, later: Sample) -> Sample {
+        Sample { at: later.at, values: Series::ALL.map(|series| self.value(series).max(later.value(series))) }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct History {
+    samples: Arc<Vec<Sample>>,
+    /// Each sample stands for two to the power of this many readings.
+    merges: u32,
+    readings: u64,
+    /// Since the last reading.
+    records_in: i64,
+    records_per_second: i64,
+}
+
+impl History {
+    pub fn push(&mut self, event: &Event) {
+        if let EventKind::BatchAppended { batch, .. } = &event.kind
+            && !batch.batch.attributes.is_control()
+            && !event.partition.is_some_and(|partition| partition.topic.is_internal())
+        {
+            self.records_in += batch.next_offset().0 - batch.base_offset().0;
+        }
+    }
+
+    /// Call it every [`SAMPLE_INTERVAL_MS`].
+    pub fn sample(&mut self, world: &World, now: Tick) {
+        self.records_per_second = std::mem::take(&mut self.records_in);
+        let sample = Sample::read(world, now, self.records_per_second);
+        let samples = Arc::make_mut(&mut self.samples);
+        match samples.last_mut() {
+            Some(last) if self.readings.trailing_zeros() < self.merges => *last = last.merged(sample),
+            _ => {
+                if samples.len() == SAMPLES_MAX {
+                    *samples = samples.chunks_exact(2).map(|pair| pair[0].merged(pair[1])).collect();
+                    self.merges += 1;
+                }
+                samples.push(sample);
+            }
+        }
+        self.readings += 1;
+    }
+
+    /// Oldest first. The last one is read from `world`.
+    #[must_use]
+    pub fn samples(&self, world: &World, now: Tick) -> Vec<Sample> {
+        let is_due = self.samples.last().is_some_and(|last| now == last.at.plus_ms(SAMPLE_INTERVAL_MS));
+        let rate = if is_due { self.records_in } else { self.records_per_second };
+        self.samples.iter().copied().chain([Sample::read(world, now, rate)]).collect()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.readings == 0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_day_has_few_evenly_spaced_samples_and_keeps_a_one_second_peak() {
+        let (world, mut history) = (World::new(0), History::default());
+        for second in 0..86_400 {
+            history.records_in = if second == 777 { 90 } else { 5 };
+            history.sample(&world, Tick(second * SAMPLE_INTERVAL_MS));
+            assert!(history.samples.len() <= SAMPLES_MAX);
+        }
+        let (_, whole) = history.samples.split_last().unwrap();
+        assert!(whole.windows(2).all(|pair| pair[1].at.0 - pair[0].at.0 == 1_024_000));
+        assert_eq!(whole.iter().filter(|sample| sample.value(Series::RecordsPerSecond) == 90).count(), 1);
+    }
+}

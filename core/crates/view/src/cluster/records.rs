@@ -1,0 +1,93 @@
+//! What is at each offset of a replica's log.
+
+use super::{Cell, ClusterState, KeyHash};
+use crate::bytes::Record;
+use crate::frame::is_abort_marker;
+use crate::ids::{BrokerId, Offset, PartitionId};
+use crate::state::Replica;
+use crate::world::{PartitionView, ReplicaLog, StoredBatch};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RecordKind {
+    Plain,
+    InOpenTransaction,
+    InCommittedTransaction,
+    Aborted,
+    CommitMarker,
+    AbortMarker,
+}
+
+impl RecordKind {
+    fn of(log: &ReplicaLog, stored: &StoredBatch) -> Self {
+        let (attributes, producer) = (stored.batch.attributes, stored.batch.producer_id);
+        if !attributes.is_transactional() {
+            return RecordKind::Plain;
+        }
+        let mut later = log.batches_from(stored.base_offset());
+        let marker = later.find(|it| it.batch.attributes.is_control() && it.batch.producer_id == producer);
+        match (marker.map(|marker| is_abort_marker(marker)), attributes.is_control()) {
+            (None, _) => RecordKind::InOpenTransaction,
+            (Some(false), false) => RecordKind::InCommittedTransaction,
+            (Some(true), false) => RecordKind::Aborted,
+            (Some(false), true) => RecordKind::CommitMarker,
+            (Some(true), true) => RecordKind::AbortMarker,
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Slot {
+    Record(Record, RecordKind),
+    Deleted,
+    Compacted,
+    NotWritten,
+}
+
+impl Slot {
+    #[must_use]
+    pub fn read(log: &ReplicaLog, offset: Offset) -> Slot {
+        match records_from(log, offset).next() {
+            _ if offset < log.log_start => Slot::Deleted,
+            _ if offset >= log.log_end() => Slot::NotWritten,
+            Some((batch, record)) if record.offset == offset => {
+                Slot::Record(record.clone(), RecordKind::of(log, batch))
+            }
+            _ => Slot::Compacted,
+        }
+    }
+}
+
+impl Cell {
+    pub(super) fn new(log: &ReplicaLog, batch: &StoredBatch, record: &Record, diverged: bool) -> Self {
+        Cell { offset: record.offset.0, key: KeyHash::of(record), kind: RecordKind::of(log, batch), diverged }
+    }
+}
+
+impl ClusterState {
+    /// Highlights one offset in every replica of a partition.
+    pub fn mark(&mut self, partition: PartitionId, offset: i64) {
+        let rows = self.brokers.iter_mut().flat_map(|broker| &mut broker.replicas);
+        rows.filter(|row| row.partition == partition).for_each(|row| row.marked = Some(offset));
+    }
+}
+
+/// The leader, or else the replica with the most committed records.
+#[must_use]
+pub fn readable_replica(view: PartitionView<'_>) -> Option<(BrokerId, &Replica)> {
+    let furthest = || view.state.replicas.iter().map(|(id, it)| (*id, it)).max_by_key(|(_, it)| it.high_watermark);
+    view.leader().map(|(leader, _)| (leader.id, leader.replica)).or_else(furthest)
+}
+
+#[must_use]
+pub fn log_size_bytes(log: &ReplicaLog) -> u64 {
+    log.segments.iter().map(|segment| segment.size_bytes).sum()
+}
+
+pub(super) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (&StoredBatch, &Record)> {
+    let from = from.max(log.log_start);
+    log.batches_from(from).flat_map(move |stored| {
+        let records = &stored.batch.records;
+        let first = records.partition_point(|record| record.offset < from);
+        records[first..].iter().map(|record| (&**stored, record))
+    })
+}

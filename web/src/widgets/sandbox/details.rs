@@ -1,0 +1,71 @@
+//! The facts in a popup, as of the time that it opened.
+
+use kafka_lab::cluster::{PartitionLag, Series, groups_with_offsets, log_size_bytes, metadata, readable_replica};
+use kafka_lab::ids::{BrokerId, GroupIndex, PartitionId};
+use kafka_lab::world::World;
+use leptos::prelude::*;
+
+use super::graphs::peak;
+use super::state::Sandbox;
+use super::words::{self, details};
+
+/// A popup's title and body.
+pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
+    let (session, text) = (sandbox.session.read(), words::graphs::metric(series));
+    let (world, (highest, at)) = (session.live().world(), peak(&session.live().samples(), series));
+    let groups = groups_with_offsets(world).into_iter().filter(|_| series == Series::CommittedLag);
+    let tables = groups.map(|group| offsets(world, group)).collect_view();
+    let rewind = (highest > 0).then(|| {
+        let seek = move |_| {
+            sandbox.popup.set(None);
+            sandbox.pause();
+            sandbox.seek(at);
+        };
+        view! { <button class="button" type="button" on:click=seek>{words::graphs::go_to_peak(highest, at)}</button> }
+    });
+    let body = view! {
+        <p>{text.definition}</p>
+        <p class="note">{words::graphs::IN_KAFKA}<code>{text.in_kafka}</code></p>
+        {tables} {rewind}
+        <p class="note">{words::graphs::METHOD}</p>
+    };
+    (kafka_lab::words::sentence_case(text.name.to_owned()), body.into_any())
+}
+
+pub(super) fn offsets(world: &World, group: GroupIndex) -> AnyView {
+    let number = |value: Option<i64>| value.map_or_else(|| "-".to_owned(), |value| value.to_string());
+    let rows = PartitionLag::of_group(world, group).into_iter().map(|row| {
+        let cells = [row.partition.to_string(), number(row.committed), row.end.to_string(), number(row.lag())];
+        view! { <tr>{cells.map(|text| view! { <td>{text}</td> }).collect_view()}</tr> }
+    });
+    let headings = details::OFFSET_COLUMNS.map(|text| view! { <th scope="col">{text}</th> });
+    view! {
+        <div class="live-table" tabindex="0">
+            <table>
+                <caption>{details::offsets_of(&world.names().resolve(group), world.tick)}</caption>
+                <thead><tr>{headings.collect_view()}</tr></thead>
+                <tbody>{rows.collect_view()}</tbody>
+            </table>
+        </div>
+    }
+    .into_any()
+}
+
+pub(super) fn log(world: &World, partition: PartitionId) -> Option<AnyView> {
+    let (_, replica) = readable_replica(world.partition(partition))?;
+    let offsets = [replica.log.log_start, replica.last_stable_offset(), replica.high_watermark, replica.log.log_end()];
+    let text = details::log(offsets, log_size_bytes(&replica.log), replica.log.segments.iter().count());
+    Some(view! { <p class="note">{text}</p> }.into_any())
+}
+
+/// Reaches the partitions that a large cluster's picture has no room for.
+pub(super) fn replicas(sandbox: Sandbox, world: &World, broker: BrokerId) -> Option<AnyView> {
+    let (_, anchor) = sandbox.popup.get()?;
+    let mut partitions = world.partitions_of_users();
+    partitions.retain(|id| metadata(world.partition(*id)).is_some_and(|it| it.partition.replicas.contains(&broker)));
+    let buttons = Some(partitions).filter(|all| !all.is_empty())?.into_iter().map(|id| {
+        let open = move |_| sandbox.open_partition(id, Some((broker, None)), anchor);
+        view! { <button class="button-plain" type="button" on:click=open>{id.to_string()}</button> }
+    });
+    Some(view! { <details><summary>{details::PARTITIONS}</summary>{buttons.collect_view()}</details> }.into_any())
+}
