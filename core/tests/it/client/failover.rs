@@ -54,7 +54,7 @@ fn process_across_failovers(client: &mut TestClient, topic: &str) {
 
     assert_eq!(client.read(&orders, ReadCommitted), ["committed", "open", "later"]);
     assert_eq!(client.committed("workers", &orders), Ok(Some(position(6))));
-    client.succeed(group, LeaveGroupRequest { member });
+    client.succeed(group, LeaveGroupRequest::of(member));
     assert!(client.gateway.world().producers.is_empty() && client.gateway.world().consumers.is_empty());
 }
 

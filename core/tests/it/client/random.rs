@@ -53,7 +53,7 @@ impl Generator {
             .into(),
             sync(&member, vec![(member.member_id.clone(), Vec::new())]).into(),
             HeartbeatRequest { member: member.clone() }.into(),
-            LeaveGroupRequest { member: member.clone() }.into(),
+            LeaveGroupRequest::of(member.clone()).into(),
             subscribe("g", "orders", int).into(),
             InitProducerIdRequest { transaction_timeout_ms: ms, ..init(Some(&id)) }.into(),
             InitProducerIdRequest { producer, ..init(Some(&id)) }.into(),

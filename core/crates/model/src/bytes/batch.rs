@@ -82,9 +82,20 @@ impl RecordBatch {
     /// # Errors
     /// As there.
     pub fn decode_shared(bytes: &Bytes) -> Result<RecordBatch, Problem> {
+        RecordBatch::decode_within(bytes, &mut { u64::MAX })
+    }
+
+    /// Subtracts the memory that the unpacked bytes and the decoded records take from a budget.
+    #[doc(hidden)]
+    pub fn decode_within(bytes: &Bytes, budget_bytes: &mut u64) -> Result<RecordBatch, Problem> {
         let header = BatchHeader::decode(bytes)?;
         header.check(bytes)?;
         let mut records = Records::new(&header, bytes)?;
+        if records.is_packed() {
+            *budget_bytes = budget_bytes.saturating_sub(records.bytes().len() as u64);
+        }
+        let allowed_bytes = (*budget_bytes).min(*records.memory_left_bytes());
+        *records.memory_left_bytes() = allowed_bytes;
         let mut decoded = Vec::with_capacity(room_for(&records));
         while let Some(record) = records.next() {
             let record = record?;
@@ -92,6 +103,7 @@ impl RecordBatch {
             charged.map_err(|fault| Problem::new(HEADER_BYTES, fault))?;
             decoded.push(record);
         }
+        *budget_bytes -= allowed_bytes - *records.memory_left_bytes();
         Ok(RecordBatch {
             base_offset: header.base_offset,
             partition_leader_epoch: header.partition_leader_epoch,
@@ -241,8 +253,9 @@ impl RecordBatch {
 /// few packed bytes unpacked to is no promise either.
 fn room_for(records: &Records) -> usize {
     const PACKED_MOST: usize = 256;
+    const PLAIN_MOST: usize = 1 << 17;
     let room = (records.record_count() as usize).min(records.bytes().len() / RECORD_BYTES_MIN);
-    if records.is_packed() { room.min(PACKED_MOST) } else { room }
+    room.min(if records.is_packed() { PACKED_MOST } else { PLAIN_MOST })
 }
 
 fn length_field(size_bytes: usize) -> i32 {

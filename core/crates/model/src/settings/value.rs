@@ -5,7 +5,7 @@
 use std::fmt;
 
 /// The type of a setting, with its limits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
     Boolean,
     /// 16 bits.
@@ -30,7 +30,7 @@ pub enum Kind {
 }
 
 /// The limits of a number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Limit {
     Any,
     AtLeast(i64),
@@ -40,7 +40,7 @@ pub enum Limit {
 }
 
 /// The limits of a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Words {
     Free,
     NonEmpty,

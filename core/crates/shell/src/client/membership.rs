@@ -244,7 +244,7 @@ impl Consumer<'_> {
             }
             let member = MemberIdentity { generation_or_epoch: if is_static { -2 } else { -1 }, ..member };
             let request: Request =
-                if self.is_classic() { LeaveGroupRequest { member }.into() } else { self.heartbeat(member).into() };
+                if self.is_classic() { LeaveGroupRequest::of(member).into() } else { self.heartbeat(member).into() };
             self.client.call(self.coordinator.get(), request).await;
         };
         self.client.host.before(self.client.host.after(CLOSE_TIMEOUT_MS), leave).await;

@@ -45,7 +45,7 @@ pub(crate) static TOOLS: [Tool; 14] = [
 ];
 
 /// Every broker's `log.dirs`.
-const LOG_DIR: &str = "/var/lib/kafka/data";
+const LOG_DIR: &str = kafka_lab_sim::client::admin::LOG_DIR;
 
 const CONNECTION_FLAGS: &str = "
     bootstrap-server HOST:PORT: Where to connect, such as localhost:9092.

@@ -1,6 +1,7 @@
 //! A record batch in a request or a response.
 
-use crate::bytes::{Bytes, Compression, HEADER_BYTES, Problem, RecordBatch};
+use super::{ApiResult, Errors};
+use crate::bytes::{Bytes, Compression, Fault, HEADER_BYTES, Problem, RecordBatch};
 use crate::state::StoredBatch;
 use std::sync::Arc;
 
@@ -15,9 +16,29 @@ impl Batch {
     /// # Errors
     /// If the bytes aren't exactly one valid batch, or it is compressed and the build has no codecs.
     pub fn decode(bytes: &[u8]) -> Result<Batch, Problem> {
+        Batch::decode_within(bytes, &mut { u64::MAX })
+    }
+
+    /// Decodes one partition's records in a produce request, whose batches share a memory budget.
+    ///
+    /// # Errors
+    /// What a broker answers for that partition.
+    pub fn decode_produced(bytes: &[u8], budget_bytes: &mut u64) -> ApiResult<Batch> {
+        let too_large = Errors::MessageTooLarge.with_message("the records take too much memory once they are unpacked");
+        if *budget_bytes == 0 {
+            return Err(too_large);
+        }
+        Batch::decode_within(bytes, budget_bytes).map_err(|problem| match problem.fault {
+            Fault::UnpacksTooFar { .. } => too_large,
+            Fault::Crc { .. } => Errors::CorruptMessage.into(),
+            _ => Errors::InvalidRecord.with_message("a partition takes exactly one valid batch of format 2"),
+        })
+    }
+
+    fn decode_within(bytes: &[u8], budget_bytes: &mut u64) -> Result<Batch, Problem> {
         // A copy, so that the log doesn't keep a whole receive buffer alive.
         let bytes = Bytes::copy_from_slice(bytes);
-        let batch = RecordBatch::decode_shared(&bytes)?;
+        let batch = RecordBatch::decode_within(&bytes, budget_bytes)?;
         let compressed = (batch.attributes.compression() != Ok(Compression::None)).then(|| bytes.slice(HEADER_BYTES..));
         Ok(Batch { stored: Arc::new(StoredBatch { batch, names: Vec::new() }), compressed })
     }

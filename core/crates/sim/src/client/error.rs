@@ -30,6 +30,7 @@ macro_rules! errors {
 errors! {
     UnknownServerError = -1, "UNKNOWN_SERVER_ERROR";
     OffsetOutOfRange = 1, "OFFSET_OUT_OF_RANGE";
+    CorruptMessage = 2, "CORRUPT_MESSAGE";
     UnknownTopicOrPartition = 3, "UNKNOWN_TOPIC_OR_PARTITION";
     LeaderNotAvailable = 5, "LEADER_NOT_AVAILABLE";
     NotLeaderOrFollower = 6, "NOT_LEADER_OR_FOLLOWER";
@@ -93,6 +94,7 @@ errors! {
     UnreleasedInstanceId = 111, "UNRELEASED_INSTANCE_ID";
     UnsupportedAssignor = 112, "UNSUPPORTED_ASSIGNOR";
     StaleMemberEpoch = 113, "STALE_MEMBER_EPOCH";
+    MismatchedEndpointType = 114, "MISMATCHED_ENDPOINT_TYPE";
     TransactionAbortable = 120, "TRANSACTION_ABORTABLE";
     InvalidRegularExpression = 128, "INVALID_REGULAR_EXPRESSION";
 }

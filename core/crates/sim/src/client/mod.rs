@@ -9,6 +9,7 @@ mod erased;
 mod error;
 mod gateway;
 mod node_ids;
+mod pattern;
 mod request;
 mod response;
 
@@ -19,5 +20,6 @@ pub use erased::Erased;
 pub use error::{ApiError, ApiResult, Errors};
 pub use gateway::{ExecuteError, Gateway, Output, ServeOptions};
 pub use node_ids::{NodeId, NodeIds};
+pub(crate) use pattern::whole_name_pattern;
 pub use request::*;
 pub use response::*;

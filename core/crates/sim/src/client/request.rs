@@ -113,6 +113,7 @@ requests! {
     DeleteRecords = 21, 0..=2;
     WriteTxnMarkers = 27, 1..=1;
     DescribeConfigs = 32, 1..=4;
+    AlterConfigs = 33, 0..=2;
     DescribeLogDirs = 35, 1..=5;
     CreatePartitions = 37, 0..=3;
     DeleteGroups = 42, 0..=2;
@@ -133,7 +134,7 @@ requests! {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MetadataRequest {
-    /// `None` means all.
+    /// `None` means all, except for internal topics that have never been written to.
     pub topics: Option<Vec<TopicRef>>,
     /// Has no effect before script version 4.
     pub allow_auto_topic_creation: bool,
@@ -209,7 +210,7 @@ pub struct MemberIdentity {
     /// Empty for a client that hasn't joined.
     pub member_id: String,
     pub group_instance_id: Option<String>,
-    /// −1 for a client that hasn't joined. `JoinGroup` and `LeaveGroup` ignore it.
+    /// −1 for a client that hasn't joined. `JoinGroup` ignores it.
     pub generation_or_epoch: i32,
 }
 
@@ -252,7 +253,16 @@ pub struct HeartbeatRequest {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LeaveGroupRequest {
-    pub member: MemberIdentity,
+    pub group_id: String,
+    /// Each member's id and instance id. An admin client removes a static member by the latter alone.
+    pub members: Vec<(String, Option<String>)>,
+}
+
+impl LeaveGroupRequest {
+    #[must_use]
+    pub fn of(member: MemberIdentity) -> Self {
+        LeaveGroupRequest { group_id: member.group_id, members: vec![(member.member_id, member.group_instance_id)] }
+    }
 }
 
 /// `None` means unchanged.

@@ -22,7 +22,7 @@ pub enum Response {
         result: ApiResult<Generation>,
     },
     Heartbeat(ApiResult<()>),
-    LeaveGroup(ApiResult<()>),
+    LeaveGroup(ApiResult<Vec<ApiResult<()>>>),
     SyncGroup(ApiResult<MemberAssignment>),
     InitProducerId(ApiResult<ProducerIdAndEpoch>),
     /// The epoch and its end offset, each −1 if unknown.
@@ -92,7 +92,8 @@ impl Response {
             Self::JoinGroup { result, .. } => first([result]),
             Self::SyncGroup(result) => first([result]),
             Self::ConsumerGroupHeartbeat(result) => first([result]),
-            Self::Heartbeat(result) | Self::LeaveGroup(result) | Self::AddOffsetsToTxn(result) => result.err(),
+            Self::LeaveGroup(result) => first([result]).or(first(result.iter().flatten())),
+            Self::Heartbeat(result) | Self::AddOffsetsToTxn(result) => result.err(),
             Self::InitProducerId(result) | Self::EndTxn(result) => result.err(),
         }
     }
@@ -101,6 +102,9 @@ impl Response {
 /// The cluster as far as the responding broker has replayed its metadata.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClusterMetadata {
+    pub cluster_id: Uuid,
+    /// Clients can't reach the controllers, so this is a live broker, which forwards their requests.
+    pub controller_id: Option<NodeId>,
     /// The unfenced brokers, with their racks.
     pub brokers: Vec<(NodeId, Option<String>)>,
     pub topics: Vec<ApiResult<TopicMetadata>>,
@@ -130,6 +134,7 @@ pub struct PartitionMetadata {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AppendInfo {
     pub base_offset: Offset,
+    pub log_append_time_ms: Option<i64>,
     pub log_start_offset: Offset,
 }
 

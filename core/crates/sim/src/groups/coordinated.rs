@@ -16,6 +16,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How many partitions each topic has.
 pub type GroupTopics = BTreeMap<TopicName, u16>;
 
+/// Finds the topics that match a regular expression, if it is valid.
+type PatternMatcher<'a> = &'a dyn Fn(&str) -> Option<BTreeSet<String>>;
+
 /// `group.consumer.assignors`.
 pub(crate) const ASSIGNORS: &[&str] = &["uniform", "range"];
 
@@ -128,6 +131,17 @@ impl Coordinated {
         topics: &GroupTopics,
         now: Tick,
     ) -> Vec<(MessageId, GroupAnswer)> {
+        self.take_with_patterns(request, said, topics, &|_| None, now)
+    }
+
+    pub(crate) fn take_with_patterns(
+        &mut self,
+        request: MessageId,
+        said: &GroupRequest,
+        topics: &GroupTopics,
+        matching: PatternMatcher<'_>,
+        now: Tick,
+    ) -> Vec<(MessageId, GroupAnswer)> {
         let mut answers = self.advance(topics, now);
         answers.extend(self.turn_to_protocol_of(said, topics, now));
         let number = self.asked;
@@ -152,7 +166,7 @@ impl Coordinated {
             }
             (EitherGroup::Consumer(group), GroupRequest::Consumer(beat)) => {
                 let known = named(topics);
-                let mut broker = Assigning { topics: &known };
+                let mut broker = Assigning { topics: &known, matching };
                 let judged = beat.check(broker.assignors()).and_then(|()| group.heartbeat(beat, &mut broker));
                 Some(GroupAnswer::Consumer(judged))
             }
@@ -162,7 +176,11 @@ impl Coordinated {
             (EitherGroup::Consumer(group), GroupRequest::Join(join)) => {
                 let id = new_member_id(&join.client, request);
                 let known = named(topics);
-                Some(GroupAnswer::Classic(group.join_by_classic(join, &id, &mut Assigning { topics: &known })))
+                Some(GroupAnswer::Classic(group.join_by_classic(
+                    join,
+                    &id,
+                    &mut Assigning { topics: &known, matching },
+                )))
             }
             (EitherGroup::Consumer(group), GroupRequest::Sync { who, .. }) => {
                 Some(GroupAnswer::Classic(group.sync_by_classic(who.identity())))
@@ -349,12 +367,14 @@ impl Coordinated {
                 listing: listing(true, group.protocol().0),
                 assignor: group.protocol().1.filter(|_| group.state() == GroupState::Stable).unwrap_or("").to_owned(),
                 epochs: None,
+                topic_ids: Vec::new(),
                 members: group.describe_members(names),
             },
             EitherGroup::Consumer(group) => GroupDescription {
                 listing: listing(false, "consumer"),
                 assignor: group.assignor(ASSIGNORS),
                 epochs: Some(group.epochs()),
+                topic_ids: Vec::new(),
                 members: group.describe_members(names),
             },
         }
@@ -480,6 +500,7 @@ pub enum CommitError {
 /// The broker's part in the consumer protocol.
 struct Assigning<'a> {
     topics: &'a TopicSizes,
+    matching: PatternMatcher<'a>,
 }
 
 impl Broker for Assigning<'_> {
@@ -487,9 +508,8 @@ impl Broker for Assigning<'_> {
         self.topics
     }
 
-    /// Members of a world name their topics.
-    fn matching(&self, _: &str) -> Option<BTreeSet<String>> {
-        None
+    fn matching(&self, pattern: &str) -> Option<BTreeSet<String>> {
+        (self.matching)(pattern)
     }
 
     fn assignors(&self) -> &[&'static str] {

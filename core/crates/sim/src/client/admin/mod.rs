@@ -1,12 +1,14 @@
 //! The requests of Kafka's admin client. A list of results has one for each item of the request, in the same order.
 
 mod config_def;
+mod filters;
 mod request;
 mod response;
 mod state;
 
 pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, parse_config};
 pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults, is_dynamic};
+pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;
 pub(crate) use state::{Awaited, ConfigMap, DynamicConfigs};
@@ -33,7 +35,7 @@ impl<E: Into<ApiError>> From<E> for AdminError {
 }
 
 impl Errors {
-    pub(crate) fn because(self, message: impl Into<String>) -> AdminError {
+    pub fn because(self, message: impl Into<String>) -> AdminError {
         AdminError { error: self, message: Some(message.into()) }
     }
 }
@@ -107,6 +109,7 @@ macro_rules! admin_apis {
 }
 
 admin_apis! {
+    AlterConfigs(AlterConfigsRequest) -> Vec<AdminResult<()>>;
     AlterPartitionReassignments(AlterPartitionReassignmentsRequest) -> Vec<AdminResult<()>>;
     ApiVersions(ApiVersionsRequest) -> Features;
     ConsumerGroupDescribe(ConsumerGroupDescribeRequest) -> Vec<AdminResult<GroupDescription>>;
@@ -139,7 +142,8 @@ impl AdminResponse {
             results.into_iter().find_map(|result| Some(result.as_ref().err()?.error))
         }
         match self {
-            Self::AlterPartitionReassignments(results)
+            Self::AlterConfigs(results)
+            | Self::AlterPartitionReassignments(results)
             | Self::CreatePartitions(results)
             | Self::DeleteGroups(results)
             | Self::DeleteTopics(results)

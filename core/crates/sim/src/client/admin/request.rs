@@ -69,6 +69,13 @@ pub struct DescribeConfigsRequest {
     pub resources: Vec<ConfigResource>,
 }
 
+/// Replaces all of a resource's settings.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct AlterConfigsRequest {
+    pub resources: Vec<(ConfigResource, Vec<(String, String)>)>,
+    pub validate_only: bool,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct IncrementalAlterConfigsRequest {
     pub resources: Vec<(ConfigResource, Vec<(String, ConfigOp)>)>,

@@ -3,6 +3,7 @@
 use super::PartitionName;
 use crate::client::{NodeId, Uuid};
 use crate::ids::{Offset, ProducerIdAndEpoch, Tick};
+use crate::settings::value::Kind;
 use crate::transactions::TransactionState;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -10,6 +11,7 @@ pub struct CreatedTopic {
     pub id: Uuid,
     pub num_partitions: i32,
     pub replication_factor: i16,
+    pub configs: Vec<ConfigEntry>,
 }
 
 /// In order of precedence.
@@ -26,6 +28,8 @@ pub enum ConfigSource {
 pub struct ConfigEntry {
     pub name: String,
     pub value: Option<String>,
+    pub kind: Option<Kind>,
+    pub is_read_only: bool,
     /// Every place that sets it, in order of precedence.
     pub synonyms: Vec<ConfigSynonym>,
 }
@@ -69,6 +73,8 @@ pub struct GroupDescription {
     /// The epochs of the group and of its target assignment. A classic group has none.
     pub epochs: Option<(i32, i32)>,
     pub members: Vec<MemberDescription>,
+    /// The names and ids of the assigned topics.
+    pub topic_ids: Vec<(String, Uuid)>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -78,9 +84,10 @@ pub struct MemberDescription {
     pub client_id: String,
     pub is_classic: bool,
     pub assignment: Vec<PartitionName>,
-    /// These three are only set in a group of the consumer protocol.
+    /// These four are only set in a group of the consumer protocol.
     pub epoch: Option<i32>,
     pub subscribed_topics: Vec<String>,
+    pub subscribed_pattern: Option<String>,
     pub target_assignment: Vec<PartitionName>,
     /// These two are only set in a stable classic group.
     pub metadata_bytes: Vec<u8>,
@@ -109,9 +116,15 @@ pub struct ActiveProducer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClusterDescription {
     pub cluster_id: Uuid,
+    /// As in [`ClusterMetadata`](crate::client::ClusterMetadata).
+    pub controller_id: Option<NodeId>,
+    pub fenced_brokers: Vec<(NodeId, Option<String>)>,
     /// The unfenced brokers, with their racks.
     pub brokers: Vec<(NodeId, Option<String>)>,
 }
+
+/// The one log folder that every broker reports.
+pub const LOG_DIR: &str = "/var/lib/kafka/data";
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicaSize {

@@ -15,6 +15,7 @@ impl ConsumerGroup {
             assignment: member.assigned.keys().map(name).collect(),
             epoch: Some(member.epoch),
             subscribed_topics: member.topics.iter().map(|topic| names.resolve(topic)).collect(),
+            subscribed_pattern: member.expression.clone(),
             target_assignment: self.target(id).iter().map(name).collect(),
             ..MemberDescription::default()
         });

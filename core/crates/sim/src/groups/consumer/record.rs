@@ -1,7 +1,7 @@
 //! What a coordinator writes of a group, as it changes, and the group as the next coordinator reads it (Kafka:
 //! `GroupMetadataManager.replay`).
 //!
-//! What a regular expression stands for is not written: members of a world name their topics.
+//! What a regular expression stands for is not written, so a new coordinator looks it up again.
 
 use super::member::Progress;
 use super::{ConsumerGroup, ConsumerGroupSettings, ConsumerMember, TopicPartition};

@@ -47,9 +47,12 @@ impl Replica {
 
     fn first_record_since(&self, timestamp_ms: i64) -> Option<TimedRecord> {
         self.log.batches().filter(|stored| stored.batch.max_timestamp_ms >= timestamp_ms).find_map(|stored| {
-            let mut records = stored.batch.records.iter();
-            let record = records.find(|it| it.timestamp_ms >= timestamp_ms && it.offset >= self.log.log_start)?;
-            Some(TimedRecord { timestamp_ms: record.timestamp_ms, offset: record.offset, epoch: stored.leader_epoch() })
+            let mut records = stored.batch.records.iter().map(|record| TimedRecord {
+                timestamp_ms: stored.batch.timestamp_ms(record),
+                offset: record.offset,
+                epoch: stored.leader_epoch(),
+            });
+            records.find(|it| it.timestamp_ms >= timestamp_ms && it.offset >= self.log.log_start)
         })
     }
 }

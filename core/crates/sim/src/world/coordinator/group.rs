@@ -108,8 +108,26 @@ impl Acting<'_> {
         let (topics, now) = (self.world.topics_known_to(id), self.world.tick);
         let known = self.world.coordinated(id, group);
         let mut coordinated = known.map_or_else(|| Coordinated::for_first(said, now), |known| (**known).clone());
-        let answers = coordinated.take(request, said, &topics, now);
+        let matching =
+            |pattern: &str| (self.world.network.external.handler?.match_topics)(self.world, &topics, pattern);
+        let answers = coordinated.take_with_patterns(request, said, &topics, &matching, now);
         self.group_turned(id, group, coordinated, answers);
+    }
+
+    /// Handles one of a request's several departures, without answering the request.
+    pub(in crate::world) fn remove_member(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        group: GroupIndex,
+        who: Who,
+    ) -> Result<(), GroupError> {
+        let (topics, now) = (self.world.topics_known_to(id), self.world.tick);
+        let mut coordinated = Coordinated::clone(self.world.coordinated(id, group).ok_or(GroupError::UnknownMemberId)?);
+        let mut answers = coordinated.take(request, &GroupRequest::Leave(who), &topics, now);
+        let own = answers.extract_if(.., |(to, _)| *to == request).last();
+        self.group_turned(id, group, coordinated, answers);
+        if let Some((_, GroupAnswer::Heard(result))) = own { result } else { Ok(()) }
     }
 
     /// Somebody was not heard of for too long, or a round is over.

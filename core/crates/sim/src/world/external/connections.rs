@@ -59,6 +59,13 @@ impl World {
         request.into_iter().chain(response.map(|(at, _)| (*at, Step::DeliverResponse))).min()
     }
 
+    /// How many of a connection's requests its broker hasn't completed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pending_requests(&self, id: ConnectionId) -> usize {
+        self.network.external.open.get(&id).map_or(0, |it| it.requests.len() + usize::from(it.in_progress.is_some()))
+    }
+
     fn open_connection(&self, id: ConnectionId) -> Result<&Connection, ConnectionError> {
         let connection = self.network.external.open.get(&id).filter(|it| !it.is_closed_by_client);
         connection.map(Arc::as_ref).ok_or(ConnectionError::Closed)

@@ -159,7 +159,7 @@ impl Acting<'_> {
             Request::JoinGroup(it) => self.validate_join(channel, it, version)?,
             Request::SyncGroup(it) => self.validate_sync(channel, it)?,
             Request::Heartbeat(it) => self.forward_from_member(channel, &it.member, GroupRequest::Heartbeat)?,
-            Request::LeaveGroup(it) => self.forward_from_member(channel, &it.member, GroupRequest::Leave)?,
+            Request::LeaveGroup(it) => return self.validate_leave(channel, it, envelope),
             Request::ConsumerGroupHeartbeat(it) => self.validate_consumer_heartbeat(channel, it, envelope)?,
             Request::AddOffsetsToTxn(it) => self.validate_add_offsets(channel, it)?,
             Request::EndTxn(it) => self.validate_end_txn(channel, it, version)?,

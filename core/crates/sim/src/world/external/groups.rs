@@ -1,18 +1,21 @@
 //! The requests of both group protocols (Kafka: `GroupCoordinatorService`).
 
 use super::connections::Channel;
-use super::dispatch::{Forward, HandlerReply};
+use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
     ApiResult, ConsumerGroupHeartbeatRequest, CoordinatorType, Envelope, Errors, Generation, JoinGroupRequest,
-    JoinedMember, MemberAssignment, MemberIdentity, MemberUpdate, Request, Response, STRING_BYTES_MAX,
-    SyncGroupRequest, TopicPartition, TopicRef,
+    JoinedMember, LeaveGroupRequest, MemberAssignment, MemberIdentity, MemberUpdate, Request, Response,
+    STRING_BYTES_MAX, SyncGroupRequest, TopicPartition, TopicRef, whole_name_pattern,
 };
 use crate::groups::classic::{Answer, JoinRequest, Joined, MemberProtocol};
 use crate::groups::consumer::{Heartbeat, Reply};
-use crate::groups::{ASSIGNORS, CLASSIC, Coordinated, GroupAnswer, GroupRequest, Payload, Who, topic_handle};
-use crate::ids::{GroupIndex, TopicName};
+use crate::groups::{
+    ASSIGNORS, CLASSIC, Coordinated, GroupAnswer, GroupRequest, GroupTopics, Payload, Who, topic_handle,
+};
+use crate::ids::{GroupIndex, PartitionId, TopicName};
 use crate::state::Body;
 use crate::world::{Acting, World};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// `group.consumer.heartbeat.interval.ms`.
@@ -97,6 +100,36 @@ impl Acting<'_> {
         self.forward_from_member(channel, member, |who| GroupRequest::Sync { who, assignments: assignments.collect() })
     }
 
+    /// Only the last member is forwarded. Its reply waits until the others' departures are committed too.
+    pub(super) fn validate_leave(
+        &mut self,
+        channel: Channel,
+        request: &LeaveGroupRequest,
+        envelope: &Envelope,
+    ) -> ApiResult<Dispatch> {
+        let (broker, group) = (channel.broker, self.bind_group(channel, &request.group_id)?);
+        let Some((coordinated, (last, others))) =
+            self.world.coordinated(broker, group).zip(request.members.split_last())
+        else {
+            let unknown = vec![Err(Errors::UnknownMemberId.into()); request.members.len()];
+            return Ok(Dispatch::Respond(Response::LeaveGroup(Ok(unknown))));
+        };
+        let members = coordinated.describe(&request.group_id, &self.world.names).members;
+        let who = |(id, instance): &(String, Option<String>)| {
+            let holder =
+                members.iter().find(|it| id.is_empty() && instance.is_some() && it.group_instance_id == *instance);
+            Who { member: holder.map_or(id, |it| &it.member_id).clone(), instance: instance.clone(), generation: -1 }
+        };
+        let results = others.iter().map(|member| {
+            self.remove_member(broker, envelope.id, group, who(member))?;
+            Ok(PartitionId::FIRST)
+        });
+        Ok(Dispatch::Forward(Forward {
+            partitions: results.collect(),
+            ..forward(group, GroupRequest::Leave(who(last)))
+        }))
+    }
+
     /// A classic request that doesn't create its group.
     pub(super) fn forward_from_member(
         &mut self,
@@ -119,9 +152,6 @@ impl Acting<'_> {
         for name in [&member.group_id, &id].into_iter().chain(&member.group_instance_id) {
             super::handles::check_name(name, Errors::InvalidRequest)?;
         }
-        if request.subscribed_topic_regex.as_ref().is_some_and(|regex| !regex.is_empty()) {
-            return Err(Errors::UnsupportedVersion.with_message("the lab doesn't match patterns; subscribe by name"));
-        }
         let cache = self.world.metadata_cache(channel.broker);
         let owned = |name| cache.partition(name).ok().map(|(id, _)| (id.topic.to_string(), id.index.into()));
         let heartbeat = Heartbeat {
@@ -132,7 +162,7 @@ impl Acting<'_> {
             rebalance_ms: request.rebalance_timeout_ms.map(|ms| ms.max(1).into()),
             assignor: request.server_assignor.clone(),
             topics: request.subscribed_topic_names.as_ref().map(|all| all.iter().map(|it| topic_handle(it)).collect()),
-            expression: None,
+            expression: request.subscribed_topic_regex.clone(),
             owned: request.owned_partitions.as_ref().map(|all| all.iter().filter_map(owned).collect()),
             classic: None,
         };
@@ -149,6 +179,11 @@ impl Acting<'_> {
 }
 
 impl World {
+    pub(super) fn match_topics(&self, topics: &GroupTopics, pattern: &str) -> Option<BTreeSet<String>> {
+        let pattern = whole_name_pattern(pattern)?;
+        Some(topics.keys().filter(|it| pattern.is_match(&self.names.resolve(it))).map(ToString::to_string).collect())
+    }
+
     pub(super) fn group_response(&self, reply: &HandlerReply, answer: &GroupAnswer) -> Response {
         let request = &*reply.envelope.request;
         match (answer, request) {
@@ -163,10 +198,12 @@ impl World {
                 let assignment = Payload::Assignment.to_bytes(assignment, &self.names);
                 Response::SyncGroup(Ok(MemberAssignment { protocol_name: protocol.clone(), assignment }))
             }
+            (GroupAnswer::Heard(last), Request::LeaveGroup(_)) => {
+                Response::LeaveGroup(Ok([reply.for_all(Ok(())), vec![last.map_err(Into::into)]].concat()))
+            }
             (GroupAnswer::Classic(Answer::Refused { error, .. }) | GroupAnswer::Heard(Err(error)), _) => {
                 request.error_response((*error).into())
             }
-            (GroupAnswer::Heard(Ok(())), Request::LeaveGroup(_)) => Response::LeaveGroup(Ok(())),
             (GroupAnswer::Heard(Ok(())), _) => Response::Heartbeat(Ok(())),
             (GroupAnswer::Consumer(result), Request::ConsumerGroupHeartbeat(sent)) => {
                 let update = result.as_ref().map(|update| self.member_update(reply, &sent.member, update));
@@ -178,15 +215,15 @@ impl World {
 
     /// The handler gives one answer for a lost leadership and for a failed write.
     fn coordinator_error(&self, reply: &HandlerReply) -> Errors {
-        let member = match &*reply.envelope.request {
-            Request::JoinGroup(it) => &it.member,
-            Request::SyncGroup(it) => &it.member,
-            Request::Heartbeat(it) => &it.member,
-            Request::LeaveGroup(it) => &it.member,
-            Request::ConsumerGroupHeartbeat(it) => &it.member,
+        let group_id = match &*reply.envelope.request {
+            Request::JoinGroup(it) => &it.member.group_id,
+            Request::SyncGroup(it) => &it.member.group_id,
+            Request::Heartbeat(it) => &it.member.group_id,
+            Request::LeaveGroup(it) => &it.group_id,
+            Request::ConsumerGroupHeartbeat(it) => &it.member.group_id,
             _ => return Errors::UnknownServerError,
         };
-        let coordinator = self.metadata_cache(reply.broker).coordinator(CoordinatorType::Group, &member.group_id);
+        let coordinator = self.metadata_cache(reply.broker).coordinator(CoordinatorType::Group, group_id);
         if coordinator == Some(self.node_id(reply.broker)) {
             Errors::CoordinatorNotAvailable
         } else {

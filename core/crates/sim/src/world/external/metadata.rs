@@ -1,5 +1,6 @@
 //! What a broker's own metadata says about topics and coordinators (Kafka: `KRaftMetadataCache`).
 
+use crate::client::admin::ClusterDescription;
 use crate::client::{
     ApiResult, ClusterMetadata, CoordinatorType, Errors, FindCoordinatorRequest, MetadataRequest, NodeId,
     PartitionMetadata, Response, TopicMetadata, TopicPartition, TopicRef, Uuid,
@@ -60,10 +61,6 @@ impl<'a> MetadataCache<'a> {
         self.alive_brokers().any(|(id, _)| *id == broker)
     }
 
-    pub(super) fn brokers(&self) -> Vec<(NodeId, Option<String>)> {
-        self.alive_brokers().map(|(id, it)| (self.world.node_id(*id), it.rack.map(|rack| rack.to_string()))).collect()
-    }
-
     fn leader(&self, known: &Known) -> Option<NodeId> {
         known.partition.leader.filter(|id| self.is_alive(*id)).map(|id| self.world.node_id(id))
     }
@@ -75,9 +72,10 @@ impl<'a> MetadataCache<'a> {
         };
         let topics = match &request.topics {
             Some(topics) => topics.iter().map(describe).collect(),
-            None => self.topics().map(|topic| self.describe(topic)).collect(),
+            None => self.topics().filter(|it| self.world.is_listed(*it)).map(|topic| self.describe(topic)).collect(),
         };
-        Response::Metadata(Ok(ClusterMetadata { brokers: self.brokers(), topics }))
+        let ClusterDescription { cluster_id, controller_id, brokers, .. } = self.world.describe_cluster(self.broker);
+        Response::Metadata(Ok(ClusterMetadata { cluster_id, controller_id, brokers, topics }))
     }
 
     pub(super) fn describe(&self, topic: TopicName) -> ApiResult<TopicMetadata> {

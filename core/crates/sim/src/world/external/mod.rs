@@ -15,10 +15,12 @@ mod transactions;
 use crate::client::admin::DelayedRequest;
 use crate::client::{ConnectionError, ConnectionId, ExternalInput, Input};
 use crate::event::{ClusterRefusal, EventKind};
+use crate::groups::GroupTopics;
 use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
 use crate::state::{Body, Fetched};
 use crate::world::{Acting, PartitionView, Recording, World};
+use std::collections::BTreeSet;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
@@ -29,6 +31,7 @@ pub struct RequestHandler {
     submit: fn(&mut Acting<'_>, &Input) -> Result<(), ConnectionError>,
     pub(super) poll: fn(&mut Acting<'_>, ConnectionId),
     pub(super) respond: fn(&mut Acting<'_>, Body),
+    pub(super) match_topics: fn(&World, &GroupTopics, &str) -> Option<BTreeSet<String>>,
     resume_time: fn(&World, BrokerId, &DelayedRequest) -> Option<Tick>,
     pub(super) max_message_bytes: fn(PartitionView<'_>, BrokerId) -> Option<u32>,
     pub(super) throttle_ms: fn(PartitionView<'_>, BrokerId, &Fetched) -> u32,
@@ -40,6 +43,7 @@ impl RequestHandler {
             submit: |acting, input| acting.submit(input),
             poll: |acting, id| acting.poll_connection(id),
             respond: |acting, body| acting.respond_externally(body),
+            match_topics: World::match_topics,
             resume_time: World::resume_time,
             max_message_bytes: |view, broker| view.broker_max_message_bytes(broker),
             throttle_ms: |view, follower, fetched| view.throttle_ms(follower, fetched),

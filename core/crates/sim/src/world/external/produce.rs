@@ -30,31 +30,41 @@ fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
 }
 
 impl PartitionView<'_> {
-    fn validate_append(self, broker: BrokerId, batch: &Batch) -> ApiResult<()> {
+    /// Returns the broker's time if the topic uses `LogAppendTime`.
+    fn validate_append(self, broker: BrokerId, batch: &Batch) -> ApiResult<Option<i64>> {
         if self.id.topic.is_internal() {
             return Err(Errors::InvalidTopicException.with_message("clients can't write to an internal topic"));
         }
         let (leader, _) = self.leader_in_epoch(broker, None)?;
         validate_batch(batch.decoded())?;
         let settings = leader.known.log.unwrap_or_default();
+        let (config, now_ms) = (|name| self.dynamic_config(leader.known, name), self.world.now_at(leader.node));
+        let limit_ms = |name| config(name).and_then(|value| value.parse::<i64>().ok());
         let limits = TopicLimits {
             max_message_bytes: self.max_message_bytes(broker).into(),
             segment_bytes: settings.segment_bytes,
             compacted: settings.cleanup.compacts(),
-            log_append_time: false,
-            timestamp_after_max_ms: TIMESTAMP_AFTER_MAX_MS,
+            log_append_time: config("message.timestamp.type") == Some("LogAppendTime"),
+            timestamp_after_max_ms: limit_ms("message.timestamp.after.max.ms").unwrap_or(TIMESTAMP_AFTER_MAX_MS),
         };
         let records = batch.decoded().records.iter();
         let records: Vec<_> =
             records.map(|it| ArrivingRecord { timestamp_ms: it.timestamp_ms, has_key: it.key.is_some() }).collect();
         let size_bytes = batch.stored.size_bytes(batch.compressed.as_ref());
-        match check_append(size_bytes, &records, limits, self.world.now_at(leader.node)) {
+        if let Some(max_ms) = limit_ms("message.timestamp.before.max.ms").filter(|_| !limits.log_append_time)
+            && records.iter().any(|it| it.timestamp_ms != -1 && now_ms.saturating_sub(it.timestamp_ms) > max_ms)
+        {
+            return Err(Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.before.max.ms"));
+        }
+        match check_append(size_bytes, &records, limits, now_ms) {
             AppendCheck::TooFarInTheFuture => {
-                Err(Errors::InvalidTimestamp.with_message("a timestamp is more than an hour ahead of the broker"))
+                Err(Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.after.max.ms"))
             }
             AppendCheck::LargerThanASegment => Err(Errors::RecordListTooLarge.into()),
             // The handler checks these for every client.
-            AppendCheck::Fits | AppendCheck::MessageTooLarge | AppendCheck::NullKey => Ok(()),
+            AppendCheck::Fits | AppendCheck::MessageTooLarge | AppendCheck::NullKey => {
+                Ok(limits.log_append_time.then_some(now_ms))
+            }
         }
     }
 }
@@ -76,11 +86,13 @@ impl Acting<'_> {
         let timeout_ms = u32::try_from(request.timeout_ms).unwrap_or(0);
         let mut ids = (0..).map(|index| RecordId { count: first.count.wrapping_add(index), ..first });
         Ok(self.world.forward_partitions(channel.broker, &request.partitions, context, |partition, sent, context| {
-            self.world.partition(partition).validate_append(channel.broker, sent)?;
+            let append_time_ms = self.world.partition(partition).validate_append(channel.broker, sent)?;
             let mut batch = sent.decoded().clone();
             // The broker sets both, whatever the client wrote.
-            batch.attributes = batch.attributes.with_timestamp_type(TimestampType::CreateTime);
-            batch.max_timestamp_ms = batch.records.iter().map(|record| record.timestamp_ms).fold(-1, i64::max);
+            let timestamp_type = append_time_ms.map_or(TimestampType::CreateTime, |_| TimestampType::LogAppendTime);
+            batch.attributes = batch.attributes.with_timestamp_type(timestamp_type);
+            batch.max_timestamp_ms =
+                append_time_ms.unwrap_or(batch.records.iter().map(|record| record.timestamp_ms).fold(-1, i64::max));
             let names: Vec<_> = ids.by_ref().take(batch.records.len()).collect();
             context.compressed.extend(names.first().copied().zip(sent.compressed.clone()));
             Ok(Body::Produce { batch: Arc::new(StoredBatch { batch, names }), acks, timeout_ms })
@@ -95,8 +107,16 @@ impl World {
             if answer == Err(ErrorCode::KafkaStorageError) && self.is_memory_full() {
                 return Some(Err(memory_full()));
             }
-            let log_start_offset = self.replica(reply.broker, partition)?.log.log_start;
-            Some(answer.map(|base_offset| AppendInfo { base_offset, log_start_offset }).map_err(ApiError::from))
+            let log = &self.replica(reply.broker, partition)?.log;
+            Some(answer.map_err(ApiError::from).map(|base_offset| {
+                let batch = log.batches_from(base_offset).next().map(|stored| &stored.batch);
+                let stamped = batch.filter(|it| it.attributes.timestamp_type() == TimestampType::LogAppendTime);
+                AppendInfo {
+                    base_offset,
+                    log_append_time_ms: stamped.map(|it| it.max_timestamp_ms),
+                    log_start_offset: log.log_start,
+                }
+            }))
         }))
     }
 }

@@ -1,10 +1,10 @@
-//! `IncrementalAlterConfigs` (Kafka: `ConfigAdminManager`, `ConfigurationControlManager`).
+//! `AlterConfigs` and `IncrementalAlterConfigs` (Kafka: `ConfigAdminManager`, `ConfigurationControlManager`).
 
 use super::Channel;
 use super::topic_config::TopicConfig;
 use crate::client::admin::{
-    AdminResult, ConfigMap, ConfigOp, ConfigResource, ConfigUpdate, DynamicConfigs, FOLLOWER_REPLICAS, LEADER_REPLICAS,
-    config_defaults, is_dynamic, parse_config,
+    AdminResult, ConfigMap, ConfigOp, ConfigResource, ConfigSource, ConfigUpdate, DynamicConfigs, FOLLOWER_REPLICAS,
+    LEADER_REPLICAS, config_defaults, is_dynamic, parse_config,
 };
 use crate::client::{ConnectionEventKind, Erased, Errors, STRING_BYTES_MAX};
 use crate::command::TopicChange;
@@ -56,6 +56,25 @@ pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, Confi
 }
 
 impl Acting<'_> {
+    pub(super) fn replace_configs(
+        &mut self,
+        channel: Channel,
+        resource: &ConfigResource,
+        values: &[(String, String)],
+        validate_only: bool,
+    ) -> AdminResult<()> {
+        let own = match resource {
+            ConfigResource::Topic(_) => ConfigSource::DynamicTopic,
+            ConfigResource::Broker(_) => ConfigSource::DynamicBroker,
+            ConfigResource::BrokerDefaults => ConfigSource::DynamicDefaultBroker,
+        };
+        let current = self.world.describe_configs(channel.broker, resource)?.into_iter();
+        let omitted = current.filter(|it| it.source() == own && values.iter().all(|(name, _)| *name != it.name));
+        let set = values.iter().map(|(name, value)| (name.clone(), ConfigOp::Set(value.clone())));
+        let ops: Vec<_> = omitted.map(|it| (it.name, ConfigOp::Delete)).chain(set).collect();
+        self.alter_configs(channel, resource, &ops, validate_only)
+    }
+
     pub(super) fn alter_configs(
         &mut self,
         channel: Channel,

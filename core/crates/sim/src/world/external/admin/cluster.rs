@@ -19,8 +19,15 @@ impl World {
         (half(0) << 64 | half(1)).to_be_bytes()
     }
 
-    pub(super) fn describe_cluster(&self, broker: BrokerId) -> ClusterDescription {
-        ClusterDescription { cluster_id: self.uuid_of(u64::MAX), brokers: self.metadata_cache(broker).brokers() }
+    pub(in crate::world::external) fn describe_cluster(&self, broker: BrokerId) -> ClusterDescription {
+        let [brokers, fenced_brokers]: [Vec<_>; 2] = [false, true].map(|fenced| {
+            let registered = self.brokers.get(&broker).into_iter().flat_map(|it| &it.image.brokers);
+            let chosen = registered.filter(|(_, it)| it.fenced == fenced);
+            chosen.map(|(id, it)| (self.node_id(*id), it.rack.map(|rack| rack.to_string()))).collect()
+        });
+        // Kafka picks one at random. This broker is the one that is known to be up.
+        let controller_id = brokers.iter().map(|(id, _)| *id).max_by_key(|id| *id == self.node_id(broker));
+        ClusterDescription { cluster_id: self.uuid_of(u64::MAX), controller_id, fenced_brokers, brokers }
     }
 
     pub(super) fn describe_quorum(&self) -> AdminResult<QuorumDescription> {

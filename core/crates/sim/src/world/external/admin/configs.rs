@@ -1,13 +1,13 @@
 //! Where each setting's value comes from, and `DescribeConfigs` (Kafka: `ConfigHelper`).
 
 use super::topic_config::TopicConfig;
-use crate::client::Errors;
 use crate::client::admin::{
     AdminResult, ConfigEntry, ConfigMap, ConfigResource, ConfigSource, ConfigSynonym, DynamicConfigs, PartitionName,
-    TOPIC_DEFAULTS, config_defaults,
+    TOPIC_DEFAULTS, config_defaults, is_dynamic,
 };
+use crate::client::{Errors, NodeId};
 use crate::ids::{BrokerId, TopicName};
-use crate::settings::Scope;
+use crate::settings::{SETTINGS, Scope};
 use crate::state::{Known, TopicId};
 use crate::world::{PartitionView, World};
 use std::borrow::Cow;
@@ -25,9 +25,16 @@ fn synonym(source: ConfigSource, name: &str, value: Option<impl Into<String>>) -
     Some(ConfigSynonym { source, name: name.to_owned(), value: value?.into() })
 }
 
-fn entry(name: &str, synonyms: Vec<ConfigSynonym>, default: Option<&str>) -> ConfigEntry {
+fn entry(scope: Scope, name: &str, synonyms: Vec<ConfigSynonym>, default: Option<&str>) -> ConfigEntry {
     let value = synonyms.first().map(|it| it.value.as_str()).or(default).map(str::to_owned);
-    ConfigEntry { name: name.to_owned(), value, synonyms }
+    let kind = SETTINGS.iter().find(|it| it.scope == scope && it.name == name).map(|it| it.kind);
+    ConfigEntry {
+        name: name.to_owned(),
+        value,
+        kind,
+        is_read_only: scope == Scope::Broker && !is_dynamic(name),
+        synonyms,
+    }
 }
 
 impl DynamicConfigs {
@@ -60,6 +67,16 @@ impl DynamicConfigs {
             overrides.insert("unclean.leader.election.enable".into(), known.topic.unclean_elections.to_string());
         }
         overrides
+    }
+
+    pub(super) fn describe_topic(&self, broker: BrokerId, node: NodeId, overrides: &ConfigMap) -> Vec<ConfigEntry> {
+        let describe = |(name, default)| {
+            let own = synonym(ConfigSource::DynamicTopic, name, overrides.get(name));
+            let applies = |name| ConfigResource::Broker(node).simulates(name).then_some(broker);
+            let inherited = broker_name(name).into_iter().flat_map(|name| self.synonyms(applies(name), name));
+            entry(Scope::Topic, name, own.into_iter().chain(inherited).collect(), default)
+        };
+        config_defaults(Scope::Topic).map(describe).collect()
     }
 
     fn synonyms(&self, broker: Option<BrokerId>, name: &str) -> Vec<ConfigSynonym> {
@@ -118,14 +135,7 @@ impl World {
             ConfigResource::Topic(name) => {
                 let (id, replayed) = self.metadata_cache(broker).partition(&(&PartitionName::new(name, 0)).into())?;
                 let overrides = configs.overrides(id.topic, self.managed(id).unwrap_or(replayed));
-                let describe = |(name, default)| {
-                    let own = synonym(ConfigSource::DynamicTopic, name, overrides.get(name));
-                    let applies = |name| ConfigResource::Broker(node).simulates(name).then_some(broker);
-                    let inherited =
-                        broker_name(name).into_iter().flat_map(|name| configs.synonyms(applies(name), name));
-                    entry(name, own.into_iter().chain(inherited).collect(), default)
-                };
-                Ok(config_defaults(Scope::Topic).map(describe).collect())
+                Ok(configs.describe_topic(broker, node, &overrides))
             }
             ConfigResource::BrokerDefaults => {
                 let synonyms =
@@ -133,7 +143,7 @@ impl World {
                 Ok(configs
                     .broker_defaults
                     .iter()
-                    .map(|(name, value)| entry(name, synonyms(name, value), None))
+                    .map(|(name, value)| entry(Scope::Broker, name, synonyms(name, value), None))
                     .collect())
             }
             ConfigResource::Broker(other) if *other != node => Err(Errors::InvalidRequest
@@ -146,13 +156,23 @@ impl World {
                 let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).collect();
                 let dynamic = configs.brokers.get(&broker).into_iter().flatten().chain(&configs.broker_defaults);
                 all.extend(dynamic.map(|(name, _)| (name.as_str(), None)));
-                Ok(all.keys().map(|name| entry(name, configs.synonyms(Some(broker), name), None)).collect())
+                Ok(all
+                    .keys()
+                    .map(|name| entry(Scope::Broker, name, configs.synonyms(Some(broker), name), None))
+                    .collect())
             }
         }
     }
 }
 
-impl PartitionView<'_> {
+impl<'a> PartitionView<'a> {
+    /// The value that an admin request has given one of this topic's settings, or its cluster-wide default.
+    pub(in crate::world::external) fn dynamic_config(self, known: &Known, name: &str) -> Option<&'a str> {
+        let configs = self.world.topic.config.dynamic.0.as_ref()?;
+        let own = configs.of_topic(self.id.topic, known).and_then(|values| values.get(name));
+        own.or_else(|| configs.broker_defaults.get(broker_name(name)?)).map(String::as_str)
+    }
+
     /// A broker's own `message.max.bytes`, unless the topic overrides it.
     pub(in crate::world::external) fn broker_max_message_bytes(self, broker: BrokerId) -> Option<u32> {
         let configs = self.world.topic.config.dynamic.0.as_ref()?;

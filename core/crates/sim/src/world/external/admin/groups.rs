@@ -11,7 +11,7 @@ use crate::records::OffsetCommit;
 use crate::rules::offset_expiry::OffsetOwner;
 use crate::world::coordinator::offsets::group_called;
 use crate::world::{Acting, World};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The record key of each committed offset.
@@ -74,7 +74,14 @@ impl World {
         is_classic: bool,
     ) -> AdminResult<GroupDescription> {
         let problem = match self.stored_group(broker, name)?.map(|stored| stored.group.describe(name, &self.names)) {
-            Some(group) if group.listing.is_classic == is_classic => return Ok(group),
+            Some(group) if group.listing.is_classic == is_classic => {
+                let assigned = group.members.iter().flat_map(|it| it.assignment.iter().chain(&it.target_assignment));
+                let topics: BTreeSet<_> = assigned.map(|it| &it.topic).collect();
+                let id = |name: &String| {
+                    Some((name.clone(), self.metadata_cache(broker).topic_id(TopicName::handle(name)?)?))
+                };
+                return Ok(GroupDescription { topic_ids: topics.into_iter().filter_map(id).collect(), ..group });
+            }
             Some(_) if is_classic => "is not a classic group",
             Some(_) => "is not a consumer group",
             None => "not found",

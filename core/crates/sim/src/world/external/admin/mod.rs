@@ -53,7 +53,7 @@ impl World {
     }
 
     /// Kafka creates an internal topic on first use, so listings omit one that has never been written to.
-    fn is_listed(&self, topic: TopicName) -> bool {
+    pub(super) fn is_listed(&self, topic: TopicName) -> bool {
         let mut replicas = self.partitions_of(topic).flat_map(|id| self.partition(id).state.replicas.values());
         !topic.is_internal() || replicas.any(|replica| replica.log.log_end() > Offset::ZERO)
     }
@@ -213,6 +213,9 @@ impl Acting<'_> {
     fn handle_at_controller(&mut self, channel: Channel, request: &AdminRequest) -> AdminResult<AdminResponse> {
         use {AdminRequest as In, AdminResponse as Out};
         Ok(match request {
+            In::AlterConfigs(it) => Out::AlterConfigs(each(&it.resources, |(resource, values)| {
+                self.replace_configs(channel, resource, values, it.validate_only)
+            })),
             In::AlterPartitionReassignments(it) => {
                 Out::AlterPartitionReassignments(each(&it.partitions, |(name, target)| {
                     self.alter_reassignment(name, target.as_deref(), it.allow_replication_factor_change)

@@ -192,6 +192,7 @@ impl Acting<'_> {
             id: world.topic_uuid(topic, topic_id),
             num_partitions: partitions.len() as i32,
             replication_factor: factor as i16,
+            configs: configs.describe_topic(channel.broker, world.node_id(channel.broker), &overrides),
         };
         if validate_only {
             return Ok(created);
