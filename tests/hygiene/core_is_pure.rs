@@ -10,15 +10,18 @@ const CRATES: [&str; 10] =
 const NAMES: [&str; 8] =
     ["std::time", "std::thread", "std::fs", "std::net", "std::env", "HashMap", "HashSet", "SystemTime"];
 
+/// The one crate with sockets and a clock.
+const SERVER: &str = "core/crates/server/";
+
 /// The command-line program and its helpers may read files and print; the library may not.
 pub(crate) fn is_library(path: &str) -> bool {
-    let program = ["core/src/bin/", "core/src/cli/"].iter().any(|folder| path.starts_with(folder));
+    let program = ["core/src/bin/", "core/src/cli/", SERVER].iter().any(|folder| path.starts_with(folder));
     path.starts_with("core/") && path.contains("/src/") && path.ends_with(".rs") && !program
 }
 
 pub(crate) fn check(path: &str, text: &str) -> Vec<String> {
     let mut complaints = Vec::new();
-    if path.starts_with("core/") && path.ends_with("/Cargo.toml") {
+    if path.starts_with("core/") && path.ends_with("/Cargo.toml") && !path.starts_with(SERVER) {
         let tables = format!("\n{text}");
         let dependencies = tables.split("\n[").filter(|table| table.starts_with("dependencies]"));
         for line in dependencies.flat_map(str::lines) {

@@ -9,9 +9,11 @@ mod clean;
 mod dump;
 mod inspect;
 mod java_text;
+mod live;
 mod pipeline;
 mod progress;
 mod run;
+mod serve;
 mod shell;
 mod soak;
 mod verify;
@@ -88,6 +90,8 @@ enum Command {
     Pipeline(PipelineArgs),
     /// Play a script and print what happened.
     Run(RunArgs),
+    /// Run a simulated cluster in real time, with ports that real Kafka clients connect to.
+    Serve(serve::ServeArgs),
     /// Run Kafka's own commands, such as kafka-topics.sh, against a simulated cluster.
     Shell(shell::ShellArgs),
     /// Play random runs full of faults and check every step.
@@ -112,6 +116,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
         Command::Inspect(args) => inspect::run(args, &mut streams),
         Command::Run(args) => run::run(args, &mut streams),
         Command::Pipeline(args) => pipeline::run(args, &mut streams),
+        Command::Serve(args) => serve::run(args, &mut streams),
         Command::Shell(args) => shell::run(args, &mut streams),
         Command::Soak(args) => soak::run(args, &mut streams),
         Command::Verify(args) => verify::run(args, &mut streams),

@@ -1,12 +1,10 @@
 //! `kafka-lab shell`: Kafka's tools on standard input and output, in simulated time.
 
-use super::{Exit, Streams};
+use super::{Exit, Streams, live};
 use clap::Args;
 use kafka_lab_model::text;
-use kafka_lab_shell::{DEFAULT_CLUSTER, Input, START_TIME, SessionId, SessionMode, Shell, Status, Stream};
+use kafka_lab_shell::{Input, START_TIME, SessionId, SessionMode, Shell, Status, Stream};
 use kafka_lab_sim::client::Gateway;
-use kafka_lab_sim::scenario::{Scenario, Statement};
-use kafka_lab_view::words::refused;
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -29,35 +27,22 @@ pub(super) struct ShellArgs {
 
 pub(super) fn run(args: &ShellArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let name = args.script.as_deref().unwrap_or(Path::new("")).display();
-    let script = match args.script.as_ref().map(|path| decode(&std::fs::read(path)?)).transpose() {
+    let script = match live::read_script(args.script.as_deref(), streams)? {
         Ok(script) => script,
-        Err(error) => return writeln!(streams.err, "kafka-lab: {name}: {error}").map(|()| Exit::Usage),
+        Err(Exit::Problems) => {
+            let hint = "SCRIPT sets up the cluster; for shell commands, use `kafka-lab shell < FILE`";
+            return writeln!(streams.err, "kafka-lab: {hint}").map(|()| Exit::Problems);
+        }
+        Err(exit) => return Ok(exit),
     };
-    let parsed = Scenario::parse(script.as_deref().unwrap_or(DEFAULT_CLUSTER));
-    parsed.problems.iter().try_for_each(|problem| writeln!(streams.err, "{name}: {problem}"))?;
-    if parsed.problems.iter().any(|problem| !problem.is_warning()) {
-        writeln!(
-            streams.err,
-            "kafka-lab: SCRIPT sets up the cluster; for shell commands, use `kafka-lab shell < FILE`"
-        )?;
-        return Ok(Exit::Problems);
-    }
-    match start(&parsed.scenario) {
+    let play = || {
+        let mut gateway = Gateway::start(&script, START_TIME);
+        gateway.advance_to(START_TIME.plus_ms(script.duration_ms()));
+        gateway
+    };
+    match live::start(&script, play) {
         Ok(gateway) => interact(Shell::new(gateway), streams),
         Err(problem) => writeln!(streams.err, "{name}: {problem}").map(|()| Exit::Problems),
-    }
-}
-
-fn start(script: &Scenario) -> Result<Gateway, String> {
-    if script.statements().any(Statement::counts_steps) {
-        return Err("the shell can't play `step`; use `wait` with a time".into());
-    }
-    let mut gateway = Gateway::start(script, START_TIME);
-    gateway.advance_to(START_TIME.plus_ms(script.duration_ms()));
-    match gateway.take_refusal() {
-        Some(refusal) => Err(format!("a command was refused: {}", gateway.world().names().resolve(refused(refusal)))),
-        None if gateway.nodes().count() == 0 => Err("the script has no `cluster` line".into()),
-        None => Ok(gateway),
     }
 }
 
@@ -146,8 +131,4 @@ fn read_text(lines_before: usize) -> io::Result<Input> {
         Ok(decoded) => Ok(Input::Text(decoded.text.into_owned())),
         Err(error) => Err(io::Error::other(text::OtherEncoding { line: lines_before + error.line, ..error })),
     }
-}
-
-fn decode(bytes: &[u8]) -> io::Result<String> {
-    Ok(text::decode(bytes).map_err(io::Error::other)?.text.into_owned())
 }

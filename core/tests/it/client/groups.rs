@@ -90,7 +90,7 @@ fn invalid_requests_get_kafkas_errors() {
     let mut oversized = commit(&member, &orders, 1);
     oversized.offsets[0].1.metadata = "m".repeat(4_097);
     let by_pattern =
-        ConsumerGroupHeartbeatRequest { subscribed_topic_regex: Some("o.*".into()), ..subscribe("new", "orders", 0) };
+        ConsumerGroupHeartbeatRequest { subscribed_topic_regex: Some("o)(".into()), ..subscribe("new", "orders", 0) };
     let cases: [(_, Request, _); _] = [
         ("", join(&non_member(""), "connect", b"").into(), Errors::InvalidGroupId),
         (
@@ -111,7 +111,7 @@ fn invalid_requests_get_kafkas_errors() {
         ("g", oversized.into(), Errors::OffsetMetadataTooLarge),
         ("new", commit(&stranger, &orders, 1).into(), Errors::GroupIdNotFound),
         ("new", HeartbeatRequest { member: stranger }.into(), Errors::UnknownMemberId),
-        ("new", by_pattern.into(), Errors::UnsupportedVersion),
+        ("new", by_pattern.into(), Errors::InvalidRegularExpression),
     ];
     for (group, request, error) in cases {
         assert_eq!(client.error_of(Target::Group(group), request.clone()), Some(error), "{request:?}");

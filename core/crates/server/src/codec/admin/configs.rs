@@ -1,0 +1,133 @@
+//! Reading and changing settings.
+
+use crate::codec::fields::{code, reason, string, text};
+use crate::codec::lists::{Rejected, distinct_by, map, per_item};
+use crate::codec::{Converted, admin_call};
+use kafka_lab_model::settings::value::Kind;
+use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::admin as api;
+use kafka_protocol::messages as wire;
+use std::iter::zip;
+
+fn resource(resource_type: i8, name: &str) -> api::AdminResult<api::ConfigResource> {
+    const TOPIC: i8 = 2;
+    const BROKER: i8 = 4;
+    match (resource_type, name.parse()) {
+        (TOPIC, _) => Ok(api::ConfigResource::Topic(name.to_owned())),
+        (BROKER, _) if name.is_empty() => Ok(api::ConfigResource::BrokerDefaults),
+        (BROKER, Ok(node)) => Ok(api::ConfigResource::Broker(node)),
+        (BROKER, Err(_)) => Err(Errors::InvalidRequest.because(format!("'{name}' isn't a broker's id."))),
+        _ => Err(Errors::InvalidRequest.because("The lab only has settings for topics and brokers.")),
+    }
+}
+
+pub(super) fn source_id(source: api::ConfigSource) -> i8 {
+    match source {
+        api::ConfigSource::DynamicTopic => 1,
+        api::ConfigSource::DynamicBroker => 2,
+        api::ConfigSource::DynamicDefaultBroker => 3,
+        api::ConfigSource::StaticBroker => 4,
+        api::ConfigSource::Default => 5,
+    }
+}
+
+fn type_id(kind: Kind) -> i8 {
+    match kind {
+        Kind::Boolean => 1,
+        Kind::Text(_) => 2,
+        Kind::Int(_) => 3,
+        Kind::Short(_) => 4,
+        Kind::Long(_) => 5,
+        Kind::Ratio => 6,
+        Kind::List(_) | Kind::FilledList(_) | Kind::Endpoints => 7,
+        Kind::Class => 8,
+    }
+}
+
+pub(in crate::codec) fn describe(
+    request: wire::DescribeConfigsRequest,
+    _: i16,
+) -> Converted<wire::DescribeConfigsResponse> {
+    use wire::describe_configs_response::{
+        DescribeConfigsResourceResult, DescribeConfigsResult, DescribeConfigsSynonym,
+    };
+    let requested = distinct_by(request.resources, |it| {
+        resource(it.resource_type, &it.resource_name).map_err(|_| (it.resource_type, it.resource_name.clone()))
+    });
+    let (resources, rejected) = Rejected::split(map(&requested, |it| resource(it.resource_type, &it.resource_name)));
+    let describe_entry = move |entry: &api::ConfigEntry| {
+        let synonyms = map(entry.synonyms.iter().filter(|_| request.include_synonyms), |it| {
+            let (name, value) = (text(&it.name), Some(text(&it.value)));
+            message!(DescribeConfigsSynonym { name, value, source: source_id(it.source) })
+        });
+        message!(DescribeConfigsResourceResult {
+            name: text(&entry.name),
+            value: entry.value.as_deref().map(text),
+            read_only: entry.is_read_only,
+            config_source: source_id(entry.source()),
+            synonyms,
+            config_type: entry.kind.map_or(0, type_id),
+            documentation: None,
+        })
+    };
+    admin_call(api::DescribeConfigsRequest { resources }, move |result, _| {
+        let results = map(zip(requested, rejected.merge(per_item(result))), |(resource, result)| {
+            let names = map(resource.configuration_keys.unwrap_or_default(), string);
+            let entries = result.iter().flatten().filter(|it| names.is_empty() || names.contains(&it.name));
+            message!(DescribeConfigsResult {
+                error_code: code(&result),
+                error_message: reason(&result),
+                resource_type: resource.resource_type,
+                resource_name: resource.resource_name,
+                configs: map(entries, describe_entry),
+            })
+        });
+        message!(wire::DescribeConfigsResponse { results })
+    })
+}
+
+pub(in crate::codec) fn alter(
+    request: wire::IncrementalAlterConfigsRequest,
+    _: i16,
+) -> Converted<wire::IncrementalAlterConfigsResponse> {
+    use wire::incremental_alter_configs_response::AlterConfigsResourceResponse;
+    let names = map(&request.resources, |it| (it.resource_type, text(&it.resource_name)));
+    let (resources, rejected) = Rejected::split(map(request.resources, |it| {
+        let ops = it.configs.into_iter().map(|config| {
+            let name = string(config.name);
+            match (config.config_operation, config.value.map(string)) {
+                (0, Some(value)) => Ok((name, api::ConfigOp::Set(value))),
+                (1, _) => Ok((name, api::ConfigOp::Delete)),
+                (2, Some(value)) => Ok((name, api::ConfigOp::Append(value))),
+                (3, Some(value)) => Ok((name, api::ConfigOp::Subtract(value))),
+                _ => Err(Errors::InvalidRequest.because(format!("{name} needs a known operation and a value."))),
+            }
+        });
+        Ok((resource(it.resource_type, &it.resource_name)?, ops.collect::<Result<_, _>>()?))
+    }));
+    admin_call(api::IncrementalAlterConfigsRequest { resources, validate_only: request.validate_only }, |result, _| {
+        let responses =
+            map(zip(names, rejected.merge(per_item(result))), |((resource_type, resource_name), result)| {
+                let (error_code, error_message) = (code(&result), reason(&result));
+                message!(AlterConfigsResourceResponse { error_code, error_message, resource_type, resource_name })
+            });
+        message!(wire::IncrementalAlterConfigsResponse { responses })
+    })
+}
+
+pub(in crate::codec) fn replace(request: wire::AlterConfigsRequest, _: i16) -> Converted<wire::AlterConfigsResponse> {
+    use wire::alter_configs_response::AlterConfigsResourceResponse;
+    let names = map(&request.resources, |it| (it.resource_type, text(&it.resource_name)));
+    let (resources, rejected) = Rejected::split(map(request.resources, |it| {
+        let values = it.configs.into_iter().filter_map(|config| Some((string(config.name), string(config.value?))));
+        Ok((resource(it.resource_type, &it.resource_name)?, values.collect()))
+    }));
+    admin_call(api::AlterConfigsRequest { resources, validate_only: request.validate_only }, |result, _| {
+        let responses =
+            map(zip(names, rejected.merge(per_item(result))), |((resource_type, resource_name), result)| {
+                let (error_code, error_message) = (code(&result), reason(&result));
+                message!(AlterConfigsResourceResponse { error_code, error_message, resource_type, resource_name })
+            });
+        message!(wire::AlterConfigsResponse { responses })
+    })
+}

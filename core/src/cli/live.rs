@@ -1,0 +1,39 @@
+//! Starts the cluster of `kafka-lab shell` or `kafka-lab serve`.
+
+use super::{Exit, Streams};
+use kafka_lab_model::text;
+use kafka_lab_shell::DEFAULT_CLUSTER;
+use kafka_lab_sim::client::Gateway;
+use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::words::refused;
+use std::io;
+use std::path::Path;
+
+/// Prints the script's problems. Without a path, it is the default cluster's.
+pub(super) fn read_script(path: Option<&Path>, streams: &mut Streams<'_>) -> io::Result<Result<Scenario, Exit>> {
+    let name = path.unwrap_or(Path::new("")).display();
+    let script = match path.map(read_text).transpose() {
+        Ok(script) => script,
+        Err(error) => return writeln!(streams.err, "kafka-lab: {name}: {error}").map(|()| Err(Exit::Usage)),
+    };
+    let parsed = Scenario::parse(script.as_deref().unwrap_or(DEFAULT_CLUSTER));
+    parsed.problems.iter().try_for_each(|problem| writeln!(streams.err, "{name}: {problem}"))?;
+    Ok(parsed.problems.iter().all(|problem| problem.is_warning()).then_some(parsed.scenario).ok_or(Exit::Problems))
+}
+
+/// Checks that `play` leaves a cluster that clients can use.
+pub(super) fn start(script: &Scenario, play: impl FnOnce() -> Gateway) -> Result<Gateway, String> {
+    if script.statements().any(Statement::counts_steps) {
+        return Err("a live cluster can't play `step`; use `wait` with a time".into());
+    }
+    let mut gateway = play();
+    match gateway.take_refusal() {
+        Some(refusal) => Err(format!("a command was refused: {}", gateway.world().names().resolve(refused(refusal)))),
+        None if gateway.nodes().count() == 0 => Err("the script has no `cluster` line".into()),
+        None => Ok(gateway),
+    }
+}
+
+fn read_text(path: &Path) -> io::Result<String> {
+    Ok(text::decode(&std::fs::read(path)?).map_err(io::Error::other)?.text.into_owned())
+}

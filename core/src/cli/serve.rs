@@ -1,0 +1,64 @@
+//! `kafka-lab serve`: a simulated cluster that real clients connect to.
+
+use super::{Exit, Streams, live};
+use clap::Args;
+use kafka_lab_server::{Config, Server, Shutdown, unix_time};
+use kafka_lab_sim::client::{Gateway, ServeOptions};
+use std::io;
+use std::net::{IpAddr, Ipv4Addr};
+use std::path::PathBuf;
+
+/// Runs until it is interrupted. It is described in docs/serve.md.
+#[derive(Debug, Args)]
+pub(super) struct ServeArgs {
+    /// A lab script that sets up the cluster, and then plays in real time. By default, there are three empty brokers
+    /// with Kafka's defaults.
+    script: Option<PathBuf>,
+    /// The first broker's port; the others count up from it. 0 picks free ports.
+    #[arg(long, default_value_t = 9092)]
+    port: u16,
+    /// The address that the brokers listen on. Anyone who can reach it can read and change the cluster.
+    #[arg(long, value_name = "IP", default_value_t = Ipv4Addr::LOCALHOST.into())]
+    listen: IpAddr,
+    /// The host that clients are told to connect to. Required if --listen isn't a loopback address.
+    #[arg(long, value_name = "HOST", value_parser = parse_host)]
+    advertised_host: Option<String>,
+}
+
+fn parse_host(text: &str) -> Result<String, &'static str> {
+    let is_name = text.chars().all(|it| it.is_ascii_alphanumeric() || "-._".contains(it));
+    match text.trim_matches(['[', ']']).parse::<IpAddr>() {
+        Ok(address) if address.is_unspecified() => Err("clients can't connect to this address"),
+        Ok(address) => Ok(address.to_string()),
+        Err(_) if is_name && (1..=253).contains(&text.len()) => Ok(text.to_owned()),
+        Err(_) => Err("expected a host name or an IP address, without a port"),
+    }
+}
+
+pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
+    let ServeArgs { listen, port, .. } = *args;
+    let Some(advertised_host) = args.advertised_host.clone().or(listen.is_loopback().then(|| listen.to_string()))
+    else {
+        writeln!(
+            streams.err,
+            "kafka-lab: --listen {listen} needs --advertised-host, the host that clients connect to"
+        )?;
+        return Ok(Exit::Usage);
+    };
+    let script = match live::read_script(args.script.as_deref(), streams)? {
+        Ok(script) => script,
+        Err(exit) => return Ok(exit),
+    };
+    let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), ServeOptions::default()))
+        .map_err(io::Error::other);
+    let mut server = match gateway.and_then(|it| Server::bind(it, &Config { listen, port, advertised_host })) {
+        Ok(server) => server,
+        Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
+    };
+    writeln!(streams.out, "bootstrap.servers={}", server.bootstrap_servers())?;
+    streams.out.flush()?;
+    match server.run(streams.err) {
+        Shutdown::Signal => Ok(Exit::Fine),
+        Shutdown::RunStopped(reason) => writeln!(streams.err, "kafka-lab: {reason}").map(|()| Exit::Problems),
+    }
+}
