@@ -28,6 +28,7 @@ mod properties;
 mod quorum;
 mod replication;
 mod run_command;
+mod server;
 mod sessions;
 mod shell;
 mod soak;

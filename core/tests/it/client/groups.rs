@@ -126,3 +126,48 @@ fn invalid_requests_get_kafkas_errors() {
     client.execute(&format!("crash {next}\ncrash {last}\nwait 12s"));
     assert_eq!(commit_at(&mut client, coordinator), Some(Errors::CoordinatorNotAvailable.into()));
 }
+
+#[test]
+fn a_pattern_matches_whole_names_and_later_topics() {
+    let mut client = TestClient::new("topic orders\ntopic reorders");
+    let mut request = ConsumerGroupHeartbeatRequest {
+        subscribed_topic_names: None,
+        subscribed_topic_regex: Some("ord.*".into()),
+        ..subscribe("g", "", 0)
+    };
+    let mut assigned = |client: &mut TestClient| {
+        for _ in 0..6 {
+            let update =
+                expect_variant!(ConsumerGroupHeartbeat, client.call(Target::Group("g"), request.clone())).unwrap();
+            (request.member.generation_or_epoch, request.owned_partitions) = (update.member_epoch, update.assignment);
+            client.execute("wait 5s");
+        }
+        let owned = request.owned_partitions.iter().flatten();
+        let mut topics: Vec<_> = owned.map(|it| client.describe(&it.topic).unwrap().name).collect();
+        topics.sort();
+        topics
+    };
+    assert_eq!(assigned(&mut client), ["orders"]);
+    let long = "orders".repeat(20);
+    client.execute(&format!("topic {long}"));
+    assert_eq!(assigned(&mut client), ["orders", &long]);
+    let coordinator = client.broker_of(Target::Group("g"));
+    client.execute(&format!("crash {coordinator}"));
+    assert_eq!(assigned(&mut client), ["orders", &long]);
+}
+
+#[test]
+fn one_request_removes_several_members() {
+    let mut client = TestClient::new("topic orders");
+    for name in ["a", "b"] {
+        let mut request = subscribe("g", "orders", 0);
+        (request.member.member_id, request.member.group_instance_id) = (format!("id-{name}"), Some(name.into()));
+        client.succeed(Target::Group("g"), request);
+    }
+    let members = ["a", "nobody", "b"].map(|instance| (String::new(), Some(instance.into()))).into();
+    let (request, unknown) = (LeaveGroupRequest { group_id: "g".into(), members }, Err(Errors::UnknownMemberId.into()));
+    for expected in [vec![Ok(()), unknown, Ok(())], vec![unknown; 3]] {
+        assert_eq!(client.call(Target::Group("g"), request.clone()), Response::LeaveGroup(Ok(expected)));
+    }
+    client.replay();
+}

@@ -169,3 +169,24 @@ fn the_sandbox_frees_memory_too_and_can_still_rewind() {
     });
     assert_eq!([full, freed, rewound], [150, 0, 150]);
 }
+
+/// Each `AlterConfigs` also removes the setting before it.
+#[test]
+fn a_topics_timestamp_settings_apply() {
+    let (mut client, orders) = (TestClient::new("topic orders"), partition("orders", 0));
+    let append_with = |client: &mut TestClient, name: &str, value: &str, ahead_ms| {
+        let values = vec![(format!("message.timestamp.{name}"), value.into())];
+        let resources = vec![(admin::ConfigResource::Topic("orders".into()), values)];
+        assert_eq!(client.call_any(admin::AlterConfigsRequest { resources, validate_only: false }).first_error(), None);
+        let batch = RecordBatch::of_records(vec![Record::new(Offset(0), START.0 + ahead_ms, None, None)]);
+        let result = expect_variant!(Produce, client.call(Target::Leader(&orders), produce(&orders, &batch)))[0];
+        result.map(|it| it.log_append_time_ms).map_err(|it| it.error)
+    };
+    let time = append_with(&mut client, "type", "LogAppendTime", -60_000).unwrap().unwrap();
+    assert!((START.0..=client.gateway.now().0).contains(&time));
+    let found = expect_variant!(ListOffsets, client.call(Target::Leader(&orders), list_offsets(&orders, START.0)))[0];
+    assert_eq!(found.unwrap().map(|it| it.timestamp_ms), Some(time));
+    assert_eq!(append_with(&mut client, "before.max.ms", "1000", -60_000), Err(Errors::InvalidTimestamp));
+    assert_eq!(append_with(&mut client, "after.max.ms", "1000", 60_000), Err(Errors::InvalidTimestamp));
+    assert_eq!(append_with(&mut client, "after.max.ms", "9000000", 7_200_000), Ok(None));
+}
