@@ -12,6 +12,7 @@ mod offset_index;
 mod producer_snapshot;
 mod properties;
 mod records;
+mod request;
 mod round_trip;
 mod segment_decode;
 mod segment_decode_compressed;
@@ -31,6 +32,7 @@ pub use offset_index::offset_index;
 pub use producer_snapshot::producer_snapshot;
 pub use properties::properties;
 pub use records::records;
+pub use request::{request, request_sequence};
 pub use round_trip::round_trip;
 pub use segment_decode::segment_decode;
 pub use segment_decode_compressed::segment_decode_compressed;
@@ -64,4 +66,6 @@ pub const TARGETS: &[(&str, fn(&[u8]))] = &[
     ("link", link),
     ("script", script),
     ("shell", shell),
+    ("request", request),
+    ("request_sequence", request_sequence),
 ];
