@@ -2,7 +2,7 @@
 # usage: ./lab crates
 #
 # Installs kafka-lab into a temporary folder from this clone's last commit, with and without '--features cli', and from
-# the output of 'cargo package'. Each copy must play a script, read a real broker's log and print its version.
+# the output of 'cargo package'. Each copy must play a script, read a real broker's log and start serving.
 # The builds are unoptimised and share target/crates. Nothing is published.
 source tools/lib/common.sh
 source tools/lib/tools.sh
@@ -27,7 +27,8 @@ install_and_try() {
   cargo install --locked --debug --root "$root" "$@" &&
     "$program" --version &&
     "$program" run core/tests/stories/one-record.lab | grep 'high watermark' &&
-    "$program" dump "$log" | grep 'isvalid: true'
+    "$program" dump "$log" | grep 'isvalid: true' &&
+    timeout --preserve-status 5 "$program" serve --port 0 | grep '^bootstrap.servers='
 }
 
 from_git=(--git "file://$PWD" --rev "$(git rev-parse HEAD)" kafka-lab)

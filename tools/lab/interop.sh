@@ -4,6 +4,7 @@
 #        ./lab interop random [--write] [--seeds A..B]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
+#        ./lab interop clients|transcripts|franz-go [--write]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
 #                append, and the lab reads the result
@@ -19,6 +20,11 @@
 #   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #
+# These connect real clients to `kafka-lab serve`:
+#   clients      the Java client, confluent-kafka and kcat produce, consume and survive a leader's crash
+#   transcripts  Kafka's tools run the transcripts' commands
+#   franz-go     runs that client's own group and transaction tests. Needs Go; KGO_TEST_RECORDS sets their size
+#
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
 #
@@ -27,9 +33,11 @@
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh
+source tools/lib/served.sh
+source tools/lib/transcripts.sh
 
 asked_for_help "$@" && { usage; exit; }
-more=() patience_s=300 mode=check
+more=() patience_s=300 mode=check served="" program=$target/debug/kafka-lab
 case "$*" in
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
@@ -65,17 +73,23 @@ case "$*" in
     export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     ;;
   tools | tools\ *)
-    verb=Transcript patience_s=900 transcripts=tests/fixtures/transcripts
+    verb=Transcript patience_s=900
     shift
     [[ ${1:-} == --write ]] && mode='write' && shift
     for name in "$@"; do
       more+=("$transcripts/$name.txt")
       [[ -f ${more[-1]} ]] || wrong "there is no transcript '$name' in $transcripts"
     done
-    ((${#more[@]})) || more=("$transcripts"/*.txt)
     export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     ;;
-  *) wrong "'interop' takes segments, cleanings, partitions, programs, designs, tools, cluster or random, found '$*'" ;;
+  *)
+    declare -F "served_${1:-}" >/dev/null || wrong "'interop' has no check called '$*'"
+    verb=Served served=$1 patience_s=900
+    shift
+    [[ ${1:-} == --write ]] && mode='write' && shift
+    (($# == 0)) || wrong "'interop $served' only takes --write, found '$*'"
+    export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+    ;;
 esac
 began=$SECONDS
 need_rust
@@ -91,28 +105,25 @@ finish() {
   if ((code == 0)); then rm -rf "$work"; else say "kept: $work" >&2; fi
 }
 trap finish EXIT
+# run_java CLASS ARGUMENT… — with a timeout, because a broker might never stop.
+run_java() {
+  timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log" \
+    -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" "$@"
+}
 step "compiling the part with the broker" \
   javac -Xlint:all,-path,-processing,-classfile -d "$work/classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
+if [[ $verb == Served ]]; then
+  "served_$served"
+  say "passed in $((SECONDS - began)) s"
+  exit
+fi
 if [[ $verb == Transcript ]]; then
-  java_folder=$PWD/tests/interop/java
-  # shellcheck disable=SC2317 # `step` calls it
-  record() (
-    cd "$(mktemp -d "$work/cluster.XXXXXX")" || exit
-    timeout --foreground "$patience_s" java -Xmx512m -cp "$work/classes:$kafka_jars/*" \
-      -Dlog4j2.configurationFile="$java_folder/tools-log4j2.properties" Transcript "$1" "$java_folder/log4j2.properties"
-  )
-  cp "$transcripts"/*.txt "$work"
-  for file in "${more[@]}"; do
-    step "recording $file" record "$work/${file##*/}"
-    [[ $mode != write ]] || cp "$work/${file##*/}" "$file"
-  done
-  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --package kafka-lab --test it shell::transcripts
+  record_transcripts
+  [[ $mode != write ]] || cp "$work"/*.txt "$transcripts"
+  compare_transcripts
   say "a real Kafka and the lab agree, $((SECONDS - began)) s"
   exit
 fi
-# A minute is usual; a broker that never stops must not keep anybody waiting.
-timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log" \
-  -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" \
-  "$verb" "$work" "$target/debug/examples/interop" "$target/debug/kafka-lab" "$mode" "${more[@]}"
+run_java "$verb" "$work" "$target/debug/examples/interop" "$program" "$mode" "${more[@]}"
 [[ $verb != Programs ]] || has_python_client || lacks "The Python programs were skipped: they need Python 3 and pip."
 say "a real Kafka and the lab agree, $((SECONDS - began)) s"

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Exit;
 
-/** Records a transcript's commands again, with Kafka's tools and a new cluster in the working directory. */
+/** Records a transcript's commands again, with Kafka's tools and a new cluster: Kafka's or the lab's. */
 final class Transcript {
     private static final String TOOLS = "org.apache.kafka.tools.";
     private static final Map<String, String> CLASSES = Map.ofEntries(
@@ -41,18 +41,27 @@ final class Transcript {
     private static final long STARTUP_MS = 1_000;
 
     /** Index 0 is the controller. */
-    private final List<String> addresses = IntStream.range(0, 4).mapToObj(node -> freeAddress()).toList();
-    private final Process[] nodes = new Process[addresses.size()];
+    private final List<String> addresses;
+    private final Process[] nodes = new Process[4];
+    /** Null for a real cluster. */
+    private final LabServer lab;
     private final StringBuilder recorded = new StringBuilder();
     private final String nodeLogging;
 
-    private Transcript(String nodeLogging) {
+    private Transcript(String nodeLogging, LabServer lab) {
+        this.lab = lab;
+        this.addresses = IntStream.range(0, nodes.length)
+            .mapToObj(node -> lab == null || node == 0 ? freeAddress() : lab.address.split(",")[node - 1]).toList();
         this.nodeLogging = nodeLogging;
     }
 
-    /** Arguments: the transcript, which is overwritten, and the nodes' Log4j configuration. */
+    /** Arguments: the transcript, which is overwritten, the nodes' Log4j configuration, and optionally the lab. */
     public static void main(String[] words) {
-        Verb.runAndExit(() -> new Transcript(words[1]).record(Path.of(words[0])));
+        Verb.runAndExit(() -> {
+            try (var lab = words.length > 2 ? new LabServer(words[2]) : null) {
+                new Transcript(words[1], lab).record(Path.of(words[0]));
+            }
+        });
     }
 
     private static String freeAddress() {
@@ -67,7 +76,7 @@ final class Transcript {
         return Path.of("data-" + node).toAbsolutePath().toString();
     }
 
-    private void record(Path file) throws Exception {
+    private void startKafka() throws Exception {
         String clusterId = Uuid.randomUuid().toString();
         for (int node = 0; node < nodes.length; node++) {
             Broker.format(clusterId, Files.write(Path.of(node + ".properties"), List.of(
@@ -83,8 +92,15 @@ final class Transcript {
                 "log.cleaner.dedupe.buffer.size=2097152")));
             start(node);
         }
+    }
+
+    private void record(Path file) throws Exception {
+        if (lab == null) {
+            startKafka();
+        }
         for (String line : Files.readAllLines(file)) {
-            if (line.startsWith("$ ")) {
+            // A served cluster has no files to dump.
+            if (line.startsWith("$ ") && (lab == null || !line.startsWith("$ kafka-dump-log.sh"))) {
                 recorded.append(line).append('\n');
                 run(line.substring(2));
             }
@@ -106,7 +122,9 @@ final class Transcript {
     private void run(String command) throws Exception {
         var shell = new Lab("bash");
         var parts = COMMAND.matcher(command);
-        if (command.startsWith("start ")) {
+        if (lab != null && command.matches("(start|stop) \\d")) {
+            lab.command(command);
+        } else if (command.startsWith("start ")) {
             start(Integer.parseInt(command.split(" ")[1]));
         } else if (command.startsWith("stop ")) {
             // Process.destroy would also close the node's input, which halts it.
@@ -119,7 +137,7 @@ final class Transcript {
             String[] arguments = shell.run("-c", "printf '%s\\n'" + flags).lines().toArray(String[]::new);
             String input = parts.group("input") == null ? "" : shell.run("-c", parts.group("input"));
             Method main = Class.forName(CLASSES.get(parts.group("tool"))).getMethod("main", String[].class);
-            Thread.sleep(STARTUP_MS);
+            Thread.sleep(lab == null ? STARTUP_MS : STARTUP_MS / 10);
             System.setIn(new ByteArrayInputStream(input.getBytes()));
             capture(main, arguments, parts.group("background") != null);
         } else {

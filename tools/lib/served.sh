@@ -1,0 +1,41 @@
+# The parts of './lab interop' in which real clients connect to 'kafka-lab serve'.
+# shellcheck disable=SC2154 # interop.sh sets the variables.
+
+franz_go_version=1.22.4
+
+# save_result CLIENT SENTENCE — prints it, and with --write saves it for the conformance page.
+save_result() {
+  say "$1: $2"
+  [[ $mode == write ]] || return 0
+  printf '{\n  "client": "%s",\n  "result": "%s",\n  "date": "%s",\n  "command": "./lab interop %s"\n}\n' \
+    "$1" "$2" "$(date -u +%F)" "$served" >"tests/results/clients/$served.json"
+}
+
+served_clients() {
+  command -v kcat >/dev/null || (apt_install kcat kcat) || lacks "The clients' tests need kcat."
+  want_python_client
+  has_python_client || lacks "The clients' tests need Python 3 and pip."
+  run_java ServedClients "$program"
+  KAFKA_LAB=$program timeout "$patience_s" python3 tests/interop/clients/test_librdkafka.py
+  save_result "The Java client 4.3.1, confluent-kafka $confluent_kafka_version and kcat" \
+    "Each one produced and consumed in a group while the leader crashed, and read every record once, in order."
+}
+
+served_franz-go() {
+  local source
+  command -v go >/dev/null || lacks "Go is missing: https://go.dev/doc/install"
+  source=$(go mod download -json "github.com/twmb/franz-go@v$franz_go_version" | sed -n 's/.*"Dir": "\(.*\)".*/\1/p')
+  step "compiling franz-go's tests (2 minutes, once)" go -C "$source" test -vet=off -c -o "$work/kgo.test" ./pkg/kgo
+  export KGO_TEST_RECORDS=${KGO_TEST_RECORDS:-20000}
+  run_java FranzGo "$program" "$work/kgo.test" | tee "$work/output"
+  ! grep -q -e '--- SKIP' "$work/output" || fail "franz-go skipped a test"
+  save_result "franz-go $franz_go_version" "Its own TestGroupETL and TestTxnEtl passed unmodified: \
+$(grep -c -e '--- PASS: .*/' "$work/output") subtests with $KGO_TEST_RECORDS records each."
+}
+
+served_transcripts() {
+  record_transcripts "$program"
+  compare_transcripts
+  save_result "Kafka 4.3.1’s command-line tools" "$(cat "$work"/*.txt | grep -c '^\$ .*kafka-') commands printed the \
+same as on a real cluster, apart from ids, times, addresses and the levels of features that the lab lacks."
+}
