@@ -48,6 +48,7 @@ pub(crate) const LEAD: &str =
     "A running Kafka cluster of your own. Grow it, break it, then rewind to see what happened.";
 pub(super) const START_FROM: &str = "Start over";
 pub(super) const OWN_SCRIPT: &str = "Write your own script";
+pub(super) const OPEN_RECORDING: &str = "Open a recording of real clients";
 pub(super) const HINT: &str = "Select anything to change it, or to crash it.";
 pub(super) const NEEDS_SCRIPT: &str = "This is a still picture of the cluster that you start with. With JavaScript, it \
     runs in your browser, and you can add brokers, crash them and rewind.";

@@ -2,7 +2,7 @@
 
 use super::{Exit, Streams, live};
 use clap::Args;
-use kafka_lab_server::{Config, Server, Shutdown, unix_time};
+use kafka_lab_server::{Config, HttpConfig, Server, Shutdown, unix_time};
 use kafka_lab_sim::client::{Gateway, ServeOptions};
 use std::io;
 use std::net::{IpAddr, Ipv4Addr};
@@ -23,6 +23,28 @@ pub(super) struct ServeArgs {
     /// The host that clients are told to connect to. Required if --listen isn't a loopback address.
     #[arg(long, value_name = "HOST", value_parser = parse_host)]
     advertised_host: Option<String>,
+    /// The loopback port of the HTTP interface, for faults and the summary. By default 8092, or a free one if that is
+    /// in use or --port is 0.
+    #[arg(long, value_name = "PORT")]
+    http_port: Option<u16>,
+    /// Keeps a recording of the last five minutes, at /v1/recording.
+    #[arg(long)]
+    record: bool,
+    /// Serves this build of the lab's site, with its sandbox attached to the cluster. Implies --record.
+    #[arg(long, value_name = "FOLDER", value_parser = parse_site)]
+    site: Option<PathBuf>,
+}
+
+impl ServeArgs {
+    fn http(&self) -> HttpConfig {
+        let port = self.http_port.or((self.port == 0).then_some(0));
+        HttpConfig { port, records: self.record || self.site.is_some(), site: self.site.clone() }
+    }
+}
+
+fn parse_site(text: &str) -> Result<PathBuf, &'static str> {
+    let folder = Some(PathBuf::from(text)).filter(|it| it.join("index.html").is_file());
+    folder.ok_or("it has no index.html; name the dist folder of ./lab build, or use ./lab watch")
 }
 
 fn parse_host(text: &str) -> Result<String, &'static str> {
@@ -51,13 +73,21 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
     };
     let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), ServeOptions::default()))
         .map_err(io::Error::other);
-    let mut server = match gateway.and_then(|it| Server::bind(it, &Config { listen, port, advertised_host })) {
-        Ok(server) => server,
-        Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
-    };
-    writeln!(streams.out, "bootstrap.servers={}", server.bootstrap_servers())?;
+    let mut server =
+        match gateway.and_then(|it| Server::bind(it, &Config { listen, port, advertised_host, http: args.http() })) {
+            Ok(server) => server,
+            Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
+        };
+    let mut ready = format!("bootstrap.servers={}\nhttp=http://{}\n", server.bootstrap_servers(), server.http_address);
+    if args.site.is_some() {
+        ready += &format!("sandbox=http://{}/#/sandbox?view=attached\n", server.http_address);
+    }
+    // One write, because a caller may close the pipe after the first line.
+    streams.out.write_all(ready.as_bytes())?;
     streams.out.flush()?;
-    match server.run(streams.err) {
+    let shutdown = server.run(streams.err);
+    write!(streams.out, "\n{}", server.report())?;
+    match shutdown {
         Shutdown::Signal => Ok(Exit::Fine),
         Shutdown::RunStopped(reason) => writeln!(streams.err, "kafka-lab: {reason}").map(|()| Exit::Problems),
     }

@@ -8,7 +8,9 @@ use crate::platform::route::{Query, Route};
 use crate::platform::words::sandbox::{self, HEADING};
 use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
-use crate::widgets::sandbox::{LivePage, SCRIPT_VIEW, still_picture, words};
+use crate::widgets::sandbox::{
+    ATTACHED_VIEW, LivePage, RECORDING_VIEW, SCRIPT_VIEW, attached_page, still_picture, words,
+};
 use crate::widgets::stage_column::StageColumn;
 
 /// A link to one event of a finished run opens the script page. Every other address opens the running cluster.
@@ -17,15 +19,23 @@ pub(crate) fn SandboxPage(route: Signal<Route>) -> impl IntoView {
     let is_script =
         |query: &Query| query.get(RUN).or(query.get("at")).is_some() || query.get(SCRIPT_VIEW.0) == Some(SCRIPT_VIEW.1);
     let shows_script = Memo::new(move |_| route.with(|route| route.query().is_some_and(is_script)));
+    let served_view = Memo::new(move |_| {
+        let is_asked = |(key, value): &(&str, &str)| route.read().query().is_some_and(|it| it.get(key) == Some(value));
+        [ATTACHED_VIEW, RECORDING_VIEW].into_iter().find(is_asked)
+    });
     move || {
         if shows_script.get() {
             return view! { <ScriptPage route/> }.into_any();
         }
+        let cluster = match served_view.get().map(|view| view == ATTACHED_VIEW) {
+            Some(is_live) => view! { <Late class="live-late" part=move || served_page(is_live)/> }.into_any(),
+            None => view! { <Late class="live-late" part=move || live_page(route)/> }.into_any(),
+        };
         view! {
             <div class="live-page">
                 <div class="page"><h1 tabindex="-1">{HEADING}</h1><p class="lead">{words::LEAD}</p></div>
                 {cfg!(feature = "ssr").then(still_picture)}
-                <Late class="live-late" part=move || live_page(route)/>
+                {cluster}
             </div>
         }
         .into_any()
@@ -35,6 +45,12 @@ pub(crate) fn SandboxPage(route: Signal<Route>) -> impl IntoView {
 chunk! { sandbox:
 fn live_page(route: Signal<Route>) -> AnyView {
     view! { <LivePage route/> }.into_any()
+}
+}
+
+chunk! { attached:
+fn served_page(is_live: bool) -> AnyView {
+    attached_page(is_live)
 }
 }
 

@@ -78,7 +78,7 @@ fn listed(list: &JsValue) -> Vec<JsValue> {
     items.take_while(|item| !item.is_undefined()).collect()
 }
 
-fn call(of: &JsValue, name: &str, arguments: &[&JsValue]) -> JsValue {
+pub(crate) fn call(of: &JsValue, name: &str, arguments: &[&JsValue]) -> JsValue {
     let Ok(function) = part(of, name).dyn_into::<Function>() else { return JsValue::UNDEFINED };
     let none = JsValue::UNDEFINED;
     let [first, second] = [0, 1].map(|at| arguments.get(at).copied().unwrap_or(&none));

@@ -7,6 +7,7 @@ use kafka_lab::words::story;
 use kafka_lab::world::{Recording, World};
 use kafka_lab_shell::complete_statement;
 use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
+use kafka_lab_view::refusal::describe_refusal;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
@@ -14,7 +15,6 @@ use web_sys::{HtmlInputElement, KeyboardEvent};
 use crate::platform::signals::on_change;
 use crate::platform::words::terminal as words;
 use crate::playback::run::lab::Lab;
-use crate::playback::run::refusal::describe_refusal;
 
 /// What was typed, and what came of it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,6 +8,8 @@ mod broker_set;
 pub mod names;
 mod partition;
 mod rack;
+#[cfg(feature = "serde")]
+mod serde_names;
 
 use std::fmt;
 
@@ -101,6 +103,7 @@ impl ProducerIdAndEpoch {
 
 /// Virtual time in milliseconds since the world began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Tick(pub i64);
 
 impl Tick {
@@ -132,6 +135,7 @@ impl fmt::Display for BrokerId {
 
 /// A producer of the world, by number: `p1` is `ProducerIndex(1)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProducerIndex(pub u8);
 
 impl fmt::Display for ProducerIndex {
@@ -142,6 +146,7 @@ impl fmt::Display for ProducerIndex {
 
 /// A consumer of the world, by number: `c1` is `ConsumerIndex(1)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ConsumerIndex(pub u8);
 
 impl fmt::Display for ConsumerIndex {
@@ -152,6 +157,7 @@ impl fmt::Display for ConsumerIndex {
 
 /// A consumer group of the world, by number: `g1` is `GroupIndex(1)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct GroupIndex(pub u8);
 
 impl fmt::Display for GroupIndex {
@@ -188,6 +194,7 @@ impl fmt::Display for GroupId {
 
 /// A controller of the quorum, by number: `k1` is `ControllerId(1)` (KIP-595).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ControllerId(pub u8);
 
 impl fmt::Display for ControllerId {
@@ -198,6 +205,7 @@ impl fmt::Display for ControllerId {
 
 /// One end of a message: `1` is broker 1, `p1` a producer, `c1` a consumer, `k1` a controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Endpoint {
     Broker(BrokerId),
     Producer(ProducerIndex),

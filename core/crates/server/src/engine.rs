@@ -7,6 +7,8 @@ use crate::connection::RequestPermit;
 use crate::listener::Listeners;
 use kafka_lab_model::ids::BrokerId;
 use kafka_lab_sim::client::{ConnectionError, ConnectionId, Gateway, Output, Request, RequestHeader, Response};
+use kafka_lab_view::served::recording::Recorder;
+use kafka_lab_view::served::{Observer, Report};
 use kafka_lab_view::words::refused;
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Write};
@@ -58,6 +60,8 @@ pub(crate) struct Engine {
     pub gateway: Gateway,
     pub handle: EngineHandle,
     pub listeners: Listeners,
+    pub recorder: Option<Recorder>,
+    observer: Observer,
     jobs: mpsc::UnboundedReceiver<Job>,
     sessions: BTreeMap<ConnectionId, Session>,
     warnings: Vec<String>,
@@ -68,13 +72,25 @@ impl Engine {
         let (sender, jobs) = mpsc::unbounded_channel();
         let (handle, mut listeners) = (EngineHandle(sender), Listeners::new(config));
         listeners.update(&gateway, &handle)?;
-        Ok(Engine { gateway, handle, listeners, jobs, sessions: BTreeMap::new(), warnings: Vec::new() })
+        let (observer, recorder) =
+            (Observer::new(gateway.now()), config.http.records.then(|| Recorder::new(gateway.now())));
+        Ok(Engine {
+            gateway,
+            handle,
+            listeners,
+            recorder,
+            observer,
+            jobs,
+            sessions: BTreeMap::new(),
+            warnings: Vec::new(),
+        })
     }
 
     /// Returns if the run stops.
     pub(crate) async fn run(&mut self, warnings: &mut dyn Write) {
         let (mut clock, mut jobs, mut printed) = (Clock::start(), Vec::new(), 0);
         while let Some(next) = self.gateway.next_activity() {
+            let next = self.recorder.as_ref().map_or(next, |it| it.next_sample().min(next));
             let idle = clock.until(next).min(Duration::from_secs(1));
             _ = tokio::time::timeout(idle, self.jobs.recv_many(&mut jobs, JOBS_PER_TURN)).await;
             self.gateway.advance_to(clock.now());
@@ -95,7 +111,7 @@ impl Engine {
 
     /// Passes what has happened in the cluster on to the sockets.
     fn flush(&mut self) {
-        self.gateway.take_events();
+        self.observe();
         if let Err(error) = self.listeners.update(&self.gateway, &self.handle) {
             self.warn(error.to_string());
         }
@@ -113,6 +129,20 @@ impl Engine {
         for (id, Session { permits, .. }) in self.sessions.iter_mut().filter(|(_, it)| !it.permits.is_empty()) {
             permits.drain(..permits.len().saturating_sub(self.gateway.world().pending_requests(*id)));
         }
+    }
+
+    fn observe(&mut self) {
+        let events = self.gateway.take_events();
+        events.iter().for_each(|event| self.observer.push(event));
+        if let Some(recorder) = &mut self.recorder {
+            events.iter().for_each(|event| recorder.push(event));
+            recorder.poll(&mut self.observer, self.gateway.world(), self.gateway.now());
+        }
+    }
+
+    pub(crate) fn report(&mut self) -> Report {
+        self.observe();
+        self.observer.report(self.gateway.world(), self.gateway.now())
     }
 
     /// Each warning is printed once.

@@ -6,15 +6,18 @@ mod clock;
 pub mod codec;
 mod connection;
 mod engine;
+mod http;
 mod listener;
 mod memory;
 
 pub use clock::unix_time;
+pub use http::HttpConfig;
 
 use engine::Engine;
 use kafka_lab_sim::client::Gateway;
+use kafka_lab_view::served::Report;
 use std::io::{self, Write};
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::pin::Pin;
 use tokio::runtime::{self, Runtime};
 
@@ -25,6 +28,7 @@ pub struct Config {
     pub port: u16,
     /// What clients are told to connect to.
     pub advertised_host: String,
+    pub http: HttpConfig,
 }
 
 /// Why a server stopped.
@@ -38,6 +42,7 @@ pub enum Shutdown {
 #[expect(missing_debug_implementations, reason = "it holds futures and closures")]
 pub struct Server {
     engine: Engine,
+    pub http_address: SocketAddr,
     signal: Pin<Box<dyn Future<Output = ()>>>,
     runtime: Runtime,
 }
@@ -50,12 +55,18 @@ impl Server {
     pub fn bind(gateway: Gateway, config: &Config) -> io::Result<Server> {
         let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
         let _context = runtime.enter();
-        Ok(Server { engine: Engine::new(gateway, config)?, signal: Box::pin(shutdown_signal()?), runtime })
+        let engine = Engine::new(gateway, config)?;
+        let http_address = http::start(&config.http, engine.handle.clone())?;
+        Ok(Server { engine, http_address, signal: Box::pin(shutdown_signal()?), runtime })
     }
 
     #[must_use]
     pub fn bootstrap_servers(&self) -> String {
         self.engine.listeners.bootstrap_servers()
+    }
+
+    pub fn report(&mut self) -> Report {
+        self.engine.report()
     }
 
     /// Serves clients until the process is signalled or the run stops.

@@ -4,30 +4,10 @@ use crate::client::config::Config;
 use crate::process::Process;
 use kafka_lab_model::ids::{BrokerId, PartitionId, TopicName};
 use kafka_lab_sim::client::{NodeId, Request, Response, TopicPartition, TopicRef};
-use kafka_lab_view::cluster::KeyHash;
+use kafka_lab_view::external::{ClientState, Delivery};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::rc::Rc;
-
-const KEYS_MAX: usize = 3;
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ClientState {
-    pub is_producer: bool,
-    pub group: Option<String>,
-    pub is_joining: bool,
-    pub leaders: BTreeMap<PartitionId, BrokerId>,
-}
-
-/// One partition's records in a fetch response.
-#[derive(Clone, Debug)]
-pub(crate) struct Delivery {
-    pub partition: PartitionId,
-    pub broker: BrokerId,
-    pub offsets: Range<i64>,
-    pub keys: Vec<Option<KeyHash>>,
-}
 
 pub(crate) struct ClientTrace {
     pub state: RefCell<Rc<ClientState>>,
@@ -35,7 +15,11 @@ pub(crate) struct ClientTrace {
     pub deliveries: RefCell<BTreeMap<PartitionId, Delivery>>,
 }
 
-fn partition_id(partition: &TopicPartition) -> Option<PartitionId> {
+fn broker_id(process: &Process, node: NodeId) -> Option<BrokerId> {
+    process.host.gateway.borrow().nodes().find(|(_, id)| *id == node).map(|(broker, _)| broker)
+}
+
+fn partition_id(_index: usize, partition: &TopicPartition) -> Option<PartitionId> {
     let TopicRef::Name(name) = &partition.topic else { return None };
     Some(PartitionId { topic: TopicName::handle(name)?, index: partition.partition.try_into().ok()? })
 }
@@ -52,38 +36,13 @@ impl ClientTrace {
     }
 
     pub(crate) fn on_request(&self, process: &Process, node: NodeId, request: &Request) {
-        let Some((broker, _)) = process.host.gateway.borrow().nodes().find(|(_, id)| *id == node) else { return };
-        let on_broker = |partition: &TopicPartition| Some((partition_id(partition)?, broker));
-        let mut shared = self.state.borrow_mut();
-        let state = Rc::make_mut(&mut shared);
-        match request {
-            Request::Produce(it) => state.leaders.extend(it.partitions.iter().filter_map(|it| on_broker(&it.0))),
-            Request::Fetch(it) => state.leaders.extend(it.partitions.iter().filter_map(|it| on_broker(&it.0))),
-            Request::JoinGroup(it) => {
-                (state.group, state.is_joining) = (Some(it.member.group_id.clone()), true);
-                state.leaders.clear();
-            }
-            Request::SyncGroup(_) => state.is_joining = false,
-            Request::ConsumerGroupHeartbeat(it) => {
-                state.group = Some(it.member.group_id.clone());
-                if let Some(owned) = &it.owned_partitions {
-                    state.leaders.retain(|id, _| owned.iter().any(|it| it.partition == i32::from(id.index)));
-                }
-            }
-            _ => {}
-        }
+        let Some(broker) = broker_id(process, node) else { return };
+        Rc::make_mut(&mut self.state.borrow_mut()).observe(broker, request, &partition_id);
     }
 
-    pub(crate) fn on_response(&self, request: &Request, response: &Response) {
-        let (Request::Fetch(request), Response::Fetch(results)) = (request, response) else { return };
-        let deliveries = request.partitions.iter().zip(results).filter_map(|((name, from), result)| {
-            let (partition, batches) = (partition_id(name)?, &result.as_ref().ok()?.batches);
-            let last = batches.iter().map(|it| it.decoded()).rfind(|it| !it.attributes.is_control())?;
-            let keys = last.records.iter().rev().take(KEYS_MAX).map(|it| it.key.as_deref().map(KeyHash::new)).collect();
-            let offsets = from.fetch_offset.0..last.records.last()?.offset.0 + 1;
-            let broker = *self.state.borrow().leaders.get(&partition)?;
-            Some((partition, Delivery { partition, broker, offsets, keys }))
-        });
-        self.deliveries.borrow_mut().extend(deliveries);
+    pub(crate) fn on_response(&self, process: &Process, node: NodeId, request: &Request, response: &Response) {
+        let Some(broker) = broker_id(process, node) else { return };
+        let deliveries = Delivery::all(broker, request, response, &partition_id);
+        self.deliveries.borrow_mut().extend(deliveries.into_iter().map(|it| (it.partition, it)));
     }
 }

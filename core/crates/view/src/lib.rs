@@ -6,6 +6,7 @@
 pub mod cluster;
 mod compat;
 pub mod explain;
+pub mod external;
 pub mod fold;
 pub mod frame;
 pub mod goal;
@@ -15,7 +16,11 @@ pub mod ideas;
 pub mod link;
 #[cfg(test)]
 mod manual;
+pub mod menu;
 pub mod metrics;
+pub mod refusal;
+#[cfg(feature = "served")]
+pub mod served;
 #[cfg(feature = "link")]
 pub mod shared_run;
 pub mod summary;

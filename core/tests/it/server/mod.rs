@@ -1,6 +1,7 @@
 //! `kafka-lab serve` on its Kafka ports. `./lab interop clients` tests it with real clients.
 
 mod faults;
+mod http;
 mod limits;
 mod versions;
 
@@ -25,6 +26,7 @@ const ONE_BROKER: &str = "version 4
 struct Server {
     process: Child,
     addresses: Vec<String>,
+    http: String,
 }
 
 fn serve_command(arguments: &[&str]) -> Command {
@@ -37,8 +39,10 @@ impl Server {
     fn start(script: &str, flags: &[&str]) -> io::Result<Server> {
         let mut process = serve_command(&["/dev/stdin", "--port", "0"]).args(flags).spawn()?;
         process.stdin.take().expect("a pipe").write_all(script.as_bytes())?;
-        let (mut server, mut line) = (Server { process, addresses: Vec::new() }, String::new());
-        BufReader::new(server.process.stdout.as_mut().expect("a pipe")).read_line(&mut line)?;
+        let (mut server, mut line) = (Server { process, addresses: Vec::new(), http: String::new() }, String::new());
+        let mut stdout = BufReader::new(server.process.stdout.as_mut().expect("a pipe"));
+        stdout.read_line(&mut line)?;
+        server.http = stdout.lines().next().transpose()?.unwrap_or_default().replace("http=http://", "");
         let Some(addresses) = line.trim().strip_prefix("bootstrap.servers=") else { panic!("{}", server.warning()?) };
         server.addresses = addresses.split(',').map(str::to_owned).collect();
         Ok(server)

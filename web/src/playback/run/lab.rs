@@ -15,10 +15,10 @@ use kafka_lab::timeline::{BranchId, Run, Timeline};
 use kafka_lab::words::{self, Noun, Sentence};
 use kafka_lab::world::World;
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::refusal::try_statements;
 
 use super::moves::moves;
 use super::reel::reel_of;
-use super::refusal::try_statements;
 use crate::platform::content::{ChallengeText, PracticeText};
 use crate::playback::player::{Moment, Playback};
 use kafka_lab_content::picture::Pacing;

@@ -3,6 +3,7 @@
 use kafka_lab::command::Command;
 use kafka_lab::frame::TapeId;
 use kafka_lab::world::World;
+use kafka_lab_view::menu::{Item, Row, Target, menu, parse_lines, possible_menu, words};
 use leptos::prelude::*;
 
 use crate::drawing::cluster::Entity;
@@ -10,7 +11,7 @@ use crate::drawing::stage::Subject;
 use crate::platform::focus::catch_focus;
 use crate::platform::late::chunk;
 use crate::playback::run::lab::Lab;
-use crate::widgets::menu::{Item, Row, Target, menu, parse_lines, possible_menu, words};
+use crate::widgets::menu::menu_row;
 
 const WAITS_S: [u32; 3] = [1, 10, 30];
 
@@ -45,7 +46,7 @@ fn Controls(lab: Lab) -> impl IntoView {
     let rows = move || {
         let rows = possible_menu(&untrack(|| lab.run()).scenario(), &world(), target.get()?).rows;
         let choose = move |item: &Item| act(lab, item);
-        Some(rows.into_iter().map(|row| Row { note: None, ..row }.view(choose)).collect_view())
+        Some(rows.into_iter().map(|row| menu_row(Row { note: None, ..row }, choose)).collect_view())
     };
     let waits = WAITS_S.map(|seconds| {
         let wait = move |_| lab.act(&[Command::Wait { ms: seconds * 1_000 }]);

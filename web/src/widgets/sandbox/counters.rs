@@ -4,11 +4,13 @@ use kafka_lab::summary::{Client, Counts, Finding, FindingKind};
 use kafka_lab::words::{FindingText, describe_account, describe_counts};
 use leptos::prelude::*;
 
+use super::dialog::with_anchor;
 use super::popup::Popup;
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::words::counters as words;
 use crate::drawing::cluster::{Turn, Turns};
+use crate::drawing::stage::shape::Bounds;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Counter {
@@ -54,15 +56,25 @@ pub(super) fn Counters(sandbox: Sandbox) -> impl IntoView {
     let buttons = [Counter::Acknowledged, Counter::Read, Counter::Lost, Counter::Duplicated].map(|counter| {
         let value = move || counter.value(counts.get());
         let is_harm = matches!(counter, Counter::Lost | Counter::Duplicated);
-        let open = move |event| sandbox.open_popup(Popup::Counter(counter), &event);
-        view! {
-            <button class="button-plain" class:harm=move || is_harm && value() != 0 type="button"
-                aria-haspopup="dialog" on:click=open>
-                <b>{move || value()}</b>" "{counter.words()[0]}
-            </button>
-        }
+        let open = move |anchor| sandbox.popup.set(Some((Popup::Counter(counter), anchor)));
+        counter_button(counter.words()[0], is_harm, Signal::derive(value), open)
     });
     view! { <div class="live-counters">{buttons.collect_view()}</div> }
+}
+
+pub(super) fn counter_button(
+    name: &'static str,
+    is_harm: bool,
+    value: Signal<usize>,
+    open: impl Fn(Bounds) + 'static,
+) -> AnyView {
+    view! {
+        <button class="button-plain" class:harm=move || is_harm && value.get() != 0 type="button"
+            aria-haspopup="dialog" on:click=with_anchor(open)>
+            <b>{move || value.get()}</b>" "{name}
+        </button>
+    }
+    .into_any()
 }
 
 /// A popup's title and body.

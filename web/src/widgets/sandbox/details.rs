@@ -3,6 +3,7 @@
 use kafka_lab::cluster::{PartitionLag, Series, groups_with_offsets, log_size_bytes, metadata, readable_replica};
 use kafka_lab::ids::{BrokerId, GroupIndex, PartitionId};
 use kafka_lab::world::World;
+use kafka_lab_view::served::recording::Table;
 use leptos::prelude::*;
 
 use super::graphs::peak;
@@ -34,15 +35,21 @@ pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
 
 pub(super) fn offsets(world: &World, group: GroupIndex) -> AnyView {
     let number = |value: Option<i64>| value.map_or_else(|| "-".to_owned(), |value| value.to_string());
-    let rows = PartitionLag::of_group(world, group).into_iter().map(|row| {
-        let cells = [row.partition.to_string(), number(row.committed), row.end.to_string(), number(row.lag())];
-        view! { <tr>{cells.map(|text| view! { <td>{text}</td> }).collect_view()}</tr> }
-    });
-    let headings = details::OFFSET_COLUMNS.map(|text| view! { <th scope="col">{text}</th> });
+    let rows = PartitionLag::of_group(world, group)
+        .into_iter()
+        .map(|row| vec![row.partition.to_string(), number(row.committed), row.end.to_string(), number(row.lag())]);
+    let caption = details::offsets_of(&world.names().resolve(group), world.tick);
+    table(Table { caption, columns: details::OFFSET_COLUMNS.map(String::from).into(), rows: rows.collect() })
+}
+
+pub(super) fn table(Table { caption, columns, rows }: Table) -> AnyView {
+    let cells = |row: Vec<String>| row.into_iter().map(|text| view! { <td>{text}</td> }).collect_view();
+    let rows = rows.into_iter().map(|row| view! { <tr>{cells(row)}</tr> });
+    let headings = columns.into_iter().map(|text| view! { <th scope="col">{text}</th> });
     view! {
         <div class="live-table" tabindex="0">
             <table>
-                <caption>{details::offsets_of(&world.names().resolve(group), world.tick)}</caption>
+                <caption>{caption}</caption>
                 <thead><tr>{headings.collect_view()}</tr></thead>
                 <tbody>{rows.collect_view()}</tbody>
             </table>

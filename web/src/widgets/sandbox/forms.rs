@@ -2,12 +2,12 @@
 
 use kafka_lab::ids::ProducerIndex;
 use kafka_lab::world::World;
+use kafka_lab_view::menu::unused_topic_name;
 use leptos::prelude::*;
 use web_sys::SubmitEvent;
 
 use super::state::Sandbox;
 use super::words::forms as words;
-use crate::widgets::menu::unused_topic_name;
 use crate::widgets::terminal::said_of;
 
 const ROUND_TRIP_MS: i64 = 200;

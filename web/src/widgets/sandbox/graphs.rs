@@ -5,10 +5,12 @@ use kafka_lab::ids::Tick;
 use kafka_lab::words::duration;
 use leptos::prelude::*;
 
+use super::dialog::with_anchor;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::graphs as words;
 use crate::drawing::cluster::{Turn, Turns};
+use crate::drawing::stage::shape::Bounds;
 
 /// The width and height of a plot's view box.
 const UNITS: i64 = 1_000;
@@ -26,17 +28,31 @@ pub(super) fn Graphs(sandbox: Sandbox) -> impl IntoView {
         };
         shown.filter(can_wait).cloned().unwrap_or_else(|| session.live().samples())
     });
+    let explain = move |(series, anchor)| sandbox.popup.set(Some((Popup::Metric(series), anchor)));
+    graphs(samples, sandbox.has_graphs, Callback::new(explain))
+}
+
+pub(super) fn graphs(
+    samples: Memo<Vec<Sample>>,
+    is_open: RwSignal<bool>,
+    explain: Callback<(Series, Bounds)>,
+) -> impl IntoView {
     view! {
-        <div class="live-graphs" class:is-open=move || sandbox.has_graphs.get() role="group" aria-label=words::LABEL>
-            {Series::ALL.map(|series| graph(sandbox, series, samples)).collect_view()}
+        <div class="live-graphs" class:is-open=move || is_open.get() role="group" aria-label=words::LABEL>
+            {Series::ALL.map(|series| graph(series, samples, is_open, explain)).collect_view()}
             <button class="live-graph live-graphs-toggle" type="button" aria-label=words::TOGGLE title=words::TOGGLE
-                aria-expanded=move || sandbox.has_graphs.get().to_string()
-                on:click=move |_| sandbox.has_graphs.update(|is_open| *is_open = !*is_open)></button>
+                aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.update(|is_open| *is_open = !*is_open)></button>
         </div>
     }
 }
 
-fn graph(sandbox: Sandbox, series: Series, samples: Memo<Vec<Sample>>) -> AnyView {
+fn graph(
+    series: Series,
+    samples: Memo<Vec<Sample>>,
+    is_open: RwSignal<bool>,
+    explain: Callback<(Series, Bounds)>,
+) -> AnyView {
     let value = Memo::new(move |_| samples.read().last().map_or(0, |sample| sample.value(series)));
     let tone = move || match (series, value.get()) {
         (Series::CommittedLag, _) => "cv-consumer",
@@ -51,10 +67,10 @@ fn graph(sandbox: Sandbox, series: Series, samples: Memo<Vec<Sample>>) -> AnyVie
     let words::Metric { name, short_name, .. } = words::metric(series);
     view! {
         <button class=move || format!("live-graph {}", tone()) type="button" aria-haspopup="dialog"
-            on:click=move |event| sandbox.open_popup(Popup::Metric(series), &event)>
+            on:click=with_anchor(move |anchor| explain.run((series, anchor)))>
             <span class="live-graph-name">{name}</span><span class="live-graph-short-name">{short_name}</span>
             " "<b>{move || abbreviate(value.get())}</b>
-            <Show when=move || sandbox.has_graphs.get()>
+            <Show when=move || is_open.get()>
                 <span class="live-plot" aria-hidden="true">
                     <span class="live-axis-y"><span>{move || abbreviate(top())}</span><span>"0"</span></span>
                     <svg viewBox=format!("0 0 {UNITS} {UNITS}") preserveAspectRatio="none">

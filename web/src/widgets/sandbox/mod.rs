@@ -1,8 +1,10 @@
 //! The sandbox: a running cluster that the reader can change, rewind and share.
 
+mod attached;
 mod clock;
 mod counters;
 mod details;
+mod dialog;
 mod forms;
 mod graphs;
 mod inspector;
@@ -26,12 +28,17 @@ pub(crate) mod words;
 
 use leptos::prelude::*;
 
+pub(crate) use self::attached::attached_page;
 pub(crate) use self::page::{LivePage, custom_cluster};
 pub(crate) use self::recorder::Recorder;
 pub(crate) use self::shell::practice_cluster;
 
 /// Opens the script page without a saved run.
 pub(crate) const SCRIPT_VIEW: (&str, &str) = ("view", "script");
+/// Shows the cluster of the `kafka-lab serve` that the page came from.
+pub(crate) const ATTACHED_VIEW: (&str, &str) = ("view", "attached");
+/// Asks for a recording of such a cluster.
+pub(crate) const RECORDING_VIEW: (&str, &str) = ("view", "recording");
 
 /// The first starting point, for the prerendered page.
 pub(crate) fn still_picture() -> AnyView {

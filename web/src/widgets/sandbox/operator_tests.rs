@@ -2,10 +2,10 @@
 
 use kafka_lab::cluster::{Series, Slot};
 use kafka_lab::ids::{Offset, Tick};
+use kafka_lab_view::menu::menu;
 
 use super::session::Session;
 use super::tests::{act, assert_equals_its_link, small_start, targets};
-use crate::widgets::menu::menu;
 
 fn wait(session: &mut Session, ms: i64) -> String {
     session.seek(session.live().now().plus_ms(ms));

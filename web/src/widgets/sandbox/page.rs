@@ -7,6 +7,7 @@ use kafka_lab::seam::SharedRules;
 use kafka_lab::world::World;
 use kafka_lab_shell::player::tab_of;
 use kafka_lab_sim::scenario::Statement;
+use kafka_lab_view::menu::{Target, words as menu_words};
 use leptos::prelude::*;
 
 use super::clock::use_clock;
@@ -25,10 +26,16 @@ use crate::drawing::cluster::{ClusterView, Selection, Turn, Turns};
 use crate::platform::late::Late;
 use crate::platform::route::{Query, Route};
 use crate::widgets::controls::guarded_button;
-use crate::widgets::menu::{Target, words as menu_words};
 use crate::widgets::present::{Direction, PresentButton, present};
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 use crate::widgets::terminal::{TerminalHost, TerminalPanel};
+
+pub(super) const ADDITIONS: [(&str, Target); 4] = [
+    (menu_words::BROKER, Target::NewBroker),
+    (menu_words::TOPIC, Target::NewTopic),
+    (menu_words::PRODUCER, Target::NewProducer),
+    (menu_words::GROUP, Target::NewGroup),
+];
 
 #[component]
 pub(crate) fn LivePage(route: Signal<Route>) -> impl IntoView {
@@ -66,13 +73,8 @@ pub(super) fn LiveSandbox(sandbox: Sandbox) -> impl IntoView {
 
 #[component]
 fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
-    let additions = [
-        (menu_words::BROKER, Target::NewBroker),
-        (menu_words::TOPIC, Target::NewTopic),
-        (menu_words::PRODUCER, Target::NewProducer),
-        (menu_words::GROUP, Target::NewGroup),
-    ]
-    .map(|(name, target)| view! { <PopupButton sandbox popup=Popup::Menu(target) label=format!("+ {name}")/> });
+    let additions = ADDITIONS
+        .map(|(name, target)| view! { <PopupButton sandbox popup=Popup::Menu(target) label=format!("+ {name}")/> });
     let limit = Memo::new(move |_| sandbox.limit());
     let progress = Memo::new(move |_| sandbox.progress());
     let is_busy = Memo::new(move |_| progress.get().is_some());

@@ -2,13 +2,13 @@
 
 use kafka_lab::cluster::{Entity, RecordKind, Slot, readable_replica};
 use kafka_lab::ids::{BrokerId, Offset, PartitionId};
+use kafka_lab_view::menu::Target;
 use leptos::prelude::*;
 
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::record as words;
 use crate::drawing::stage::shape::Bounds;
-use crate::widgets::menu::Target;
 
 const TEXT_BYTES_MAX: usize = 2_000;
 const HEADERS_MAX: usize = 50;

@@ -8,10 +8,10 @@ use kafka_lab::seam::SharedRules;
 use kafka_lab_shell::Status;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::menu::{Menu, Target, parse_lines, possible_menu};
+use kafka_lab_view::refusal::try_first_step;
 
 use super::simulation::{OpenJournal, Simulation, Terminals};
-use crate::playback::run::refusal::try_first_step;
-use crate::widgets::menu::{Menu, Target, parse_lines, possible_menu};
 
 pub(super) struct Session {
     simulation: Simulation,

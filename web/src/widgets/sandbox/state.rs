@@ -6,6 +6,8 @@ use kafka_lab::link::{self, live};
 use kafka_lab::seam::SharedRules;
 use kafka_lab_shell::player::Journal;
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::menu::words as menu_words;
+use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
@@ -22,10 +24,8 @@ use crate::platform::dom::matches_media;
 use crate::platform::parts;
 use crate::platform::parts::{with_linked_rules, with_rules};
 use crate::platform::route::{Query, Route};
-use crate::playback::run::refusal::describe_refusal;
-use crate::widgets::menu::words as menu_words;
 
-const ROOM_FOR_GRAPHS: &str = "(min-width: 48rem) and (min-height: 50rem)";
+pub(super) const ROOM_FOR_GRAPHS: &str = "(min-width: 48rem) and (min-height: 50rem)";
 
 /// A jump of the clock that takes several frames to simulate.
 #[derive(Clone, Copy)]

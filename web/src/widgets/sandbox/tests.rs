@@ -10,14 +10,14 @@ use kafka_lab::summary::Summary;
 use kafka_lab::timeline::{Run, Timeline};
 use kafka_lab::world::{Watch, World};
 use kafka_lab_sim::scenario::{HELP, Scenario};
+use kafka_lab_view::menu::{Target, menu, parse_lines};
+use kafka_lab_view::refusal::try_statements;
 use kafka_lab_view::shared_run;
 
 use super::replay::{Excerpt, Inspection, Replay};
 use super::session::Session;
 use super::words::{NO_STEPS, STARTS, Start};
 use crate::drawing::cluster::Entity;
-use crate::playback::run::refusal::try_statements;
-use crate::widgets::menu::{Target, menu, parse_lines};
 use crate::widgets::terminal::help;
 
 pub(super) fn act(session: &mut Session, lines: &str) {

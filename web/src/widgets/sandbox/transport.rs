@@ -12,7 +12,7 @@ use crate::widgets::transport::{mark_at, on_key, play_button, scrubber, speed_se
 
 pub(super) const SKIP_MS: i64 = 10_000;
 /// The resolution of the scrubber, the arrow keys and the displayed time.
-const STEP_MS: i64 = 100;
+pub(super) const STEP_MS: i64 = 100;
 const SPEEDS: [(f64, &str); 5] =
     [(0.1, "0.1\u{d7}"), (0.5, "0.5\u{d7}"), (1.0, "1\u{d7}"), (4.0, "4\u{d7}"), (16.0, "16\u{d7}")];
 
@@ -64,19 +64,29 @@ pub(super) fn Transport(sandbox: Sandbox) -> impl IntoView {
         [sandbox.returning_to().unwrap_or(session.live().now()), session.horizon()].map(|at| (at.0 / STEP_MS) as usize)
     });
     let cursor = LiveCursor { sandbox, steps };
-    use_window_event(leptos::ev::keydown, move |event| on_key(cursor, &event));
     let changes = move || {
         let end_ms = cursor.length().max(1) as f64 * STEP_MS as f64;
         sandbox.session.read().change_times().map(|at| mark_at((at.0 as f64 / end_ms).min(1.0))).collect::<String>()
     };
+    transport(cursor, move |ms| sandbox.skip(ms), sandbox.speed, Signal::derive(changes))
+}
+
+/// `marks` is a path across the scrubber.
+pub(super) fn transport(
+    cursor: impl Cursor,
+    skip: impl Fn(i64) + Copy + 'static,
+    speed: RwSignal<f64>,
+    marks: Signal<String>,
+) -> impl IntoView {
+    use_window_event(leptos::ev::keydown, move |event| on_key(cursor, &event));
     view! {
         <div class="live-transport">
             {play_button(cursor)}
-            <button class="button" type="button" on:click=move |_| sandbox.skip(-SKIP_MS)>{words::REWIND}</button>
-            <button class="button" type="button" on:click=move |_| sandbox.skip(SKIP_MS)>{words::FORWARD}</button>
-            {speed_select(SPEEDS, sandbox.speed.into(), Callback::new(move |speed| sandbox.speed.set(speed)))}
+            <button class="button" type="button" on:click=move |_| skip(-SKIP_MS)>{words::REWIND}</button>
+            <button class="button" type="button" on:click=move |_| skip(SKIP_MS)>{words::FORWARD}</button>
+            {speed_select(SPEEDS, speed.into(), Callback::new(move |chosen| speed.set(chosen)))}
             <div class="live-scrubber">
-                {scrubber(cursor, view! { <path class="tick mark" d=move || changes()/> }.into_any())}
+                {scrubber(cursor, view! { <path class="tick mark" d=move || marks.get()/> }.into_any())}
                 <span class="live-time">{move || cursor.label()}</span>
             </div>
         </div>

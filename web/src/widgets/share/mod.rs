@@ -13,6 +13,7 @@ use leptos::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
 pub(crate) use self::dialog::share_dialog;
+pub(crate) use self::save::download_url;
 use crate::platform::late::chunk;
 use crate::platform::route::Route;
 use crate::widgets::overlay::OverlayButton;
@@ -80,5 +81,5 @@ pub(crate) async fn copy(text: &str) -> bool {
 }
 
 pub(crate) fn download(file_name: &str, mime_type: &str, text: &str) {
-    save::download_url(file_name, &save::data_url(mime_type, text));
+    download_url(file_name, &save::data_url(mime_type, text));
 }

@@ -81,7 +81,7 @@ pub(super) fn data_url(mime_type: &str, text: &str) -> String {
     format!("data:{mime_type};charset=utf-8,{}", encode_uri_component(text))
 }
 
-pub(super) fn download_url(file_name: &str, url: &str) {
+pub(crate) fn download_url(file_name: &str, url: &str) {
     if let Ok(link) = document().create_element("a").map(JsCast::unchecked_into::<HtmlAnchorElement>) {
         link.set_href(url);
         link.set_download(file_name);

@@ -103,6 +103,7 @@ impl fmt::Display for TopicName {
 
 /// One of a topic's logs: `orders-0` is the first partition of the topic orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct PartitionId {
     pub topic: TopicName,
     /// 0 for the first, as in Kafka.

@@ -195,7 +195,7 @@ impl<'a> Client<'a> {
         let output = self.host.wait_for(|| self.host.inbox.borrow_mut().get_mut(&connection.id)?.take());
         let error = match self.host.before(self.host.after(timeout_ms), output).await {
             Some(Output::Response(_, envelope)) => {
-                self.trace.on_response(&request, &envelope.response);
+                self.trace.on_response(self.process, connection.node, &request, &envelope.response);
                 self.idle.borrow_mut().push(connection);
                 return Arc::unwrap_or_clone(envelope.response);
             }

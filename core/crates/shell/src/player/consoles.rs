@@ -1,14 +1,12 @@
 //! Adds console producers and consumers to a cluster's picture. The world only knows them as connections.
 
 use super::timeline::Timeline;
-use crate::client_trace::{ClientState, Delivery};
 use crate::shell::{SessionId, Shell, TABS_MAX};
 use kafka_lab_model::ids::names::DYNAMIC;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, ProducerIndex, Tick};
 use kafka_lab_sim::client::EXTERNAL_PRODUCER;
-use kafka_lab_view::cluster::{
-    Backlog, Client, ClusterFrame, ClusterState, Entity, Group, HOP_MS, Health, Node, Note, Transfer,
-};
+use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, HOP_MS, Health, Transfer};
+use kafka_lab_view::external::ClientState;
 use std::rc::{Rc, Weak};
 
 /// A tab's further background clients aren't drawn.
@@ -41,41 +39,10 @@ impl Console {
         if self.state.is_producer { ProducerIndex(id).into() } else { ConsumerIndex(id).into() }
     }
 
-    fn client(&self) -> Client {
-        let ClientState { is_producer, is_joining, leaders, .. } = &*self.state;
+    fn add_to(&self, state: &mut ClusterState) {
         let suffix = if self.index > 0 { format!(".{}", self.index + 1) } else { String::new() };
-        let note = if *is_joining { Note::Joining } else { Note::Assigned(leaders.keys().copied().collect()) };
-        let node = Node {
-            entity: self.endpoint().into(),
-            name: format!("terminal {}{suffix}", self.tab + 1),
-            health: Health::Up,
-            notes: (!is_producer).then_some(note).into_iter().collect(),
-            session: None,
-        };
-        Client {
-            node,
-            connections: leaders.clone().into_iter().collect(),
-            backlog: Backlog::default(),
-            queues: Vec::new(),
-        }
-    }
-
-    /// Joins its group's card if there is one, or else the consumers without a card.
-    fn add_consumer(&self, state: &mut ClusterState) {
-        let name = self.state.group.as_ref().map(|group| format!("group {group}"));
-        let find = |name| state.groups.iter().position(|group| group.node.as_ref().map(|node| &node.name) == name);
-        let Some(index) = find(name.as_ref()).or_else(|| find(None)) else {
-            return state.groups.push(Group { node: None, members: vec![self.client()], lag: Backlog::default() });
-        };
-        let group = &mut state.groups[index];
-        group.members.push(self.client());
-        if let Some(node) = &mut group.node {
-            node.notes.retain_mut(|note| {
-                let Note::Unread(count) = note else { return true };
-                *count = count.saturating_sub(self.state.leaders.len());
-                *count > 0
-            });
-        }
+        let card = self.state.card(self.endpoint().into(), format!("terminal {}{suffix}", self.tab + 1));
+        self.state.add_card(card, state);
     }
 }
 
@@ -85,12 +52,9 @@ impl Consoles {
         for (tab, terminal) in (0..TABS_MAX).filter_map(|tab| Some((tab, shell.terminal(SessionId::of_tab(tab))?))) {
             for (index, trace) in (0..CLIENTS_PER_TAB).zip(terminal.clients.borrow().iter().filter_map(Weak::upgrade)) {
                 let console = Console { tab, index, state: Rc::clone(&trace.state.borrow()) };
-                for Delivery { partition, broker, offsets, keys } in trace.deliveries.take().into_values() {
-                    // The world numbers its transfers upwards, and first replays the hops to the leader and followers.
-                    let (id, start) = (u64::MAX - self.transfers.len() as u64, now.plus_ms(2 * HOP_MS));
-                    let (from, to) = (broker.into(), console.endpoint());
-                    self.transfers
-                        .push(now, Transfer { id, from, to, partition, offsets, keys, start, dropped: false });
+                for delivery in trace.deliveries.take().into_values() {
+                    let transfer = delivery.into_transfer(self.transfers.len() as u64, console.endpoint(), now);
+                    self.transfers.push(now, transfer);
                 }
                 running.push(console);
             }
@@ -113,13 +77,7 @@ impl Consoles {
         let (now, consoles, state) = (frame.now, self.at(frame.now), &mut frame.state);
         // A frame can reuse the state of an earlier one.
         if !state.clients().any(|client| client.node.entity.is_external()) {
-            for console in consoles {
-                if console.state.is_producer {
-                    state.producers.push(console.client())
-                } else {
-                    console.add_consumer(state)
-                }
-            }
+            consoles.iter().for_each(|console| console.add_to(state));
             // The world gives these ids to other connections.
             state.broken_links.retain(|link| [link.from, link.to].iter().all(|end| !Entity::from(*end).is_external()));
         }

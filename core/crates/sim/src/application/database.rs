@@ -6,6 +6,7 @@ use rpds::{RedBlackTreeMapSync, VectorSync};
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct DatabaseName(TopicName);
 
 impl DatabaseName {

@@ -111,6 +111,11 @@ pub struct Envelope {
 }
 
 impl Envelope {
+    #[must_use]
+    pub fn record_count(&self) -> u32 {
+        self.records.end.wrapping_sub(self.records.start)
+    }
+
     /// For a produce request: the id that its first record gets, and its `acks`.
     #[must_use]
     pub fn produces(&self) -> Option<(RecordId, Acks)> {
@@ -138,6 +143,13 @@ pub struct Validated {
     /// For each partition in the request: its id, or why it wasn't passed on.
     pub(crate) partitions: Vec<ApiResult<PartitionId>>,
     pub(crate) context: Option<Arc<RequestContext>>,
+}
+
+impl Validated {
+    /// For each partition in the request: its id, if it was passed on.
+    pub fn partitions(&self) -> impl Iterator<Item = Option<PartitionId>> {
+        self.partitions.iter().map(|id| id.ok())
+    }
 }
 
 #[derive(Debug, PartialEq, Eq)]

@@ -384,6 +384,7 @@ impl Command {
 
 /// One direction between two ends, written `2-1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Link {
     pub from: Endpoint,
     pub to: Endpoint,

@@ -15,7 +15,9 @@ impl World {
         world
     }
 
-    pub(super) fn is_served(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_served(&self) -> bool {
         self.history.memory_bytes_max.is_some()
     }
 

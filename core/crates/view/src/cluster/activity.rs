@@ -2,7 +2,7 @@
 
 use super::log_changes::LogChanges;
 use super::transfers::Transfers;
-use super::{Entity, History, Source, TREND_SAMPLES};
+use super::{Client, Entity, History, Source, TREND_SAMPLES};
 use crate::command::Link;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::groups::{GroupPhase, GroupTurn};
@@ -83,9 +83,14 @@ impl Activity {
 
     /// Adds each client's backlog to its trend.
     pub(super) fn sample_backlogs(&mut self, world: &World, summarizer: &Summarizer, now: Tick) {
-        let source = Source { world, activity: self, summarizer, now, partitions: &world.partitions_of_users() };
+        let source =
+            Source { world, activity: self, records: summarizer, now, partitions: &world.partitions_of_users() };
         let mut clients = source.producers();
         source.groups().iter_mut().for_each(|group| clients.append(&mut group.members));
+        self.extend_trends(clients);
+    }
+
+    pub(crate) fn extend_trends(&mut self, clients: Vec<Client>) {
         self.trends.clear();
         for client in clients {
             let mut trend = client.backlog.trend;
@@ -97,7 +102,12 @@ impl Activity {
         }
     }
 
-    pub(super) fn trend(&self, client: Entity) -> Vec<i64> {
+    /// Replays at most one delivery per route in this time, so that heavy traffic flows evenly.
+    pub fn thin_transfers(&mut self, gap_ms: i64) {
+        self.transfers.gap_ms = gap_ms;
+    }
+
+    pub(crate) fn trend(&self, client: Entity) -> Vec<i64> {
         self.trends.iter().find(|(entity, _)| *entity == client).map(|(_, trend)| trend.clone()).unwrap_or_default()
     }
 

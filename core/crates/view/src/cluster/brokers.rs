@@ -172,7 +172,7 @@ impl Source<'_> {
         let is_lagging = first_missing.is_some_and(|batch| self.age_ms(view.id, batch.base_offset()) > LAGGING_MS);
 
         let mut notes = Vec::new();
-        let lost = Some(self.summarizer.lost_in(view.id)).filter(|lost| *lost > 0);
+        let lost = Some(self.records.lost_in(view.id)).filter(|lost| *lost > 0);
         notes.extend(lost.filter(|_| metadata.leader.is_none_or(|id| id == replica.id)).map(Note::Lost));
         notes.extend(self.recent_note((view.id, replica.id), role == ReplicaRole::Leader));
         let (in_sync, replicas) = (metadata.isr.len(), metadata.replicas.len());

@@ -21,6 +21,7 @@ const DELAYED_MS: i64 = 1_000;
 const HEARTBEAT_MS_MIN: u32 = 5_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum RebalanceProtocol {
     Eager,
     Cooperative,
@@ -54,7 +55,7 @@ impl Backlog {
 /// The lag on a group's card in a lesson. `None` without a card, or a position in each partition with records.
 pub(crate) fn group_lag(world: &World, summarizer: &Summarizer, id: GroupIndex) -> Option<i64> {
     let (activity, partitions) = (&Activity::default(), &world.partitions_of_users());
-    let source = Source { world, activity, summarizer, now: world.tick, partitions };
+    let source = Source { world, activity, records: summarizer, now: world.tick, partitions };
     let members: Vec<_> = open_consumers(world).filter(|it| world.group_of(it.id) == GroupId::Named(id)).collect();
     let (positions, mut lag) = (source.group_positions(id, &members), Backlog::default());
     for &(partition, _, position) in &positions {
@@ -140,7 +141,7 @@ impl Source<'_> {
         groups.into_iter().map(|(id, consumers)| self.group(id, &consumers)).collect()
     }
 
-    fn group(self, id: Option<GroupIndex>, consumers: &[&Consumer]) -> Group {
+    pub(crate) fn group(self, id: Option<GroupIndex>, consumers: &[&Consumer]) -> Group {
         let members = consumers.iter().map(|consumer| self.consumer(consumer)).collect();
         let (mut lag, mut unread) = (Backlog::default(), 0);
         let Some(id) = id else { return Group { node: None, members, lag } };
@@ -241,11 +242,11 @@ impl Source<'_> {
     }
 
     /// How long ago a leader appended this offset.
-    pub(super) fn age_ms(self, partition: PartitionId, offset: Offset) -> i64 {
-        self.summarizer.written_at(partition, offset).map_or(0, |at| self.now.0 - at.0)
+    pub(crate) fn age_ms(self, partition: PartitionId, offset: Offset) -> i64 {
+        self.records.written_at(partition, offset).map_or(0, |at| self.now.0 - at.0)
     }
 
-    fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
+    pub(crate) fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
         let (Some((_, replica)), Some(position)) = (readable_replica(self.world.partition(partition)), position) else {
             return;
         };
@@ -261,11 +262,7 @@ impl Source<'_> {
 
     /// The first offset that a consumer hasn't finished. Its position is already past everything that it has polled.
     fn progress(self, id: ConsumerIndex, partition: PartitionId, place: &Place) -> Option<Offset> {
-        let unprocessed = self
-            .summarizer
-            .unprocessed(id)
-            .find(|(of, _)| *of == partition)
-            .map_or(place.position, |(_, offset)| offset);
+        let unprocessed = self.records.first_unprocessed(id, partition).unwrap_or(place.position);
         (!place.unstable && !place.awaits_reset()).then_some(unprocessed.min(place.position))
     }
 }

@@ -26,6 +26,7 @@ impl Series {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Sample {
     pub at: Tick,
     values: [i64; 4],

@@ -1,6 +1,7 @@
 //! A whole cluster at one moment, as plain data for drawing.
 //!
-//! A frame only reads the end of each log, so its cost doesn't grow with the logs.
+//! A frame only reads the end of each log, so its cost doesn't grow with the logs. Saved recordings hold
+//! these types as JSON, so see `served/recording/sample.rs` before changing one.
 
 mod activity;
 mod applications;
@@ -33,7 +34,9 @@ pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbrev
 use crate::bytes::Record;
 use crate::command::Link;
 use crate::ids::names::DYNAMIC;
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, PartitionId, ProducerIndex, Rack, Tick};
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, Offset, PartitionId, ProducerIndex, Rack, Tick,
+};
 use crate::summary::Summarizer;
 use crate::world::World;
 
@@ -44,10 +47,11 @@ pub const RECORDS_MAX: u8 = 32;
 
 /// A backlog's trend has up to this many samples, this far apart.
 pub const TREND_SAMPLES: u8 = 60;
-const TREND_INTERVAL_MS: i64 = 500;
+pub(crate) const TREND_INTERVAL_MS: i64 = 500;
 
 /// Something that can be selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Entity {
     Broker(BrokerId),
     Zone(Rack),
@@ -60,7 +64,7 @@ pub enum Entity {
 }
 
 impl Entity {
-    /// A client that isn't simulated, so its backlog is unknown.
+    /// A client that isn't simulated.
     #[must_use]
     pub fn is_external(self) -> bool {
         matches!(self, Entity::Producer(ProducerIndex(id)) | Entity::Member(ConsumerIndex(id)) if DYNAMIC.contains(&id))
@@ -79,6 +83,7 @@ impl From<Endpoint> for Entity {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClusterFrame {
     pub now: Tick,
     /// Often the same as in the previous animation frame, in which case it needn't be drawn again.
@@ -88,6 +93,7 @@ pub struct ClusterFrame {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClusterState {
     pub controllers: Vec<Node>,
     /// Ordered by zone, then by id.
@@ -96,11 +102,13 @@ pub struct ClusterState {
     pub groups: Vec<Group>,
     /// Links that are cut or held in at least one direction. Each pair appears once.
     pub broken_links: Vec<Link>,
+    #[cfg_attr(feature = "serde", serde(skip))]
     pub lesson: Option<Lesson>,
 }
 
 /// What brokers, controllers, clients and groups have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Node {
     pub entity: Entity,
     pub name: String,
@@ -111,6 +119,7 @@ pub struct Node {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Health {
     Up,
     Frozen,
@@ -119,6 +128,7 @@ pub enum Health {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Countdown {
     /// Rounded up to a tenth of a second.
     pub remaining_ms: i64,
@@ -126,6 +136,7 @@ pub struct Countdown {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct BrokerBox {
     pub node: Node,
     pub zone: Option<Rack>,
@@ -136,6 +147,7 @@ pub struct BrokerBox {
 
 /// All of a broker's replicas except those of internal topics, each counted once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReplicaCounts {
     pub healthy_leaders: usize,
     pub under_replicated_leaders: usize,
@@ -153,6 +165,7 @@ impl ReplicaCounts {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReplicaRow {
     pub partition: PartitionId,
     pub role: ReplicaRole,
@@ -170,6 +183,7 @@ pub struct ReplicaRow {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReplicaRole {
     Leader,
     /// The metadata still names it as the leader, but its broker is down.
@@ -181,6 +195,7 @@ pub enum ReplicaRole {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Cell {
     pub offset: i64,
     pub key: Option<KeyHash>,
@@ -191,6 +206,7 @@ pub struct Cell {
 
 /// Stands in for a record's key, so that a frame copies no keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct KeyHash(pub u32);
 
 impl KeyHash {
@@ -206,6 +222,7 @@ impl KeyHash {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Client {
     pub node: Node,
     /// The partitions that it uses, each with the broker that it believes to be the leader.
@@ -215,8 +232,17 @@ pub struct Client {
     pub queues: Vec<(PartitionId, Vec<Option<KeyHash>>)>,
 }
 
+impl Client {
+    /// Only a client itself knows its buffer, or what it has left to do.
+    #[must_use]
+    pub fn has_backlog(&self) -> bool {
+        !self.node.entity.is_external() || self.backlog.counter != LagCounter::ToDo
+    }
+}
+
 /// A producer's unsent and unacknowledged records, or the committed ones that a consumer has yet to process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Backlog {
     pub records: i64,
     pub keys: Vec<Option<KeyHash>>,
@@ -229,6 +255,7 @@ pub struct Backlog {
 
 /// The number on a consumer's or a group's card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum LagCounter {
     /// The backlog's size.
     #[default]
@@ -240,6 +267,7 @@ pub enum LagCounter {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Group {
     /// `None` for the consumers that have no group.
     pub node: Option<Node>,
@@ -248,15 +276,55 @@ pub struct Group {
     pub lag: Backlog,
 }
 
+/// What a frame needs to know about the past of its records.
+pub(crate) trait RecordFacts {
+    fn lost_in(&self, partition: PartitionId) -> usize;
+    fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick>;
+    /// The first record that a consumer has polled but is still working on.
+    fn first_unprocessed(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset>;
+}
+
+impl RecordFacts for Summarizer {
+    fn lost_in(&self, partition: PartitionId) -> usize {
+        self.lost_in(partition)
+    }
+
+    fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick> {
+        self.written_at(partition, offset)
+    }
+
+    fn first_unprocessed(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
+        self.unprocessed(consumer).find(|(of, _)| *of == partition).map(|(_, offset)| offset)
+    }
+}
+
 /// What a frame is built from.
 #[derive(Clone, Copy)]
-struct Source<'a> {
-    world: &'a World,
-    activity: &'a Activity,
-    summarizer: &'a Summarizer,
-    now: Tick,
+pub(crate) struct Source<'a> {
+    pub world: &'a World,
+    pub activity: &'a Activity,
+    pub records: &'a dyn RecordFacts,
+    pub now: Tick,
     /// Without those of internal and deleted topics.
-    partitions: &'a [PartitionId],
+    pub partitions: &'a [PartitionId],
+}
+
+impl Source<'_> {
+    pub(crate) fn state(self) -> ClusterState {
+        ClusterState {
+            controllers: self.controllers(),
+            brokers: self.brokers(),
+            producers: self.producers(),
+            groups: self.groups(),
+            broken_links: self.broken_links(),
+            lesson: None,
+        }
+    }
+
+    pub(crate) fn frame(self, state: ClusterState, lost: usize) -> ClusterFrame {
+        let caption = self.caption(&state, lost);
+        ClusterFrame { now: self.now, state, transfers: self.activity.transfers.unfinished(self.now), caption }
+    }
 }
 
 impl ClusterFrame {
@@ -264,17 +332,8 @@ impl ClusterFrame {
     #[must_use]
     pub fn new(world: &World, activity: &Activity, summarizer: &Summarizer, now: Tick) -> Self {
         let now = now.max(world.tick);
-        let source = Source { world, activity, summarizer, now, partitions: &world.partitions_of_users() };
-        let state = ClusterState {
-            controllers: source.controllers(),
-            brokers: source.brokers(),
-            producers: source.producers(),
-            groups: source.groups(),
-            broken_links: source.broken_links(),
-            lesson: None,
-        };
-        let caption = source.caption(&state, summarizer.counts().lost);
-        ClusterFrame { now, state, transfers: activity.transfers.unfinished(now), caption }
+        let source = Source { world, activity, records: summarizer, now, partitions: &world.partitions_of_users() };
+        source.frame(source.state(), summarizer.counts().lost)
     }
 }
 

@@ -22,7 +22,7 @@ impl Health {
 }
 
 impl Source<'_> {
-    pub(super) fn node(self, endpoint: Endpoint) -> Node {
+    pub(crate) fn node(self, endpoint: Endpoint) -> Node {
         let health = Health::of(self.world, endpoint);
         let mut notes = Vec::new();
         if health == Health::Up {

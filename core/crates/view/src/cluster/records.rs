@@ -8,6 +8,7 @@ use crate::state::Replica;
 use crate::world::{PartitionView, ReplicaLog, StoredBatch};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum RecordKind {
     Plain,
     InOpenTransaction,

@@ -19,6 +19,7 @@ const KEYS_MAX: usize = 3;
 
 /// One partition's records in one message.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Transfer {
     /// Unique within a run.
     pub id: u64,
@@ -54,6 +55,7 @@ impl Transfer {
 pub(super) struct Transfers {
     recent: Vec<Transfer>,
     count: u64,
+    pub(super) gap_ms: i64,
     /// Replaces the simulated time.
     pub(super) playback_time: Option<Tick>,
 }
@@ -128,6 +130,12 @@ impl Transfers {
         };
         let earlier = self.recent.iter().filter(|earlier| transfer.depends_on(earlier));
         transfer.start = earlier.map(Transfer::end).fold(now, Tick::max);
-        self.recent.push(transfer);
+        let is_close = |other: &Transfer| {
+            (other.start.0 - transfer.start.0).abs() < self.gap_ms
+                && ((other.from, other.to), other.partition) == (ends, partition)
+        };
+        if !self.recent.iter().any(is_close) {
+            self.recent.push(transfer);
+        }
     }
 }

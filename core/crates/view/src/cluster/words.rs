@@ -1,8 +1,8 @@
 //! The cluster view's labels. The picture and its text description print the same ones.
 
 use super::{
-    Backlog, ClusterFrame, ClusterState, Countdown, Entity, Health, LagCounter, Node, RebalanceProtocol, ReplicaRole,
-    ReplicaRow,
+    Backlog, Client, ClusterFrame, ClusterState, Countdown, Entity, Health, LagCounter, Node, RebalanceProtocol,
+    ReplicaRole, ReplicaRow,
 };
 use crate::command::{Acks, Rate};
 use crate::frame::Term;
@@ -18,6 +18,7 @@ pub const REPLAY_NOTE: &str = "Moving records replay each delivery in slow motio
 
 /// A short fact about a node or a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Note {
     Health(Health),
     Unreachable(Vec<String>),
@@ -89,6 +90,9 @@ pub enum Note {
     UnderReplicated(usize),
     OutOfSync(usize),
     Offline(usize),
+    Produced(usize),
+    Fetched(usize),
+    Disconnected,
 }
 
 /// How much attention a note deserves.
@@ -114,7 +118,8 @@ impl Note {
                 Tone::Warning
             }
             Note::Protocol(_) | Note::ReadsCommitted | Note::InTransaction(false) => Tone::Quiet,
-            Note::Retained { .. } | Note::Follows(_) => Tone::Quiet,
+            Note::Retained { .. } | Note::Follows(_) | Note::Produced(_) | Note::Fetched(_) => Tone::Quiet,
+            Note::Disconnected => Tone::Notice,
             Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
             Note::AwaitsOldProcess(_) | Note::WithoutCommit(_) | Note::OpenTransaction(_) => Tone::Warning,
             Note::UnderReplicated(_) | Note::OutOfSync(_) => Tone::Warning,
@@ -190,6 +195,9 @@ impl fmt::Display for Note {
             Note::Compacted(records) => write!(f, "{records} compacted"),
             Note::DeletedBelow(offset) => write!(f, "deleted to {}", abbreviate(*offset)),
             Note::Sent(offset) => write!(f, "offset {offset}"),
+            Note::Produced(records) => write!(f, "{} sent", abbreviate(*records as i64)),
+            Note::Fetched(records) => write!(f, "{} fetched", abbreviate(*records as i64)),
+            Note::Disconnected => f.write_str("disconnected"),
             Note::Follows(replicas) => write!(f, "follows {replicas}"),
             Note::UnderReplicated(partitions) => write!(f, "{partitions} under-replicated"),
             Note::OutOfSync(replicas) => write!(f, "{replicas} out of sync"),
@@ -328,17 +336,19 @@ impl ClusterFrame {
         let with_backlog = |node: &Node, backlog: &Backlog| {
             let peak = backlog.trend.iter().max().filter(|peak| **peak > backlog.records);
             let peak = peak.map(|peak| format!(" (up to {peak} in the {TREND_LABEL})")).unwrap_or_default();
-            node.describe((!node.entity.is_external()).then(|| backlog.label(node.entity) + &peak))
+            node.describe(Some(backlog.label(node.entity) + &peak))
         };
+        let client =
+            |it: &Client| if it.has_backlog() { with_backlog(&it.node, &it.backlog) } else { it.node.describe(None) };
         let mut lines: Vec<_> = self.state.controllers.iter().map(|node| node.describe(None)).collect();
-        lines.extend(self.state.producers.iter().map(|client| with_backlog(&client.node, &client.backlog)));
+        lines.extend(self.state.producers.iter().map(client));
         for broker in &self.state.brokers {
             lines.push(broker.node.describe(broker.zone.map(zone_label)));
             lines.extend(broker.replicas.iter().map(|row| row.describe(&broker.node, &self.state)));
         }
         for group in &self.state.groups {
             lines.extend(group.node.iter().map(|node| with_backlog(node, &group.lag)));
-            lines.extend(group.members.iter().map(|client| with_backlog(&client.node, &client.backlog)));
+            lines.extend(group.members.iter().map(client));
         }
         lines.join("\n")
     }

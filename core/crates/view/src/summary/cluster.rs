@@ -253,10 +253,21 @@ impl Cluster {
     /// Why the leader lacks a record that another leader wrote.
     pub(super) fn why_missing(&self, id: PartitionId, record: RecordId, acks: Acks) -> Option<Reason> {
         let partition = self.partitions.get(&id)?;
+        let replica = partition.log.replicas.get(&partition.leader?.0);
+        self.why_leader_lacks(id, replica.and_then(|it| it.removed.get(&record)).copied(), acks)
+    }
+
+    /// `removal` says how the leader lost the record, if it ever had it.
+    pub(super) fn why_leader_lacks(
+        &self,
+        id: PartitionId,
+        removal: Option<(Removal, Stamp)>,
+        acks: Acks,
+    ) -> Option<Reason> {
+        let partition = self.partitions.get(&id)?;
         let (broker, elected) = partition.leader?;
         let (min_in_sync, replicas) = (self.topic(id.topic).settings.min_in_sync, partition.replicas);
-        let removal = partition.log.replicas.get(&broker).and_then(|replica| replica.removed.get(&record));
-        Some(match (removal.copied(), partition.unclean) {
+        Some(match (removal, partition.unclean) {
             (Some((Removal::PowerLoss, at)), _) => Cause::PowerLoss { broker, acks, min_in_sync, replicas }.at(at),
             (Some((Removal::Erased, at)), _) => Cause::ReplicaErased { broker, acks, min_in_sync, replicas }.at(at),
             (_, Some(unclean)) => unclean,

@@ -16,6 +16,8 @@ mod consumers;
 mod finding;
 mod group;
 mod handlers;
+#[cfg(feature = "served")]
+pub(crate) mod ledger;
 mod log;
 mod obstacles;
 mod outboxes;

@@ -121,7 +121,11 @@ impl FindingText {
     #[doc(hidden)]
     #[must_use]
     pub fn new(finding: &Finding, names: &Names) -> Self {
-        let (label, headline) = headline(finding);
+        FindingText::about(finding.client.map(client_name).unwrap_or_default(), finding, names)
+    }
+
+    pub(crate) fn about(client: String, finding: &Finding, names: &Names) -> Self {
+        let (label, headline) = headline(client, finding);
         let text = format!("{headline} {}", super::causes::explain(finding.cause));
         let settings: Vec<_> = finding.cause.settings().iter().map(|it| names.resolve(it)).collect();
         let settings = match settings.as_slice() {
@@ -133,8 +137,7 @@ impl FindingText {
     }
 }
 
-fn headline(finding: &Finding) -> (&'static str, String) {
-    let client = finding.client.map(client_name).unwrap_or_default();
+fn headline(client: String, finding: &Finding) -> (&'static str, String) {
     let subject = sentence_case(client.clone());
     let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
     let is = if finding.records == 1 { "is" } else { "are" };

@@ -18,7 +18,7 @@ pub(super) fn records(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
 
 /// Trays that fill with records, or a bar if there is no room for one.
 fn backlog(client: &Client, card: &Card) -> Shape {
-    let shape = Shape::new(format!("backlog/{}", client.node.name), card.origin(), "cv-backlog");
+    let shape = Shape::new(format!("backlog/{}", client.node.full_name()), card.origin(), "cv-backlog");
     if let Some(bounds) = card.tray {
         return tray(shape, bounds, &client.backlog.keys);
     }

@@ -56,7 +56,7 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             add_once(if is_stalled { &mut stalled } else { &mut flowing }, curve);
         }
         let class = if is_producer { "cv-producer" } else { "cv-consumer" };
-        let shape = Shape::new(format!("wires/{}", client.node.name), Point::default(), class);
+        let shape = Shape::new(format!("wires/{}", client.node.full_name()), Point::default(), class);
         let [flowing, stalled] =
             [flowing, stalled].map(|curves| curves.into_iter().map(Curve::path).collect::<String>());
         Some(shape.path(flowing, "cv-wire").path(stalled, "cv-wire cv-stalled"))

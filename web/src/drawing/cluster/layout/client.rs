@@ -34,7 +34,7 @@ impl Card {
     }
 
     pub(super) fn client(client: &Client, width: f64, size: Size, has_trends: bool) -> Card {
-        if client.node.entity.is_external() {
+        if !client.has_backlog() {
             let card = Card::new(&client.node, width, 0.0);
             return Card { button: card.bounds, ..card };
         }

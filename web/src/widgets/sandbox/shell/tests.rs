@@ -4,9 +4,9 @@ use kafka_lab::cluster::Entity;
 use kafka_lab::ids::Tick;
 use kafka_lab_shell::player::{Action, ROW_BYTES_MAX, ROWS_MAX, RowKind};
 use kafka_lab_shell::{Input, Status, kafka_equivalent};
+use kafka_lab_view::menu::Target;
 
 use super::player::{attach, open_journal};
-use crate::widgets::menu::Target;
 use crate::widgets::sandbox::replay::{Inspection, Replay};
 use crate::widgets::sandbox::session::Session;
 use crate::widgets::sandbox::words::STARTS;

@@ -8,6 +8,7 @@ use crate::ids::Offset;
 
 /// Whose word a producer waits for (`acks`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Acks {
     None,
     Leader,

@@ -22,7 +22,8 @@ impl Gateway {
     }
 
     /// The scenario that decides how a new line is parsed.
-    pub(super) fn parsing_context(&self) -> &Scenario {
+    #[must_use]
+    pub fn parsing_context(&self) -> &Scenario {
         if self.mode == Mode::Borrowed { &self.inputs } else { &self.script }
     }
 

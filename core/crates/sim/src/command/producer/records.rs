@@ -106,6 +106,7 @@ impl RecordTemplate {
 
 /// Records per second, to three decimal places.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Rate {
     pub thousandths: u32,
 }

@@ -4,22 +4,22 @@ mod clients;
 mod deploys;
 mod servers;
 mod topics;
-#[path = "../../../content/menu.rs"]
-pub(crate) mod words;
+pub mod words;
 
 use std::fmt::Display;
 
-use kafka_lab::world::World;
 use kafka_lab_sim::scenario::{Scenario, Statement};
-use leptos::prelude::*;
 
-pub(crate) use self::topics::unused_topic_name;
-use crate::drawing::cluster::Entity;
-use crate::playback::run::refusal::try_first_step;
+pub use self::topics::unused_topic_name;
+use crate::cluster::Entity;
+use crate::ids::{ConsumerIndex, ProducerIndex};
+use crate::refusal::try_first_step;
+use crate::world::World;
 
 /// What a menu belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Target {
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub enum Target {
     Cluster,
     NewBroker,
     NewTopic,
@@ -29,40 +29,30 @@ pub(crate) enum Target {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Menu {
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Menu {
     pub title: String,
     pub rows: Vec<Row>,
 }
 
 /// Related actions, or the values of one setting. The label may be empty.
 #[derive(Clone, Debug)]
-pub(crate) struct Row {
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Row {
     pub label: String,
     pub items: Vec<Item>,
-    pub note: Option<&'static str>,
+    pub note: Option<String>,
 }
 
 impl Row {
-    fn with_note(self, note: &'static str) -> Self {
-        Row { note: Some(note), ..self }
-    }
-
-    pub(crate) fn view(self, choose: impl Fn(&Item) + Copy + 'static) -> AnyView {
-        let buttons = self.items.into_iter().map(|item| {
-            let Item { label, script, is_current } = item.clone();
-            view! {
-                <button class="button" type="button" title=script aria-pressed=is_current.map(|it| it.to_string())
-                    on:click=move |_| choose(&item)>{label}</button>
-            }
-        });
-        let legend = (!self.label.is_empty()).then(|| view! { <legend>{self.label}</legend> });
-        let note = self.note.map(|note| view! { <p class="note">{note}</p> });
-        view! { <fieldset>{legend} {buttons.collect_view()} {note}</fieldset> }.into_any()
+    fn with_note(self, note: &str) -> Self {
+        Row { note: Some(note.to_owned()), ..self }
     }
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Item {
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Item {
     pub label: String,
     /// One command per line.
     pub script: String,
@@ -71,7 +61,7 @@ pub(crate) struct Item {
 }
 
 /// The menu of a target. It can include items that the engine would refuse, such as starting a running broker.
-pub(crate) fn menu(world: &World, target: Target) -> Menu {
+pub fn menu(world: &World, target: Target) -> Menu {
     let (title, mut rows) = match target {
         Target::Cluster => (words::CLUSTER.to_owned(), servers::cluster(world)),
         Target::NewBroker => (words::NEW_BROKER.to_owned(), servers::new_broker(world)),
@@ -79,6 +69,9 @@ pub(crate) fn menu(world: &World, target: Target) -> Menu {
         Target::NewProducer => (words::NEW_PRODUCER.to_owned(), clients::new_producer(world)),
         Target::NewGroup => (words::NEW_GROUP.to_owned(), clients::new_group(world)),
         Target::Entity(entity) => match entity {
+            Entity::Producer(ProducerIndex(id)) | Entity::Member(ConsumerIndex(id)) if entity.is_external() => {
+                (ProducerIndex(id).to_string(), servers::real_client(world, ProducerIndex(id).into()))
+            }
             Entity::Zone(id) => (format!("{} {id}", words::ZONE), vec![row("", servers::zone(world, id).items)]),
             Entity::Broker(id) => (format!("{} {id}", words::BROKER), servers::broker(world, id)),
             Entity::Controller(id) => (format!("{} {id}", words::CONTROLLER), servers::controller(world, id)),
@@ -116,7 +109,7 @@ fn duration(ms: u32) -> String {
 }
 
 /// A target's menu, without the items that the engine would refuse now.
-pub(crate) fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
+pub fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
     let mut menu = menu(world, target);
     let is_possible = |lines: &str| {
         parse_lines(script, world, lines).is_some_and(|statements| try_first_step(world, &statements).is_ok())
@@ -129,7 +122,7 @@ pub(crate) fn possible_menu(script: &Scenario, world: &World, target: Target) ->
 }
 
 /// The statements of these lines, if all of them are valid.
-pub(crate) fn parse_lines(script: &Scenario, world: &World, lines: &str) -> Option<Vec<Statement>> {
+pub fn parse_lines(script: &Scenario, world: &World, lines: &str) -> Option<Vec<Statement>> {
     let parsed = script.parse_insertion(world.names(), lines);
     parsed.problems.is_empty().then(|| parsed.scenario.statements().cloned().collect())
 }

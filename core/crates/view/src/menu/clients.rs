@@ -3,9 +3,9 @@
 use std::fmt::Display;
 use std::sync::Arc;
 
-use kafka_lab::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
-use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
-use kafka_lab::world::{Consumer, Process, Producer, World};
+use crate::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
+use crate::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
+use crate::world::{Consumer, Process, Producer, World};
 use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::deploys::rolling_deploys;

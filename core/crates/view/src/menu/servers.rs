@@ -1,11 +1,11 @@
 //! Menus for brokers, controllers and the whole cluster, and the faults that clients share with them.
 
-use kafka_lab::cluster::misplaced_leaders;
-use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, Rack};
-use kafka_lab::world::{Process, World};
+use crate::cluster::misplaced_leaders;
+use crate::ids::names::DYNAMIC;
+use crate::ids::{BrokerId, ControllerId, Endpoint, NameKind, ProducerIndex, Rack};
+use crate::world::{Process, World};
 
 use super::{Item, Row, action, choice, duration, lines, row, words};
-use crate::platform::lists::unique;
 
 pub(super) fn cluster(world: &World) -> Vec<Row> {
     let consumers = world.consumers.values().filter(|consumer| !super::clients::is_removed(consumer));
@@ -19,8 +19,8 @@ pub(super) fn cluster(world: &World) -> Vec<Row> {
     let restore_all = action(words::RESTORE_ALL, lines(links.chain(disks).chain(processes).chain(producers)));
     let (latency_ms, jitter_ms) = (world.network.latency_ms, world.network.jitter_ms);
     let latency = |ms| choice(duration(ms), ms == latency_ms, format!("network latency.ms={ms} jitter.ms={jitter_ms}"));
-    let rows =
-        [row("", [restore_all, spread()]), elect_preferred(world), row(words::LATENCY, [10, 100, 300].map(latency))];
+    let latencies = [0, 10, 100, 300].into_iter().filter(|ms| *ms > 0 || world.is_served());
+    let rows = [row("", [restore_all, spread()]), elect_preferred(world), row(words::LATENCY, latencies.map(latency))];
     rows.into_iter().chain(racks(world).into_iter().map(|rack| zone(world, rack))).collect()
 }
 
@@ -69,7 +69,7 @@ pub(super) fn network(world: &World, at: Endpoint) -> Row {
     let clients = world.producers.keys().map(|id| (*id).into()).chain(world.consumers.keys().map(|id| (*id).into()));
     let mut items = match at {
         Endpoint::Broker(_) => vec![
-            cut(words::ISOLATE, servers(world).chain(clients).collect()),
+            cut(words::ISOLATE, servers(world).chain(clients).chain(real_clients(world)).collect()),
             cut(words::CUT_FROM_CLUSTER, servers(world).collect()),
         ],
         Endpoint::Controller(_) => vec![cut(words::ISOLATE, servers(world).collect())],
@@ -78,6 +78,22 @@ pub(super) fn network(world: &World, at: Endpoint) -> Row {
     let broken = world.network.cut.keys().filter(|link| link.from == at || link.to == at);
     items.push(action(words::RECONNECT, lines(broken.map(|link| format!("heal {link}")))));
     row(words::NETWORK, items)
+}
+
+pub(super) fn real_client(world: &World, at: Endpoint) -> Vec<Row> {
+    let mut row = network(world, at);
+    row.items.push(action(words::DISCONNECT, lines(world.brokers.keys().map(|id| format!("disconnect {at}-{id}")))));
+    real_clients(world).any(|it| it == at).then_some(row).into_iter().collect()
+}
+
+/// Those whose id is one word of a script. Any other id could change the meaning of a line.
+fn real_clients(world: &World) -> impl Iterator<Item = Endpoint> {
+    let is_word = |name: &str| {
+        let is_number = name.trim_start_matches(['k', 'p', 'c']).bytes().all(|it| it.is_ascii_digit());
+        !is_number && name.len() <= 255 && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it))
+    };
+    let clients = world.names().iter().filter(|(id, _)| id.kind == NameKind::Producer && DYNAMIC.contains(&id.index));
+    clients.filter(move |(_, name)| world.is_served() && is_word(name)).map(|(id, _)| ProducerIndex(id.index).into())
 }
 
 pub(super) fn zone(world: &World, rack: Rack) -> Row {
@@ -110,5 +126,6 @@ fn servers(world: &World) -> impl Iterator<Item = Endpoint> {
 }
 
 fn racks(world: &World) -> Vec<Rack> {
-    unique(world.brokers.values().filter_map(|broker| broker.rack), Rack::eq)
+    let racks = || world.brokers.values().filter_map(|broker| broker.rack);
+    racks().enumerate().filter(|(index, rack)| racks().take(*index).all(|it| it != *rack)).map(|it| it.1).collect()
 }

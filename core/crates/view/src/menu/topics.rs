@@ -1,12 +1,12 @@
 //! Menus for topics and their partitions.
 
-use kafka_lab::command::{CleanupPolicy, LogSettings};
-use kafka_lab::ids::{Endpoint, PartitionId, TopicName};
-use kafka_lab::world::World;
+use crate::command::{CleanupPolicy, LogSettings};
+use crate::ids::{Endpoint, PartitionId, TopicName};
+use crate::world::World;
 
 use super::{Row, action, choice, lines, row, words};
 
-pub(crate) fn unused_topic_name(world: &World) -> Option<&'static str> {
+pub fn unused_topic_name(world: &World) -> Option<&'static str> {
     let taken = world.user_topics();
     words::TOPIC_NAMES.into_iter().find(|name| taken.iter().all(|topic| topic.as_str() != *name))
 }

@@ -1,9 +1,9 @@
 //! Rolling restarts of a group, with or without new settings.
 
-use kafka_lab::assignors::Assignor;
-use kafka_lab::cluster::RebalanceProtocol;
-use kafka_lab::command::{ConsumerSettings, GroupProtocol, Membership, Strategies};
-use kafka_lab::world::{Consumer, Process};
+use crate::cluster::RebalanceProtocol;
+use crate::command::{ConsumerSettings, GroupProtocol, Membership, Strategies};
+use crate::world::{Consumer, Process};
+use kafka_lab_model::assignors::Assignor;
 
 use super::clients::start_consumer;
 use super::{Row, action, choice, row, words};

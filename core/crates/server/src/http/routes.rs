@@ -1,0 +1,154 @@
+//! What each path does.
+
+use super::{REQUEST_BYTES_MAX, guard, summary};
+use crate::engine::{Engine, EngineHandle};
+use bytes::Bytes;
+use http_body_util::combinators::UnsyncBoxBody;
+use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
+use hyper::StatusCode;
+use hyper::body::Incoming;
+use hyper::header::{ALLOW, CONTENT_TYPE, HeaderValue};
+use kafka_lab_model::ids::Tick;
+use kafka_lab_model::text;
+use kafka_lab_sim::client::{ExecuteError, Gateway};
+use kafka_lab_sim::scenario::Statement;
+use kafka_lab_view::menu::possible_menu;
+use kafka_lab_view::words::refused;
+use serde_json::{Value, json};
+use std::fmt::Display;
+use std::io;
+use std::path::PathBuf;
+use tower_http::services::ServeDir;
+
+type Request = hyper::Request<Incoming>;
+type Response = hyper::Response<UnsyncBoxBody<Bytes, io::Error>>;
+
+#[derive(Clone, Copy)]
+enum Route {
+    Commands,
+    Summary,
+    Recording,
+    Menu,
+    Bootstrap,
+}
+
+const ROUTES: &[(&str, &str, Route)] = &[
+    ("POST", "/v1/commands", Route::Commands),
+    ("GET", "/v1/summary", Route::Summary),
+    ("GET", "/v1/recording", Route::Recording),
+    // Only the attached page uses these, so they can change with it.
+    ("POST", "/page/menu", Route::Menu),
+    ("GET", "/page/bootstrap", Route::Bootstrap),
+];
+
+struct Error(StatusCode, String);
+
+fn bad_request(message: impl Display) -> Error {
+    Error(StatusCode::BAD_REQUEST, message.to_string())
+}
+
+#[derive(Clone)]
+pub(super) struct Routes {
+    pub engine: EngineHandle,
+    pub site: Option<PathBuf>,
+}
+
+impl Routes {
+    pub(super) async fn respond(&self, request: Request) -> Response {
+        let route = ROUTES.iter().find(|(_, path, _)| *path == request.uri().path());
+        let forbid = |message: &str| Err(Error(StatusCode::FORBIDDEN, message.into()));
+        let result = match route {
+            _ if !guard::is_for_loopback(request.headers()) => forbid("the host must be 127.0.0.1 or localhost"),
+            None => self.file(request).await,
+            _ if guard::is_cross_origin(request.headers()) => forbid("other websites can't use this cluster"),
+            Some(&(method, _, route)) if request.method() == method => self.handle(route, request).await,
+            Some((method, ..)) => Err(Error(StatusCode::METHOD_NOT_ALLOWED, format!("use {method}"))),
+        };
+        let mut response = result.unwrap_or_else(|Error(status, message)| {
+            let mut response = json_response(&json!({ "error": message }));
+            *response.status_mut() = status;
+            response
+        });
+        response.headers_mut().extend(route.map(|(method, ..)| (ALLOW, HeaderValue::from_static(method))));
+        for (name, value) in guard::RESPONSE_HEADERS {
+            response.headers_mut().insert(name, HeaderValue::from_static(value));
+        }
+        response
+    }
+
+    async fn handle(&self, route: Route, request: Request) -> Result<Response, Error> {
+        match route {
+            Route::Commands => {
+                let lines = text::decode(&read_body(request).await?).map_err(bad_request)?.text.into_owned();
+                self.call(move |engine| execute(&mut engine.gateway, &lines)).await??;
+                Ok(json_response(&json!({ "ok": true })))
+            }
+            Route::Summary => Ok(json_response(&summary::to_json(&self.call(Engine::report).await?))),
+            Route::Recording => {
+                let after = request.uri().query().map_or(Some(0), |it| it.strip_prefix("after=")?.parse().ok());
+                let after = Tick(after.ok_or_else(|| bad_request("the only parameter is after=UNIX_MILLISECONDS"))?);
+                let file = self.call(move |engine| Some(engine.recorder.as_ref()?.recording.encode(after))).await?;
+                let missing = || Error(StatusCode::NOT_FOUND, "there is no recording without --record".into());
+                Ok(response("application/octet-stream", file.ok_or_else(missing)?))
+            }
+            Route::Menu => {
+                let target = serde_json::from_slice(&read_body(request).await?).map_err(bad_request)?;
+                let menu = self.call(move |it| possible_menu(it.gateway.parsing_context(), it.gateway.world(), target));
+                Ok(json_response(&json!(menu.await?)))
+            }
+            Route::Bootstrap => Ok(json_response(&json!(self.call(|it| it.listeners.bootstrap_servers()).await?))),
+        }
+    }
+
+    async fn file(&self, request: Request) -> Result<Response, Error> {
+        let not_found =
+            || Error(StatusCode::NOT_FOUND, "no such path; try GET /v1/summary or POST /v1/commands".into());
+        let response = ServeDir::new(self.site.as_ref().ok_or_else(not_found)?).try_call(request).await.ok();
+        Ok(response.filter(|it| it.status() != StatusCode::NOT_FOUND).ok_or_else(not_found)?.map(BodyExt::boxed_unsync))
+    }
+
+    async fn call<T: Send + 'static>(&self, job: impl FnOnce(&mut Engine) -> T + Send + 'static) -> Result<T, Error> {
+        self.engine.call(job).await.ok_or_else(stopped)
+    }
+}
+
+fn stopped() -> Error {
+    Error(StatusCode::SERVICE_UNAVAILABLE, "the cluster has stopped".into())
+}
+
+fn execute(gateway: &mut Gateway, lines: &str) -> Result<(), Error> {
+    let parsed = gateway.parse(lines);
+    if parsed.scenario.statements().any(Statement::counts_steps) {
+        return Err(bad_request("a running cluster can't be stepped; wait for a time instead"));
+    }
+    if parsed.scenario.lines.is_empty() && parsed.problems.is_empty() {
+        return Err(bad_request("the body has no command; send script lines such as `crash 1`"));
+    }
+    gateway.schedule(lines).map_err(|error| match error {
+        ExecuteError::Parse(problem) => bad_request(problem),
+        ExecuteError::Refused(refusal) => {
+            Error(StatusCode::CONFLICT, gateway.world().names().resolve(refused(refusal)))
+        }
+        ExecuteError::RunStopped => stopped(),
+    })
+}
+
+async fn read_body(request: Request) -> Result<Bytes, Error> {
+    match Limited::new(request.into_body(), REQUEST_BYTES_MAX).collect().await {
+        Ok(body) => Ok(body.to_bytes()),
+        Err(error) if error.is::<LengthLimitError>() => {
+            Err(Error(StatusCode::PAYLOAD_TOO_LARGE, format!("a body can have at most {REQUEST_BYTES_MAX} bytes")))
+        }
+        Err(error) => Err(bad_request(error)),
+    }
+}
+
+fn json_response(value: &Value) -> Response {
+    response("application/json", format!("{value:#}\n").into())
+}
+
+fn response(content_type: &'static str, body: Vec<u8>) -> Response {
+    let mut response = Response::new(Full::from(body).map_err(io::Error::other).boxed_unsync());
+    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(content_type));
+    response
+}

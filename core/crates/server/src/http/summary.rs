@@ -1,0 +1,98 @@
+//! The summary as JSON. `docs/watch.md` describes its fields, which may only be added to.
+
+use data_encoding::BASE64;
+use kafka_lab_view::served::{ClientTotals, Loss, RecordExcerpt, Report};
+use serde_json::{Map, Value, json};
+
+pub(super) fn to_json(report: &Report) -> Value {
+    let names = &report.names;
+    let partitions = report.partitions.iter().map(|(id, leader)| {
+        json!({
+            "topic": names.resolve(id.topic),
+            "partition": id.index,
+            "leader": leader.map(|it| names.resolve(it.broker).parse::<i64>().ok()),
+            "high_watermark": leader.map(|it| it.high_watermark.0),
+        })
+    });
+    let offsets = report.offsets.iter().map(|it| {
+        json!({
+            "group": it.group,
+            "topic": names.resolve(it.partition.topic),
+            "partition": it.partition.index,
+            "committed": it.committed.0,
+            "lag": it.lag,
+        })
+    });
+    json!({
+        "version": 1,
+        "uptime_ms": report.now.0 - report.started.0,
+        "acknowledged": report.acknowledged,
+        "fetched": report.fetched,
+        "lost": report.lost,
+        "losses": Value::from_iter(report.losses.iter().map(|it| loss(it, report))),
+        "partitions": Value::from_iter(partitions),
+        "clients": Value::from_iter(report.clients.iter().map(|(id, totals)| client(id, totals))),
+        "group_offsets": Value::from_iter(offsets),
+    })
+}
+
+fn loss(loss: &Loss, Report { names, started, .. }: &Report) -> Value {
+    let settings = loss.finding.cause.settings().into_iter().map(|it| (it.name, it.value));
+    json!({
+        "client_id": names.resolve(&loss.client_id),
+        "acks": loss.acks.to_string(),
+        "topic": names.resolve(loss.partition.topic),
+        "partition": loss.partition.index,
+        "count": loss.finding.records,
+        "at_ms": loss.finding.tick.0 - started.0,
+        "cause": loss.cause_id(),
+        "explanation": loss.describe(names).text,
+        "settings": Value::from_iter(settings),
+        "offsets": Value::from_iter(loss.offsets.iter().map(|it| json!({ "first": it.start(), "last": it.end() }))),
+        "records": Value::from_iter(loss.records.iter().map(|it| record(it))),
+    })
+}
+
+fn record(record: &RecordExcerpt) -> Value {
+    let content = |bytes: &[u8]| match str::from_utf8(bytes) {
+        Ok(text) => json!(text),
+        Err(error) if record.is_truncated && error.error_len().is_none() => {
+            json!(String::from_utf8_lossy(&bytes[..error.valid_up_to()]))
+        }
+        Err(_) => json!({ "base64": BASE64.encode(bytes) }),
+    };
+    json!({
+        "offset": record.offset.0,
+        "timestamp_ms": record.timestamp_ms,
+        "key": record.key.as_deref().map(content),
+        "value": record.value.as_deref().map(content),
+        "truncated": record.is_truncated,
+    })
+}
+
+fn client(id: &str, totals: &ClientTotals) -> Value {
+    let requests = totals.requests.iter();
+    let requests = requests.map(|it| (format!("{:?}", it.api), json!({ "count": it.count, "errors": it.errors })));
+    json!({
+        "client_id": id,
+        "connections": totals.connections,
+        "sent": totals.sent,
+        "acknowledged": totals.acknowledged,
+        "fetched": totals.fetched,
+        "requests": Map::from_iter(requests),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use kafka_lab_model::ids::Offset;
+
+    use super::{RecordExcerpt, json, record};
+
+    #[test]
+    fn binary_content_is_base64_and_text_is_cut_between_characters() {
+        let (key, value) = (Some(vec![0, 0xff]), Some("aé".as_bytes()[..2].to_vec()));
+        let json = record(&RecordExcerpt { offset: Offset(1), timestamp_ms: 2, key, value, is_truncated: true });
+        assert_eq!([&json["key"], &json["value"]], [&json!({ "base64": "AP8=" }), &json!("a")]);
+    }
+}

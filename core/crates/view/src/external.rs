@@ -1,0 +1,127 @@
+//! Clients that aren't simulated, in a cluster's picture. The world only knows them as connections, so what they read
+//! and write is inferred from their requests.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use kafka_lab_sim::client::{Request, Response, TopicPartition};
+
+use crate::bytes::Record;
+use crate::cluster::{Backlog, Client, ClusterState, Entity, Group, HOP_MS, Health, KeyHash, Node, Note, Transfer};
+use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
+
+const LATEST_MAX: usize = 3;
+
+/// The id of a request's partition, given its index in the request and its name.
+pub type Resolver<'a> = &'a dyn Fn(usize, &TopicPartition) -> Option<PartitionId>;
+
+/// A producer or a consumer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ClientState {
+    pub is_producer: bool,
+    pub group: Option<String>,
+    pub is_joining: bool,
+    pub leaders: BTreeMap<PartitionId, BrokerId>,
+}
+
+impl ClientState {
+    pub fn observe(&mut self, broker: BrokerId, request: &Request, resolve: Resolver<'_>) {
+        let on_broker = |(index, name)| Some((resolve(index, name)?, broker));
+        match request {
+            Request::Produce(it) => {
+                self.leaders.extend(it.partitions.iter().map(|it| &it.0).enumerate().filter_map(on_broker));
+            }
+            Request::Fetch(it) => {
+                self.leaders.extend(it.partitions.iter().map(|it| &it.0).enumerate().filter_map(on_broker));
+            }
+            Request::JoinGroup(it) => {
+                (self.group, self.is_joining) = (Some(it.member.group_id.clone()), true);
+                self.leaders.clear();
+            }
+            Request::SyncGroup(_) => self.is_joining = false,
+            Request::Heartbeat(it) => _ = self.group.get_or_insert_with(|| it.member.group_id.clone()),
+            Request::ConsumerGroupHeartbeat(it) => {
+                // Programs that share a client id mustn't move its card with every heartbeat.
+                if self.group.is_none() || it.member.generation_or_epoch == 0 {
+                    self.group = Some(it.member.group_id.clone());
+                }
+                if let Some(owned) = &it.owned_partitions {
+                    self.leaders.retain(|id, _| owned.iter().any(|it| it.partition == i32::from(id.index)));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    #[must_use]
+    pub fn card(&self, entity: Entity, name: String) -> Client {
+        let note = if self.is_joining { Note::Joining } else { Note::Assigned(self.leaders.keys().copied().collect()) };
+        let notes = (!self.is_producer).then_some(note).into_iter().collect();
+        Client {
+            node: Node { entity, name, health: Health::Up, notes, session: None },
+            connections: self.leaders.clone().into_iter().collect(),
+            backlog: Backlog::default(),
+            queues: Vec::new(),
+        }
+    }
+
+    /// A consumer joins its group's card if there is one, or else the consumers without a card.
+    pub fn add_card(&self, card: Client, state: &mut ClusterState) {
+        if self.is_producer {
+            return state.producers.push(card);
+        }
+        let name = self.group.as_ref().map(|group| format!("group {group}"));
+        let find = |name| state.groups.iter().position(|group| group.node.as_ref().map(|node| &node.name) == name);
+        let Some(index) = find(name.as_ref()).or_else(|| find(None)) else {
+            return state.groups.push(Group { node: None, members: vec![card], lag: Backlog::default() });
+        };
+        let group = &mut state.groups[index];
+        if let Some(node) = &mut group.node {
+            node.notes.retain_mut(|note| {
+                let Note::Unread(count) = note else { return true };
+                *count = count.saturating_sub(card.connections.len());
+                *count > 0
+            });
+        }
+        group.members.push(card);
+    }
+}
+
+/// One partition's records in a fetch response.
+#[derive(Clone, Debug)]
+pub struct Delivery {
+    pub partition: PartitionId,
+    pub broker: BrokerId,
+    pub offsets: Range<i64>,
+    pub records: usize,
+    /// The last few.
+    pub latest: Vec<Record>,
+}
+
+impl Delivery {
+    #[must_use]
+    pub fn all(broker: BrokerId, request: &Request, response: &Response, resolve: Resolver<'_>) -> Vec<Delivery> {
+        let (Request::Fetch(request), Response::Fetch(results)) = (request, response) else { return Vec::new() };
+        let deliveries = request.partitions.iter().zip(results).enumerate().filter_map(|(index, (asked, result))| {
+            let (partition, from) = (resolve(index, &asked.0)?, asked.1.fetch_offset);
+            let batches = result.as_ref().ok()?.batches.iter().map(|it| it.decoded());
+            let data = batches.filter(|it| !it.attributes.is_control());
+            let data = data.map(|it| &it.records[it.records.partition_point(|record| record.offset < from)..]);
+            let last = data.clone().rfind(|records| !records.is_empty())?;
+            let latest = last[last.len().saturating_sub(LATEST_MAX)..].to_vec();
+            let (offsets, records) = (from.0..last.last()?.offset.0 + 1, data.map(<[_]>::len).sum());
+            Some(Delivery { partition, broker, offsets, records, latest })
+        });
+        deliveries.collect()
+    }
+
+    /// `count` is the number of earlier deliveries.
+    #[must_use]
+    pub fn into_transfer(self, count: u64, to: Endpoint, now: Tick) -> Transfer {
+        let Delivery { partition, broker, offsets, latest, .. } = self;
+        let keys = latest.iter().rev().map(|it| it.key.as_deref().map(KeyHash::new)).collect();
+        // The world numbers its transfers upwards, and first replays the hops to the leader and the followers.
+        let (id, start) = (u64::MAX - count, now.plus_ms(2 * HOP_MS));
+        Transfer { id, from: broker.into(), to, partition, offsets, keys, start, dropped: false }
+    }
+}

@@ -1,0 +1,99 @@
+//! The words of a cluster's menus.
+
+pub const TOPIC_NAMES: [&str; 6] = ["orders", "payments", "clicks", "emails", "stock", "returns"];
+pub const PRODUCER_NAMES: [&str; 6] = ["checkout", "gateway", "website", "mobile", "scanner", "importer"];
+pub const GROUP_NAMES: [&str; 6] = ["billing", "shipping", "audit", "search", "fraud", "reports"];
+
+pub const BROKER: &str = "Broker";
+pub const CONTROLLER: &str = "Controller";
+pub const TOPIC: &str = "Topic";
+pub const PARTITION: &str = "Partition";
+pub const PRODUCER: &str = "Producer";
+pub const CONSUMER: &str = "Consumer";
+pub const GROUP: &str = "Group";
+pub const ZONE: &str = "Zone";
+pub const CLUSTER: &str = "Cluster";
+pub const NOTHING: &str = "Nothing can be changed here right now.";
+
+pub const NEW_BROKER: &str = "Add a broker";
+pub const NEW_TOPIC: &str = "Add a topic";
+pub const NEW_PRODUCER: &str = "Add a producer";
+pub const NEW_GROUP: &str = "Add a consumer group";
+pub const PARTITIONS: &str = "Partitions";
+pub const WRITES_TO: &str = "Writes to";
+pub const READS: &str = "Reads from";
+
+pub const CRASH: &str = "Crash";
+pub const FREEZE: &str = "Freeze";
+pub const THAW: &str = "Unfreeze";
+pub const START: &str = "Start again";
+pub const STOP: &str = "Shut down";
+pub const WIPE: &str = "Wipe its disk";
+pub const DISK: &str = "Disk delay";
+pub const NETWORK: &str = "Network";
+pub const ISOLATE: &str = "Cut off";
+pub const CUT_FROM_CLUSTER: &str = "Cut off, except from clients";
+pub const DISCONNECT: &str = "Reset its connections";
+pub const RECONNECT: &str = "Reconnect";
+pub const LOSE_ZONE: &str = "Lose the zone";
+pub const RESTORE_ZONE: &str = "Restore the zone";
+pub const REPLICAS: &str = "Replicas";
+pub const DRAIN: &str = "Move them away";
+pub const REMOVE: &str = "Remove this broker";
+pub const SPREAD: &str = "Spread replicas evenly";
+pub const RESTORE_ALL: &str = "Restore everything";
+pub const LATENCY: &str = "Network latency";
+
+pub const CRASH_LEADER: &str = "Crash its leader";
+pub const ELECT_PREFERRED: &str = "Elect the preferred leader";
+pub const ELECT_ALL_PREFERRED: &str = "Elect preferred leaders";
+pub const ELECT_UNCLEAN: &str = "Force an unclean election";
+pub const ADD_PARTITION: &str = "Add a partition";
+pub const DELETE_TOPIC: &str = "Delete the topic";
+pub const CLEANUP: &str = "Old records";
+pub const KEEP_A_WEEK: &str = "Keep 7 days";
+pub const KEEP_BRIEFLY: &str = "Keep 5 s";
+pub const COMPACT: &str = "Compact";
+pub const CHECK_RETENTION: &str = "Apply retention now";
+
+pub const RATE: &str = "Records per second";
+pub const SKEW: &str = "Records with the hot key";
+pub const EVEN: &str = "No hot key";
+pub const ACKS: &str = "acks (restarts the producer)";
+pub const LINGER: &str = "linger.ms (restarts the producer)";
+pub const WORK: &str = "Work per record";
+pub const WRITE_ROWS: &str = "Write rows by";
+pub const ADD_MEMBER: &str = "Add a member";
+pub const REMOVE_MEMBER: &str = "Remove a member";
+pub const REMOVE_GROUP: &str = "Remove this group";
+pub const REMOVE_CONSUMER: &str = "Remove this consumer";
+pub const REMOVE_PRODUCER: &str = "Remove this producer";
+pub const TRANSACTION: &str = "Transaction";
+pub const BEGIN: &str = "Begin";
+pub const COMMIT: &str = "Commit";
+pub const ABORT: &str = "Abort";
+pub const ROLLING_RESTART: &str = "Rolling restart";
+pub const PROTOCOL: &str = "Rebalance protocol (a rolling restart)";
+pub const ISOLATION: &str = "isolation.level (a rolling restart)";
+
+pub const NO_SHRINKING: &str = "Kafka can't remove one partition, because its records would have nowhere to go.";
+pub const REMOVAL_KEEPS_REPLICAS: &str = "Kafka won't replace its replicas, so move them away first.";
+pub const OFFSETS_REMAIN: &str = "A removed group's committed offsets stay until they expire.";
+pub const ROLLING_NOTE: &str = "Every 10 s, one member closes cleanly and returns 2 s later.";
+pub const TRANSACTIONAL_NOTE: &str = "It only sends during a transaction. Begin one from its menu.";
+pub const AUTOMATIC_ELECTIONS: &str = "The controller also does this every five minutes.";
+pub const CLEANUP_NOTE: &str = "Brokers compact every 15 s, but only apply retention every five minutes.";
+
+pub const CLOCK_IS_STOPPED: &str = "Time only passes when you wait.";
+
+pub const TARGET: &str = "What to change";
+
+pub const CHOOSE_TARGET: &str = "Select something to change";
+
+pub fn wait(seconds: u32) -> String {
+    format!("Wait {seconds} s")
+}
+
+pub fn in_transactions(topic: impl std::fmt::Display) -> String {
+    format!("{topic}, in transactions")
+}
