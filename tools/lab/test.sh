@@ -66,12 +66,19 @@ browser_tests() {
     node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
 }
 
+# The attached page's test starts a cluster and real clients.
+need_served_cluster() {
+  need_kcat
+  check "the command-line program" cargo_native kafka-lab --bin kafka-lab
+}
+
 # on_dev_build WHAT FILE…
 on_dev_build() {
   need_dev_tools
   need_browser_packages
   need_chromium
   [[ $2 != */embed_hosts.test.mjs ]] || need_mkdocs
+  [[ $* != */attached.test.mjs* ]] || need_served_cluster
   check "the development build" build_dev_site
   if last_check_passed; then check "$1" browser_tests "$dev_site" "${@:2}"; fi
 }
@@ -94,6 +101,7 @@ test_browser() {
     last_check_passed || return 0
   fi
   check "the bare core, natively and as wasm" build_test_measures
+  need_served_cluster
   check "the hosted site in browsers" browser_tests "$PWD/dist" tests/browser/{features,release}/*.test.mjs
 }
 

@@ -12,11 +12,11 @@ save_result() {
 }
 
 served_clients() {
-  command -v kcat >/dev/null || (apt_install kcat kcat) || lacks "The clients' tests need kcat."
+  (need_kcat) || lacks "The clients' tests need kcat."
   want_python_client
   has_python_client || lacks "The clients' tests need Python 3 and pip."
   run_java ServedClients "$program"
-  KAFKA_LAB=$program timeout "$patience_s" python3 tests/interop/clients/test_librdkafka.py
+  KAFKA_LAB=$program timeout "$patience_s" python3 -B -m unittest discover -v -s tests/interop/clients
   save_result "The Java client 4.3.1, confluent-kafka $confluent_kafka_version and kcat" \
     "Each one produced and consumed in a group while the leader crashed, and read every record once, in order."
 }

@@ -144,6 +144,8 @@ need_browser_packages() { need_npm_packages tests/browser; }
 
 need_shellcheck() { command -v shellcheck >/dev/null || apt_install ShellCheck shellcheck; }
 
+need_kcat() { command -v kcat >/dev/null || apt_install kcat kcat; }
+
 need_chromium() {
   local name
   for name in chromium chromium-browser google-chrome "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"; do
