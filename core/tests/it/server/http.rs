@@ -128,3 +128,13 @@ fn a_taken_http_port_is_explained() -> io::Result<()> {
     assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains("another with --http-port"));
     Ok(())
 }
+
+/// The file stands for people's saved recordings, so don't replace it. See `served/recording/sample.rs`.
+#[test]
+fn a_recording_of_version_1_still_opens() {
+    let recording = Recording::decode(include_bytes!("version-1.kafka-recording")).expect("a recording");
+    let samples: Vec<_> = recording.samples().map(|it| it.unpack().expect("a sample")).collect();
+    assert_eq!(Vec::from_iter(samples.iter().map(|it| it.lost)), [0, 9]);
+    let picture = samples[1].frame.describe();
+    assert!(picture.contains("Broker 1: crashed") && picture.contains("Producer checkout: acks=1"), "{picture}");
+}

@@ -3,7 +3,7 @@
 use kafka_lab::cluster::{Entity, Series};
 use kafka_lab::words::sentence_case;
 use kafka_lab_view::menu::{Item, Menu, Target, words as menu_words};
-use kafka_lab_view::served::recording::{Details, Sample};
+use kafka_lab_view::served::recording::{Details, Sample, Table};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -55,7 +55,9 @@ pub(super) fn content(viewer: Viewer, popup: Popup) -> (String, AnyView) {
         Popup::Target(target, menu) => {
             let facts = if let Target::Entity(entity) = target { facts_about(entity, &sample) } else { None };
             let title = facts.as_ref().map(|it| &it.title).or(menu.as_ref().map(|it| &it.title)).cloned();
-            let body = view! { {facts.map(details)} {actions(viewer, menu)} };
+            let Details { text, tables, .. } = facts.unwrap_or_default();
+            let text = (!text.is_empty()).then(|| view! { <p>{text}</p> });
+            let body = view! { {text} {actions(viewer, menu)} {table_list(tables)} };
             (title.unwrap_or_else(|| menu_words::CLUSTER.to_owned()), body.into_any())
         }
         Popup::Clients => {
@@ -109,15 +111,15 @@ fn actions(viewer: Viewer, menu: Option<Menu>) -> AnyView {
     view! { <p class="note">{note}</p> }.into_any()
 }
 
-fn details(Details { text, tables, .. }: Details) -> AnyView {
-    view! { <div class="live-facts"><p>{text}</p>{tables.into_iter().map(table).collect_view()}</div> }.into_any()
+fn table_list(tables: Vec<Table>) -> Option<AnyView> {
+    let tables = Some(tables).filter(|all| !all.is_empty())?.into_iter().map(table);
+    Some(view! { <div class="live-facts">{tables.collect_view()}</div> }.into_any())
 }
 
 /// The first one starts open.
 fn list(all: &[Details]) -> AnyView {
-    let entries = all.iter().cloned().enumerate().map(|(index, it)| {
-        let title = it.title.clone();
-        view! { <details open=index == 0><summary>{title}</summary>{details(it)}</details> }
+    let entries = all.iter().cloned().enumerate().map(|(index, Details { title, text, tables, .. })| {
+        view! { <details open=index == 0><summary>{title}</summary><p>{text}</p>{table_list(tables)}</details> }
     });
     entries.collect_view().into_any()
 }

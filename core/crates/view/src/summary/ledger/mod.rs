@@ -84,7 +84,7 @@ impl Ledger {
                 self.duplicates.truncate(DUPLICATES_MAX);
                 records.iter().take(1).for_each(|first| self.duplicates.push_front((*first, at)));
             }
-            EventKind::BatchAppended { broker, ref batch } => {
+            EventKind::BatchAppended { broker, ref batch } if !batch.batch.attributes.is_control() => {
                 let written = Written::new(batch, broker, at, batch.names.first().copied().and_then(writer_of));
                 self.partitions.entry(id).or_insert_with(|| Batches::new(id)).append(written, &self.cluster);
             }
