@@ -66,7 +66,7 @@ fn a_bad_request_says_why_and_changes_nothing() -> io::Result<()> {
     for (target, body, status, message) in [
         ("POST /v1/commands", "crash 1\ncrahs 2", 400, "line 2"),
         ("POST /v1/commands", "", 400, "no command"),
-        ("POST /v1/commands", "crash 1\nstep", 400, "can't be stepped"),
+        ("POST /v1/commands", "crash 1\nstep 1", 400, "can't be stepped"),
         ("POST /v1/commands", "crash 7", 409, "broker 7"),
         ("POST /v1/commands", &"#".repeat(65_537), 413, "65536 bytes"),
         ("GET /v1/commands", "", 405, "use POST"),

@@ -110,7 +110,25 @@ fn a_failover_loses_what_only_the_old_leader_had() {
     served.run(&format!("crash {leader}"));
     assert!(served.report().to_string().contains("There is no leader for orders-0."));
     served.run("wait 15s");
-    expect![[""]].assert_eq(&served.report().to_string());
+    expect![[r#"
+        Summary: 6 records acknowledged, 0 fetched, 4 lost.
+          Client app: 3 requests, 6 records sent, 4 acknowledged.
+          Client evil\u{1b}[2J: 1 request, 2 records sent, 2 acknowledged.
+
+        Lost: 2 acknowledged records from client app are missing from orders-0. The producer didn't wait for replication, and leadership moved to a broker without a copy.
+          Time: 10 s after the start
+          Setting: acks=1
+          Offsets: 2 to 3
+            Offset 2: key k0, value v1.0
+            Offset 3: key k1, value v1.1
+
+        Lost: 2 acknowledged records from client evil\u{1b}[2J are missing from orders-0. The producer didn't wait for replication, and leadership moved to a broker without a copy.
+          Time: 10 s after the start
+          Setting: acks=1
+          Offsets: 4 to 5
+            Offset 4: key k0, value v2.0
+            Offset 5: key k1, value v2.1
+    "#]].assert_eq(&served.report().to_string());
 }
 
 #[test]
@@ -190,7 +208,8 @@ fn the_lost_records_are_those_that_the_client_saw_acknowledged_and_the_leader_la
             causes.extend(report.losses.iter().map(Loss::cause_id));
         }
     }
-    expect![[""]].assert_eq(&Vec::from_iter(causes).join(", "));
+    expect!["not_replicated, power_loss, replica_erased, unclean_election"]
+        .assert_eq(&Vec::from_iter(causes).join(", "));
 }
 
 #[test]
