@@ -190,3 +190,29 @@ fn a_topics_timestamp_settings_apply() {
     assert_eq!(append_with(&mut client, "after.max.ms", "1000", 60_000), Err(Errors::InvalidTimestamp));
     assert_eq!(append_with(&mut client, "after.max.ms", "9000000", 7_200_000), Ok(None));
 }
+
+/// franz-go waits five seconds after each `CONCURRENT_TRANSACTIONS`, so a wide transaction would time out.
+#[test]
+fn leaders_add_many_partitions_to_a_transaction_without_the_client_retrying() {
+    let mut client = TestClient::new("topic orders partitions=30\nnetwork latency.ms=1");
+    let producer = client.next_epoch("pay", init(Some("pay")));
+    let mut requests = std::collections::BTreeMap::new();
+    for to in (0..30).map(|index| partition("orders", index)) {
+        let mut request = produce_in_txn(&to, "pay", producer, 0, "paid");
+        let batch = request.partitions.remove(0);
+        requests.entry(client.find(Target::Leader(&to)).unwrap()).or_insert(request).partitions.push(batch);
+    }
+    let connections = Vec::from_iter(requests.into_iter().map(|(node, request)| {
+        let connection = client.gateway.connect("app", node).unwrap();
+        client.send(connection, request).map(|_| connection).unwrap()
+    }));
+    for connection in connections {
+        assert_eq!(client.receive(connection, 1_000).unwrap().first_error(), None);
+    }
+    client.next_epoch("pay", end_txn("pay", producer, true));
+    client.execute("wait 1s");
+    for index in 0..30 {
+        assert_eq!(client.read(&partition("orders", index), IsolationLevel::ReadCommitted), ["paid"]);
+    }
+    client.replay();
+}

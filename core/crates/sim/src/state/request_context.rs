@@ -3,7 +3,7 @@
 use super::{InTransaction, TopicId};
 use crate::bytes::Bytes;
 use crate::command::Acks;
-use crate::ids::{GroupId, LeaderEpoch, Offset, PartitionId, RecordId};
+use crate::ids::{GroupId, LeaderEpoch, Offset, PartitionId, RecordId, Tick};
 use litemap::LiteMap;
 use std::sync::LazyLock;
 
@@ -14,6 +14,9 @@ pub(crate) struct RequestContext {
     pub topic_ids: LiteMap<PartitionId, TopicId>,
     pub acks: Option<Acks>,
     pub transaction: Option<InTransaction>,
+    /// If set, the leader adds all of the request's partitions to the transaction at once, and retries until then
+    /// while the coordinator is busy. A simulated producer retries by itself.
+    pub add_partitions_until: Option<Tick>,
     /// The compressed records of each batch that has any, by the batch's first record.
     pub compressed: Vec<(RecordId, Bytes)>,
     pub fetch: FetchParams,

@@ -44,7 +44,12 @@ impl Acting<'_> {
     }
 
     /// Without latency, a request that is repeated at once, as under a wrong truncation rule, would stop the clock.
-    pub(super) fn min_latency_ms(&self) -> u32 {
-        (self.world.is_served() && self.recording.events.len() > INSTANT_EVENTS_MAX).into()
+    /// And every write would be replicated on its own, whereas the writes of a busy Kafka share a fetch.
+    pub(super) fn min_latency_ms(&self, message: crate::ids::MessageId) -> u32 {
+        use crate::ids::{Endpoint, MessageKind};
+        const BUSY_CONNECTIONS: usize = 24;
+        let is_replica_fetch = message.kind == MessageKind::Fetch && matches!(message.from, Endpoint::Broker(_));
+        let collects_writes = is_replica_fetch && self.world.network.external.open.len() >= BUSY_CONNECTIONS;
+        (self.world.is_served() && (collects_writes || self.recording.events.len() > INSTANT_EVENTS_MAX)).into()
     }
 }

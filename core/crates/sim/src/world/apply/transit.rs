@@ -75,7 +75,7 @@ impl World {
                 self.at_transacting(producer, |at| at.asking = Asking::Asked(asked));
             }
             (Body::Transaction { .. }, Endpoint::Broker(broker)) => self.at_leader(partition, broker, |at| {
-                let unasked = at.held.iter_mut().find(|held| held.asked.is_none());
+                let unasked = at.held.iter_mut().rfind(|held| held.asked.is_none());
                 unasked.into_iter().for_each(|held| Arc::make_mut(held).asked = Some(asked));
             }),
             (Body::WriteTxnMarkers { id: transactional_id, .. }, Endpoint::Broker(broker)) => {

@@ -206,6 +206,9 @@ impl Acting<'_> {
 
     /// A waiting request's time is up: an empty answer, or an error.
     pub(in crate::world) fn wait_over(&mut self, id: BrokerId, request: MessageId) {
+        if self.retry_held_batch(id, request) {
+            return;
+        }
         let Some((_, leading)) = self.view().leading(id) else { return };
         let Some(waiting) = leading.waiting.iter().find(|waiting| waiting.request == request) else { return };
         match self.view().read_delayed(id, request) {

@@ -5,8 +5,10 @@ use crate::bytes::{ControlRecord, Record, RecordBatch};
 use crate::command::Acks;
 use crate::event::EventKind;
 use crate::ids::{
-    BrokerId, Endpoint, MessageId, Offset, ProducerId, ProducerIndex, RecordId, Tick, TopicName, TransactionalId,
+    BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerId, ProducerIndex, RecordId, Tick, TopicName,
+    TransactionalId,
 };
+use crate::pairs::InOrder;
 use crate::rules::acknowledge::Answer;
 use crate::rules::end_txn_marker::{MarkerVerdict, check_marker};
 use crate::rules::last_stable_offset::{AbortedTxn, last_stable_offset};
@@ -22,6 +24,9 @@ use std::sync::Arc;
 
 /// How long a leader of a partition may take to write a marker: the coordinator's `request.timeout.ms`.
 const MARKER_TIMEOUT_MS: i64 = 30_000;
+
+/// `add.partitions.to.txn.retry.backoff.ms`.
+const ADD_PARTITIONS_BACKOFF_MS: i64 = 20;
 
 /// Markers are nobody's records.
 const MARKER: RecordId = RecordId { producer: ProducerIndex(0), count: 1 };
@@ -121,6 +126,12 @@ impl StoredBatch {
 }
 
 impl World {
+    /// The partitions of a produce request, if its leader adds them to the transaction at once.
+    fn added_together(&self, request: MessageId) -> Vec<PartitionId> {
+        let context = self.request_context(request);
+        context.topic_ids.keys().copied().filter(|_| context.add_partitions_until.is_some()).collect()
+    }
+
     /// The transactional id whose coordinator has asked for a marker, while it waits for it.
     fn transaction_of_marker(&self, request: MessageId) -> Option<TransactionalId> {
         let Endpoint::Broker(coordinator) = request.from else { return None };
@@ -160,7 +171,7 @@ impl Acting<'_> {
         let said = if support.adds_partition() {
             TransactionRequest::AddPartitions {
                 producer,
-                partitions: [partition].into(),
+                partitions: self.world.added_together(produced.request).into_iter().chain([partition]).in_order(),
                 version: TransactionVersion::V2,
             }
         } else {
@@ -193,12 +204,39 @@ impl Acting<'_> {
         let Some(held) = leading.held.iter().find(asked).cloned() else { return };
         let Produced { request, acks, transaction: Some(transaction), .. } = held.produced else { return };
         self.emit_then(EventKind::BatchReleased { broker: at, request });
+        let may_retry = Some(self.world.tick) < self.world.request_context(request).add_partitions_until;
         match answer {
-            Ok(_) => self.append_and_answer(at, &held.produced, held.is_guarded),
+            Ok(_) => {
+                self.append_and_answer(at, &held.produced, held.is_guarded);
+                for partition in self.world.added_together(request) {
+                    self.on(partition, |acting| acting.retry_held_batch(at, request));
+                }
+            }
+            Err(TransactionError::ConcurrentTransactions) if may_retry => {
+                let held = Arc::new(HeldBatch { asked: None, ..HeldBatch::clone(&held) });
+                self.emit_then(EventKind::BatchHeld { broker: at, held });
+                self.park(at, request, Wants::Coordinator, ADD_PARTITIONS_BACKOFF_MS);
+            }
             Err(error) => {
                 self.answer_produce(at, request, acks, Err(code_of(told_to_producer(transaction.support, error))));
             }
         }
+    }
+
+    /// Starts over with a batch that found its coordinator busy. Returns whether the request has one here.
+    pub(in crate::world) fn retry_held_batch(&mut self, at: BrokerId, request: MessageId) -> bool {
+        let is_backing_off = |held: &&Arc<HeldBatch>| held.produced.request == request && held.asked.is_none();
+        let Some(held) = self.view().leading(at).and_then(|(_, it)| it.held.iter().find(is_backing_off).cloned())
+        else {
+            return false;
+        };
+        self.emit_then(EventKind::BatchReleased { broker: at, request });
+        match self.ask_first(at, &held.produced) {
+            First::Append => self.append_and_answer(at, &held.produced, held.is_guarded),
+            First::Refuse(error) => self.answer_produce(at, request, held.produced.acks, Err(error)),
+            First::Waits => {}
+        }
+        true
     }
 
     /// A coordinator has the end of a transaction written into this partition.

@@ -12,6 +12,9 @@ use crate::transactions::TransactionSupport;
 use crate::world::{Acting, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
 
+/// `add.partitions.to.txn.retry.backoff.max.ms`.
+const ADD_PARTITIONS_RETRY_MS: i64 = 100;
+
 fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
     let is_consecutive = batch.base_offset == Offset::ZERO
         && usize::try_from(batch.last_offset_delta).is_ok_and(|last| last + 1 == batch.records.len())
@@ -82,6 +85,8 @@ impl Acting<'_> {
             let name = request.transactional_id.as_deref().ok_or(Errors::TransactionalIdAuthorizationFailed)?;
             let support = TransactionSupport::of_produce(envelope.header.api_version);
             context.transaction = Some(InTransaction { id: self.bind_transactional_id(channel, name)?, support });
+            context.add_partitions_until =
+                support.adds_partition().then(|| self.world.tick.plus_ms(ADD_PARTITIONS_RETRY_MS));
         }
         let timeout_ms = u32::try_from(request.timeout_ms).unwrap_or(0);
         let mut ids = (0..).map(|index| RecordId { count: first.count.wrapping_add(index), ..first });

@@ -62,7 +62,7 @@ impl Acting<'_> {
             _ => 0,
         };
         // What a broker tells itself takes no time.
-        let latency_ms = if link.from == link.to { 0 } else { latency_ms }.max(self.min_latency_ms());
+        let latency_ms = if link.from == link.to { 0 } else { latency_ms }.max(self.min_latency_ms(id));
         let late_ms = i64::from(latency_ms) + i64::from(disk_ms) + i64::try_from(jitter_ms).unwrap_or(0);
         let due = self.world.tick.plus_ms(late_ms);
         // A postponed loop's message counts as not yet sent.

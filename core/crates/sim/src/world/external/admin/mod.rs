@@ -224,6 +224,9 @@ impl Acting<'_> {
             In::CreatePartitions(it) => {
                 Out::CreatePartitions(each(&it.topics, |topic| self.grow_topic(topic, it.validate_only)))
             }
+            In::CreateTopics(it) if it.topics.len() > topics::PARTITIONS_MAX => {
+                return Err(Errors::PolicyViolation.because("The request has more topics than the lab can hold."));
+            }
             In::CreateTopics(it) => {
                 Out::CreateTopics(each(&it.topics, |topic| self.create_topic(channel, topic, it.validate_only)))
             }

@@ -14,7 +14,7 @@ use crate::state::{Controller, Known, MetadataRecord, TopicId};
 use crate::world::{Acting, World};
 
 const PARTITIONS_PER_TOPIC_MAX: usize = 1_000;
-const PARTITIONS_MAX: usize = 5_000;
+pub(super) const PARTITIONS_MAX: usize = 5_000;
 
 type Records = Vec<(PartitionId, MetadataRecord)>;
 
