@@ -35,9 +35,9 @@ pub fn request_sequence(mut input: &[u8]) {
         encoders.insert(connection, decoded.encoder);
         gateway.advance_to(gateway.now().plus_ms(800));
     }
-    let context = Context { endpoints: Default::default(), now: gateway.now() };
     for output in gateway.take_outputs() {
         if let Output::Response(connection, envelope) = output {
+            let context = Context { endpoints: Default::default(), now: START, record_errors: envelope.record_errors };
             let encoder = encoders.remove(&connection).flatten().expect("the request expects one response");
             encoder.encode(&envelope.response, &context).expect("the response fits its version");
         }

@@ -18,6 +18,8 @@ use tokio::sync::{mpsc, oneshot};
 
 /// How many jobs run between two looks at the clock.
 const JOBS_PER_TURN: usize = 64;
+/// After a laptop's sleep, hours have to be played without piling up their events or ignoring Ctrl-C.
+const CATCH_UP_MS_PER_TURN: i64 = 2_000;
 /// Clients retry forever, and a full pipe would block the process.
 const WARNINGS_MAX: usize = 100;
 
@@ -29,7 +31,7 @@ pub(crate) type Responses = mpsc::UnboundedReceiver<(Arc<Response>, Context)>;
 pub(crate) struct EngineHandle(mpsc::UnboundedSender<Job>);
 
 impl EngineHandle {
-    /// Runs a job once the cluster has caught up with the clock. `None` if the server has stopped.
+    /// Runs a job after the cluster's clock has advanced. `None` if the server has stopped.
     pub(crate) async fn call<T: Send + 'static>(
         &self,
         job: impl FnOnce(&mut Engine) -> T + Send + 'static,
@@ -93,7 +95,7 @@ impl Engine {
             let next = self.recorder.as_ref().map_or(next, |it| it.next_sample().min(next));
             let idle = clock.until(next).min(Duration::from_secs(1));
             _ = tokio::time::timeout(idle, self.jobs.recv_many(&mut jobs, JOBS_PER_TURN)).await;
-            self.gateway.advance_to(clock.now());
+            self.gateway.advance_to(clock.now().min(self.gateway.now().plus_ms(CATCH_UP_MS_PER_TURN)));
             if let Some(refusal) = self.gateway.take_refusal() {
                 let reason = self.gateway.world().names().resolve(refused(refusal));
                 self.warn(format!("a command of the script was refused: {reason}"));
@@ -118,7 +120,11 @@ impl Engine {
         for output in self.gateway.take_outputs() {
             match output {
                 Output::Response(id, envelope) => {
-                    let context = Context { endpoints: self.listeners.endpoints(), now: self.gateway.now() };
+                    let context = Context {
+                        endpoints: self.listeners.endpoints(),
+                        now: self.gateway.now(),
+                        record_errors: envelope.record_errors,
+                    };
                     if let Some(session) = self.sessions.get(&id) {
                         _ = session.responses.send((envelope.response, context));
                     }

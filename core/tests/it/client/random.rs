@@ -92,6 +92,7 @@ impl Generator {
             .into(),
             DeleteTopicsRequest { topics: vec![TopicRef::Name("other".into())], timeout_ms }.into(),
             DeleteRecordsRequest { partitions: vec![(name.clone(), Offset(count.into()))], timeout_ms }.into(),
+            AlterConfigsRequest { resources: vec![(resource.clone(), Vec::new())], validate_only }.into(),
             DescribeConfigsRequest { resources: vec![resource.clone()] }.into(),
             IncrementalAlterConfigsRequest { resources: vec![(resource, vec![(setting, op)])], validate_only }.into(),
             AlterPartitionReassignmentsRequest {

@@ -82,3 +82,14 @@ fn a_bad_batch_fails_only_its_partition() -> io::Result<()> {
     assert_eq!(Vec::from_iter(results.iter().map(|it| it.error_code)), [corrupt, 0, invalid, 0, 0, large, large]);
     Ok(())
 }
+
+#[test]
+fn a_compacted_topic_names_the_record_that_lacks_a_key() -> io::Result<()> {
+    let server = Server::start(&ONE_BROKER.replace("orders", "orders cleanup.policy=compact"), &[])?;
+    let records = vec![Record::new(Offset(0), 0, Some("ada".into()), None), Record::new(Offset(1), 0, None, None)];
+    let response = server.connect(1)?.call(&produce(vec![RecordBatch::of_records(records).encode()]), 9)?;
+    let [error] = &response.responses[0].partition_responses[0].record_errors[..] else { panic!("{response:?}") };
+    assert_eq!(error.batch_index, 1);
+    assert!(error.batch_index_error_message.as_ref().unwrap().ends_with("without key in topic partition orders-0"));
+    Ok(())
+}

@@ -37,7 +37,7 @@ pub use error::CodecError;
 use bytes::Bytes;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_sim::client::admin::{AdminApi, AdminResult};
-use kafka_lab_sim::client::{ApiKey, NodeId, ProduceRequest, Request, RequestHeader, Response};
+use kafka_lab_sim::client::{ApiKey, NodeId, ProduceRequest, RecordErrors, Request, RequestHeader, Response};
 use kafka_protocol::messages as wire;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Message};
 use std::collections::BTreeMap;
@@ -60,11 +60,12 @@ pub struct Endpoints {
     pub client_address: Option<IpAddr>,
 }
 
-/// What a response needs besides the engine's answer.
+/// What a response needs besides the engine's [`Response`].
 #[derive(Clone, Debug)]
 pub struct Context {
     pub endpoints: Arc<Endpoints>,
     pub now: Tick,
+    pub record_errors: Vec<RecordErrors>,
 }
 
 #[derive(Debug)]

@@ -1,6 +1,6 @@
 //! Writing and reading records, and looking up their offsets.
 
-use super::fields::{code, epoch, name_or_id, named, reason, string};
+use super::fields::{code, epoch, name_or_id, named, reason, string, text};
 use super::lists::{Rejected, distinct, flatten, keys, map, nest};
 use super::{Call, CodecError, Converted, call};
 use kafka_lab_model::ids::{LeaderEpoch, Offset};
@@ -20,7 +20,7 @@ fn isolation_level(id: i8) -> Result<api::IsolationLevel, CodecError> {
 }
 
 pub(super) fn produce(request: wire::ProduceRequest, _: i16) -> Converted<wire::ProduceResponse> {
-    use wire::produce_response::{PartitionProduceResponse, TopicProduceResponse};
+    use wire::produce_response::{BatchIndexAndErrorMessage, PartitionProduceResponse, TopicProduceResponse};
     let wire::ProduceRequest { transactional_id, acks, timeout_ms, topic_data, .. } = request;
     let mut budget_bytes = UNPACKED_BYTES_MAX;
     let batches = flatten(map(topic_data, |it| (name_or_id(it.name, it.topic_id), it.partition_data)), |it| {
@@ -32,12 +32,19 @@ pub(super) fn produce(request: wire::ProduceRequest, _: i16) -> Converted<wire::
         return Err(CodecError::Malformed("a batch with acks=0 is corrupt or too large"));
     }
     let request = api::ProduceRequest { transactional_id: transactional_id.map(string), acks, timeout_ms, partitions };
-    let call = call(request, variant!(Produce), |results, _| {
-        let topics = nest(zip(names, rejected.merge(results.iter().copied())), |index, result| {
+    let call = call(request, variant!(Produce), |results, context| {
+        let record_errors = map(&names, |name| {
+            let errors = context.record_errors.iter().find(|it| it.partition == *name)?;
+            let error = message!(BatchIndexAndErrorMessage { batch_index_error_message: Some(text(&errors.message)) });
+            Some(map(&errors.batch_indexes, |index| error.clone().with_batch_index(*index)))
+        });
+        let results = zip(rejected.merge(results.iter().copied()), record_errors);
+        let topics = nest(zip(names, results), |index, (result, record_errors)| {
             message!(PartitionProduceResponse {
                 index,
                 error_code: code(&result),
                 error_message: reason(&result),
+                record_errors: record_errors.unwrap_or_default(),
                 base_offset: result.map_or(-1, |it| it.base_offset.0),
                 log_append_time_ms: result.ok().and_then(|it| it.log_append_time_ms).unwrap_or(-1),
                 log_start_offset: result.map_or(-1, |it| it.log_start_offset.0),

@@ -1,7 +1,7 @@
 //! External connections: their inputs, their events and their state.
 
 use super::admin::{ConfigUpdate, DelayedRequest};
-use super::{ApiKey, ApiResult, Erased, NodeId, Request, RequestHeader, Response};
+use super::{ApiKey, ApiResult, Erased, NodeId, RecordErrors, Request, RequestHeader, Response};
 use crate::command::{Acks, Link};
 use crate::ids::names::DYNAMIC;
 use crate::ids::{
@@ -135,6 +135,8 @@ pub struct ResponseEnvelope {
     pub api_key: ApiKey,
     pub correlation_id: i32,
     pub response: Arc<Response>,
+    /// Only for `Produce`.
+    pub record_errors: Vec<RecordErrors>,
 }
 
 /// What a broker keeps about a request that it has passed to a handler.

@@ -138,6 +138,14 @@ pub struct AppendInfo {
     pub log_start_offset: Offset,
 }
 
+/// The records because of which a partition's batch was refused (KIP-467).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RecordErrors {
+    pub partition: TopicPartition,
+    pub batch_indexes: Vec<i32>,
+    pub message: String,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedPartition {
     pub high_watermark: Offset,

@@ -185,11 +185,12 @@ impl Acting<'_> {
         let (Endpoint::Producer(client), Endpoint::Broker(broker)) = (id.from, id.to) else { return };
         let handling = self.world.connection_handling(id);
         let response = handling.zip(response).and_then(|((_, connection), response)| {
-            let (Envelope { header, request, .. }, _) = connection.in_progress.as_ref()?;
+            let (Envelope { header, request, .. }, partitions) = connection.in_progress.as_ref()?;
             let link = connection.link().back();
             let due = self.due(link, MessageId { kind: response_kind(id.kind), from: link.from, to: link.to, ..id });
             let (api_key, correlation_id) = (request.api_key(), header.correlation_id);
-            Some((due, ResponseEnvelope { api_key, correlation_id, response: Arc::new(response) }))
+            let record_errors = self.world.record_errors(request, partitions, &response);
+            Some((due, ResponseEnvelope { api_key, correlation_id, response: Arc::new(response), record_errors }))
         });
         let connection = handling.map_or(ConnectionId::CLOSED, |(id, _)| id);
         self.emit_on(Channel { connection, client, broker }, ConnectionEventKind::RequestCompleted { id, response });

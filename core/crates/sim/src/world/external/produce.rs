@@ -4,8 +4,10 @@ use super::connections::Channel;
 use super::dispatch::{Forward, HandlerReply};
 use super::memory::memory_full;
 use crate::bytes::{RecordBatch, TimestampType};
-use crate::client::{ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, Response};
-use crate::ids::{BrokerId, Offset, RecordId};
+use crate::client::{
+    ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, RecordErrors, Request, Response,
+};
+use crate::ids::{BrokerId, Offset, PartitionId, RecordId};
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
 use crate::state::{Body, ErrorCode, InTransaction, RequestContext, StoredBatch};
 use crate::transactions::TransactionSupport;
@@ -106,6 +108,30 @@ impl Acting<'_> {
 }
 
 impl World {
+    /// A batch that has reached the handler can only be invalid for lack of keys.
+    pub(super) fn record_errors(
+        &self,
+        request: &Request,
+        forwarded: &[ApiResult<PartitionId>],
+        response: &Response,
+    ) -> Vec<RecordErrors> {
+        let (Request::Produce(request), Response::Produce(results)) = (request, response) else { return Vec::new() };
+        let errors =
+            request.partitions.iter().zip(forwarded).zip(results).filter_map(|(((name, batch), id), result)| {
+                let id = id.ok().filter(|_| *result == Err(Errors::InvalidRecord.into()))?;
+                let keyless = (0..).zip(&batch.decoded().records).filter(|(_, record)| record.key.is_none());
+                let partition = self.partition_name(id);
+                Some(RecordErrors {
+                    partition: name.clone(),
+                    batch_indexes: keyless.map(|(index, _)| index).collect(),
+                    message: format!(
+                        "Compacted topic cannot accept message without key in topic partition {partition}"
+                    ),
+                })
+            });
+        errors.collect()
+    }
+
     pub(super) fn produce_response(&self, reply: &HandlerReply) -> Response {
         Response::Produce(reply.by_partition(|partition, body| {
             let Body::ProduceResponse { answer, .. } = *body else { return None };

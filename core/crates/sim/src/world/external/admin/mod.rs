@@ -44,7 +44,7 @@ fn each<T, R>(items: &[T], handle: impl FnMut(&T) -> R) -> Vec<R> {
 }
 
 impl World {
-    fn partition_name(&self, id: PartitionId) -> PartitionName {
+    pub(super) fn partition_name(&self, id: PartitionId) -> PartitionName {
         PartitionName::new(self.names.resolve(id.topic), id.index.into())
     }
 
