@@ -216,3 +216,15 @@ fn leaders_add_many_partitions_to_a_transaction_without_the_client_retrying() {
     }
     client.replay();
 }
+
+#[test]
+fn a_follower_catches_up_with_a_log_that_starts_inside_a_batch() {
+    let (mut client, orders) = (TestClient::new("topic orders\nstop 1\nwait 5s"), partition("orders", 0));
+    client.succeed(Target::Leader(&orders), produce(&orders, &batch(&["a", "b", "c"])));
+    client.execute("delete-records before=1\nstart 1\nwait 10s\nstop 2\nwait 5s");
+    client.succeed(Target::Leader(&orders), produce(&orders, &batch(&["d"])));
+    client.execute("wait 1s\nstop 3\nwait 5s");
+    let batches = client.fetch(fetch(&orders, 1)).remove(0).batches;
+    assert!(batches.iter().map(|it| it.decoded().base_offset.0).eq([0, 3]));
+    client.replay();
+}

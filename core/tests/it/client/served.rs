@@ -123,3 +123,62 @@ fn retention_keeps_the_memory_level() {
         assert_eq!(gateway.world().memory_bytes(), empty);
     }
 }
+
+#[test]
+fn clients_beyond_the_last_handle_share_it() {
+    let mut client = TestClient::served("", ServeOptions::default());
+    for number in (0..200).chain(0..200) {
+        let connection = client.gateway.connect(&format!("app-{number}"), 1001).expect("a connection");
+        assert!(client.send(connection, init(None)).is_ok() && client.receive(connection, 0).is_some());
+    }
+    let names = ["app-48", "app-49", "other-clients"];
+    assert_eq!(names.map(|it| client.gateway.world().names().producer(it).is_some()), [true, false, true]);
+}
+
+#[test]
+fn compaction_never_replaces_a_committed_value_with_an_aborted_one() {
+    let mut client = TestClient::served("topic table cleanup.policy=compact segment.ms=1s", ServeOptions::default());
+    let (table, mut producer) = (partition("table", 0), client.next_epoch("tx", init(Some("tx"))));
+    for (value, commits) in [("old", true), ("kept", true), ("aborted", false)] {
+        client.succeed(Target::Leader(&table), produce_in_txn(&table, "tx", producer, 0, value));
+        producer = client.next_epoch("tx", end_txn("tx", producer, commits));
+    }
+    assert_eq!(client.read(&table, IsolationLevel::ReadCommitted), ["old", "kept"]);
+    client.execute("wait 5s\nproducer p1\nsend p1 key=other value=last\nwait 1m");
+    for level in [IsolationLevel::ReadCommitted, IsolationLevel::ReadUncommitted] {
+        assert_eq!(client.read(&table, level), ["kept", "last"]);
+    }
+}
+
+#[test]
+fn offsets_stay_right_while_transactions_and_plain_commits_interleave() {
+    let mut client = TestClient::served("topic orders partitions=3", ServeOptions::default());
+    let mut producers = ["a", "b"].map(|id| (id, client.next_epoch(id, init(Some(id))), None::<(i32, i64)>));
+    let mut expected = [None; 3];
+    for offset in 0..300 {
+        let draw = |what, below| kafka_lab::random::draw(1, what, kafka_lab::random::Purpose::Jitter, offset, below);
+        let (index, offset, commits) = (draw(0, 3) as i32, offset as i64, draw(1, 3) > 0);
+        let commit = commit(&non_member("g"), &partition("orders", index), offset);
+        let effective = match producers.get_mut(draw(2, 5) as usize / 2) {
+            None => {
+                client.succeed(Target::Group("g"), commit);
+                Some((index, offset))
+            }
+            Some((id, producer, open @ None)) => {
+                let request = TxnOffsetCommitRequest { transactional_id: (*id).into(), producer: *producer, commit };
+                client.succeed(Target::Group("g"), request);
+                open.replace((index, offset))
+            }
+            Some((id, producer, open)) => {
+                *producer = client.next_epoch(id, end_txn(id, *producer, commits));
+                open.take().filter(|_| commits)
+            }
+        };
+        for (index, expected) in (0..).zip(&mut expected) {
+            *expected = effective.filter(|it| it.0 == index).map(|it| it.1).max(*expected);
+            let is_open = producers.iter().any(|(.., open)| open.is_some_and(|it| it.0 == index));
+            let expected = if is_open { Err(Errors::UnstableOffsetCommit.into()) } else { Ok(expected.map(position)) };
+            assert_eq!(client.committed("g", &partition("orders", index)), expected);
+        }
+    }
+}

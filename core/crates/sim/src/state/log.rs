@@ -2,6 +2,7 @@
 
 use super::batch::StoredBatch;
 use super::compaction::CleanedLog;
+use super::log_index::IndexCache;
 use super::segments::Segments;
 use crate::bytes::Bytes;
 use crate::ids::Offset;
@@ -22,6 +23,7 @@ pub struct ReplicaLog {
     pub(crate) compressed: Shared<Offset, Bytes>,
     /// An estimate of the memory that the batches take.
     pub(crate) memory_bytes: u64,
+    pub(super) index: IndexCache,
 }
 
 impl ReplicaLog {
@@ -127,6 +129,7 @@ impl ReplicaLog {
     }
 
     fn remove(&mut self, last: Offset) {
+        self.index = IndexCache::default();
         self.memory_bytes -= self.batches.get(&last).map_or(0, |batch| batch.memory_bytes(self.compressed.get(&last)));
         self.batches.remove_mut(&last);
         self.compressed.remove_mut(&last);

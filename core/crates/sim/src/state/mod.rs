@@ -11,6 +11,7 @@ mod consumer;
 mod controller;
 mod ledger;
 mod log;
+mod log_index;
 mod message;
 mod metadata;
 mod network;

@@ -23,7 +23,7 @@ impl World {
     ) -> T {
         let result = handler(&mut Acting::new(self, partition, recording));
         self.refresh_copies();
-        self.due_queue.update(&self.partitions);
+        self.due_queue.update(&self.partitions, self.fetchers());
         result
     }
 

@@ -1,10 +1,29 @@
 //! A world that serves real clients for as long as its process runs.
 
 use super::{Acting, ErrorCode, Ledger, StoredBatch, World};
-use crate::ids::PartitionId;
+use crate::ids::{PartitionId, TopicName};
 
 /// After this many events without a return to the caller, messages take at least a millisecond.
 const INSTANT_EVENTS_MAX: usize = 2_000;
+
+/// How a follower divides a leader's partitions between fetches (Kafka: `num.replica.fetchers`).
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) enum Fetchers {
+    #[default]
+    One,
+    /// Each internal topic has its own. There are no fetch sessions, so their 100 partitions would slow every write.
+    InternalApart,
+}
+
+impl Fetchers {
+    pub(super) fn of(self, partition: PartitionId) -> u8 {
+        match self {
+            Fetchers::InternalApart if partition.topic == TopicName::OFFSETS => 1,
+            Fetchers::InternalApart if partition.topic == TopicName::TRANSACTIONS => 2,
+            _ => 0,
+        }
+    }
+}
 
 impl World {
     /// Like [`World::live`], but it has no latency, forgets deleted records, and refuses writes instead of stopping.
@@ -19,6 +38,10 @@ impl World {
     #[must_use]
     pub fn is_served(&self) -> bool {
         self.history.memory_bytes_max.is_some()
+    }
+
+    pub(super) fn fetchers(&self) -> Fetchers {
+        if self.is_served() { Fetchers::InternalApart } else { Fetchers::One }
     }
 
     /// For entries about single records, which nothing ever removes.

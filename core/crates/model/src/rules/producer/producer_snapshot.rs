@@ -26,6 +26,14 @@ impl ProducerState {
         }
     }
 
+    /// Snapshots are deleted with their segments. The last one up to the log's start stays.
+    #[doc(hidden)]
+    pub fn delete_snapshots_before(&mut self, log_start: Offset) {
+        while self.snapshots.keys().nth(1).is_some_and(|second| *second <= log_start) {
+            self.snapshots.pop_first();
+        }
+    }
+
     /// The state of a broker that has just started: snapshots alone. Those that no segment begins at are deleted, but
     /// for the latest, if it is later than the last segment's beginning.
     #[must_use]
@@ -78,6 +86,17 @@ impl ProducerState {
 mod tests {
     use super::*;
     use crate::rules::testing::{LIMIT_MS, batch, remembered};
+
+    #[test]
+    fn snapshots_are_deleted_with_their_segments() {
+        let mut state = ProducerState::default();
+        for offset in 0..4 {
+            state.update(&batch(offset, false));
+            state.take_snapshot();
+        }
+        state.delete_snapshots_before(Offset(3));
+        assert!(state.snapshots.keys().eq(&[Offset(3), Offset(4)]));
+    }
 
     #[test]
     fn a_restart_leaves_one_batch_of_each_producer() {

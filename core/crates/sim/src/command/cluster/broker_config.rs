@@ -23,7 +23,7 @@ pub struct BrokerConfig {
     pub num_partitions: u16,
     /// `message.max.bytes`.
     pub message_max_bytes: u32,
-    /// `log.retention.check.interval.ms`.
+    /// `log.retention.check.interval.ms`, unless it is the default.
     retention_check_ms: HashedIfSet<Option<u32>>,
     /// `offsets.topic.replication.factor`. `None` means the same as `t1`.
     pub offsets_replication_factor: Option<u8>,
@@ -80,7 +80,10 @@ impl BrokerConfig {
             topic_defaults: yes_or_no(rest, "topic.defaults")?.unwrap_or(default.topic_defaults),
             default_replication_factor: rest.number("default.replication.factor", 1, max_replicas)?,
             num_partitions: rest.number("num.partitions", 1, PARTITIONS_MOST)?.unwrap_or(default.num_partitions),
-            retention_check_ms: HashedIfSet(rest.number(RETENTION_CHECK, 1, i32::MAX.into())?),
+            retention_check_ms: HashedIfSet(
+                rest.number(RETENTION_CHECK, 1, i32::MAX.into())?
+                    .filter(|ms: &u32| i64::from(*ms) != RETENTION_CHECK_INTERVAL_MS),
+            ),
             offsets_replication_factor: rest.number("offsets.topic.replication.factor", 1, max_replicas)?,
             transaction_replication_factor: rest.number("transaction.state.log.replication.factor", 1, max_replicas)?,
             transaction_min_isr: rest

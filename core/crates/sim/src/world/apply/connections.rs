@@ -62,10 +62,8 @@ impl World {
     fn end_request(&mut self, broker: BrokerId, request: MessageId) {
         self.network.unanswered.remove(&request);
         self.at_broker(broker, |it| it.answered.retain(|part| part.request != request));
-        for partition in self.partitions() {
-            if self.is_delayed(broker, partition, request) {
-                self.at_leader(partition, broker, |it| it.waiting.retain(|waiting| waiting.request != request));
-            }
+        for partition in self.delayed_in(broker, request) {
+            self.at_leader(partition, broker, |it| it.waiting.retain(|waiting| waiting.request != request));
         }
     }
 

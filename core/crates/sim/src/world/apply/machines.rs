@@ -385,7 +385,7 @@ impl Replica {
 
     /// A batch at the end of the log; its epoch begins there if it is a new one.
     pub(in crate::world) fn write(&mut self, batch: &Arc<StoredBatch>, compressed: Option<Bytes>) {
-        self.epochs.assign(batch.leader_epoch(), batch.base_offset());
+        self.epochs.assign(batch.leader_epoch(), batch.base_offset().max(self.log.log_start));
         self.log.push(batch, compressed);
         self.note_producer(batch);
     }

@@ -160,7 +160,10 @@ impl World {
                 self.start_log_at(partition, *broker, (*to).max(self.log_start_of(partition, *broker)));
                 let state = self.partition_mut(partition);
                 state.deleted_below = state.deleted_below.max(*to);
-                self.at_replica(partition, *broker, |at| at.log.segments.delete_below(*to));
+                self.at_replica(partition, *broker, |at| {
+                    at.log.segments.delete_below(*to);
+                    at.producers.delete_snapshots_before(*to);
+                });
             }
             EventKind::CleaningBegan { broker, cleaning, .. } => {
                 self.at_replica(partition, *broker, |at| at.compaction.running = Some(Arc::clone(cleaning)));

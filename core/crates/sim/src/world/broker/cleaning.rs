@@ -129,8 +129,10 @@ impl Acting<'_> {
         let (log, active) = (&broker.log, last_records(&broker.producers));
         let mut store = LogStore { log, ahead: Vec::new(), cleaned: Vec::new(), gone: Vec::new(), latest: Vec::new() };
         let keep = |record, horizon_ms| self.view().custom_keep_record(id, record, horizon_ms);
+        // A script's cleaner takes aborted records for committed ones: its events have no reason for removing them.
+        let aborted = if self.world.is_served() { log.aborted(Offset::ZERO, log.log_end()) } else { Vec::new() };
         // What this world has written it can read.
-        let Ok(cleaned) = clean_with(&mut store, &stored(log), &active, &by, Some(&keep)) else { return };
+        let Ok(cleaned) = clean_with(&mut store, &stored(log, &aborted), &active, &by, Some(&keep)) else { return };
         let (next_dirty, replaced) = (cleaned.next_dirty, cleaned.segments.0);
         let cleaning = RunningCleaning {
             first_dirty: by.first_dirty,
@@ -152,17 +154,18 @@ impl Acting<'_> {
 }
 
 /// The segments as the cleaner wants to know them.
-fn stored(log: &ReplicaLog) -> Vec<StoredSegment> {
-    let of = |segment: crate::world::Segment| StoredSegment {
+fn stored(log: &ReplicaLog, aborted: &[AbortedTxn]) -> Vec<StoredSegment> {
+    let ends = log.segments.iter().skip(1).map(|segment| segment.base).chain([log.log_end()]);
+    let of = |(segment, end): (crate::world::Segment, Offset)| StoredSegment {
         sizes: SegmentSizes {
             base: segment.base,
             log_bytes: segment.size_bytes,
             offset_index_bytes: segment.index_entries * OFFSET_ENTRY_BYTES as u64,
             time_index_bytes: segment.index_entries * TIME_ENTRY_BYTES as u64,
         },
-        aborted: Vec::new(),
+        aborted: aborted.iter().filter(|row| (segment.base..end).contains(&row.last_offset)).copied().collect(),
     };
-    log.segments.iter().map(of).collect()
+    log.segments.iter().zip(ends).map(of).collect()
 }
 
 /// A replica's log, and what is made of it.

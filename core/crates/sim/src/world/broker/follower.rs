@@ -76,14 +76,17 @@ impl Acting<'_> {
         let mut wrote = false;
         for batch in &fetched.batches {
             let Some(broker) = self.view().broker(id) else { return };
+            // After `delete-records`, a log can start inside a batch, which an empty follower takes whole (Kafka:
+            // `Partition.appendRecordsToFollowerOrFutureReplica`). Runs before version 4 depend on its failing.
+            let starts_over = self.world.infers_topics && broker.log.log_start == broker.log.log_end();
             let fails = match copy_batch(broker.log.log_end(), batch.base_offset(), batch.last_offset()) {
+                Copy::Overlaps if !starts_over => true,
                 Copy::WouldLeaveAHole if !continues => false,
-                Copy::Append | Copy::WouldLeaveAHole => {
+                Copy::Append | Copy::WouldLeaveAHole | Copy::Overlaps => {
                     (continues, wrote) = (true, true);
                     self.append_copy(id, batch).is_err()
                 }
                 Copy::HaveIt => false,
-                Copy::Overlaps => true,
             };
             if fails {
                 // The partition has failed here; only another leadership lets it be tried again.
@@ -232,6 +235,11 @@ impl<'a> PartitionView<'a> {
             };
             Some((Part { partition, body }, following.last_asked == Some(offset)))
         };
-        self.world.partition_views().filter_map(of_replica).collect()
+        let fetchers = self.world.fetchers();
+        self.world
+            .partition_views()
+            .filter(|it| fetchers.of(it.id) == fetchers.of(self.id))
+            .filter_map(of_replica)
+            .collect()
     }
 }

@@ -24,6 +24,15 @@ use crate::world::{
 use std::sync::Arc;
 
 impl World {
+    /// The partitions in which a request waits at a broker.
+    pub(in crate::world) fn delayed_in(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
+        let waits = |state: &PartitionState| match state.replicas.get(&id).map(|replica| &replica.role) {
+            Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
+            _ => false,
+        };
+        self.partition_views().filter(|view| waits(view.state)).map(|view| view.id).collect()
+    }
+
     /// What a broker's own clock shows.
     pub(in crate::world) fn now_at(&self, broker: &Broker) -> i64 {
         self.tick.0.saturating_add(broker.clock_ahead_ms)
@@ -365,10 +374,6 @@ impl<'a> PartitionView<'a> {
 
     /// The other partitions in which a request waits at a broker.
     pub(super) fn waits_elsewhere(&self, id: BrokerId, request: MessageId) -> Vec<PartitionId> {
-        let waits = |other: &PartitionState| match other.replicas.get(&id).map(|replica| &replica.role) {
-            Some(Role::Leader(leading)) => leading.waiting.iter().any(|waiting| waiting.request == request),
-            _ => false,
-        };
-        self.others().filter(|other| waits(other.state)).map(|other| other.id).collect()
+        self.world.delayed_in(id, request).into_iter().filter(|other| *other != self.id).collect()
     }
 }

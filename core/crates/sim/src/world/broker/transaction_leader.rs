@@ -13,7 +13,7 @@ use crate::rules::acknowledge::Answer;
 use crate::rules::end_txn_marker::{MarkerVerdict, check_marker};
 use crate::rules::last_stable_offset::{AbortedTxn, last_stable_offset};
 use crate::rules::producer_append::Origin;
-use crate::rules::producer_state::{Content, LoggedBatch, ProducerState};
+use crate::rules::producer_state::{Content, LoggedBatch};
 use crate::state::{CoordinatedTransaction, HeldBatch, InTransaction, Produced};
 use crate::transactions::{
     BeforeAppend, MarkerError, TransactionAnswer, TransactionError, TransactionRequest, TransactionVersion, TxnMarker,
@@ -81,10 +81,7 @@ impl Replica {
     /// The aborted transactions that reach into these offsets.
     #[doc(hidden)]
     pub fn aborted(&self, from: Offset, end: Offset) -> Vec<AbortedTxn> {
-        let mut state = ProducerState::default();
-        let logged = self.log.batches().filter_map(|batch| batch.logged());
-        let rows = logged.filter_map(|batch| state.update(&batch));
-        rows.filter(|row| row.last_offset >= from && row.first_offset < end).collect()
+        self.log.aborted(from, end)
     }
 
     /// What a reader of committed records gets to see: all that is decided, and not aborted.

@@ -192,7 +192,7 @@ impl World {
     /// The offsets in a replica's log. A marker at `markers_end` or later doesn't count yet.
     pub(in crate::world) fn offsets_in(&self, replica: &Replica, markers_end: Offset) -> GroupOffsets {
         replay_commits(
-            &mut replica.log.batches(),
+            &mut replica.log.live_commits(replica.high_watermark.min(markers_end)).iter(),
             markers_end,
             &|name| group_called(&self.names, name),
             &|partition, commit| !self.is_for_deleted_topic(partition, commit),

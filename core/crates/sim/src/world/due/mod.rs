@@ -310,7 +310,7 @@ impl World {
 
 impl Acting<'_> {
     pub(super) fn next_due(&mut self) -> Option<(Tick, Due, PartitionId)> {
-        self.world.due_queue.update(&self.world.partitions);
+        self.world.due_queue.update(&self.world.partitions, self.world.fetchers());
         self.world.next_due(self.partition)
     }
 

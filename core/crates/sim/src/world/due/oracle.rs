@@ -92,7 +92,7 @@ fn check(script: &Script) -> Run {
     let middle = run.len() / 2;
     let mut world = run.world_at(middle);
     for event in run.events().iter().skip(middle).take(100) {
-        world.due_queue.update(&world.partitions);
+        world.due_queue.update(&world.partitions, world.fetchers());
         world.apply_event(event);
         assert_eq!(world.next_due(PartitionId::FIRST), world.scan_next_due(PartitionId::FIRST));
     }

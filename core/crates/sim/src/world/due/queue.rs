@@ -5,6 +5,7 @@ use super::{Due, Soonest};
 use crate::ids::{PartitionId, Tick};
 use crate::world::World;
 use crate::world::partition_map::PartitionMap;
+use crate::world::served::Fetchers;
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 
@@ -13,6 +14,7 @@ type Entry = (Tick, Option<(Due, PartitionId)>);
 
 #[derive(Debug, Default)]
 pub(super) struct DueQueue {
+    fetchers: Fetchers,
     by_gate: LiteMap<Gate, BTreeSet<Entry>>,
     by_partition: LiteMap<PartitionId, Vec<Timer>>,
     /// Partitions whose timers are out of date, in ascending order.
@@ -20,15 +22,15 @@ pub(super) struct DueQueue {
 }
 
 impl DueQueue {
-    fn new(partitions: &PartitionMap) -> Self {
-        let mut queue = DueQueue { changed: partitions.keys().copied().collect(), ..DueQueue::default() };
+    fn new(partitions: &PartitionMap, fetchers: Fetchers) -> Self {
+        let mut queue = DueQueue { fetchers, changed: partitions.keys().copied().collect(), ..DueQueue::default() };
         queue.update(partitions);
         queue
     }
 
     fn update(&mut self, partitions: &PartitionMap) {
         for id in self.changed.drain(..) {
-            let new = partitions.get(&id).map(timers_of).unwrap_or_default();
+            let new = partitions.get(&id).map(|state| timers_of(state, self.fetchers.of(id))).unwrap_or_default();
             let old = self.by_partition.entry(id).or_default();
             let (removed, added) = differing(old, &new);
             for timer in removed.iter().filter(|timer| !new.contains(timer)) {
@@ -103,15 +105,15 @@ impl QueueCache {
         }
     }
 
-    pub(in crate::world) fn update(&mut self, partitions: &PartitionMap) {
-        self.0.get_or_insert_with(|| DueQueue::new(partitions)).update(partitions);
+    pub(in crate::world) fn update(&mut self, partitions: &PartitionMap, fetchers: Fetchers) {
+        self.0.get_or_insert_with(|| DueQueue::new(partitions, fetchers)).update(partitions);
     }
 
     /// A snapshot or a replayed world has no current queue, so it gets a temporary one.
     pub(super) fn read(&self, world: &World, read: impl FnOnce(&DueQueue)) {
         match &self.0 {
             Some(queue) if queue.changed.is_empty() => read(queue),
-            _ => read(&DueQueue::new(&world.partitions)),
+            _ => read(&DueQueue::new(&world.partitions, world.fetchers())),
         }
     }
 }

@@ -34,11 +34,13 @@ pub(super) enum Gate {
     FetchInFlight {
         follower: BrokerId,
         leader: BrokerId,
+        fetcher: u8,
     },
     /// The follower is working, and has no fetch in flight to this leader.
     FetcherIdle {
         follower: BrokerId,
         leader: BrokerId,
+        fetcher: u8,
     },
     Check(Check),
 }
@@ -62,8 +64,8 @@ impl Gate {
             Gate::BrokerUp(id) | Gate::FetchInFlight { follower: id, .. } => up(id).map(|_| now),
             Gate::BrokerWorking(id) => working(id).map(|_| now),
             Gate::ControllerLink(id) => (up(id).is_some() && world.has_controllers()).then_some(now),
-            Gate::FetcherIdle { follower, leader } => (working(follower).is_some()
-                && !queue.has_timers(Gate::FetchInFlight { follower, leader }))
+            Gate::FetcherIdle { follower, leader, fetcher } => (working(follower).is_some()
+                && !queue.has_timers(Gate::FetchInFlight { follower, leader, fetcher }))
             .then_some(now),
             Gate::Check(Check::Retention(id)) => Some(world.next_retention_check(working(id)?, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
@@ -92,10 +94,10 @@ impl PartitionView<'_> {
     }
 }
 
-pub(super) fn timers_of(state: &PartitionState) -> Vec<Timer> {
+pub(super) fn timers_of(state: &PartitionState, fetcher: u8) -> Vec<Timer> {
     let mut timers = Timers(Vec::with_capacity(16));
     for (id, replica) in &state.replicas {
-        timers.add_replication(*id, replica);
+        timers.add_replication(*id, replica, fetcher);
         timers.add_cleanup(*id, replica, state.known.get(&Endpoint::Broker(*id)).and_then(|known| known.log));
     }
     for (node, known) in &state.known {
@@ -115,7 +117,7 @@ impl Timers {
         self.0.push(Timer { gate, at, due });
     }
 
-    fn add_replication(&mut self, id: BrokerId, replica: &Replica) {
+    fn add_replication(&mut self, id: BrokerId, replica: &Replica, fetcher: u8) {
         match &replica.role {
             Role::Leader(leading) => {
                 for waiting in &leading.waiting {
@@ -127,7 +129,7 @@ impl Timers {
             }
             Role::Follower(following) => match following.fetch {
                 Asking::Idle => {
-                    let gate = Gate::FetcherIdle { follower: id, leader: following.leader };
+                    let gate = Gate::FetcherIdle { follower: id, leader: following.leader, fetcher };
                     self.add(gate, AT_ONCE, Due::FollowerFetch(id));
                 }
                 Asking::BackOff { until } => self.add(Gate::BrokerUp(id), until, Due::BackOff(id)),
@@ -138,7 +140,7 @@ impl Timers {
         for asked in replica.asked() {
             let gate = match &replica.role {
                 Role::Follower(following) if following.fetch.waits_for(asked.request) => {
-                    Gate::FetchInFlight { follower: id, leader: following.leader }
+                    Gate::FetchInFlight { follower: id, leader: following.leader, fetcher }
                 }
                 _ => Gate::BrokerUp(id),
             };
@@ -157,7 +159,7 @@ impl Timers {
             }
             (Some(_), None) => self.add(Gate::Check(Check::Retention(id)), AT_ONCE, Due::Retention(id)),
         }
-        if replica.producers.expires_at_ms(0).is_some() {
+        if !(replica.producers.producers.is_empty() && replica.producers.verifications.is_empty()) {
             self.add(Gate::Check(Check::ProducerExpiry(id)), AT_ONCE, Due::ProducerExpiry(id));
         }
     }

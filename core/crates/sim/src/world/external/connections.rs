@@ -48,6 +48,9 @@ impl World {
             let is_cut = [link, link.back()].iter().any(|link| self.network.cut.contains_key(link));
             return (is_closed || !is_cut).then_some((self.tick, Step::Close));
         }
+        if connection.requests.is_empty() && connection.responses.is_empty() && connection.delayed.is_none() {
+            return None;
+        }
         let is_open = |link| !self.network.held.contains_key(&link);
         let is_muted = connection.in_progress.is_some() && !is_closed || connection.delayed.is_some();
         let can_read = || !is_muted && is_open(link) && self.process(link.to) == Process::Up;
@@ -107,6 +110,7 @@ impl Acting<'_> {
         if client_id.len() > CLIENT_ID_BYTES_MAX {
             return Err(ConnectionError::ClientIdTooLong);
         }
+        let client_id = world.effective_client_id(client_id);
         let id = world.client_handle(client_id).ok_or(ConnectionError::TooManyClients)?;
         let channel =
             Channel { connection: ConnectionId(external.next_connection), client: ProducerIndex(id.index), broker };

@@ -15,6 +15,7 @@ use crate::world::{Acting, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+const OVERFLOW_CLIENT_ID: &str = "other-clients";
 const TOO_MANY_GROUPS: &str = "the lab serves at most 50 active groups; stop the members of another one";
 const TOO_MANY_TRANSACTIONS: &str = "the lab serves at most 50 open transactions; commit or abort another one";
 const _: () = assert!(*DYNAMIC.end() - *DYNAMIC.start() + 1 == 50);
@@ -37,6 +38,16 @@ impl World {
         let mut indexes = DYNAMIC;
         let unused = indexes.nth(self.bound_handles(kind).count()).map(|index| NameId { kind, index });
         unused.or_else(|| self.bound_handles(kind).map(|(id, _)| id).find(|id| is_idle(id.index)))
+    }
+
+    /// In a served world, the clients for which no handle is left share the last one.
+    pub(super) fn effective_client_id<'a>(&self, client_id: &'a str) -> &'a str {
+        let connected: BTreeSet<_> = self.network.external.open.values().map(|it| it.client.0).collect();
+        let is_rival = |(id, name): &(NameId, &str)| {
+            connected.contains(&id.index) && ![client_id, OVERFLOW_CLIENT_ID].contains(name)
+        };
+        let rivals = self.bound_handles(NameKind::Producer).filter(is_rival).count();
+        if self.is_served() && rivals + 1 >= DYNAMIC.len() { OVERFLOW_CLIENT_ID } else { client_id }
     }
 
     /// The handle that a client id has, or else one that it can take.

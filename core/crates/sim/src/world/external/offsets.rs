@@ -148,9 +148,10 @@ impl World {
             group.check_offset_fetch(id, member.generation_or_epoch)?;
         }
         let log = &leader.replica.log;
+        let commits = log.live_commits(leader.high_watermark);
         let replay = |end| {
             replay_commits(
-                &mut log.batches().take_while(|batch| batch.base_offset() < end),
+                &mut commits.iter().take_while(|batch| batch.base_offset() < end),
                 leader.high_watermark,
                 &|name| (name == member.group_id).then_some(REQUESTED),
                 &|partition, commit| !self.is_for_deleted_topic(partition, commit),
