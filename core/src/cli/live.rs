@@ -27,6 +27,7 @@ pub(super) fn start(script: &Scenario, play: impl FnOnce() -> Gateway) -> Result
         return Err("a live cluster can't play `step`; use `wait` with a time".into());
     }
     let mut gateway = play();
+    gateway.stop_reason().map_or(Ok(()), Err)?;
     match gateway.take_refusal() {
         Some(refusal) => Err(format!("a command was refused: {}", gateway.world().names().resolve(refused(refusal)))),
         None if gateway.nodes().count() == 0 => Err("the script has no `cluster` line".into()),

@@ -10,6 +10,7 @@ mod dump;
 mod inspect;
 mod java_text;
 mod live;
+mod parts_file;
 mod pipeline;
 mod progress;
 mod run;

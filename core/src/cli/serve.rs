@@ -1,6 +1,6 @@
 //! `kafka-lab serve`: a simulated cluster that real clients connect to.
 
-use super::{Exit, Streams, live};
+use super::{Exit, Streams, live, parts_file};
 use clap::Args;
 use kafka_lab_server::{Config, HttpConfig, Server, Shutdown, unix_time};
 use kafka_lab_sim::client::{Gateway, ServeOptions};
@@ -14,6 +14,13 @@ pub(super) struct ServeArgs {
     /// A lab script that sets up the cluster, and then plays in real time. By default, there are three empty brokers
     /// with Kafka's defaults.
     script: Option<PathBuf>,
+    /// Your own versions of Kafka's rules, as My Kafka exports them.
+    #[arg(long, value_name = "FILE")]
+    parts: Option<PathBuf>,
+    /// The memory for records, in MiB. When it is full, writes are refused.
+    #[arg(long, value_name = "MIB", default_value_t = ServeOptions::default().memory_bytes_max >> 20)]
+    #[arg(value_parser = clap::value_parser!(u64).range(16..=1 << 20))]
+    max_memory: u64,
     /// The first broker's port; the others count up from it. 0 picks free ports.
     #[arg(long, default_value_t = 9092)]
     port: u16,
@@ -71,8 +78,12 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
         Ok(script) => script,
         Err(exit) => return Ok(exit),
     };
-    let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), ServeOptions::default()))
-        .map_err(io::Error::other);
+    let rules = match args.parts.as_deref().map(|path| parts_file::load(path, streams)).transpose()?.transpose() {
+        Ok(rules) => rules,
+        Err(exit) => return Ok(exit),
+    };
+    let options = ServeOptions { rules, memory_bytes_max: args.max_memory << 20 };
+    let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), options)).map_err(io::Error::other);
     let mut server =
         match gateway.and_then(|it| Server::bind(it, &Config { listen, port, advertised_host, http: args.http() })) {
             Ok(server) => server,

@@ -117,6 +117,9 @@ impl Engine {
         if let Err(error) = self.listeners.update(&self.gateway, &self.handle) {
             self.warn(error.to_string());
         }
+        if self.gateway.is_memory_full() {
+            self.warn("writes are refused while the memory is full; delete records, or raise --max-memory".into());
+        }
         for output in self.gateway.take_outputs() {
             match output {
                 Output::Response(id, envelope) => {

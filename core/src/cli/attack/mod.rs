@@ -1,6 +1,6 @@
 //! `kafka-lab attack`: judges the parts in learners' files, as “Attack it” does in a scene.
 
-mod files;
+pub(super) mod files;
 mod json;
 mod start;
 mod table;

@@ -3,6 +3,7 @@
 mod faults;
 mod http;
 mod limits;
+mod options;
 mod versions;
 
 use bytes::Bytes;
