@@ -21,8 +21,8 @@ export const TIMEOUT_MS = Number(process.env.LAB_TIMEOUT_MS || 180_000);
 export const SCENES = [...readdirSync(join(ROOT, "web/content")).filter((name) => /^\d/.test(name)), "09"].sort();
 /** Every page: its route without "#/", which is also its folder on the hosted site. */
 export const PAGES =
-  ["", ...SCENES, "audit", "author", "checker", "conformance", "glossary", "incidents", "review", "sandbox",
-    "segments", "teachers", "tracer"];
+  ["", ...SCENES, "audit", "author", "checker", "clients", "conformance", "glossary", "incidents", "review",
+    "sandbox", "segments", "teachers", "tracer"];
 
 /** The three sizes that every screen is looked at in, by width. */
 export const SIZES = {

@@ -2,7 +2,7 @@
 # usage: ./lab test [PART…]
 #
 # Without a part, the everyday checks:
-#   lint       rustfmt, Clippy (native and wasm), ESLint, tsc and ShellCheck
+#   lint       rustfmt, Clippy (native and wasm), ESLint, tsc, ShellCheck and Ruff
 #   rust       every Rust test
 #   scenes     every scene in Chromium, and live reload, on the development build
 # 'release' stands for:
@@ -45,13 +45,16 @@ done
 test_lint() {
   need_dev_tools
   need_shellcheck
+  need_ruff
   check "rustfmt" cargo fmt --all --check
   check "Clippy" cargo clippy --quiet --locked --workspace --all-targets -- -D warnings
   check "Clippy, as the browser gets the app" cargo clippy --quiet --locked --package kafka-lab-web \
     --features csr,split --target wasm32-unknown-unknown -- -D warnings
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
   check "tsc" tools/node_modules/.bin/tsc --project tools
-  check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh
+  check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
+    web/content/clients/*/*.sh
+  check "Ruff" ruff check --quiet --no-cache tests tools web
 }
 
 test_rust() {
@@ -112,7 +115,7 @@ test_interop() {
   optional_test "a real Kafka's files" bash tools/lab/interop.sh segments
   optional_test "a real Kafka's log cleaner" bash tools/lab/interop.sh cleanings
   optional_test "a real Kafka's partitions" bash tools/lab/interop.sh partitions
-  optional_test "a scene's programs with a real Kafka" bash tools/lab/interop.sh programs
+  optional_test "the course's client programs" bash tools/lab/interop.sh programs
   # ./lab interop cluster plays all of the stories.
   optional_test "stories on a real cluster" bash tools/lab/interop.sh cluster acks-all dead-leader acks-1-lost
 }

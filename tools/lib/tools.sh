@@ -241,22 +241,27 @@ need_jdk() {
   done
 }
 
-# The jars that tests/interop/java/pom.xml names: from Maven's own repository if they are there, else from the network.
-# Sets kafka_jars.
-need_kafka_jars() {
-  local pom=tests/interop/java/pom.xml home
+# need_jars POM WHAT — from Maven's own repository if they are there, else from the network. Sets jars.
+need_jars() {
+  local pom=$1 home
   command -v mvn >/dev/null || lacks "Maven is missing. On Debian or Ubuntu install it with: sudo apt-get install maven"
-  home=$cache/kafka-$(digest <$pom)
-  kafka_jars=$home/jars
+  home=$cache/kafka-$(digest <"$pom")
+  jars=$home/jars
   [[ ! -e $home/done ]] || return 0
   rm -rf "$home"
-  say "getting a real Kafka's jars (54 MB, once)"
+  say "getting $2"
   copy_jars --offline >/dev/null 2>&1 || copy_jars >&2 || lacks "Maven could not get Kafka's jars"
   touch "$home/done"
 }
 
 copy_jars() {
-  mvn --quiet --batch-mode "$@" --file "$pom" dependency:copy-dependencies -DoutputDirectory="$kafka_jars"
+  mvn --quiet --batch-mode "$@" --file "$pom" dependency:copy-dependencies -DoutputDirectory="$jars"
+}
+
+# Sets kafka_jars.
+need_kafka_jars() {
+  need_jars tests/interop/java/pom.xml "a real Kafka's jars (54 MB, once)"
+  export kafka_jars=$jars
 }
 
 confluent_kafka_version=2.16.2
@@ -271,6 +276,19 @@ want_python_client() {
   (step "installing Kafka's Python client (seconds, once)" \
     python3 -m pip install -U --only-binary :all: --target "$home" "confluent-kafka==$confluent_kafka_version") ||
     say "the Python programs are skipped"
+}
+
+need_python_venv() { python3 -c 'import ensurepip' 2>/dev/null || apt_install "Python's venv" python3-venv; }
+
+ruff_version=0.17.8
+
+need_ruff() {
+  local home=$cache/ruff-$ruff_version
+  export PATH="$home/bin:$PATH"
+  [[ $(ruff --version 2>/dev/null) != "ruff $ruff_version" ]] || return 0
+  python3 -m pip --version >/dev/null 2>&1 || apt_install "Python's pip" python3-pip
+  step "installing Ruff (seconds, once)" \
+    python3 -m pip install -U --only-binary :all: --target "$home" "ruff==$ruff_version"
 }
 
 # MkDocs Material, for the test that embeds the lab in a real course site. Sets LAB_MKDOCS to its packages' folder.

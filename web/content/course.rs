@@ -38,6 +38,13 @@ pub(crate) fn other_meanings(word: &str) -> String {
     format!("Other meanings of \u{201c}{word}\u{201d}")
 }
 
+pub(crate) const CLIENTS: &str = "Write a client";
+pub(crate) const CLIENTS_LEAD: &str =
+    "Three complete programs that use a real Kafka client, and a cluster to run them on.";
+pub(crate) const DOWNLOAD: &str = "Download";
+pub(crate) const EXPECTED_OUTPUT: &str = "On a new cluster, it prints:";
+pub(crate) const RUN_ON_MY_KAFKA: &str = "Next, run them on the rules that you wrote: My Kafka";
+
 pub(crate) const REVIEW: &str = "Review and next steps";
 pub(crate) const REVIEW_LEAD: &str = "The whole course on one sheet, the questions you missed, and where to go next.";
 pub(crate) const CARDS: &str = "Kafka on one sheet";
@@ -60,7 +67,7 @@ pub(crate) const SUGGESTIONS: [(&str, &str, &str); 5] = [
     ("#/09", "Design another system", "Each brief calls for different trade-offs."),
     ("#/audit", "Audit your own cluster", "Paste its settings and see which failures it survives."),
     ("#/segments", "Open a real log file", "Find the batches, offsets and epochs in a broker's files."),
-    ("#/01a/connect", "Write a client", "Start from scene 01a's programs, and point them at a real broker."),
+    ("#/clients", CLIENTS, "Run complete programs in Python or Java against the lab's brokers."),
 ];
 pub(crate) const NOT_COVERED: &str = "The course doesn't cover security, quotas, schemas, Kafka Connect or Kafka \
     Streams, and only mentions share groups and tiered storage.";

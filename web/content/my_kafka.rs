@@ -44,6 +44,18 @@ pub(crate) const NOT_TEXT: &str = "The file can't be read as text.";
 pub(crate) const NO_PARTS: &str = "It doesn't contain any of the ten parts.";
 pub(crate) const NOT_LOADED: &str = "The interpreter couldn't be downloaded. Reload the page to try again.";
 
+pub(crate) const REAL_CLIENTS: &str = "Connect a real client";
+pub(crate) const SERVE: &str = "./lab watch";
+pub(crate) const SERVE_WITHOUT_PARTS: &str = "In your copy of the lab's repository, this starts three brokers that \
+    your own programs can connect to. Once you have built a part, they can run on it.";
+pub(crate) const SERVE_WITH_PARTS: &str = "Save the file in your copy of the lab's repository, and run this there. It \
+    starts three brokers that follow these rules, at 127.0.0.1:9092, and a page that shows them.";
+pub(crate) const SAVE: &str = "Download ";
+pub(crate) const CLIENT_PARTS: &str = "The cluster runs the seven parts of the controller, the leader and the \
+    follower. A real client brings the other three: its library chooses a key's partition and assigns partitions, and \
+    your program applies the records.";
+pub(crate) const PROGRAMS: &str = "Get complete programs in Python and Java";
+
 pub(crate) fn unreadable(reason: &str) -> String {
     format!("The code couldn't be opened. {reason}")
 }

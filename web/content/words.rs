@@ -119,6 +119,8 @@ pub(crate) mod scene {
 pub(crate) mod program {
     pub(crate) const LANGUAGE: &str = "Language";
     pub(crate) const SOURCE: &str = "The program";
+    pub(crate) const EXCERPT: &str = "This is an excerpt. ";
+    pub(crate) const COMPLETE: &str = "Get complete programs";
 }
 
 /// A batch that can be changed.

@@ -69,11 +69,11 @@ test("on a phone, the shell programs run too, and the next step gets its stage b
 test("the last page collects the commands, and copies them", async () => {
   const page = await lab.open("#/review", PAUSED);
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.locator(".kafka-command").getByRole("button", { name: "Copy" }).first().click();
+  await page.locator(".review-commands").getByRole("button", { name: "Copy" }).first().click();
   await page.getByText("Copied.").waitFor();
   const commands = SCENES.flatMap(commandsOf);
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), commands[0]);
-  assert.deepEqual(await page.locator(".kafka-command code").allTextContents(), commands);
+  assert.deepEqual(await page.locator(".review-commands code").allTextContents(), commands);
   await axeFindsNothing(page, "the commands");
   await closeClean(page);
 });

@@ -25,6 +25,7 @@ const LIMITS_KIB = {
   glossary: 915,
   incidents: 983,
   review: 912,
+  clients: 912,
   sandbox: 1125,
   // Includes the worker.
   segments: 2780,

@@ -5,6 +5,7 @@
 
 mod cache;
 mod canvas;
+mod clients;
 mod conformance;
 mod disk;
 mod examples;
@@ -43,6 +44,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (kafka_lab_content::conformance::FILE.to_owned(), encode(&conformance::read(root, cache)?)?),
         (CanvasText::FILE.to_owned(), encode(&canvas)?),
         (kafka_lab_content::incidents::FILE.to_owned(), encode(&incidents::read(&content, &scenes)?)?),
+        (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);

@@ -5,13 +5,14 @@ use std::path::Path;
 use kafka_lab::frame::Terms;
 use kafka_lab_content::{Scene, compile};
 
-use crate::{Cache, canvas, disk, incidents};
+use crate::{Cache, canvas, clients, disk, incidents};
 
 /// A scene of the course builds on the terms of those before it. Any other scene, such as the tracer, starts with none.
 pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<Scene>, String> {
     let mut course_terms = Terms::NONE;
     let mut scenes = Vec::new();
-    let is_scene = |path: &Path| path.is_dir() && !path.ends_with(canvas::FOLDER) && !path.ends_with(incidents::FOLDER);
+    let others = [canvas::FOLDER, clients::FOLDER, incidents::FOLDER];
+    let is_scene = |path: &Path| path.is_dir() && !others.iter().any(|folder| path.ends_with(folder));
     for folder in disk::list(content, 1)?.iter().filter(|path| is_scene(path)) {
         let slug = folder.file_name().unwrap_or_default().to_string_lossy();
         let is_in_course = slug.starts_with(|first: char| first.is_ascii_digit());

@@ -78,7 +78,9 @@ pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoVie
         Route::Sandbox { .. } => view! { <SandboxPage route/> }.into_any(),
         Route::Segments { .. } => view! { <Segments route/> }.into_any(),
         Route::Checker { .. } => view! { <CheckerPage route/> }.into_any(),
-        route @ (Route::Glossary { .. } | Route::Review { .. }) => view! { <ReferencePage route/> }.into_any(),
+        route @ (Route::Glossary { .. } | Route::Review { .. } | Route::Clients) => {
+            view! { <ReferencePage route/> }.into_any()
+        }
         Route::Author { .. } => view! { <AuthorPage route/> }.into_any(),
         Route::Teachers => view! { <TeachersPage/> }.into_any(),
         Route::Audit => view! { <AuditPage/> }.into_any(),
@@ -113,6 +115,7 @@ pub fn title_of(route: &Route) -> String {
         Route::Segments { .. } => words::page_title(crate::pages::segments::words::HEADING),
         Route::Checker { .. } => words::page_title(crate::widgets::checker::words::HEADING),
         Route::Glossary { .. } => words::page_title(crate::platform::course::words::GLOSSARY),
+        Route::Clients => words::page_title(crate::platform::course::words::CLIENTS),
         Route::Review { .. } => words::page_title(crate::platform::course::words::REVIEW),
         Route::Author { .. } => words::page_title(crate::pages::author::words::HEADING),
         Route::Teachers => words::page_title(crate::pages::teachers::words::HEADING),

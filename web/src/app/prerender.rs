@@ -5,7 +5,9 @@ use crate::pages::incidents;
 use crate::platform::content::{Content, file_for, packed};
 use crate::platform::course::SceneId;
 use crate::platform::links::Depth;
-use crate::platform::route::{AUDIT, AUTHOR, CHECKER, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS};
+use crate::platform::route::{
+    AUDIT, AUTHOR, CHECKER, CLIENTS, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS,
+};
 use crate::platform::words;
 use leptos::prelude::RenderHtml;
 use leptos::prelude::*;
@@ -45,6 +47,7 @@ pub fn pages() -> Vec<Page> {
         .chain(scenes)
         .chain([sandbox, segments, checker, page(&Route::Audit), page(&Route::Conformance)])
         .chain([page(&Route::Glossary { query: Query::default() }), page(&Route::review()), page(&Route::Teachers)])
+        .chain([page(&Route::Clients)])
         .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
         .chain(incidents)
         .collect()
@@ -58,6 +61,7 @@ fn page(route: &Route) -> Page {
         Route::Checker { .. } => CHECKER.to_owned(),
         Route::Glossary { .. } => GLOSSARY.to_owned(),
         Route::Author { .. } => AUTHOR.to_owned(),
+        Route::Clients => CLIENTS.to_owned(),
         Route::Teachers => TEACHERS.to_owned(),
         Route::Review { .. } => REVIEW.to_owned(),
         Route::Audit => AUDIT.to_owned(),
@@ -82,6 +86,7 @@ fn page(route: &Route) -> Page {
             Route::Glossary { .. } => crate::platform::course::words::GLOSSARY_LEAD.to_owned(),
             Route::Incidents { .. } => incidents::words::LEAD.to_owned(),
             Route::Author { .. } => crate::pages::author::words::LEAD.to_owned(),
+            Route::Clients => crate::platform::course::words::CLIENTS_LEAD.to_owned(),
             Route::Teachers => crate::pages::teachers::words::LEAD.to_owned(),
             Route::Review { .. } => crate::platform::course::words::REVIEW_LEAD.to_owned(),
             Route::Audit => crate::widgets::audit::words::LEAD.to_owned(),
@@ -100,6 +105,7 @@ fn page(route: &Route) -> Page {
             | Route::Glossary { .. }
             | Route::Review { .. }
             | Route::Author { .. }
+            | Route::Clients
             | Route::Teachers
             | Route::Incidents { .. }
             | Route::Scene { scene: SceneId::CANVAS, .. }

@@ -84,6 +84,7 @@ fn page_address(route: &Route, depth: usize) -> String {
         Route::Checker { query } => format!("{root}{}/{query}", crate::platform::route::CHECKER),
         Route::Glossary { .. } => format!("{root}{}/{route}", crate::platform::route::GLOSSARY),
         Route::Author { .. } => format!("{root}{}/", crate::platform::route::AUTHOR),
+        Route::Clients => format!("{root}{}/", crate::platform::route::CLIENTS),
         Route::Teachers => format!("{root}{}/", crate::platform::route::TEACHERS),
         Route::Review { .. } => format!("{root}{}/", crate::platform::route::REVIEW),
         Route::Audit => format!("{root}{}/", crate::platform::route::AUDIT),

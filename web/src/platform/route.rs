@@ -43,6 +43,8 @@ pub enum Route {
     Glossary {
         query: Query,
     },
+    /// Complete client programs.
+    Clients,
     /// The course's last page. Its query can carry someone's parts.
     Review {
         query: Query,
@@ -129,6 +131,7 @@ const CONTENTS: &str = "contents";
 pub(crate) const INCIDENTS: &str = "incidents";
 pub(crate) const AUTHOR: &str = "author";
 pub(crate) const TEACHERS: &str = "teachers";
+pub(crate) const CLIENTS: &str = "clients";
 pub(crate) const REVIEW: &str = "review";
 
 impl Route {
@@ -168,6 +171,7 @@ impl Route {
             _ if rest.is_some() || beat == Some("") => unknown(),
             ("", None) if is_bare => Route::Front,
             (TEACHERS, None) if is_bare => Route::Teachers,
+            (CLIENTS, None) if is_bare => Route::Clients,
             (AUDIT, None) if is_bare => Route::Audit,
             (CONFORMANCE, None) if is_bare => Route::Conformance,
             (CONTENTS, None) => Route::Contents,
@@ -201,6 +205,7 @@ impl Route {
             | Route::Audit
             | Route::Conformance
             | Route::Teachers
+            | Route::Clients
             | Route::Unknown { .. } => None,
         }
     }
@@ -256,6 +261,7 @@ impl fmt::Display for Route {
             Route::Incidents { slug: Some(slug) } => write!(f, "#/{INCIDENTS}/{}", encoded(slug)),
             Route::Author { query } => write!(f, "#/{AUTHOR}{query}"),
             Route::Teachers => write!(f, "#/{TEACHERS}"),
+            Route::Clients => write!(f, "#/{CLIENTS}"),
             Route::Review { query } => write!(f, "#/{REVIEW}{query}"),
             Route::Audit => write!(f, "#/{AUDIT}"),
             Route::Conformance => write!(f, "#/{CONFORMANCE}"),

@@ -10,6 +10,18 @@ use crate::widgets::share::copy;
 
 /// `action` comes before the Copy button.
 pub(crate) fn command(text: &str, action: Option<AnyView>) -> AnyView {
+    let pieces = text.split_inclusive(' ').map(|word| view! { <span class="word">{word.to_owned()}</span> });
+    view! {
+        <span class="kafka-command" role="group" aria-label=text.to_owned()>
+            <code>{pieces.collect_view()}</code>
+            {action}
+            {copy_button(text)}
+        </span>
+    }
+    .into_any()
+}
+
+pub(crate) fn copy_button(text: &str) -> AnyView {
     let (outcome, owned) = (RwSignal::new(""), text.to_owned());
     let copy = move |_| {
         let text = owned.clone();
@@ -17,14 +29,9 @@ pub(crate) fn command(text: &str, action: Option<AnyView>) -> AnyView {
             async move { _ = outcome.try_set(if copy(&text).await { words::COPIED } else { words::NOT_COPIED }) },
         );
     };
-    let pieces = text.split_inclusive(' ').map(|word| view! { <span class="word">{word.to_owned()}</span> });
     view! {
-        <span class="kafka-command" role="group" aria-label=text.to_owned()>
-            <code>{pieces.collect_view()}</code>
-            {action}
-            <button class="button" type="button" on:click=copy>{words::COPY}</button>
-            <span class="note" role="status">{move || outcome.get()}</span>
-        </span>
+        <button class="button" type="button" on:click=copy>{words::COPY}</button>
+        <span class="note" role="status">{move || outcome.get()}</span>
     }
     .into_any()
 }

@@ -15,6 +15,7 @@ pub(crate) mod drawer;
 pub(crate) mod dropdown;
 pub(crate) mod glossary;
 pub(crate) mod inside;
+pub(crate) mod language_tabs;
 pub(crate) mod lesson;
 pub(crate) mod lesson_cluster;
 pub(crate) mod menu;

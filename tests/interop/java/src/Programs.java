@@ -12,7 +12,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * The programs that scene 01a shows run against a real broker. What they print and what the broker then holds must be
- * what the lab says.
+ * what the lab says. Those of "Write a client" run against `kafka-lab serve`.
  */
 final class Programs implements Verb {
     private static final Path SOURCES = Path.of("web/content/01a/code");
@@ -38,9 +38,17 @@ final class Programs implements Verb {
         this.interop = interop;
     }
 
-    /** Arguments: an empty folder to work in, the program that compares. More are not needed. */
+    /** Arguments: an empty folder to work in, the program that compares, and `kafka-lab`. */
     public static void main(String[] words) {
-        Verb.runAndExit(new Programs(Path.of(words[0]), new Lab(words[1])));
+        Verb.runAndExit(() -> {
+            for (String language : hasPythonClient() ? List.of("python", "java") : List.of("java")) {
+                try (var server = new LabServer(words[2])) {
+                    new Tutorial(language, Path.of(words[0], language)).run(server.address);
+                }
+                Verb.say(language + ": the complete programs print what their page says");
+            }
+            new Programs(Path.of(words[0]), new Lab(words[1])).run();
+        });
     }
 
     @Override

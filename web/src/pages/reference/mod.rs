@@ -1,5 +1,6 @@
-//! The frame of the glossary and of the last page. Their bodies are loaded on demand.
+//! The frame of the glossary, the client programs and the last page. Their bodies are loaded on demand.
 
+mod clients;
 #[cfg(test)]
 #[cfg(feature = "ssr")]
 mod content_tests;
@@ -13,11 +14,12 @@ use crate::platform::late::{chunk, late_or_prerendered};
 use crate::platform::route::Route;
 use crate::widgets::glossary;
 
-/// The glossary or the last page, depending on the route.
+/// One of those pages, depending on the route.
 #[component]
 pub fn ReferencePage(route: Route) -> impl IntoView {
     let (heading, lead) = match route {
         Route::Review { .. } => (words::REVIEW, words::REVIEW_LEAD),
+        Route::Clients => (words::CLIENTS, words::CLIENTS_LEAD),
         _ => (words::GLOSSARY, words::GLOSSARY_LEAD),
     };
     view! {
@@ -33,6 +35,7 @@ chunk! { course:
 fn late_body(route: Route) -> AnyView {
     match &route {
         Route::Glossary { query } => glossary::page(query),
+        Route::Clients => clients::page(),
         _ => review::page(route.query().cloned().unwrap_or_default()),
     }
 }

@@ -7,6 +7,8 @@ pub enum Language {
     Script,
     Markdown,
     Toml,
+    Java,
+    Python,
     /// Files in the other languages, each under a line such as `=== prose.md`.
     Lesson,
 }
@@ -19,15 +21,34 @@ const NUMBER: &str = "code-number";
 const STRING: &str = "code-text";
 
 const RHAI_KEYWORDS: &str = "break const continue do else fn for if in let loop return switch throw until while";
+const JAVA_KEYWORDS: &str =
+    "catch class else final finally for if import int new public static throws try var void while";
+const PYTHON_KEYWORDS: &str = "continue def else except finally for from if import in is not or pass try while";
 
 impl Language {
     /// The language of the file that this line of a lesson starts.
     pub(super) fn of_section(line: &str) -> Option<Language> {
-        Some(match line.strip_prefix("=== ")?.trim_end().rsplit('.').next() {
+        Some(Language::of_file(line.strip_prefix("=== ")?.trim_end()))
+    }
+
+    pub(crate) fn of_file(name: &str) -> Language {
+        match name.rsplit('.').next() {
+            Some("java") => Language::Java,
+            Some("py") => Language::Python,
             Some("lab") => Language::Script,
             Some("toml") => Language::Toml,
             _ => Language::Markdown,
-        })
+        }
+    }
+
+    /// Only programming languages have any.
+    fn keywords(self) -> Option<&'static str> {
+        match self {
+            Language::Rhai => Some(RHAI_KEYWORDS),
+            Language::Java => Some(JAVA_KEYWORDS),
+            Language::Python => Some(PYTHON_KEYWORDS),
+            _ => None,
+        }
     }
 
     /// The whole line, as pairs of a CSS class and its text.
@@ -54,8 +75,8 @@ impl Language {
             (Language::Markdown | Language::Rhai, '`') => (STRING, through('`')),
             (Language::Markdown, '[') if rest.contains("](") => (NAME, through(')')),
             (Language::Markdown, _) => (PLAIN, first.len_utf8()),
-            (Language::Rhai, '/') if rest.starts_with("//") => (COMMENT, rest.len()),
-            (Language::Script | Language::Toml, '#') => (COMMENT, rest.len()),
+            (Language::Rhai | Language::Java, '/') if rest.starts_with("//") => (COMMENT, rest.len()),
+            (Language::Script | Language::Toml | Language::Python, '#') => (COMMENT, rest.len()),
             (_, '"') => (STRING, through('"')),
             _ if first.is_alphanumeric() => self.word(rest, starts_line),
             _ => (PLAIN, first.len_utf8()),
@@ -63,13 +84,14 @@ impl Language {
     }
 
     fn word(self, rest: &str, starts_line: bool) -> (&'static str, usize) {
-        let joiners = if self == Language::Rhai { "_" } else { "_.-" };
+        let keywords = self.keywords();
+        let joiners = if keywords.is_some() { "_" } else { "_.-" };
         let length = rest.find(|next: char| !next.is_alphanumeric() && !joiners.contains(next)).unwrap_or(rest.len());
         let (word, after) = rest.split_at(length);
         let class = match self {
             _ if word.starts_with(|first: char| first.is_ascii_digit()) || matches!(word, "true" | "false") => NUMBER,
-            Language::Rhai if RHAI_KEYWORDS.split(' ').any(|keyword| keyword == word) => KEYWORD,
-            Language::Rhai if after.starts_with('(') => NAME,
+            _ if keywords.unwrap_or_default().split(' ').any(|keyword| keyword == word) => KEYWORD,
+            _ if keywords.is_some() && after.starts_with('(') => NAME,
             Language::Script if starts_line => KEYWORD,
             Language::Script | Language::Toml if after.trim_start().starts_with('=') => NAME,
             _ => PLAIN,

@@ -15,6 +15,7 @@ use crate::platform::parts::link::{FILE_BYTES_MAX, parts_in_file, parts_in_link,
 use crate::platform::parts::words;
 use crate::platform::route::{Query, Route};
 use crate::widgets::code_editor::{CodeBlock, Language};
+use crate::widgets::command::command;
 use crate::widgets::share::{ShareButton, ShareTarget, download};
 
 #[component]
@@ -55,10 +56,7 @@ pub(crate) fn MyKafka(query: Query) -> impl IntoView {
                     <button class="button-plain" type="button" aria-expanded=move || shows_code.get().to_string()
                         on:click=toggle(shows_code)>{words::CODE}</button>
                     <ShareButton targets/>
-                    <button class="button-plain" type="button"
-                        on:click=move |_| download(words::FILE_NAME, "application/octet-stream", &set.file())>
-                        {words::EXPORT}
-                    </button>
+                    <button class="button-plain" type="button" on:click=move |_| export(set)>{words::EXPORT}</button>
                 })}
                 <Import problem/>
                 {move || is_attacking.get().then(|| {
@@ -72,8 +70,34 @@ pub(crate) fn MyKafka(query: Query) -> impl IntoView {
             {move || shows_code.get().then(|| view! { <CodeBlock code=set.file() language=Language::Rhai/> })}
             {move || is_running.get().then(|| view! { <Late class="my-cluster-late" part=move || cluster(set)/> })}
             {set.is_shared.then(|| adoption(set))}
+            {real_clients(set)}
         </section>
     }
+}
+
+fn export(set: PartSet) {
+    download(words::FILE_NAME, "application/octet-stream", &set.file());
+}
+
+fn real_clients(set: PartSet) -> AnyView {
+    let how = if set.parts.read_value().is_empty() {
+        view! { <p>{words::SERVE_WITHOUT_PARTS}</p>{command(words::SERVE, None)} }.into_any()
+    } else {
+        let save = view! {
+            <button class="button" type="button" on:click=move |_| export(set)>{words::SAVE}{words::FILE_NAME}</button>
+        };
+        let line = format!("{} --parts {}", words::SERVE, words::FILE_NAME);
+        view! { <p>{words::SERVE_WITH_PARTS}</p>{command(&line, Some(save.into_any()))} }.into_any()
+    };
+    view! {
+        <section class="my-clients">
+            <h3>{words::REAL_CLIENTS}</h3>
+            {how}
+            <p class="note">{words::CLIENT_PARTS}</p>
+            <p><a href=href(&Route::Clients)>{words::PROGRAMS}</a></p>
+        </section>
+    }
+    .into_any()
 }
 
 /// The only way in which a link or a file changes the learner's own parts.

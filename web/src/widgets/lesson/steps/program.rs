@@ -3,15 +3,12 @@
 use leptos::prelude::*;
 
 use super::{Step, Steps};
-use crate::platform::content::{LanguageText, LineText};
-use crate::platform::storage::Keep;
+use crate::platform::content::LineText;
+use crate::platform::links::href;
+use crate::platform::route::Route;
 use crate::platform::words::program as words;
+use crate::widgets::language_tabs::language_tabs;
 use crate::widgets::scroll::track_two_columns;
-
-/// What the chosen language is kept as.
-const KEPT_AS: &str = "language";
-/// Until one is chosen.
-const AT_FIRST: &str = "Java";
 
 impl Steps {
     pub(super) fn program_of(self, beat: usize) -> Option<usize> {
@@ -31,37 +28,18 @@ impl Steps {
 
 #[component]
 pub(super) fn Program(steps: Steps, program: usize) -> impl IntoView {
-    let keep = Keep::use_context();
     let languages = steps.text.with_value(|text| text.programs.get(program).map(|program| program.languages.clone()));
     let languages = StoredValue::new(languages.unwrap_or_default());
-    let kept = keep.read(KEPT_AS).unwrap_or_else(|| AT_FIRST.to_owned());
-    let place = languages.with_value(|all| all.iter().position(|language| language.name == kept));
-    let chosen = RwSignal::new(place.unwrap_or_default());
-    let choose = move |place: usize, name: &str| {
-        chosen.set(place);
-        keep.write(KEPT_AS, name);
-    };
-    let options = languages.with_value(|all| {
-        let option = |(place, language): (usize, &LanguageText)| {
-            let name = language.name.clone();
-            view! {
-                <label>
-                    <input type="radio" name="language" prop:checked=move || chosen.get() == place
-                        on:change=move |_| choose(place, &name)/>
-                    {language.name.clone()}
-                </label>
-            }
-        };
-        all.iter().enumerate().map(option).collect_view()
-    });
+    let (tabs, chosen) = language_tabs(languages.read_value().iter().map(|it| it.name.clone()).collect());
     let source = move || {
         let lines = languages.with_value(|all| all.get(chosen.get()).map(|language| language.lines.clone()));
         source(steps, &lines.unwrap_or_default())
     };
     view! {
         <div class="program">
-            <fieldset class="languages"><legend class="unseen">{words::LANGUAGE}</legend>{options}</fieldset>
+            {tabs}
             {move || source()}
+            <p class="note">{words::EXCERPT}<a href=href(&Route::Clients)>{words::COMPLETE}</a></p>
         </div>
     }
 }

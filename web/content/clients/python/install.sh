@@ -1,0 +1,2 @@
+python3 -m venv venv
+venv/bin/pip install confluent-kafka==2.16.2

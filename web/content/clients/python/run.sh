@@ -1,0 +1,3 @@
+venv/bin/python produce.py
+venv/bin/python transfer.py
+venv/bin/python consume.py

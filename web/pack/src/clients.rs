@@ -1,0 +1,50 @@
+//! Reads the client programs, their commands and their output.
+
+use std::path::Path;
+
+use kafka_lab_content::clients::{SourceFile, Tutorial, TutorialStep};
+use serde::Deserialize;
+
+use crate::disk::{read_text, read_toml};
+
+pub(crate) const FOLDER: &str = "clients";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Page {
+    start: TutorialStep,
+    language: Vec<Language>,
+    program: Vec<TutorialStep>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Language {
+    name: String,
+    manifest: Option<String>,
+    install: TutorialStep,
+}
+
+pub(crate) fn read(content: &Path) -> Result<Vec<Tutorial>, String> {
+    let root = content.join(FOLDER);
+    let page: Page = read_toml(&root.join("page.toml"))?;
+    page.language.iter().map(|language| tutorial(&root, &page, language)).collect()
+}
+
+fn tutorial(root: &Path, page: &Page, language: &Language) -> Result<Tutorial, String> {
+    let folder = root.join(language.name.to_lowercase());
+    let file = |name: &str| read_text(&folder.join(name)).map(|source| SourceFile { name: name.to_owned(), source });
+    let lines = |name| file(name).map(|file| file.source.lines().map(str::to_owned).collect::<Vec<_>>());
+    let (manifest, runs) = (language.manifest.as_deref().map(file).transpose()?, lines("run.sh")?);
+    if runs.len() != page.program.len() {
+        return Err(format!("{}: run.sh needs one line for each program in page.toml", folder.display()));
+    }
+    let install = TutorialStep { file: manifest, commands: lines("install.sh")?, ..language.install.clone() };
+    let mut steps = vec![page.start.clone(), install];
+    for (step, command) in page.program.iter().zip(runs) {
+        let program = file(command.rsplit(' ').next().unwrap_or_default())?;
+        let output = read_text(&root.join(program.name.to_lowercase()).with_extension("txt"))?;
+        steps.push(TutorialStep { file: Some(program), commands: vec![command], output: Some(output), ..step.clone() });
+    }
+    Ok(Tutorial { language: language.name.clone(), steps })
+}
