@@ -4,13 +4,14 @@
 #        ./lab interop random [--write] [--seeds A..B]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
-#        ./lab interop clients|transcripts|franz-go [--write]
+#        ./lab interop clients|transcripts|franz-go|streams [--write]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
 #                append, and the lab reads the result
 #   cleanings    compacts the same partitions with Kafka's cleaner and the lab's, and compares the files
 #   partitions   compares the partitions that a real producer and the lab's choose, with and without keys
-#   programs     runs scene 01a's client code against a broker. The Python version needs Python 3 and pip
+#   programs     runs scene 01a's client code against a broker, and follows the page "Write a client" against
+#                `kafka-lab serve`. The Python versions need Python 3 and pip
 #   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
 #   cluster      plays the stories in tests/interop/scripts on three brokers and three controllers, and compares
 #                leaders, replicas, logs and clients at each mark (default: all stories, 20 minutes)
@@ -24,6 +25,7 @@
 #   clients      the Java client, confluent-kafka and kcat produce, consume and survive a leader's crash
 #   transcripts  Kafka's tools run the transcripts' commands
 #   franz-go     runs that client's own group and transaction tests. Needs Go; KGO_TEST_RECORDS sets their size
+#   streams      Kafka Streams counts words exactly once while the brokers crash
 #
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
@@ -96,6 +98,7 @@ need_rust
 need_jdk
 need_kafka_jars
 [[ $verb != Programs ]] || want_python_client
+if [[ $verb == Programs ]] && has_python_client; then need_python_venv; fi
 
 [[ $verb == Transcript ]] || step "compiling the lab's part (a minute, once)" \
   cargo_native kafka-lab-tests --package kafka-lab --features kafka-lab/cli --example interop --bin kafka-lab

@@ -33,6 +33,15 @@ served_franz-go() {
 $(grep -c -e '--- PASS: .*/' "$work/output") subtests with $KGO_TEST_RECORDS records each."
 }
 
+served_streams() {
+  need_jars tests/interop/streams/pom.xml "Kafka Streams (90 MB, once)"
+  local kafka_jars="$kafka_jars/*:$jars"
+  javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/classes" -cp "$work/classes:$kafka_jars/*" \
+    tests/interop/streams/WordCount.java
+  run_java WordCount "$work" "$program" | tee "$work/output"
+  save_result "Kafka Streams 4.3.1" "$(tail -1 "$work/output")"
+}
+
 served_transcripts() {
   record_transcripts "$program"
   compare_transcripts
