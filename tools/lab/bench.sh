@@ -2,7 +2,9 @@
 # usage: ./lab bench [NAME [FILTER]]
 #
 #   NAME     a file in core/benches, or 'browser' for loading, seeks, frames and searches (default: all of those).
-#            'loop' times ./lab serve in a fresh clone, and how long edits take to appear
+#            'loop' times ./lab serve in a fresh clone, and how long edits take to appear.
+#            'serve' compares kafka-lab serve with a real Kafka ('compare'), and follows its memory ('memory'). It
+#            needs a JDK and Maven
 #   FILTER   runs only the benchmarks whose names contain this
 #
 # Timings vary between runs, so compare figures from the same run.
@@ -18,9 +20,24 @@ if [[ $name == loop ]]; then
   need_chromium
   exec node tests/browser/bench/loop.mjs
 fi
+if [[ $name == serve ]]; then
+  [[ compare == *"${1:-}"* || memory == *"${1:-}"* ]] || wrong "'bench serve' has 'compare' and 'memory', found '$1'"
+  need_rust
+  need_jdk
+  need_kafka_jars
+  cargo build --locked --profile cli --package kafka-lab --bin kafka-lab
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  javac -proc:none -d "$work/classes" -cp "$kafka_jars/*" -sourcepath tests/interop/java/src \
+    tests/interop/java/src/{ServeBench,Node}.java
+  java -Xmx512m -Dinterop.log="$work/client.log" -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties \
+    -cp "$work/classes:$kafka_jars/*" ServeBench "$work" "$target/cli/kafka-lab" "${1:-}"
+  exit
+fi
 if [[ -n $name && $name != browser ]]; then
+  names="$(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')browser loop serve"
   compgen -G "*/benches/$name.rs" >/dev/null ||
-    wrong "there is no benchmark '$name'; there are: $(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')browser loop"
+    wrong "there is no benchmark '$name'; there are: $names"
 fi
 
 need_rust
