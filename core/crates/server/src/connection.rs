@@ -113,8 +113,12 @@ impl Connection {
             let (start, end) = (frame.len(), (2 * frame.len()).max(FIRST_READ_BYTES).min(size));
             let _reservation = self.memory.reserve(end)?;
             frame.reserve_exact(end - start);
-            frame.resize(end, 0);
-            reader.read_exact(&mut frame[start..]).await?;
+            let mut piece = (&mut *reader).take((end - start) as u64);
+            while frame.len() < end {
+                if piece.read_buf(&mut frame).await? == 0 {
+                    return Err(Closed::Normally);
+                }
+            }
         }
         Ok(frame)
     }
