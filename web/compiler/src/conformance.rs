@@ -9,7 +9,17 @@ pub const FILE: &str = "conformance.bin";
 pub struct Results {
     pub stories: Stories,
     pub random: RandomScripts,
+    pub clients: Vec<ClientResult>,
     pub counts: Vec<Counts>,
+}
+
+/// What a real client did against `kafka-lab serve`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClientResult {
+    pub client: String,
+    pub result: String,
+    pub date: String,
+    pub command: String,
 }
 
 /// Generated client scripts that a real cluster has played.

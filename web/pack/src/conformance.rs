@@ -1,5 +1,6 @@
 //! What was compared with a real Kafka, from the results that the tests and `./lab interop` keep.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use kafka_lab::command::{Command, Script};
@@ -24,7 +25,16 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
         let play = || Ok(link_to(&Run::play(&parsed.script)));
         story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
-    Ok(Results { stories, random: json(&results.join("random.json"))?, counts: json(&results.join("counts.json"))? })
+    let folder = results.join("clients");
+    let files = std::fs::read_dir(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let files: BTreeSet<_> = files.flatten().map(|file| file.path()).collect();
+    let clients = files.iter().filter(|path| path.extension() == Some("json".as_ref())).map(|path| json(path));
+    Ok(Results {
+        stories,
+        clients: clients.collect::<Result<_, _>>()?,
+        random: json(&results.join("random.json"))?,
+        counts: json(&results.join("counts.json"))?,
+    })
 }
 
 /// It opens where everybody is there and nothing has happened yet.

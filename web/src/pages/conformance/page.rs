@@ -1,6 +1,8 @@
 //! The results as headings and tables.
 
-use kafka_lab_content::conformance::{Compared, Counts, Difference, FILE, Led, RandomScripts, Results, Stories, Story};
+use kafka_lab_content::conformance::{
+    ClientResult, Compared, Counts, Difference, FILE, Led, RandomScripts, Results, Stories, Story,
+};
 use leptos::prelude::*;
 use std::sync::Arc;
 
@@ -16,6 +18,7 @@ pub(super) fn Page() -> impl IntoView {
         view! {
             <StoriesPart stories=results.stories.clone()/>
             <RandomPart random=results.random.clone()/>
+            <ClientsPart clients=results.clients.clone()/>
             {results.counts.iter().cloned().map(|counts| view! { <CountsPart counts/> }).collect_view()}
         }
         .into_any()
@@ -119,6 +122,22 @@ fn RandomPart(random: RandomScripts) -> impl IntoView {
         {differences.into_iter().map(|reason| view! { <p>{reason}</p> }).collect_view()}
         <p class="note">{words::RANDOM_LIMITS}</p>
         <Again command/>
+    }
+}
+
+#[component]
+fn ClientsPart(clients: Vec<ClientResult>) -> impl IntoView {
+    let section = |ClientResult { client, result, date, command }| {
+        view! {
+            <h3>{client}</h3>
+            <p>{format!("{result} {} {date}.", words::LAST_RUN)}</p>
+            <Again command/>
+        }
+    };
+    view! {
+        <h2>{words::CLIENTS}</h2>
+        <p>{words::CLIENTS_METHOD}</p>
+        {clients.into_iter().map(section).collect_view()}
     }
 }
 
