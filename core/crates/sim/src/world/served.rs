@@ -1,10 +1,12 @@
 //! A world that serves real clients for as long as its process runs.
 
 use super::{Acting, ErrorCode, Ledger, StoredBatch, World};
-use crate::ids::{PartitionId, TopicName};
+use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, TopicName};
 
 /// After this many events without a return to the caller, messages take at least a millisecond.
 const INSTANT_EVENTS_MAX: usize = 2_000;
+/// With this many connections, a follower's fetch takes a millisecond, in which writes collect.
+const BUSY_CONNECTIONS: usize = 24;
 
 /// How a follower divides a leader's partitions between fetches (Kafka: `num.replica.fetchers`).
 #[derive(Clone, Copy, Debug, Default)]
@@ -68,9 +70,7 @@ impl Acting<'_> {
 
     /// Without latency, a request that is repeated at once, as under a wrong truncation rule, would stop the clock.
     /// And every write would be replicated on its own, whereas the writes of a busy Kafka share a fetch.
-    pub(super) fn min_latency_ms(&self, message: crate::ids::MessageId) -> u32 {
-        use crate::ids::{Endpoint, MessageKind};
-        const BUSY_CONNECTIONS: usize = 24;
+    pub(super) fn min_latency_ms(&self, message: MessageId) -> u32 {
         let is_replica_fetch = message.kind == MessageKind::Fetch && matches!(message.from, Endpoint::Broker(_));
         let collects_writes = is_replica_fetch && self.world.network.external.open.len() >= BUSY_CONNECTIONS;
         (self.world.is_served() && (collects_writes || self.recording.events.len() > INSTANT_EVENTS_MAX)).into()
