@@ -37,7 +37,8 @@ record ServedClients(LabServer lab) {
         try (var lab = new LabServer(program)) {
             try (var admin = Admin.create(Map.of("bootstrap.servers", lab.address))) {
                 var topic = new NewTopic(ORDERS.topic(), Map.of(0, List.of(1, 2)));
-                admin.createTopics(List.of(topic.configs(Map.of("unclean.leader.election.enable", "true")))).all().get();
+                topic.configs(Map.of("unclean.leader.election.enable", "true"));
+                admin.createTopics(List.of(topic)).all().get();
             }
             check.run(new ServedClients(lab));
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,11 +120,22 @@ final class Transcript {
         }
     }
 
+    private boolean isListening(int node) {
+        String[] address = addresses.get(node).split(":");
+        try (var socket = new Socket(address[0], Integer.parseInt(address[1]))) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
     private void run(String command) throws Exception {
         var shell = new Lab("bash");
         var parts = COMMAND.matcher(command);
         if (lab != null && command.matches("(start|stop) \\d")) {
             lab.command(command);
+            int node = Integer.parseInt(command.split(" ")[1]);
+            Await.until(() -> Await.require(isListening(node) == command.startsWith("start"), command));
         } else if (command.startsWith("start ")) {
             start(Integer.parseInt(command.split(" ")[1]));
         } else if (command.startsWith("stop ")) {
