@@ -14,10 +14,12 @@ use kafka_lab_sim::client::{ExecuteError, Gateway};
 use kafka_lab_sim::scenario::Statement;
 use kafka_lab_view::menu::possible_menu;
 use kafka_lab_view::words::refused;
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::json;
 use std::fmt::Display;
 use std::io;
 use std::path::PathBuf;
+use tokio::task::spawn_blocking;
 use tower_http::services::ServeDir;
 
 type Request = hyper::Request<Incoming>;
@@ -83,7 +85,11 @@ impl Routes {
                 self.call(move |engine| execute(&mut engine.gateway, &lines)).await??;
                 Ok(json_response(&json!({ "ok": true })))
             }
-            Route::Summary => Ok(json_response(&summary::to_json(&self.call(Engine::report).await?))),
+            Route::Summary => {
+                let report = self.call(Engine::report).await?;
+                // A long list of losses mustn't hold up the brokers.
+                spawn_blocking(move || json_response(&summary::to_json(&report))).await.map_err(|_| stopped())
+            }
             Route::Recording => {
                 let after = request.uri().query().map_or(Some(0), |it| it.strip_prefix("after=")?.parse().ok());
                 let after = Tick(after.ok_or_else(|| bad_request("the only parameter is after=UNIX_MILLISECONDS"))?);
@@ -94,9 +100,9 @@ impl Routes {
             Route::Menu => {
                 let target = serde_json::from_slice(&read_body(request).await?).map_err(bad_request)?;
                 let menu = self.call(move |it| possible_menu(it.gateway.parsing_context(), it.gateway.world(), target));
-                Ok(json_response(&json!(menu.await?)))
+                Ok(json_response(&menu.await?))
             }
-            Route::Bootstrap => Ok(json_response(&json!(self.call(|it| it.listeners.bootstrap_servers()).await?))),
+            Route::Bootstrap => Ok(json_response(&self.call(|it| it.listeners.bootstrap_servers()).await?)),
         }
     }
 
@@ -143,8 +149,10 @@ async fn read_body(request: Request) -> Result<Bytes, Error> {
     }
 }
 
-fn json_response(value: &Value) -> Response {
-    response("application/json", format!("{value:#}\n").into())
+fn json_response(value: &impl Serialize) -> Response {
+    let mut body = serde_json::to_vec_pretty(value).expect("plain data");
+    body.push(b'\n');
+    response("application/json", body)
 }
 
 fn response(content_type: &'static str, body: Vec<u8>) -> Response {

@@ -2,9 +2,34 @@
 
 use data_encoding::BASE64;
 use kafka_lab_view::served::{ClientTotals, Loss, RecordExcerpt, Report};
+use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 
-pub(super) fn to_json(report: &Report) -> Value {
+/// A list whose items are converted as they are written, because a tree of all of them would be huge.
+struct List<I>(I);
+
+impl<I: Iterator<Item: Serialize> + Clone> Serialize for List<I> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0.clone())
+    }
+}
+
+#[derive(Serialize)]
+struct SummaryJson<L> {
+    #[serde(flatten)]
+    fields: Value,
+    losses: L,
+}
+
+#[derive(Serialize)]
+struct LossJson<O, R> {
+    #[serde(flatten)]
+    fields: Value,
+    offsets: O,
+    records: R,
+}
+
+pub(super) fn to_json(report: &Report) -> impl Serialize {
     let names = &report.names;
     let partitions = report.partitions.iter().map(|(id, leader)| {
         json!({
@@ -23,22 +48,22 @@ pub(super) fn to_json(report: &Report) -> Value {
             "lag": it.lag,
         })
     });
-    json!({
+    let fields = json!({
         "version": 1,
         "uptime_ms": report.now.0 - report.started.0,
         "acknowledged": report.acknowledged,
         "fetched": report.fetched,
         "lost": report.lost,
-        "losses": Value::from_iter(report.losses.iter().map(|it| loss(it, report))),
         "partitions": Value::from_iter(partitions),
         "clients": Value::from_iter(report.clients.iter().map(|(id, totals)| client(id, totals))),
         "group_offsets": Value::from_iter(offsets),
-    })
+    });
+    SummaryJson { fields, losses: List(report.losses.iter().map(|it| loss(it, report))) }
 }
 
-fn loss(loss: &Loss, Report { names, started, .. }: &Report) -> Value {
+fn loss(loss: &Loss, Report { names, started, .. }: &Report) -> impl Serialize {
     let settings = loss.finding.cause.settings().into_iter().map(|it| (it.name, it.value));
-    json!({
+    let fields = json!({
         "client_id": names.resolve(&loss.client_id),
         "acks": loss.acks.to_string(),
         "topic": names.resolve(loss.partition.topic),
@@ -48,9 +73,9 @@ fn loss(loss: &Loss, Report { names, started, .. }: &Report) -> Value {
         "cause": loss.cause_id(),
         "explanation": loss.describe(names).text,
         "settings": Value::from_iter(settings),
-        "offsets": Value::from_iter(loss.offsets.iter().map(|it| json!({ "first": it.start(), "last": it.end() }))),
-        "records": Value::from_iter(loss.records.iter().map(|it| record(it))),
-    })
+    });
+    let offsets = loss.offsets.iter().map(|it| json!({ "first": it.start(), "last": it.end() }));
+    LossJson { fields, offsets: List(offsets), records: List(loss.records.iter().map(|it| record(it))) }
 }
 
 fn record(record: &RecordExcerpt) -> Value {
