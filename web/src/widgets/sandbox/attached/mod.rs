@@ -11,7 +11,7 @@ mod words;
 
 use std::sync::Arc;
 
-use kafka_lab::cluster::ClusterFrame;
+use kafka_lab::cluster::{ClusterFrame, HOP_MS};
 use kafka_lab_view::menu::{Target, words as menu_words};
 use kafka_lab_view::served::recording::Recording;
 use leptos::prelude::*;
@@ -88,9 +88,9 @@ fn toolbar(viewer: Viewer, is_live: bool) -> AnyView {
 fn picture(viewer: Viewer, playing: Signal<bool>) -> AnyView {
     let frame = Memo::new(move |_| {
         let mut frame = ClusterFrame { now: viewer.now(), ..viewer.sample.get().unwrap_or_default().frame.clone() };
-        if viewer.is_playing() && !playing.get() {
-            frame.transfers.clear();
-        }
+        let is_still = viewer.is_playing() && !playing.get();
+        // Some hops have ended since the sample was taken.
+        frame.transfers.retain(|it| !is_still && frame.now < it.start.plus_ms(HOP_MS));
         Arc::new(frame)
     });
     let selected = Signal::derive(move || match *viewer.popup.read() {
