@@ -16,6 +16,9 @@ test("a pasted stack trace leads to its incident, which plays, rewinds and opens
   await query.fill("SslHandshakeException");
   await page.getByText("No incident matches.").waitFor();
   assert.ok(await results.count() >= 12);
+  await query.fill("Got error produce response, retrying. Error: NOT_LEADER_OR_FOLLOWER");
+  for (const text of ["Usually harmless", "Weak match."]) await page.getByText(text).waitFor();
+  await axeFindsNothing(page, "an error's meaning");
   await query.fill(TRACE);
   await page.getByText("1 incident.").waitFor();
   await axeFindsNothing(page, "the gallery");

@@ -1,9 +1,9 @@
-//! Compiles the incidents, in the order of their file names.
+//! Compiles the incidents, in the order of their file names, and the common errors.
 
 use std::path::{Path, PathBuf};
 
 use kafka_lab_content::Scene;
-use kafka_lab_content::incidents::{Incident, IncidentFile};
+use kafka_lab_content::incidents::{CommonError, ErrorsFile, Incident, IncidentFile};
 
 use crate::disk;
 
@@ -17,4 +17,10 @@ pub(crate) fn read(content: &Path, scenes: &[Scene]) -> Result<Vec<Incident>, St
         file.compile(slug, scenes).map_err(|error| format!("{}: {error}", path.display()))
     };
     disk::list(&content.join(FOLDER), 1)?.into_iter().map(compile).collect()
+}
+
+pub(crate) fn read_errors(content: &Path) -> Result<Vec<CommonError>, String> {
+    let path = content.join("errors.toml");
+    let file: ErrorsFile = disk::read_toml(&path)?;
+    file.compile().map_err(|error| format!("{}: {error}", path.display()))
 }

@@ -45,6 +45,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (CanvasText::FILE.to_owned(), encode(&canvas)?),
         (kafka_lab_content::incidents::FILE.to_owned(), encode(&incidents::read(&content, &scenes)?)?),
         (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
+        (kafka_lab_content::incidents::ERRORS_FILE.to_owned(), encode(&incidents::read_errors(&content)?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);

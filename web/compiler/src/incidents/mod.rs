@@ -1,8 +1,10 @@
 //! Incidents: real problems, each with a script that reproduces it and a variant that fixes it.
 
+mod errors;
 mod search;
 
-pub use search::search;
+pub use errors::{CommonError, ERRORS_FILE, ErrorsFile, Severity, errors_in};
+pub use search::{is_weak_match, search};
 
 use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
@@ -23,6 +25,8 @@ pub struct Incident {
     pub symptom: String,
     /// Names and fragments of messages, as they appear in logs.
     pub errors: Vec<String>,
+    /// Those of its errors that usually have another cause.
+    pub ambiguous: Vec<String>,
     pub keywords: String,
     pub cause: Vec<Inline>,
     pub fix: Vec<Inline>,
@@ -57,6 +61,8 @@ pub struct IncidentFile {
     category: String,
     symptom: String,
     errors: Vec<String>,
+    #[serde(default)]
+    ambiguous: Vec<String>,
     keywords: String,
     cause: String,
     fix: String,
@@ -84,6 +90,7 @@ impl IncidentFile {
             category: self.category,
             symptom: self.symptom,
             errors: self.errors,
+            ambiguous: self.ambiguous,
             keywords: self.keywords,
             cause: prose::line(&self.cause)?,
             fix: prose::line(&self.fix)?,

@@ -5,6 +5,7 @@ use crate::model::Inline;
 
 /// Longer text is a log, in which only errors count.
 const WORDS_MAX: usize = 24;
+const EXPLANATION_WEIGHT: usize = 1;
 const STOP_WORDS: &str = "a after an and apache are at but can common does error errors for from get how i in is it \
     its kafka keeps me message messages my not of on org our s some t the to was we when why with";
 
@@ -13,13 +14,28 @@ const STOP_WORDS: &str = "a after an and apache are at but can common does error
 pub fn search<'a>(incidents: &'a [Incident], query: &str) -> Vec<&'a Incident> {
     let (query, quoted) = (query.to_ascii_lowercase(), letters(query));
     let by_error = best(incidents, &|incident| error_score(incident, &quoted));
-    let is_useful = |word: &&str| !STOP_WORDS.split(' ').any(|stop| stop == *word);
-    let terms: Vec<_> = words(&query).filter(is_useful).take(WORDS_MAX + 1).collect();
+    let terms = terms(&query);
     match terms.len() {
         0 => incidents.iter().collect(),
         1..=WORDS_MAX if by_error.is_empty() => best(incidents, &|incident| word_score(incident, &terms)),
         _ => by_error,
     }
+}
+
+/// Whether a result only matches an ambiguous error, some of the words, or the words of its explanation.
+#[must_use]
+pub fn is_weak_match(incident: &Incident, query: &str) -> bool {
+    let (query, quoted) = (query.to_ascii_lowercase(), letters(query));
+    if error_score(incident, &quoted) > 0 {
+        return incident.errors.iter().all(|error| !is_quoted(error, &quoted) || incident.ambiguous.contains(error));
+    }
+    let terms = terms(&query);
+    let weights = weights(incident, &terms);
+    weights.len() < terms.len() || weights.iter().max() == Some(&EXPLANATION_WEIGHT)
+}
+
+fn terms(query: &str) -> Vec<&str> {
+    words(query).filter(|word| !STOP_WORDS.split(' ').any(|stop| stop == *word)).take(WORDS_MAX + 1).collect()
 }
 
 /// Those that score more than half as much as the best one.
@@ -32,27 +48,37 @@ fn best<'a>(incidents: &'a [Incident], score: &dyn Fn(&Incident) -> usize) -> Ve
     ranked.iter().filter(|(score, _)| 2 * score > ranked[0].0).map(|(_, incident)| *incident).collect()
 }
 
-/// Longer matches are more specific. Some clients say "Error" where Java says "Exception".
+/// Longer matches are more specific.
 fn error_score(incident: &Incident, quoted: &str) -> usize {
-    let is_quoted = |error: &String| quoted.contains(error) || quoted.contains(&error.replace("exception", "error"));
-    incident.errors.iter().map(|error| letters(error)).filter(is_quoted).map(|error| error.len()).sum()
+    incident.errors.iter().filter(|error| is_quoted(error, quoted)).map(|error| letters(error).len()).sum()
+}
+
+/// `text` has been reduced to its [`letters`]. Some clients say "Error" where Java says "Exception".
+pub(super) fn is_quoted(error: &str, text: &str) -> bool {
+    let error = letters(error);
+    text.contains(&error) || text.contains(&error.replace("exception", "error"))
 }
 
 /// Zero unless most of the terms match.
 fn word_score(incident: &Incident, terms: &[&str]) -> usize {
+    let weights = weights(incident, terms);
+    if 2 * weights.len() > terms.len() { weights.iter().sum::<usize>() * weights.len() } else { 0 }
+}
+
+/// One for each term that matches.
+fn weights(incident: &Incident, terms: &[&str]) -> Vec<usize> {
     let Incident { title, keywords, symptom, errors, cause, fix, .. } = incident;
     let fields = [
         (4, format!("{title} {keywords} {}", errors.join(" "))),
         (3, symptom.clone()),
-        (1, format!("{} {}", Inline::plain(cause), Inline::plain(fix))),
+        (EXPLANATION_WEIGHT, format!("{} {}", Inline::plain(cause), Inline::plain(fix))),
     ]
     .map(|(weight, text)| (weight, text.to_ascii_lowercase()));
     let weights = terms.iter().filter_map(|term| {
         let stem = stem(term);
         fields.iter().find(|(_, text)| words(text).any(|word| word.starts_with(stem))).map(|(weight, _)| *weight)
     });
-    let weights: Vec<usize> = weights.collect();
-    if 2 * weights.len() > terms.len() { weights.iter().sum::<usize>() * weights.len() } else { 0 }
+    weights.collect()
 }
 
 /// Drops a common ending, so that "duplicated" finds "duplicates".
@@ -66,6 +92,6 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Ignores case, numbers and punctuation, which differ between clients and between log lines.
-fn letters(text: &str) -> String {
+pub(super) fn letters(text: &str) -> String {
     text.chars().filter(char::is_ascii_alphabetic).map(|letter| letter.to_ascii_lowercase()).collect()
 }

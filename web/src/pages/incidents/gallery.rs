@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab::words::count;
-use kafka_lab_content::incidents::{Incident, search};
+use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Incident, Severity, errors_in, is_weak_match, search};
 use leptos::prelude::*;
 
 use super::{outcome, route, words};
 use crate::drawing::cluster::ClusterView;
+use crate::drawing::sentence::code_spans;
+use crate::platform::content::with_file;
 use crate::platform::links::href;
 use crate::platform::work::in_memory;
 
@@ -33,10 +35,10 @@ pub(super) fn gallery(incidents: Arc<Vec<Incident>>) -> AnyView {
     let list = move || {
         let (found, all) = (found.get(), incidents.get_value());
         if !found.is_empty() && found != *all {
-            return rows(&found, pointed_at);
+            return rows(&found, &query.read(), pointed_at);
         }
         let categories = all.chunk_by(|a, b| a.category == b.category);
-        let section = |group: &[Incident]| view! { <h2>{group[0].category.clone()}</h2> {rows(group, pointed_at)} };
+        let section = |group: &[Incident]| view! { <h2>{group[0].category.clone()}</h2> {rows(group, "", pointed_at)} };
         categories.map(section).collect_view().into_any()
     };
     let previewed = Memo::new(move |_| pointed_at.get().or_else(|| found.read().first().cloned()));
@@ -49,6 +51,9 @@ pub(super) fn gallery(incidents: Arc<Vec<Incident>>) -> AnyView {
                     <label for="incident-query">{words::SEARCH}</label>
                     <textarea id="incident-query" rows="2" spellcheck="false" placeholder=words::EXAMPLES
                         prop:value=query.get_untracked() on:input=on_input></textarea>
+                    <div aria-live="polite">
+                        <Show when=move || !query.read().is_empty()>{meanings(query)}</Show>
+                    </div>
                     <p class="note" role="status">{move || status()}</p>
                 </div>
                 {move || list()}
@@ -60,13 +65,28 @@ pub(super) fn gallery(incidents: Arc<Vec<Incident>>) -> AnyView {
     .into_any()
 }
 
-fn rows(incidents: &[Incident], pointed_at: RwSignal<Option<Incident>>) -> AnyView {
+fn meanings(query: RwSignal<String>) -> AnyView {
+    let meaning = |error: &CommonError| {
+        let (class, severity) = match error.severity {
+            Severity::NeedsAction => ("error-meaning tone-danger", words::NEEDS_ACTION),
+            Severity::IfItLasts => ("error-meaning tone-warning", words::IF_IT_LASTS),
+            Severity::Routine => ("error-meaning tone-good", words::ROUTINE),
+        };
+        view! { <p class=class><span>{severity}</span><b>{error.title.clone()}". "</b>{code_spans(&error.meaning)}</p> }
+    };
+    with_file(ERRORS_FILE, move |errors: Arc<Vec<CommonError>>| {
+        (move || errors_in(&errors, &query.read()).into_iter().map(meaning).collect_view()).into_any()
+    })
+}
+
+fn rows(incidents: &[Incident], query: &str, pointed_at: RwSignal<Option<Incident>>) -> AnyView {
     let rows = incidents.iter().map(|incident| {
         let stored = StoredValue::new(incident.clone());
         let point = move || pointed_at.set(stored.try_get_value());
         view! {
             <li on:mouseenter=move |_| point() on:focusin=move |_| point()>
                 <a href=href(&route(incident))>{incident.title.clone()}</a>
+                {is_weak_match(incident, query).then(|| view! { <p class="incident-weak">{words::WEAK}</p> })}
                 <p>{incident.symptom.clone()}</p>
                 <code>{incident.errors.first().cloned()}</code>
             </li>

@@ -2,7 +2,7 @@ use kafka_lab::cluster::LiveCluster;
 use kafka_lab::event::EventKind;
 use kafka_lab::link::{self, live};
 use kafka_lab::summary::Summary;
-use kafka_lab_content::incidents::{Variant, search};
+use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Variant, errors_in, is_weak_match, search};
 use kafka_lab_view::shared_run;
 
 use super::page::sandbox_route;
@@ -96,4 +96,36 @@ fn symptoms_and_logs_find_the_right_incident_first() {
     let found = cases.map(|(query, _)| (query, search(&incidents, query).first().map_or("", |it| it.slug.as_str())));
     assert_eq!(found, cases);
     assert_eq!(search(&incidents, " ").len(), incidents.len());
+}
+
+#[test]
+fn a_common_error_gets_its_meaning_and_only_weak_matches_with_other_causes() {
+    let bytes = crate::platform::content::packed::file(ERRORS_FILE).unwrap();
+    let (incidents, errors): (_, Vec<CommonError>) = (all(), crate::platform::fetch::read(ERRORS_FILE, bytes).unwrap());
+    for (log, meaning, strong_matches) in [
+        ("retrying (2147483646 attempts left). Error: NOT_LEADER_OR_FOLLOWER", "leader has moved", 0),
+        ("TimeoutException: Topic orders not present in metadata after 60000 ms", "can't find the topic", 0),
+        ("Connection to node -1 (localhost/127.0.0.1:9092) could not be established.", "can't be reached", 0),
+        ("java.io.IOException: No space left on device", "disk is full", 0),
+        ("RecordDeserializationException: Error deserializing VALUE for partition", "can't be deserialized", 0),
+        ("kafka.errors.CommitFailedError", "lost its place", 1),
+    ] {
+        assert!(matches!(errors_in(&errors, log)[..], [only] if only.title.contains(meaning)), "{log}");
+        assert_eq!(
+            search(&incidents, log).iter().filter(|it| !is_weak_match(it, log)).count(),
+            strong_matches,
+            "{log}"
+        );
+    }
+    for incident in &incidents {
+        assert!(!is_weak_match(incident, &incident.title) && !is_weak_match(incident, ""));
+        assert!(incident.ambiguous.iter().all(|error| incident.errors.contains(error)), "{}", incident.slug);
+    }
+}
+
+#[test]
+fn a_group_that_cannot_commit_never_shows_a_low_lag() {
+    let incident = all().into_iter().find(|incident| incident.slug == "rebalance-loop").unwrap();
+    let [broken, fixed] = [&incident.broken, &incident.fixed].map(|variant| outcome(variant).frame.describe());
+    assert!(broken.contains("lag 8") && fixed.contains("lag 0"), "{broken}\n{fixed}");
 }
