@@ -127,9 +127,18 @@ impl fmt::Display for Tick {
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct BrokerId(pub u8);
 
+impl BrokerId {
+    /// Its position in its cluster, from 1.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ordinal(self) -> u8 {
+        if names::NAMED_BROKERS.contains(&self.0) { self.0 + 1 - names::NAMED_BROKERS.start() } else { self.0 }
+    }
+}
+
 impl fmt::Display for BrokerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+        if names::NAMED_BROKERS.contains(&self.0) { NameKind::Broker.write(self.0, f) } else { self.0.fmt(f) }
     }
 }
 

@@ -44,7 +44,7 @@ pub(super) fn check(row: &CsvRow) -> Checks {
         Outcome::NewLeaderEpoch(after) => (true, Some(after)),
     };
     let cell = |text: &dyn Fn(&Registration) -> String| after.as_ref().map_or(String::new(), text);
-    let leader = |after: &Registration| after.leader.map_or(NO_LEADER.to_owned(), |leader| leader.to_string());
+    let leader = |after: &Registration| after.leader.map_or(NO_LEADER.to_owned(), |leader| leader.0.to_string());
     let answers = [
         ("changed", u8::from(after.is_some()).to_string()),
         ("record_leader", if names_leader { cell(&leader) } else { NOT_GIVEN.to_owned() }),
@@ -109,5 +109,5 @@ fn set(cell: &str) -> Option<BrokerSet> {
 }
 
 fn listed(nodes: &[BrokerId]) -> String {
-    nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+    nodes.iter().map(|node| node.0.to_string()).collect::<Vec<_>>().join(" ")
 }

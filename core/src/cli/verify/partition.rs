@@ -151,7 +151,7 @@ impl Stage {
         step.compare("under_min_isr", under.then_some(true));
         let known = |(broker, follower): (&BrokerId, &Follower)| {
             let log_end = follower.log_end.map_or(-1, |end| end.0);
-            (broker.to_string(), (log_end, follower.caught_up_ms.unwrap_or(0)))
+            (broker.0.to_string(), (log_end, follower.caught_up_ms.unwrap_or(0)))
         };
         step.compare("replica_state", partition.followers.iter().map(known).collect::<BTreeMap<_, _>>());
         let answer = |required| match answer_waiting(

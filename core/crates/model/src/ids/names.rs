@@ -4,7 +4,7 @@
 //! marker, the kind's letter and the number. So text can be built without a table, and passed through
 //! [`Names::resolve`] once. The marker keeps keys and values from being mistaken for ids.
 
-use super::{ConsumerIndex, GroupIndex, ProducerIndex, TopicName, TransactionalId};
+use super::{BrokerId, ConsumerIndex, GroupIndex, ProducerIndex, TopicName, TransactionalId};
 use rpds::RedBlackTreeMapSync;
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -15,6 +15,9 @@ pub const NAMED: RangeInclusive<u8> = 151..=249;
 
 /// The indexes that the engine binds to external clients' names, and reuses. Consumers have none.
 pub const DYNAMIC: RangeInclusive<u8> = 101..=150;
+
+/// The brokers of a cluster that has its own node ids, which are their names. They have to fit in a `BrokerSet`.
+pub const NAMED_BROKERS: RangeInclusive<u8> = 51..=62;
 
 /// Starts a placeholder.
 pub const MARKER: char = '\u{2063}';
@@ -31,6 +34,8 @@ pub enum NameKind {
     InstanceId,
     /// A topic whose name is too long for a [`TopicName`]. Its handle is its placeholder.
     Topic,
+    #[doc(hidden)]
+    Broker,
 }
 
 impl NameKind {
@@ -66,6 +71,7 @@ impl NameKind {
             NameKind::ClientId => 'l',
             NameKind::InstanceId => 'i',
             NameKind::Topic => 't',
+            NameKind::Broker => 'b',
         }
     }
 
@@ -76,8 +82,9 @@ impl NameKind {
     }
 
     pub(super) fn write(self, index: u8, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if NAMED.contains(&index) || self != NameKind::Consumer && DYNAMIC.contains(&index) {
-            write!(f, "{MARKER}")?;
+        if self == NameKind::Broker || NAMED.contains(&index) || self != NameKind::Consumer && DYNAMIC.contains(&index)
+        {
+            return write!(f, "{MARKER}{}{index:03}", self.letter());
         }
         write!(f, "{}{index}", self.letter())
     }
@@ -163,6 +170,21 @@ impl Names {
 
     fn index(&self, kind: NameKind, text: &str) -> Option<u8> {
         self.find(kind, text).map(|id| id.index).or_else(|| kind.number(text))
+    }
+
+    /// Whether the cluster has its own node ids.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_brokers(&self) -> bool {
+        self.iter().any(|(id, _)| id.kind == NameKind::Broker)
+    }
+
+    /// Looks up a node id, or a broker's number if there are none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker(&self, text: &str) -> Option<BrokerId> {
+        let number = || text.parse().ok().filter(|number| !self.has_brokers() && !NAMED_BROKERS.contains(number));
+        self.find(NameKind::Broker, &self.resolve(text)).map(|id| id.index).or_else(number).map(BrokerId)
     }
 
     /// Looks up `checkout` or `p1`.

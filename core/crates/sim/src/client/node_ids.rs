@@ -1,7 +1,8 @@
 //! Maps the engine's broker numbers to the `node.id`s that clients see.
 
 use crate::command::MAX_BROKERS;
-use crate::ids::BrokerId;
+use crate::ids::names::NAMED_BROKERS;
+use crate::ids::{BrokerId, NameId, NameKind, Names};
 use std::fmt;
 use std::str::FromStr;
 
@@ -30,8 +31,15 @@ impl NodeIds {
         Some(NodeIds { ids, explicit: u8::try_from(given.len()).ok()? })
     }
 
+    /// Makes these ids the brokers' names, for scripts and pictures too.
+    pub(crate) fn declare_in(&self, names: &mut Names) {
+        for (index, id) in NAMED_BROKERS.zip(self.ids) {
+            names.insert(NameId { kind: NameKind::Broker, index }, &id.to_string());
+        }
+    }
+
     pub(crate) fn of(&self, broker: BrokerId) -> NodeId {
-        self.ids.get(usize::from(broker.0).wrapping_sub(1)).copied().unwrap_or(broker.0.into())
+        self.ids.get(usize::from(broker.ordinal()).wrapping_sub(1)).copied().unwrap_or(broker.0.into())
     }
 }
 

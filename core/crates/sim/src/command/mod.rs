@@ -11,7 +11,7 @@ mod print;
 mod producer;
 #[doc(hidden)]
 pub mod reference;
-mod topic;
+pub(crate) mod topic;
 pub(crate) mod version;
 pub(crate) mod words;
 

@@ -10,11 +10,11 @@ mod script;
 mod unknown;
 
 use super::{Command, ElectionType, MAX_BROKERS, Schedule, Script};
-use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName};
+use crate::ids::{BrokerId, Endpoint, MessageKind, Names, Offset, PartitionId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::truncation_rule::TruncationRule;
-use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
+use crate::scenario::{NewPartition, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 pub use aliases::aliases;
 pub use duration::format_ms;
 pub(super) use duration::parse_ms;
@@ -41,7 +41,15 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
     Ok(match word {
         "deliver" if let Some((kind, link)) = oldest_message(rest) => Statement::DeliverOldest { kind, link },
         "drop" if let Some((kind, link)) = oldest_message(rest) => Statement::DropOldest { kind, link },
+        "node-ids" if rest.names.declared.has_brokers() => {
+            return Err(rest.problem_at_verb(Expected::Rule("it only once, if it comes before `cluster`")));
+        }
         "node-ids" => Statement::NodeIds(rest.fits(NODE_IDS, |text| text.parse().ok())?),
+        "partition" => Statement::AddPartition(NewPartition::parse(rest)?.into()),
+        "elect" if rest.tokens.iter().any(|token| token.is_option("topic") && token.text == "*") => {
+            rest.text("topic")?;
+            Statement::ElectAll(election(rest)?)
+        }
         "process" => super::application::parse::process(rest)?,
         "save" => super::application::parse::save(rest)?,
         "relay" => super::application::parse::relay(rest)?,
@@ -172,8 +180,8 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
         "cut" => Command::Cut { link: link(rest)?, both_ways: yes_or_no(rest, "both")?.unwrap_or(false) },
         "heal" => Command::Heal { link: link(rest)?, both_ways: yes_or_no(rest, "both")?.unwrap_or(false) },
         "drop-next" => Command::DropNext { kind: rest.fits(Expected::MessageKind, read_kind)?, link: link(rest)? },
-        "elect" => Command::Elect(rest.word(&["preferred", "unclean"], read_election)?),
-        "reassign" => Command::Reassign { replicas: rest.fits(Expected::BrokerList, read_brokers)? },
+        "elect" => Command::Elect(election(rest)?),
+        "reassign" => Command::Reassign { replicas: brokers(rest)? },
         "fence" => Command::Fence { broker: broker(rest)? },
         "learn" => Command::Learn { broker: broker(rest)? },
         "heartbeat" => Command::Heartbeat { broker: broker(rest)? },
@@ -206,12 +214,12 @@ fn fences(rest: &mut Arguments) -> Read<Fences> {
     })
 }
 
-fn read_election(word: &str) -> Option<ElectionType> {
-    match word {
+fn election(rest: &mut Arguments) -> Read<ElectionType> {
+    rest.word(&["preferred", "unclean"], |word| match word {
         "preferred" => Some(ElectionType::Preferred),
         "unclean" => Some(ElectionType::Unclean),
         _ => None,
-    }
+    })
 }
 
 /// 30 days.
@@ -230,14 +238,24 @@ fn read_truncation_rule(word: &str) -> Option<TruncationRule> {
 }
 
 pub(super) fn broker(rest: &mut Arguments) -> Read<BrokerId> {
-    rest.fits(Expected::BrokerNumber, read_broker)
+    let names = rest.declared_names();
+    rest.fits(expected_broker(&names), |text| read_broker(&names, text))
+}
+
+pub(super) fn expected_broker(names: &Names) -> Expected {
+    if names.has_brokers() { Expected::Rule("one of the cluster's node ids") } else { Expected::BrokerNumber }
+}
+
+fn brokers(rest: &mut Arguments) -> Read<Vec<BrokerId>> {
+    let names = rest.declared_names();
+    rest.fits(Expected::BrokerList, |text| read_brokers(&names, text))
 }
 
 /// As in `2,3,1`; nobody twice.
-pub(super) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
+pub(super) fn read_brokers(names: &Names, text: &str) -> Option<Vec<BrokerId>> {
     let mut brokers = Vec::new();
     for word in text.split(',') {
-        let broker = read_broker(word).filter(|broker| !brokers.contains(broker))?;
+        let broker = read_broker(names, word).filter(|broker| !brokers.contains(broker))?;
         brokers.push(broker);
     }
     Some(brokers)
@@ -257,6 +275,6 @@ fn read_kind(word: &str) -> Option<MessageKind> {
     MessageKind::ALL.into_iter().find(|kind| kind.word() == word)
 }
 
-pub(super) fn read_broker(text: &str) -> Option<BrokerId> {
-    text.parse().ok().filter(|n| (1..=MAX_BROKERS).contains(n)).map(BrokerId)
+pub(super) fn read_broker(names: &Names, text: &str) -> Option<BrokerId> {
+    names.broker(text).filter(|id| (1..=MAX_BROKERS).contains(&id.ordinal()))
 }

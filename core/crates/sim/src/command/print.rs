@@ -43,6 +43,8 @@ impl fmt::Display for Statement {
         match self {
             Statement::Command(command) => command.fmt(f),
             Statement::NodeIds(ids) => write!(f, "node-ids {ids}"),
+            Statement::AddPartition(new) => new.fmt(f),
+            Statement::ElectAll(kind) => write!(f, "{} topic=*", Command::Elect(*kind)),
             Statement::Process { consumer, settings } => write!(f, "process {consumer}{settings}"),
             Statement::UseDatabase { producer, database, role } => {
                 write!(f, "{} {producer} database={database} {role}", self.word())
@@ -159,7 +161,7 @@ impl fmt::Display for Command {
 }
 
 /// Brokers with commas between them.
-struct Replicas<'a>(&'a [BrokerId]);
+pub(super) struct Replicas<'a>(pub(super) &'a [BrokerId]);
 
 impl fmt::Display for Replicas<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -114,9 +114,10 @@ pub struct Parameter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::Command;
+    use crate::command::{Command, TopicChange};
     use crate::scenario::{Scenario, Statement};
     use std::collections::BTreeSet;
+    use std::sync::Arc;
 
     #[test]
     fn the_parser_reads_exactly_the_documented_options() {
@@ -130,18 +131,23 @@ mod tests {
         }
     }
 
+    fn fill_in(settings: &mut TopicChange) {
+        let log = settings.log.of(None).unwrap_or_default();
+        *settings = settings.of(Default::default()).into();
+        settings.log = log.into();
+    }
+
     /// Parses a line, and fills in the settings that the simulation would otherwise fill in later.
     fn parse_with_defaults(line: &str) -> Option<Statement> {
         let parse = |version| Scenario::parse(&format!("version {version}\n{line}")).scenario.lines.pop();
         let mut statement = parse(1).or_else(|| parse(4))?.statement;
+        if let Statement::AddPartition(new) = &mut statement {
+            fill_in(&mut Arc::make_mut(new).settings);
+        }
         let Statement::Command(command) = &mut statement else { return Some(statement) };
         match command {
             Command::Cluster(cluster) => cluster.log = Some(cluster.log.unwrap_or_default()),
-            Command::Topic { settings, .. } => {
-                let log = settings.log.of(None).unwrap_or_default();
-                *settings = settings.of(Default::default()).into();
-                settings.log = log.into();
-            }
+            Command::Topic { settings, .. } => fill_in(settings),
             _ => {}
         }
         Some(statement)

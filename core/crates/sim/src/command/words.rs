@@ -172,8 +172,9 @@ commands! {
     }
     Restart => "restart" in Consumers {
         example: "restart c1",
-        summary: "restarts a consumer; for a broker, use stop and start",
-        details: "The same as `crash` and `start`: it resumes at its committed offsets, and a member has to rejoin.",
+        summary: "kills a consumer and starts it again; for a broker, use stop and start",
+        details: "It doesn't commit or leave, so unless it is a static member, its group waits for its old session to \
+                  expire. For a clean restart, use `close` and then `start`.",
     }
     Work => "work" in Consumers with WORK {
         example: "work c1 ms=200",
@@ -285,10 +286,11 @@ commands! {
         example: "drop-next fetch 2-1",
         summary: "drops the next message of this kind on a link",
     }
-    Elect => "elect" in Cluster with TOPIC_OF_PARTITION, PARTITION {
+    Elect [Statement::ElectAll(_)] => "elect" in Cluster with TOPIC_OF_PARTITION, PARTITION {
         example: "elect preferred",
         summary: "triggers a preferred or unclean leader election",
-        details: "For a single partition, it is refused if it would change nothing.",
+        details: "For a single partition, it is refused if it would change nothing. In version 4, `topic=*` means \
+                  the whole cluster.",
     }
     Reassign => "reassign" in Cluster with TOPIC_OF_PARTITION, PARTITION {
         example: "reassign 2,3,1",
@@ -393,8 +395,14 @@ commands! {
     }
     [Statement::NodeIds(_)] => "node-ids" in Cluster {
         example: "node-ids 1001,1002,1003",
-        summary: "sets the ids by which external clients know brokers 1, 2, 3…",
-        details: "Needs version 4. Later brokers count on from the last id. Scripts and pictures keep their numbers.",
+        summary: "gives the brokers other ids than 1, 2, 3…",
+        details: "Needs version 4. Later brokers count on from the last id. Before `cluster`, it sets the ids for \
+                  everything, as in `crash 1002`. After it, only external clients see them.",
+    }
+    [Statement::AddPartition(_)] => "partition" in Cluster with NEW_PARTITION, TOPIC_SETTINGS {
+        example: "partition refunds-0 replicas=2,3,1",
+        summary: "creates a topic's next partition, with the given replicas, leader and ISR",
+        details: "Needs version 4. Partition 0 creates the topic, and only its line's topic settings apply.",
     }
     [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_DATABASE {
         example: "process c1 fail.on=bad",

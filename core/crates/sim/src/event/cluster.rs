@@ -87,6 +87,11 @@ pub enum ClusterEvent {
     },
     #[doc(hidden)]
     NodeIdsSet(NodeIds),
+    /// The broker won't fetch this partition until it restarts.
+    #[doc(hidden)]
+    ReplicaStalled {
+        broker: BrokerId,
+    },
     /// [`EventKind::OffsetCommitted`] for a commit that no simulated consumer made.
     #[doc(hidden)]
     GroupOffsetCommitted {
@@ -106,6 +111,7 @@ impl ClusterEvent {
             | Self::LogDirFailed { broker }
             | Self::StartFailed { broker } => vec![Subject::Process(broker.into())],
             Self::TopicIdLearned { client, .. } => vec![Subject::Leader(client)],
+            Self::ReplicaStalled { broker } => vec![Subject::Role(broker)],
             Self::TopicDeleted { .. } => vec![Subject::MetadataCommit, Subject::Partition],
             Self::LogDeleted { broker } => vec![Subject::Log(broker), Subject::Role(broker), Subject::Disk(broker)],
             Self::InternalTopicMissing { .. } | Self::NodeIdsSet(_) => vec![Subject::Cluster],

@@ -12,10 +12,26 @@ pub fn example(help: &CommandHelp, world: &World) -> String {
     let consumer = world.consumers.keys().next().map(ToString::to_string);
     let topic = world.user_topics().first().map(ToString::to_string);
     let stand_ins = [("p1", producer), ("c1", consumer), ("t1", topic)];
-    let words = session.map_or(help.usage, |(_, lines)| lines).split_inclusive([' ', '-', '=', '\n']);
+    let lines = with_node_ids(session.map_or(help.usage, |(_, lines)| lines), world);
+    let words = lines.split_inclusive([' ', '-', '=', '\n']);
     let renamed = words.map(|word| {
         let rename = |(old, new): &(&str, Option<String>)| Some([new.as_deref()?, word.strip_prefix(old)?].concat());
         stand_ins.iter().find_map(rename).unwrap_or_else(|| word.to_owned())
     });
     world.names().resolve(renamed.collect::<String>())
+}
+
+/// In an example, a single digit is a broker unless it is an option's value.
+fn with_node_ids(lines: &str, world: &World) -> String {
+    const SEPARATORS: [char; 6] = [' ', '\n', '-', ',', '.', '='];
+    let rename = |piece: &str| {
+        let ordinal: usize = piece.trim_end_matches(SEPARATORS).parse().ok().filter(|it| (1..10).contains(it))?;
+        Some(format!("{}{}", world.topic.config.broker.ids().nth(ordinal - 1)?, &piece[1..]))
+    };
+    let words = lines.split_inclusive([' ', '\n']).flat_map(|word| {
+        let has_brokers = !word.contains('=') || word.starts_with("replicas=");
+        word.split_inclusive(SEPARATORS)
+            .map(move |piece| rename(piece).filter(|_| has_brokers).unwrap_or_else(|| piece.into()))
+    });
+    words.collect()
 }

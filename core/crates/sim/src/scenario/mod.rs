@@ -6,6 +6,7 @@
 mod compat;
 mod examples;
 
+pub use crate::command::topic::partition::NewPartition;
 pub use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 pub use crate::command::words::HELP;
 pub use examples::example;
@@ -13,7 +14,7 @@ pub use examples::example;
 use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
-use crate::command::{Command, Link, Problem, VERSION};
+use crate::command::{Command, ElectionType, Link, Problem, VERSION};
 use crate::ids::{ConsumerIndex, MessageKind, Names, ProducerIndex};
 use crate::timeline::Moment;
 use std::sync::Arc;
@@ -39,6 +40,9 @@ pub enum Statement {
         link: Link,
     },
     NodeIds(NodeIds),
+    AddPartition(Arc<NewPartition>),
+    /// `elect preferred topic=*`.
+    ElectAll(ElectionType),
     Process {
         consumer: ConsumerIndex,
         settings: Arc<HandlerSettings>,
@@ -68,6 +72,8 @@ impl Statement {
             Statement::DeliverOldest { .. }
             | Statement::DropOldest { .. }
             | Statement::NodeIds(_)
+            | Statement::AddPartition(_)
+            | Statement::ElectAll(_)
             | Statement::Process { .. }
             | Statement::UseDatabase { .. }
             | Statement::External(_) => None,

@@ -5,7 +5,7 @@ use crate::client::admin::DynamicConfigs;
 use crate::client::{Erased, NodeIds};
 use crate::command::{BrokerConfig, CleanupPolicy, ClusterSettings, LogSettings, TopicSettings};
 use crate::fingerprint::HashedIfSet;
-use crate::ids::TopicName;
+use crate::ids::{BrokerId, PartitionId, TopicName};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct ClusterConfig {
@@ -18,6 +18,8 @@ pub(crate) struct ClusterConfig {
     pub limits_fetch_bytes: bool,
     pub shuffles_replicas: bool,
     pub node_ids: NodeIds,
+    /// Replicas that don't fetch until their broker restarts.
+    pub stalled_replicas: HashedIfSet<Vec<(PartitionId, BrokerId)>>,
     /// Set by the first admin request that changes a setting.
     pub dynamic: HashedIfSet<Option<Erased<DynamicConfigs>>>,
 }
@@ -68,6 +70,7 @@ impl ClusterConfig {
             log_defaults,
             internal_topics,
             node_ids: NodeIds::default(),
+            stalled_replicas: HashedIfSet::default(),
             dynamic: HashedIfSet::default(),
             shuffles_replicas: settings.shuffles_replicas(),
             limits_fetch_bytes: settings.limits_fetch_bytes(),

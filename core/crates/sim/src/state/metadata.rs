@@ -188,12 +188,12 @@ impl Image {
 /// list.
 #[must_use]
 pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
-    let ids = || (1..=settings.brokers).map(BrokerId);
+    let ids = || settings.broker_ids();
     let mut records = vec![MetadataRecord::LeaderChange { controller: ControllerId(1), epoch: 1 }];
     // Each stands at the offset that is its epoch.
     let registers = |broker: BrokerId| {
         let rack = settings.rack_of(broker);
-        MetadataRecord::RegisterBroker { broker, start: 1, epoch: broker.0.into(), rack }
+        MetadataRecord::RegisterBroker { broker, start: 1, epoch: broker.ordinal().into(), rack }
     };
     records.extend(ids().map(registers));
     let unfenced = |broker| MetadataRecord::BrokerRegistrationChange { broker, fenced: false, shutting_down: false };
@@ -220,7 +220,7 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
 #[doc(hidden)]
 pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<BrokerId>)> {
     let usable = |id| UsableBroker { id, rack: settings.rack_of(id), fenced: false };
-    let brokers: Vec<UsableBroker> = (1..=settings.brokers).map(BrokerId).map(usable).collect();
+    let brokers: Vec<UsableBroker> = settings.broker_ids().map(usable).collect();
     let internal = ClusterConfig::new(settings).internal_topics;
     let internal = internal.iter().map(|topic| (topic.name, topic.partitions, topic.replication_factor));
     let topics = [(TopicName::FIRST, settings.partitions, settings.replication_factor)].into_iter().chain(internal);

@@ -72,7 +72,9 @@ impl Acting<'_> {
         }
         match command {
             Command::Cluster(settings) if self.world.brokers.is_empty() => {
-                self.emit(EventKind::ClusterStarted(*settings));
+                let mut settings = *settings;
+                settings.broker.has_named_brokers.0 = self.world.names.has_brokers();
+                self.emit(EventKind::ClusterStarted(settings));
             }
             Command::Cluster(_) => return Err(Refusal::ClusterExists),
             Command::Network { latency_ms, jitter_ms } => {

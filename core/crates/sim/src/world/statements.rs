@@ -13,6 +13,10 @@ impl World {
         let resolved = match *statement {
             Statement::Command(ref command) => return self.perform(command, recording),
             Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
+            Statement::AddPartition(ref new) => {
+                return self.handle(statement, recording, |acting| acting.add_partition(new));
+            }
+            Statement::ElectAll(kind) => return self.handle(statement, recording, |acting| acting.elect_all(kind)),
             Statement::Process { consumer, ref settings } => {
                 return self.handle(statement, recording, |acting| acting.set_handler(consumer, settings));
             }
@@ -43,7 +47,8 @@ impl World {
     ) {
         self.act(PartitionId::FIRST, recording, |acting| {
             acting.attempt(ClusterEvent::StatementStarted { word: statement.word() }.into(), |acting| {
-                if acting.world.brokers.is_empty() { Err(Refusal::NoCluster) } else { handler(acting) }
+                let lacks_cluster = acting.world.brokers.is_empty() && !matches!(statement, Statement::NodeIds(_));
+                if lacks_cluster { Err(Refusal::NoCluster) } else { handler(acting) }
             });
             acting.end_step();
         });

@@ -135,6 +135,20 @@ impl Acting<'_> {
                 self.emit(ClusterEvent::ElectionNotNeeded { topic, kind }.into());
             }
         }
+        self.carry_out_in_each(partitions, command)
+    }
+
+    /// `kafka-leader-election --all-topic-partitions`, which includes the internal topics.
+    pub(super) fn elect_all(&mut self, kind: ElectionType) -> Result<(), Refusal> {
+        let mut partitions = self.world.partitions();
+        partitions.retain(|id| !self.world.partition(*id).is_deleted() && self.world.needs_election(*id, kind));
+        for topic in self.world.user_topics().into_iter().filter(|_| partitions.is_empty()) {
+            self.emit(ClusterEvent::ElectionNotNeeded { topic, kind }.into());
+        }
+        self.carry_out_in_each(partitions, &Command::Elect(kind))
+    }
+
+    fn carry_out_in_each(&mut self, partitions: Vec<PartitionId>, command: &Command) -> Result<(), Refusal> {
         let trigger = self.trigger;
         let results = partitions.into_iter().map(|partition| {
             self.trigger = trigger;

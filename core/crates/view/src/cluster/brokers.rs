@@ -179,7 +179,8 @@ impl Source<'_> {
         notes.extend(match role {
             ReplicaRole::Leader if in_sync < known.min_in_sync() => Some(Note::BelowMinIsr),
             ReplicaRole::Leader => Some(
-                self.stalled_follower(view, known, replica).map_or(Note::Isr { in_sync, replicas }, Note::WaitingFor),
+                self.stalled_follower(view, known, replica)
+                    .map_or(Note::Isr { in_sync, replicas }, |id| Note::WaitingFor(self.world.names().resolve(id))),
             ),
             ReplicaRole::DeadLeader | ReplicaRole::StaleLeader => Some(Note::Role(role)),
             _ if metadata.leader.is_none() => Some(Note::NoLeader),

@@ -19,7 +19,7 @@ impl Source<'_> {
             Some((_, text)) => self.problem(state).unwrap_or(text),
             None => latest.or_else(|| self.problem(state)).unwrap_or_else(|| self.overview(state)),
         };
-        let text = sentence_case(text);
+        let text = sentence_case(self.world.names().resolve(text));
         if lost == 0 { text } else { format!("{text} Records lost so far: {lost}.") }
     }
 

@@ -40,7 +40,7 @@ impl Source<'_> {
 
     pub(super) fn name(self, endpoint: Endpoint) -> String {
         match endpoint {
-            Endpoint::Broker(id) => format!("broker {id}"),
+            Endpoint::Broker(id) => format!("broker {}", self.world.names().resolve(id)),
             _ => self.world.names().resolve(endpoint),
         }
     }

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::command::{Acks, Rate};
 use crate::frame::Term;
-use crate::ids::{BrokerId, PartitionId, Rack};
+use crate::ids::{PartitionId, Rack};
 use crate::words::{count, duration, sentence_case};
 use kafka_lab_sim::application::DatabaseName;
 use std::fmt;
@@ -41,7 +41,7 @@ pub enum Note {
         replicas: usize,
     },
     BelowMinIsr,
-    WaitingFor(BrokerId),
+    WaitingFor(String),
     Behind(i64),
     Truncated {
         records: i64,

@@ -39,6 +39,7 @@ pub(super) fn view(world: &World) -> Option<MetadataView> {
     let from = of.log_end().plus(-i64::try_from(RECORDS_MOST).unwrap_or(0));
     let records = of.log.range(from..).map(|(offset, written)| {
         let (about, says) = words::metadata_label(&written.record, written.partition);
+        let [about, says] = [about, says].map(|text| world.names().resolve(text));
         MetadataCell { offset: *offset, about, says, is_committed: *offset < of.committed }
     });
     let brokers = world.brokers.values().filter(|broker| broker.process == Process::Up);

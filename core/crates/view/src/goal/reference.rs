@@ -53,7 +53,7 @@ impl Argument {
         let Some(text) = text else {
             return if let Argument::None(build) = self { Some(build()) } else { None };
         };
-        let broker = |text: &str| text.parse().ok().map(BrokerId);
+        let broker = |text: &str| names.broker(text);
         let consumer = |text: &str| names.consumer(text);
         let (left, right) = text.split_once('.').unzip();
         Some(match self {

@@ -142,6 +142,7 @@ fn placeholder(expected: Expected) -> String {
         Expected::MachineName | Expected::ProcessName => "PROCESS",
         Expected::MessageKind => "KIND",
         Expected::TopicName => "TOPIC",
+        Expected::PartitionName => "PARTITION",
         Expected::LinkName => "LINK",
         Expected::MessageName => "MESSAGE",
         Expected::Text => "TEXT",

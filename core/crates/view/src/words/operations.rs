@@ -25,7 +25,10 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
         ClusterEvent::GroupOffsetCommitted { broker, group, offset } => {
             about(broker).say(format!(" saves offset {offset} for group {group}."))
         }
-        ClusterEvent::NodeIdsSet(ids) => Sentence::new().say(format!("external clients see the node ids {ids}.")),
+        ClusterEvent::NodeIdsSet(ids) => Sentence::new().say(format!("the brokers have the node ids {ids}.")),
+        ClusterEvent::ReplicaStalled { broker } => {
+            about(broker).say(" is out of sync, and won't copy this partition until it restarts.")
+        }
         ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
         ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
         ClusterEvent::LogDirFailed { broker } => about(broker)

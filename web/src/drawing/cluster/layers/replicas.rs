@@ -109,7 +109,12 @@ fn note(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     let middle = tile.bounds.center().y;
     let mut mark = rect(tile.chip.right() - 7.0, tile.chip.y - 3.0, 10.0, 10.0);
     if let Some(room) = tile.note_px {
-        let text = elide(&note.to_string(), TextStyle::Small, room);
+        let mut text = note.to_string();
+        // A shortened id could be taken for another broker's.
+        if matches!(note, Note::WaitingFor(_)) && width_px(&text, TextStyle::Small) > room {
+            text = text.replace("broker ", "");
+        }
+        let text = elide(&text, TextStyle::Small, room);
         mark = rect(tile.bounds.right() - width_px(&text, TextStyle::Small) - 24.0, middle - 7.5, 15.0, 15.0);
         let line = label(tile.bounds.right() - 3.0, middle + 4.0, text, tone_class(note.tone()));
         shape = shape.text(Line { anchor: Anchor::End, ..line });

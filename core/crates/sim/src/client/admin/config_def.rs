@@ -62,7 +62,9 @@ const OTHER_DYNAMIC: [&str; 16] = [
     "transaction.partition.verification.enable",
 ];
 
-pub(crate) fn is_dynamic(name: &str) -> bool {
+/// Whether a running broker accepts a new value for this setting.
+#[must_use]
+pub fn is_dynamic(name: &str) -> bool {
     RATES.contains(&name)
         || TOPIC_DEFAULTS.iter().any(|(_, of_broker, _)| *of_broker == name)
         || OTHER_DYNAMIC.iter().any(|start| name.starts_with(start))

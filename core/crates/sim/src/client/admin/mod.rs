@@ -6,8 +6,8 @@ mod request;
 mod response;
 mod state;
 
-pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, parse_config};
-pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults, is_dynamic};
+pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, is_dynamic, parse_config};
+pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults};
 pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;

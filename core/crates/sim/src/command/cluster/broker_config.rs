@@ -4,6 +4,8 @@ use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::topic::parse::PARTITIONS_MOST;
 use crate::command::{LogSettings, MAX_BROKERS};
 use crate::fingerprint::HashedIfSet;
+use crate::ids::BrokerId;
+use crate::ids::names::NAMED_BROKERS;
 use crate::rules::offset_expiry::{OFFSETS_CHECK_INTERVAL_MS, OFFSETS_RETENTION_MS};
 use crate::rules::retention::RETENTION_CHECK_INTERVAL_MS;
 use std::fmt;
@@ -47,6 +49,10 @@ pub struct BrokerConfig {
     pub producer_id_expiration_ms: u32,
     /// `producer.id.expiration.check.interval.ms`.
     pub producer_id_check_ms: u32,
+    /// The opposite of `auto.create.topics.enable`.
+    pub(crate) forbids_auto_creation: HashedIfSet<bool>,
+    /// Set when the cluster starts, if `node-ids` came first.
+    pub(crate) has_named_brokers: HashedIfSet<bool>,
 }
 
 impl Default for BrokerConfig {
@@ -69,11 +75,20 @@ impl Default for BrokerConfig {
             transactional_id_check_ms: 3_600_000,
             producer_id_expiration_ms: 86_400_000,
             producer_id_check_ms: 600_000,
+            forbids_auto_creation: HashedIfSet(false),
+            has_named_brokers: HashedIfSet(false),
         }
     }
 }
 
 impl BrokerConfig {
+    pub(crate) const AUTO_CREATE: &str = "auto.create.topics.enable";
+
+    /// Every id that a broker of this cluster can have.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
+        if self.has_named_brokers.0 { NAMED_BROKERS } else { 1..=MAX_BROKERS }.map(BrokerId)
+    }
+
     pub(super) fn parse(rest: &mut Arguments) -> Read<Self> {
         let (default, max_replicas) = (BrokerConfig::default(), MAX_BROKERS.into());
         let mut config = BrokerConfig {
@@ -89,6 +104,7 @@ impl BrokerConfig {
             transaction_min_isr: rest
                 .number("transaction.state.log.min.isr", 1, max_replicas)?
                 .unwrap_or(default.transaction_min_isr),
+            forbids_auto_creation: HashedIfSet(yes_or_no(rest, Self::AUTO_CREATE)? == Some(false)),
             ..default
         };
         for (name, min, value) in config.sizes_and_times() {
@@ -137,6 +153,9 @@ impl fmt::Display for BrokerConfig {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.topic_defaults {
             f.write_str(" topic.defaults=true")?;
+        }
+        if self.forbids_auto_creation.0 {
+            write!(f, " {}=false", Self::AUTO_CREATE)?;
         }
         let defaults = BrokerConfig::default().numbers();
         let mut changed = self.numbers().into_iter().filter(|setting| !defaults.contains(setting));

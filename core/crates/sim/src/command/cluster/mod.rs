@@ -86,10 +86,16 @@ impl ClusterSettings {
         }
     }
 
+    /// The brokers that it starts with.
+    pub(crate) fn broker_ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
+        let before_first = self.broker.ids().next().map_or(0, |first| first.0 - 1);
+        (1..=self.brokers).map(move |ordinal| BrokerId(before_first + ordinal))
+    }
+
     /// The rack of this broker.
     #[must_use]
     pub fn rack_of(&self, broker: BrokerId) -> Option<Rack> {
-        let place = usize::from(broker.0).checked_sub(1)?;
+        let place = usize::from(broker.ordinal()).checked_sub(1)?;
         self.racks.iter().chain(&self.more_racks).nth(place).copied().flatten()
     }
 }

@@ -1,7 +1,7 @@
 //! Reference rows for the cluster commands.
 
 use super::broker_config::TRANSACTIONAL_ID_CHECK;
-use super::{ClusterSettings, TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
+use super::{BrokerConfig, ClusterSettings, TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
@@ -71,6 +71,11 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
             Value(|| cluster().broker.topic_defaults.to_string()),
             "Whether this line's topic settings are broker-wide defaults, as in Kafka, instead of only applying to \
              `t1`. They then cover `__consumer_offsets` and later topics too, and all logs age.",
+        ),
+        option(
+            BrokerConfig::AUTO_CREATE,
+            Value(|| (!cluster().broker.forbids_auto_creation.0).to_string()),
+            "Whether a missing topic is created when a client asks for it. Needs version 4.",
         ),
         option(
             "num.partitions",

@@ -1,7 +1,7 @@
 //! Parses the commands and options of the cluster.
 
 use super::{BrokerConfig, ClusterSettings, MAX_BROKERS, TIMED_OUT_CHECK, VERIFIES_PARTITIONS};
-use crate::command::parse::{Arguments, Read, broker, read_broker, read_brokers, yes_or_no};
+use crate::command::parse::{Arguments, Read, broker, expected_broker, read_broker, read_brokers, yes_or_no};
 use crate::command::topic::parse::{PARTITIONS_MOST, log_change, max_message_bytes, topic};
 use crate::command::{Command, Expected, LogSettings, TransactionVersion};
 use crate::ids::{Rack, TopicName};
@@ -10,15 +10,16 @@ use crate::rules::transaction_checks::TransactionChecks;
 
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
+    let names = rest.declared_names();
     Ok(Some(match word {
         "cluster" => Command::Cluster(cluster(rest)?),
         "add-broker" => Command::AddBroker {
-            broker: rest.optional(Expected::BrokerNumber, read_broker)?,
+            broker: rest.optional(expected_broker(&names), |text| read_broker(&names, text))?,
             rack: rest.take("rack", Expected::Rule("up to 8 letters, digits and dashes"), Rack::read)?,
         },
         "remove-broker" => Command::RemoveBroker { broker: broker(rest)? },
         "spread-replicas" => Command::SpreadReplicas {
-            brokers: rest.take("brokers", Expected::BrokerList, read_brokers)?.unwrap_or_default(),
+            brokers: rest.take("brokers", Expected::BrokerList, |text| read_brokers(&names, text))?.unwrap_or_default(),
             topic: rest.take("topic", Expected::TopicName, TopicName::read)?,
         },
         "fill-disk" => Command::FillDisk { broker: broker(rest)? },

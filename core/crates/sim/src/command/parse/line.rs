@@ -3,6 +3,7 @@
 use super::names::NameScope;
 use super::{Expected, Problem, duration};
 use crate::command::reference::{Parameter, has_option, prerequisite};
+use crate::ids::Names;
 
 /// What was read. Problems are rare, and large: one lies aside, so that handing on what was read costs little.
 pub(crate) type Read<T> = Result<T, Box<Problem>>;
@@ -145,6 +146,10 @@ impl Arguments {
         let verb = if tokens.is_empty() { None } else { Some(tokens.remove(0)) };
         let end_column = u32::try_from(text.chars().count() + 1).unwrap_or(u32::MAX);
         Ok(Arguments { verb, tokens, names: NameScope::default(), lacking: None, line, end_column, trace: None })
+    }
+
+    pub(crate) fn declared_names(&self) -> Names {
+        self.names.declared.clone()
     }
 
     pub(crate) fn verb(&self) -> Option<String> {

@@ -51,7 +51,7 @@ impl NameScope {
 
     fn endpoint(&self, text: &str) -> Option<Endpoint> {
         let controller = || text.strip_prefix('k')?.parse().ok().filter(is_script_number);
-        read_broker(text)
+        read_broker(&self.declared, text)
             .map(Endpoint::Broker)
             .or_else(|| Some(ProducerIndex(self.find(NameKind::Producer, text)?.index).into()))
             .or_else(|| Some(ConsumerIndex(self.find(NameKind::Consumer, text)?.index).into()))
@@ -155,7 +155,7 @@ pub(super) fn shorten_topics(verb: &str, rest: &mut Arguments) -> Read<()> {
         let name = match token.name.as_deref() {
             None if matches!(verb, "topic" | "delete-topic") => &token.text,
             Some("topic" | "output.topic" | "dead.letter.topic") => &token.text,
-            Some("partition") => token.text.rsplit_once('-').map_or("", |(topic, _)| topic),
+            name if name.unwrap_or(verb) == "partition" => token.text.rsplit_once('-').map_or("", |(topic, _)| topic),
             _ => continue,
         };
         if let Some(handle) = TopicName::handle(name).filter(|handle| handle.as_str() != name) {

@@ -3,6 +3,7 @@
 use super::group_options::GroupOptions;
 use super::names::NameScope;
 use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, statement, unknown};
+use crate::client::NodeIds;
 use crate::command::reference::Parameter;
 use crate::command::words::WORDS;
 use crate::command::{Command, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
@@ -29,9 +30,20 @@ pub(crate) struct Parser {
     /// The script was saved by a version that accepted group settings which Kafka rejects.
     is_saved: bool,
     has_statements: bool,
+    has_cluster: bool,
 }
 
 impl Scenario {
+    /// Parses a script about brokers 1, 2, 3…, and gives them these ids. Before version 4, it then has no text form.
+    #[must_use]
+    pub fn parse_renumbered(text: &str, ids: NodeIds) -> Scenario {
+        let mut parser = Parser::new(VERSION);
+        NodeIds::default().declare_in(&mut parser.names.declared);
+        let mut scenario = parser.parse(text).scenario;
+        scenario.lines.insert(0, Line::unnumbered(Statement::NodeIds(ids)));
+        scenario
+    }
+
     /// Like [`Scenario::parse`], but also accepts the group settings that Kafka rejects, which a saved link may have.
     #[must_use]
     pub fn parse_saved(text: &str) -> ParsedScenario {
@@ -49,6 +61,7 @@ impl Parser {
             warned: Vec::new(),
             is_saved: false,
             has_statements: false,
+            has_cluster: false,
         }
     }
 
@@ -67,8 +80,12 @@ impl Parser {
     /// Takes note of a statement that is now part of the script.
     pub(crate) fn observe(&mut self, statement: &Statement) {
         self.has_statements = true;
+        if let (Statement::NodeIds(ids), false) = (statement, self.has_cluster) {
+            ids.declare_in(&mut self.names.declared);
+        }
         let Some(command) = statement.unscoped() else { return };
         match command {
+            Command::Cluster(_) => self.has_cluster = true,
             Command::Name { id, name } => self.names.declared.insert(*id, name),
             Command::Consumer { id, settings } if settings.member.is_none() && !self.standalone.contains(id) => {
                 self.standalone.push(*id);
@@ -108,7 +125,7 @@ impl Parser {
         }
         rest.names = self.names.clone();
         aliases::translate(&verb, rest);
-        let mut found = unknown::remove(&verb, rest);
+        let mut found = unknown::remove(&verb, rest, self.version);
         let has_error = found.iter().any(|problem| !problem.is_warning());
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
         let result = self.statement(&verb, rest);

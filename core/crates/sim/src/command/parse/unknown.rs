@@ -1,8 +1,10 @@
 //! Explains an option that its command doesn't take: not simulated, misplaced, misspelled or repeated.
 
 use super::{Arguments, Expected, Problem, aliases};
+use crate::command::BrokerConfig;
 use crate::command::reference::{has_option, option_names};
 use crate::command::words::WORDS;
+use crate::scenario::VERSION_WITHOUT_DEFAULT_TOPIC;
 
 /// Every setting of Kafka 4.3.1, followed by its scopes: `b`roker, `c`onsumer, `p`roducer and `t`opic. The table in
 /// `settings` would be several times the size in the app, and isn't complete.
@@ -31,12 +33,13 @@ pub(super) fn commands_with(name: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Removes the options that the command doesn't take, with a problem for each.
-pub(super) fn remove(verb: &str, rest: &mut Arguments) -> Vec<Problem> {
+pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32) -> Vec<Problem> {
+    let is_too_new = |name: &str| name == BrokerConfig::AUTO_CREATE && version < VERSION_WITHOUT_DEFAULT_TOPIC;
     let mut problems = Vec::new();
     for token in std::mem::take(&mut rest.tokens) {
         match token.name.as_deref() {
             // The value is left out of the message, because it could be a password.
-            Some(name) if !has_option(verb, name) => {
+            Some(name) if !has_option(verb, name) || is_too_new(name) => {
                 problems.push(Problem { found: name.to_owned(), ..*rest.wrong(&token, diagnose(verb, name)) });
             }
             Some(name) if rest.has(name) => problems.push(*rest.wrong(&token, Expected::SingleValue)),

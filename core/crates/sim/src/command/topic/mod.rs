@@ -3,6 +3,7 @@
 mod aging;
 pub(super) mod options;
 pub(super) mod parse;
+pub(crate) mod partition;
 mod print;
 
 pub use aging::{CleanupPolicy, LogChange, LogSettings};

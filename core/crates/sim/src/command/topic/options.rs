@@ -2,7 +2,7 @@
 
 use super::aging::Millionths;
 use super::{LogSettings, TopicSettings};
-use crate::command::reference::DefaultValue::{Described, Value};
+use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
 
@@ -80,4 +80,12 @@ pub(crate) const TOPIC_SETTINGS: OptionSet = OptionSet {
 pub(crate) const NEW_TOPIC: OptionSet = untitled(&[
     option("partitions", Described("`num.partitions`"), "The total, which can only grow."),
     option("replication.factor", Described("`default.replication.factor`"), "Replicas per partition."),
+]);
+
+pub(crate) const NEW_PARTITION: OptionSet = untitled(&[
+    option("replicas", Required, "Its brokers; the first is preferred."),
+    option("isr", Described("all replicas"), "A running follower that isn't listed doesn't fetch until it restarts."),
+    option("leader", Described("the first in the ISR"), "With `none`, the partition is offline."),
+    option("elr", Described("none"), "Its eligible leader replicas."),
+    option("last.known.elr", Described("none"), "Its last leader, if it is offline."),
 ]);

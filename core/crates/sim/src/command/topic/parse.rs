@@ -40,7 +40,7 @@ fn config(rest: &mut Arguments) -> Read<TopicChange> {
     }
 }
 
-fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
+pub(super) fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
     Ok(TopicChange {
         min_in_sync: rest.number("min.insync.replicas", 1, MAX_BROKERS.into())?,
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?,

@@ -109,7 +109,9 @@ impl Producer {
     }
 
     /// Whether its application can make a call now: it is running, and isn't inside another.
-    pub(crate) fn is_free(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_free(&self) -> bool {
         !self.ended && !self.application.close_called && self.application.calls.is_empty()
     }
 

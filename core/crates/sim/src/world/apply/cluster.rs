@@ -25,7 +25,10 @@ impl World {
             ClusterEvent::DiskFreed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Available),
             ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
             ClusterEvent::StartFailed { .. } => {}
-            ClusterEvent::TopicDeleted { controller, topic, next_id } => self.retire_topic(controller, topic, next_id),
+            ClusterEvent::TopicDeleted { controller, topic, next_id } => {
+                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(id, _)| id.topic != topic);
+                self.retire_topic(controller, topic, next_id);
+            }
             ClusterEvent::TopicIdLearned { client, topic_id, forgets_leader, needs_refresh } => {
                 self.partition_mut(partition).client_topic_ids.insert(client, topic_id);
                 self.at_client(partition, client, |cached| {
@@ -39,7 +42,15 @@ impl World {
             ClusterEvent::GroupOffsetCommitted { group, offset, .. } => {
                 self.store_committed_offset(partition, group, offset)
             }
-            ClusterEvent::NodeIdsSet(ids) => Arc::make_mut(&mut self.topic.config).node_ids = ids,
+            ClusterEvent::NodeIdsSet(ids) => {
+                Arc::make_mut(&mut self.topic.config).node_ids = ids;
+                if self.brokers.is_empty() {
+                    ids.declare_in(&mut self.names);
+                }
+            }
+            ClusterEvent::ReplicaStalled { broker } => {
+                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.push((partition, broker));
+            }
             ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {

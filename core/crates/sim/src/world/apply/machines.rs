@@ -26,9 +26,10 @@ impl World {
         let image = Image::of_cluster(&log);
         let (storage, elr, lag_max_ms) = (settings.storage, settings.elr, settings.lag_max_ms);
         let ClusterSettings { transaction_version, transaction_checks, .. } = *settings;
+        let node_ids = self.topic.config.node_ids;
         self.topic = Topic { storage, elr, lag_max_ms, transaction_version, transaction_checks, ..Topic::default() };
-        self.topic.config = Arc::new(ClusterConfig::new(settings));
-        for id in (1..=settings.brokers).map(BrokerId) {
+        self.topic.config = Arc::new(ClusterConfig { node_ids, ..ClusterConfig::new(settings) });
+        for id in settings.broker_ids() {
             let mut broker = Broker::new(id, settings.rack_of(id), image.clone());
             broker.start(self.tick, lag_max_ms, true);
             self.brokers.insert(id, broker);
@@ -116,6 +117,7 @@ impl World {
             Endpoint::Broker(id) => {
                 self.network.unanswered.retain(|request, state| request.to != at || !state.is_read);
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
+                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(_, broker)| *broker != id);
                 let expiration_ms = self.producer_id_expiration_ms();
                 self.for_each_partition(|world, partition| {
                     world.at_replica_now(partition, id, |at, now_ms| at.load(now_ms, expiration_ms))

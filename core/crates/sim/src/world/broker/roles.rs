@@ -97,7 +97,9 @@ impl Acting<'_> {
             BeginToFollow::AskForEndOf(epoch) => Some(epoch),
             BeginToFollow::CutToHighWatermark | BeginToFollow::FetchNaming(_) => None,
         };
-        let following = Following { leader, epoch, fetch: Asking::Idle, last_asked: None, asks_end_of };
+        let is_stalled = self.world.topic.config.stalled_replicas.0.contains(&(self.partition, id));
+        let fetch = if is_stalled { Asking::AwaitsMetadata } else { Asking::Idle };
+        let following = Following { leader, epoch, fetch, last_asked: None, asks_end_of };
         self.emit_then(EventKind::BecameFollower { broker: id, following });
         if let Some(point) = point.or_else(|| self.view().custom_truncation(id, None, log_end)) {
             self.cut_log(id, point);

@@ -1,6 +1,5 @@
 //! Adding and removing brokers. As in Kafka, neither moves any replica.
 
-use crate::command::MAX_BROKERS;
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
 use crate::ids::{BrokerId, PartitionId, Rack};
 use crate::world::{Acting, MetadataRecord, Process, World};
@@ -25,9 +24,10 @@ impl Acting<'_> {
         if world.controllers.is_empty() {
             return Err(Refusal::NoController);
         }
-        let free = (1..=MAX_BROKERS).map(BrokerId).filter(|id| !world.brokers.contains_key(id));
+        let ids = || world.topic.config.broker.ids();
+        let free = ids().filter(|id| !world.brokers.contains_key(id));
         let broker = id.or_else(|| free.min_by_key(|id| world.last_registered_start(*id) > 0));
-        let broker = broker.filter(|id| (1..=MAX_BROKERS).contains(&id.0)).ok_or(ClusterRefusal::TooManyBrokers)?;
+        let broker = broker.filter(|id| ids().any(|other| other == *id)).ok_or(ClusterRefusal::TooManyBrokers)?;
         if world.brokers.contains_key(&broker) {
             return Err(ClusterRefusal::BrokerExists(broker).into());
         }

@@ -9,7 +9,7 @@ use crate::rules::replica_placement::{Placement, place_replicas_with};
 use crate::world::{Acting, Controller, MetadataRecord, World};
 
 impl World {
-    fn check_registered(&self, controller: &Controller, brokers: &[BrokerId]) -> Result<(), Refusal> {
+    pub(super) fn check_registered(&self, controller: &Controller, brokers: &[BrokerId]) -> Result<(), Refusal> {
         match brokers.iter().find(|broker| !controller.image.brokers.contains_key(*broker)) {
             Some(broker) if self.brokers.contains_key(broker) => Err(ClusterRefusal::NotRegistered(*broker).into()),
             Some(broker) => Err(Refusal::NoSuchBroker(*broker)),

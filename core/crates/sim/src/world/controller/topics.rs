@@ -2,10 +2,11 @@
 
 use super::ControllerView;
 use crate::command::{LogChange, TopicChange};
-use crate::event::Refusal;
+use crate::event::{ClusterEvent, Refusal};
 use crate::ids::{BrokerId, ControllerId, PartitionId, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::replica_placement::{Placement, Shuffle, UsableBroker, place_replicas_with};
+use crate::scenario::NewPartition;
 use crate::world::{Acting, Controller, MetadataRecord, World};
 
 impl Controller {
@@ -16,6 +17,20 @@ impl Controller {
 }
 
 impl World {
+    pub(in crate::world) fn can_auto_create_topics(&self, broker: BrokerId) -> bool {
+        let is_enabled = self.infers_topics && !self.topic.config.broker.forbids_auto_creation.0;
+        is_enabled && self.reachable_controller(broker).is_some()
+    }
+
+    /// A new topic's settings, on top of the cluster's defaults.
+    fn config_records(&self, settings: TopicChange) -> Vec<MetadataRecord> {
+        let cluster = &self.topic.config;
+        let mut config = vec![MetadataRecord::Config(settings.of(cluster.topic_defaults))];
+        config.extend(settings.log.of(cluster.log_defaults).map(MetadataRecord::LogConfig));
+        config.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
+        config
+    }
+
     pub(super) fn replica_shuffle(&self, topic: TopicName, draws_start: bool) -> Option<Shuffle> {
         let seed = u64::from_be_bytes(*self.topic_id(topic).first_chunk()?);
         self.topic.config.shuffles_replicas.then_some(Shuffle { seed, draws_start })
@@ -83,11 +98,44 @@ impl Acting<'_> {
         let cluster = &self.world.topic.config;
         let partitions = if partitions == 0 { cluster.broker.num_partitions } else { partitions };
         let replication_factor = replication_factor.or(cluster.broker.default_replication_factor);
-        let mut config = vec![MetadataRecord::Config(settings.of(cluster.topic_defaults))];
-        config.extend(settings.log.of(cluster.log_defaults).map(MetadataRecord::LogConfig));
-        config.extend(settings.max_message_bytes.map(MetadataRecord::MaxMessageBytes));
+        let config = self.world.config_records(settings);
         let records = self.world.creation_records(controller, topic, partitions, replication_factor, config)?;
         self.write_records(controller.id, records);
+        Ok(())
+    }
+
+    /// Creates those that don't exist, with the brokers' defaults (Kafka: `AutoTopicCreationManager`).
+    pub(in crate::world) fn create_missing_topics(&mut self, topics: Vec<TopicName>) {
+        for topic in topics.into_iter().filter(|topic| !topic.is_internal()) {
+            if self.world.partition(PartitionId { topic, index: 0 }).managing_controller().is_err() {
+                // With too few brokers, the client just keeps waiting.
+                _ = self.create_partitions(topic, 0, None, TopicChange::default());
+            }
+        }
+    }
+
+    pub(in crate::world) fn add_partition(&mut self, new: &NewPartition) -> Result<(), Refusal> {
+        let NewPartition { id, ref state, settings } = *new;
+        let controller = self.world.active_controller().ok_or(Refusal::NoController)?;
+        self.world.check_registered(controller, &state.replicas)?;
+        let count = u16::try_from(self.world.registered_partitions(controller.id, id.topic).len()).unwrap_or(u16::MAX);
+        let is_active = |id: &&BrokerId| controller.image.brokers.get(*id).is_some_and(|it| it.is_active());
+        if id.index < count {
+            return Err(Refusal::NoFewerPartitions(count));
+        } else if id.index > count {
+            return Err(Refusal::NoSuchPartition(PartitionId { index: count, ..id }));
+        } else if let Some(fenced) = state.isr.iter().find(|id| state.leader.is_some() && !is_active(id)) {
+            return Err(Refusal::IsFenced(*fenced));
+        }
+        let stalled = Vec::from_iter(state.replicas.iter().filter(|id| is_active(id) && !state.isr.contains(id)));
+        let config = self.world.config_records(settings).into_iter().filter(|_| count == 0);
+        let (controller, records) = (controller.id, config.chain([MetadataRecord::Partition(state.clone())]));
+        self.on(id, |acting| {
+            acting.write_metadata(controller, records.collect());
+            for &broker in stalled.into_iter().filter(|_| state.leader.is_some()) {
+                acting.emit(ClusterEvent::ReplicaStalled { broker }.into());
+            }
+        });
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 
 use crate::command::Link;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId};
+use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId, TopicName};
 use crate::rules::produce_retry::retry_backoff_ms;
 use crate::state::MetadataRefresh;
 use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, PartitionView, Process, World};
@@ -49,6 +49,9 @@ impl Acting<'_> {
             }
         });
         self.send_parts(Endpoint::Broker(id), request.from, parts);
+        if self.world.can_auto_create_topics(id) {
+            self.create_missing_topics(self.world.requested_topics(request.from));
+        }
     }
 
     /// The client takes what is not older than what it knows. If nobody leads, or only who is gone, it asks another
@@ -109,6 +112,19 @@ impl World {
         !self.is_down(id.into()) && self.brokers.get(&id).is_some_and(|broker| broker.duties.caught_up)
     }
 
+    /// The topics that a client's `Metadata` request names, for which the released [`Body`] has no room.
+    fn requested_topics(&self, client: Endpoint) -> Vec<TopicName> {
+        match client {
+            Endpoint::Producer(id) => self.topics_in_use(id),
+            Endpoint::Consumer(id) => {
+                let subscriber =
+                    self.consumers.get(&id).filter(|it| it.settings.member.is_none_or(|it| !it.every_topic));
+                Vec::from_iter(subscriber.map(|it| it.topic()))
+            }
+            Endpoint::Broker(_) | Endpoint::Controller(_) => Vec::new(),
+        }
+    }
+
     /// A broker that would answer this client now.
     pub(in crate::world) fn reachable_broker(&self, client: Endpoint) -> Option<BrokerId> {
         let is_up = |link: Link| !self.network.cut.contains_key(&link) && !self.network.held.contains_key(&link);
@@ -126,7 +142,8 @@ impl World {
         let in_turn = all().filter(|id| *id >= known.next).chain(all().filter(|id| *id < known.next));
         let fit: Vec<BrokerId> = in_turn.filter(|id| self.accepts_connections(*id)).collect();
         let other = fit.iter().copied().find(|id| Some(*id) != doubted);
-        other.or_else(|| fit.first().copied()).unwrap_or(known.next)
+        let next = || self.topic.config.broker.ids().find(|id| *id >= known.next);
+        other.or_else(|| fit.first().copied()).or_else(next).unwrap_or(known.next)
     }
 
     /// How old a client lets its metadata grow.

@@ -31,6 +31,16 @@ impl World {
             && self.producer_views(id).all(|view| view.partition.topic != topic)
     }
 
+    /// The topics that a producer keeps in its metadata, or is waiting for.
+    pub(in crate::world) fn topics_in_use(&self, id: ProducerIndex) -> Vec<TopicName> {
+        let used = self.client_metadata.get(&id.into()).into_iter().flat_map(|it| it.used_topics());
+        let awaited = self.producers.get(&id).and_then(|producer| match producer.blocked_send()?.on {
+            BlockedOn::Metadata(to) => Some(to.topic),
+            BlockedOn::Memory { .. } => None,
+        });
+        used.filter(|topic| !self.has_forgotten_topic(id, *topic)).chain(awaited).collect()
+    }
+
     /// The partitions of a topic that are in a producer's metadata.
     #[doc(hidden)]
     pub fn known_partitions(&self, id: ProducerIndex, topic: TopicName) -> Vec<PartitionId> {

@@ -6,6 +6,7 @@ use crate::client::admin::{
     TOPIC_DEFAULTS, config_defaults, is_dynamic,
 };
 use crate::client::{Errors, NodeId};
+use crate::command::BrokerConfig;
 use crate::ids::{BrokerId, TopicName};
 use crate::settings::{SETTINGS, Scope};
 use crate::state::{Known, TopicId};
@@ -118,6 +119,7 @@ impl World {
             numbers.into_iter().map(|(name, value)| (name.into(), value.to_string())).collect();
         let changed = defaults.difference(TopicConfig::default()).into_iter();
         static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
+        static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation.0).to_string());
         static_broker.retain(|name, value| broker_default(name) != Some(value));
         // With ELR, the first controller copies the minimum into the dynamic defaults.
         let minimum = ("min.insync.replicas".to_owned(), defaults.replication.min_in_sync.to_string());

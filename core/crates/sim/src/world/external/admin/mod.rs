@@ -59,7 +59,7 @@ impl World {
     }
 
     /// The active controller, if this broker can reach it and it can reach a majority.
-    fn reachable_controller(&self, broker: BrokerId) -> Option<ControllerId> {
+    pub(in crate::world) fn reachable_controller(&self, broker: BrokerId) -> Option<ControllerId> {
         let active = self.active_controller()?.id;
         let voters = self.controllers.keys().filter(|voter| self.can_reach(active.into(), (**voter).into()));
         (self.can_reach(broker.into(), active.into()) && 2 * voters.count() > self.controllers.len()).then_some(active)

@@ -213,8 +213,7 @@ impl Acting<'_> {
 
     /// As in Kafka, the response doesn't wait: the client finds the topic when it asks again.
     pub(in crate::world::external) fn auto_create_topics(&mut self, channel: Channel, request: &MetadataRequest) {
-        let is_enabled = request.allow_auto_topic_creation && self.world.infers_topics;
-        if !is_enabled || self.world.reachable_controller(channel.broker).is_none() {
+        if !request.allow_auto_topic_creation || !self.world.can_auto_create_topics(channel.broker) {
             return;
         }
         for topic in request.topics.iter().flatten() {
