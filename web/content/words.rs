@@ -315,6 +315,8 @@ pub(crate) mod space_time {
 pub(crate) mod metrics {
     pub(crate) const NAME: &str = "Metric";
     pub(crate) const TOTAL: &str = "Now";
+    pub(crate) const RATE: &str = "Rate";
+    pub(crate) const COUNT: &str = "Each process counts from its own start. The rate covers the last 10 s.";
     pub(crate) const EACH: &str = "Reported by";
     pub(crate) const PLOT: &str = "The metric over time. Arrow keys move between changes";
     pub(crate) const SOURCE: &str = "In Kafka: ";

@@ -1,9 +1,12 @@
 //! Kafka's metrics at moments of a run in which things go wrong.
 
 use expect_test::{Expect, expect};
+use kafka_lab::cluster::LiveCluster;
 use kafka_lab::command::Script;
-use kafka_lab::metrics::{METRICS, Meter, Metric, series};
+use kafka_lab::ids::Tick;
+use kafka_lab::metrics::{METRICS, Meter, Metric, Rates, series};
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::scenario::Scenario;
 
 /// A follower falls behind and is taken out, comes back; then the leader dies.
 const SCRIPT: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\n\
@@ -154,4 +157,28 @@ fn each_metric_has_one_line() {
     metrics.sort_unstable();
     metrics.dedup();
     assert_eq!(metrics.len(), METRICS.len());
+}
+
+#[test]
+fn an_excerpt_has_the_counts_of_the_whole_run_and_their_rates() {
+    let script = "version 4\ncluster brokers=2 unclean.leader.election.enable=true\ntopic a replication.factor=2\n\
+        wait 1s\nproducer p1\ntraffic p1 rate=5\nstop 2\nwait 5s\ncrash 1\nstart 2\nwait 68s";
+    let scenario = Scenario::parse(script).scenario;
+    let (whole, mut live) = (scenario.play(), LiveCluster::start(&scenario, None));
+    live.seek(Tick(74_000));
+    let mut recorder = live.recorder(Tick(59_000));
+    recorder.advance(live.now());
+    let (start, (run, _)) = (recorder.meter().clone(), recorder.finish());
+    let (meter, expected) = (start.clone().after(&run, run.len()), Meter::at(&whole, whole.len()));
+    let rates = Rates::at(start, &run, run.len());
+    for known in METRICS {
+        let readings = known.metric.read(run.end(), &meter);
+        assert_eq!(readings, known.metric.read(whole.end(), &expected), "{}", known.name);
+        let rate = rates.tenths(&known, &readings);
+        match known.metric {
+            Metric::MessagesIn => assert_eq!(rate, Some(50)),
+            Metric::UncleanLeaderElections => assert_eq!((readings[0].value, rate), (1, Some(0))),
+            _ => assert_eq!(rate.is_some(), known.name.ends_with("PerSec")),
+        }
+    }
 }

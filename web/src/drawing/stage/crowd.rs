@@ -149,8 +149,10 @@ impl Crowd {
         let move_of = |shape: &Shape| places.get(shape.key.as_str()).map(|place| &moves[*place]);
         let mut cast = Vec::with_capacity(after.len());
         let leaving = before.iter().filter(|shape| move_of(shape).is_some_and(|moved| moved.fade == Fade::Out));
-        let drawn =
-            after.iter().chain(leaving).filter(|shape| shape.plane == Plane::Scrolled && shape.key != TOO_FAINT);
+        let drawn = after
+            .iter()
+            .chain(leaving)
+            .filter(|shape| shape.plane == Plane::Scrolled && !shape.key.starts_with(TOO_FAINT));
         for shape in drawn {
             let (from, fade) = move_of(shape).map_or((shape.at, Fade::Stays), |moved| (moved.from, moved.fade));
             let how = match self.sprite(shape, plane)? {

@@ -11,6 +11,7 @@ mod clients;
 mod fit;
 mod group;
 mod metrics;
+mod rulers;
 
 use std::ops::Range;
 
@@ -102,7 +103,8 @@ pub struct Layout {
     /// The offsets near what can be seen; others need not be drawn.
     pub visible: Range<i64>,
     pub metadata: Option<Bounds>,
-    pub ruler_y: f64,
+    /// If each partition has its own ruler, a layout for each that has only its log.
+    own_rulers: Option<Vec<Layout>>,
     pub tapes: Vec<TapeRow>,
     pub groups: Vec<GroupPlace>,
     pub bodies: Vec<Body>,
@@ -139,7 +141,7 @@ impl Layout {
         let mut layout = Layout {
             names: frame.names.clone(),
             size,
-            metrics: Metrics::of(size),
+            metrics: Metrics::of(size).fitted(frame),
             width_px: view.width_px / fit.scale(),
             fit,
             height_px: 0.0,
@@ -150,7 +152,7 @@ impl Layout {
             is_beside: frame.ruler.is_some(),
             visible: 0..live_end.0,
             metadata: None,
-            ruler_y: 0.0,
+            own_rulers: (frame.picture.fits_records && frame.has_lanes() && view.answer.is_none()).then(Vec::new),
             tapes: Vec::new(),
             groups: Vec::new(),
             bodies: Vec::new(),
@@ -178,6 +180,7 @@ impl Layout {
         } else {
             layout.stack(frame, &members, spare_px);
         }
+        layout.split_rulers(frame);
         layout
     }
 
@@ -219,7 +222,7 @@ impl Layout {
         let label = if words > 0.0 { words + LOG_END_WORDS_X + 5.0 } else { LOG_END_BRACKET_PX };
         let flag = frame.tapes.iter().filter(knows(Term::HighWatermark)).map(|tape| {
             let behind = self.x_from_offset(self.live_end) - self.x_from_offset(tape.high_watermark);
-            marks::flag_width(&self.flag_words(tape)) + 3.0 - behind
+            marks::flag_width(&self.flag_words(tape)) + 3.0 - if self.own_rulers.is_some() { 0.0 } else { behind }
         });
         let tail = flag.fold(label, f64::max).max(self.reader_tail_px(frame));
         (tail + self.metrics.lane).max(self.answer_tail_px(frame))

@@ -7,6 +7,7 @@ use kafka_lab::frame::{Frame, Terms};
 use kafka_lab::ideas::{Context, Illustrate};
 use kafka_lab::ids::PartitionId;
 use kafka_lab::timeline::{Run, Walk};
+use kafka_lab::words::Sentence;
 use kafka_lab::world::World;
 
 use super::beat::{Beat, Moment};
@@ -75,6 +76,15 @@ impl Reel {
         frame_at: impl Fn(Moment, Option<PartitionId>) -> Frame + Send + Sync + 'static,
     ) -> Self {
         Reel { beats: beats.into(), frame_at: Arc::new(frame_at), place_at: None, source: None }
+    }
+
+    /// Replaces the caption of one moment.
+    pub(crate) fn set_caption(&mut self, at: Moment, caption: Sentence) {
+        let frame_at = Arc::clone(&self.frame_at);
+        self.frame_at = Arc::new(move |moment, unfolded| {
+            let frame = frame_at(moment, unfolded);
+            if moment == at { Frame { caption: caption.clone(), ..frame } } else { frame }
+        });
     }
 
     /// The moment after the last event.

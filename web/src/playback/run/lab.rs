@@ -75,6 +75,8 @@ pub struct Lab {
     pub(crate) wanted: RwSignal<u32>,
     /// The group whose lanes replace the usual picture.
     group: Option<GroupIndex>,
+    /// The event of the original run that it was opened to explain, and what went wrong there.
+    finding: StoredValue<Option<(EventId, Sentence)>>,
     pacing: StoredValue<Pacing>,
     /// The id of the myth that was played last.
     pub(crate) myth: RwSignal<String>,
@@ -108,6 +110,7 @@ impl Lab {
             has_acts_at_hand: RwSignal::new(false),
             wanted: RwSignal::new(0),
             group: None,
+            finding: StoredValue::new(None),
             pacing: StoredValue::new(Pacing::default()),
             myth: RwSignal::new(String::new()),
         };
@@ -373,6 +376,9 @@ impl Lab {
         let mut reel = reel_of(run, self.group);
         if branch == Timeline::TRUNK {
             reel.beats = self.pacing.read_value().apply(&reel.beats, run);
+            if let Some((id, text)) = self.finding.get_value() {
+                reel.set_caption(Moment(id.0 as usize + 1), text);
+            }
         } else if let Some(picture) = untrack(|| self.playback.picture().filter(|_| self.playback.shows_cluster()))
             && (picture.is_recorded || untrack(|| self.can_undo()))
         {

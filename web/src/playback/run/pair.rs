@@ -3,11 +3,12 @@
 use std::cell::{Cell, RefCell};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use kafka_lab::frame::{Frame, FrameDifference, beside, on_stage};
+use kafka_lab::frame::{Frame, FrameDifference, beside};
 use kafka_lab::timeline::{Pair, Run, Side};
 use leptos::prelude::*;
 
 use super::lab::Lab;
+use super::reel::frame_of;
 use crate::drawing::sentence::seconds;
 use crate::platform::words::compare as words;
 use crate::playback::player::{Beat, Moment, Playback, Reel};
@@ -51,8 +52,10 @@ impl Frames {
     }
 
     fn at(&self, steps: usize) -> Both {
-        let [left, right] = [Side::Left, Side::Right]
-            .map(|side| on_stage(&self.pair.run(side).world_at(self.pair.moment(side, steps)), None));
+        let [left, right] = [Side::Left, Side::Right].map(|side| {
+            let run = self.pair.run(side);
+            frame_of(run, &run.world_at(self.pair.moment(side, steps)), None)
+        });
         let (left, right, differences) = beside(left, right);
         Both { left, right, differences: differences.into() }
     }

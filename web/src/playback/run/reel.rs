@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use kafka_lab::frame::{of_group, on_stage};
-use kafka_lab::ids::GroupIndex;
+use kafka_lab::frame::{Frame, of_group, on_stage};
+use kafka_lab::ids::{GroupIndex, PartitionId};
 use kafka_lab::timeline::Run;
+use kafka_lab::world::World;
 
 use crate::playback::player::reel::Source;
 use crate::playback::player::{Beat, Reel};
@@ -17,11 +18,18 @@ pub(crate) fn reel_of(run: &Arc<Run>, group: Option<GroupIndex>) -> Reel {
     let mut reel = Reel::new(Beat::all(run), move |moment, unfolded| {
         worlds.with_world(moment, |world| {
             let lanes = group.filter(|_| unfolded.is_none()).and_then(|group| of_group(world, group));
-            lanes.unwrap_or_else(|| on_stage(world, unfolded))
+            lanes.unwrap_or_else(|| frame_of(&worlds.run, world, unfolded))
         })
     });
     reel.source = Some(source);
     reel
+}
+
+/// A frame that no step directs. The course's runs are whole and older than version 4, so they keep their one ruler.
+pub(super) fn frame_of(run: &Run, world: &World, unfolded: Option<PartitionId>) -> Frame {
+    let mut frame = on_stage(world, unfolded);
+    frame.picture.fits_records = run.is_excerpt() || world.infers_topics();
+    frame
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::metrics::{Known, METRICS, Meter, Point, Reading, series};
+use kafka_lab::metrics::{Known, METRICS, Meter, Point, Rates, Reading, series_from};
 use kafka_lab::timeline::BranchId;
 use kafka_lab::words;
 use leptos::prelude::*;
@@ -12,6 +12,7 @@ use web_sys::{Element, KeyboardEvent, MouseEvent};
 
 use crate::drawing::stage::element::number;
 use crate::platform::events::consume;
+use crate::platform::focus::focus_soon;
 use crate::platform::late::{Late, chunk};
 use crate::platform::words::metrics as say;
 use crate::playback::player::Moment;
@@ -48,6 +49,8 @@ struct Panel {
     lab: Lab,
     /// Which metric is plotted, by its place in the table.
     chosen: RwSignal<usize>,
+    /// What had been counted before the run's first event, if it is an excerpt.
+    start: Signal<Meter>,
     /// How far the run has been seen since the panel was opened.
     seen: Memo<(BranchId, usize)>,
     points: Memo<Arc<Vec<Point>>>,
@@ -59,14 +62,16 @@ impl Panel {
     fn new(lab: Lab) -> Self {
         let chosen = RwSignal::new(0);
         let seen = lab.use_furthest_moment();
-        let points = Memo::new(move |_| Arc::new(series(&lab.run(), METRICS[chosen.get()].metric)));
-        Panel { lab, chosen, seen, points, hovered: RwSignal::new(None) }
+        let earlier = use_context::<Meter>();
+        let start = Signal::derive(move || earlier.clone().filter(|_| lab.run().is_excerpt()).unwrap_or_default());
+        let points = Memo::new(move |_| Arc::new(series_from(start.get(), &lab.run(), METRICS[chosen.get()].metric)));
+        Panel { lab, chosen, start, seen, points, hovered: RwSignal::new(None) }
     }
 
     /// The metric at the moment that is shown: every process' reading.
     fn readings(self) -> Vec<(usize, Known, Vec<Reading>)> {
         let (run, world) = (self.lab.run(), self.lab.world());
-        let meter = Meter::at(&run, self.lab.playback.moment.get().0);
+        let meter = self.start.get().after(&run, self.lab.playback.moment.get().0);
         let rows = METRICS.into_iter().enumerate();
         let rows = rows.map(|(place, known)| (place, known, known.metric.read(&world, &meter)));
         rows.filter(|(_, _, readings)| !readings.is_empty()).collect()
@@ -92,13 +97,26 @@ impl Panel {
         WIDTH * moment.0 as f64 / self.lab.run().len().max(1) as f64
     }
 
+    /// The values at the top and the bottom of the plot.
+    fn range(self) -> [i64; 2] {
+        let (seen, points) = (self.seen.get().1, self.points.get());
+        let shown = points.iter().filter(|point| point.moment <= seen);
+        shown.fold([1, 0], |[most, least], point| [most.max(point.value), least.min(point.value)])
+    }
+
+    /// The times at the left, middle and right of the plot, on which events are evenly spaced.
+    fn times(self) -> [String; 3] {
+        let run = self.lab.run();
+        [0, run.len() / 2, run.len().saturating_sub(1)]
+            .map(|index| words::duration(run.event(index).map_or(0, |it| it.tick.0)))
+    }
+
     /// A step at each change, as far as the run has been seen.
     #[expect(clippy::cast_precision_loss, reason = "heights on a screen")]
     fn path(self, points: &[Point]) -> String {
         let seen = self.seen.get().1;
         let shown = || points.iter().filter(|point| point.moment <= seen);
-        let most = shown().map(|point| point.value).max().unwrap_or(0).max(1);
-        let least = shown().map(|point| point.value).min().unwrap_or(0).min(0);
+        let [most, least] = self.range();
         let room = HEIGHT - 2.0 * MARGIN;
         let y = |value: i64| HEIGHT - MARGIN - room * (value - least) as f64 / (most - least) as f64;
         let mut path = String::new();
@@ -149,7 +167,8 @@ impl Panel {
 /// Every metric at the moment that is shown.
 #[component]
 fn Table(panel: Panel) -> impl IntoView {
-    let row = move |(place, known, readings): (usize, Known, Vec<Reading>)| {
+    let row = move |(place, known, readings): (usize, Known, Vec<Reading>), rates: &Rates| {
+        let rate = rates.tenths(&known, &readings).map(|tenths| format!("{}.{}/s", tenths / 10, tenths % 10));
         let total = known.metric.total(&readings).to_string();
         let each = readings.iter().map(|reading| {
             let of = panel.lab.run().end().names().resolve(words::endpoint_name(reading.of));
@@ -157,14 +176,20 @@ fn Table(panel: Panel) -> impl IntoView {
         });
         view! {
             <tr>
-                <th scope="row">{choice_button("button-plain", short(&known), panel.chosen, place)}</th>
+                <th scope="row" on:click=|_| focus_soon(".metric-slider")>
+                    {choice_button("button-plain", short(&known), panel.chosen, place)}
+                </th>
                 <td class="metric-total">{total}</td>
+                <td class="metric-rate">{rate}</td>
                 <td>{each.collect_view()}</td>
             </tr>
         }
     };
-    let rows = move || panel.readings().into_iter().map(row).collect_view();
-    let heads = [say::NAME, say::TOTAL, say::EACH].map(|label| view! { <th scope="col">{label}</th> });
+    let rows = move || {
+        let rates = Rates::at(panel.start.get(), &panel.lab.run(), panel.lab.playback.moment.get().0);
+        panel.readings().into_iter().map(|it| row(it, &rates)).collect_view()
+    };
+    let heads = [say::NAME, say::TOTAL, say::RATE, say::EACH].map(|label| view! { <th scope="col">{label}</th> });
     view! { <table class="metric-table"><thead><tr>{heads}</tr></thead><tbody>{move || rows()}</tbody></table> }
 }
 
@@ -185,6 +210,10 @@ fn Plotted(panel: Panel) -> impl IntoView {
         <div class="metric">
             <p><code>{move || known().name}</code> " " {move || known().attribute}</p>
             <p class="note">{move || known().says} {move || format!(" {}{}.", say::SOURCE, known().source)}</p>
+            <p class="note" hidden=move || known().attribute != "Count">{say::COUNT}</p>
+            <div class="metric-values" aria-hidden="true">
+                {move || labels(&panel.range().map(|value| value.to_string()))}
+            </div>
             <div class="metric-slider" role="slider" tabindex="0" aria-label=say::PLOT aria-valuemin="0"
                 aria-valuemax=move || panel.lab.run().len().to_string()
                 aria-valuenow=move || moment.get().0.to_string()
@@ -199,9 +228,14 @@ fn Plotted(panel: Panel) -> impl IntoView {
                     <path class="now" d=move || now()></path>
                 </svg>
             </div>
+            <div class="metric-times" aria-hidden="true">{move || labels(&panel.times())}</div>
             <p class="metric-said">{move || here()}</p>
         </div>
     }
+}
+
+fn labels(texts: &[String]) -> AnyView {
+    texts.iter().map(|text| view! { <span>{text.clone()}</span> }).collect_view().into_any()
 }
 
 /// Every change of the chosen metric, to be read.
@@ -222,5 +256,5 @@ fn InWords(panel: Panel) -> impl IntoView {
 /// "PurgatorySize Produce" for what is named at length below the plot.
 fn short(known: &Known) -> String {
     let Some((_, named)) = known.name.split_once("name=") else { return known.attribute.to_owned() };
-    named.replace(",delayedOperation=", " ")
+    named.replace(",delayedOperation=", " ") + if known.attribute == "Count" { " (count)" } else { "" }
 }

@@ -103,6 +103,7 @@ fn helps(lab: Lab, world: &World, remedy: Remedy) -> AnyView {
 #[component]
 fn Chain(lab: Lab, event: Arc<Event>) -> impl IntoView {
     let run = untrack(|| lab.run());
+    let finding = lab.finding_at(event.id).map(|text| view! { <li>{sentence(text)}</li> });
     let links = std::iter::successors(Some(event), |event| cause_of(&run, event));
     let links = links.take(LINKS_MOST).enumerate().map(|(place, event)| {
         let rests_on: Vec<Arc<Event>> = event.rests_on.iter().filter_map(|id| event_at(&run, *id).cloned()).collect();
@@ -118,7 +119,7 @@ fn Chain(lab: Lab, event: Arc<Event>) -> impl IntoView {
             </li>
         }
     });
-    view! { <ol class="chain">{links.collect_view()}</ol> }
+    view! { <ol class="chain">{finding}{links.collect_view()}</ol> }
 }
 
 /// An event's sentence; a click goes there.

@@ -16,7 +16,8 @@ use crate::widgets::stage_column::StageColumn;
 
 #[component]
 pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
-    let Excerpt { inspection, run, comparison } = excerpt;
+    let Excerpt { inspection, run, comparison, finding, meter } = excerpt;
+    provide_context(meter);
     let outcomes = comparison.as_ref().map(|&Comparison { counts: [without, with], counted_at, .. }| {
         view! {
             <ul class="live-outcomes">
@@ -40,8 +41,7 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
         Inspection::Partition(id) => lab.playback.unfolded.set(Some(id)),
         Inspection::Event(id, _, partition) => {
             lab.playback.unfolded.set(partition);
-            lab.choose(id);
-            lab.ask_why(id);
+            lab.explain(id, finding);
         }
     }
     focus_soon(".live-back");

@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
-use kafka_lab::cluster::Recorder;
+use kafka_lab::cluster::{LiveCluster, Recorder};
 use kafka_lab::ids::{EventId, GroupIndex, PartitionId, Tick};
+use kafka_lab::metrics::Meter;
 use kafka_lab::summary::Counts;
 use kafka_lab::timeline::Run;
+use kafka_lab::words::{FindingText, Noun, Sentence, duration};
 
 use super::session::Session;
 use super::simulation::Simulation;
@@ -38,6 +40,7 @@ pub(super) struct Replay {
     until: Tick,
     comparison: Option<PendingComparison>,
     played_ms: i64,
+    finding: Option<Sentence>,
 }
 
 /// Both clusters are played before they are recorded, because their terminals add to their scenarios on the way.
@@ -54,6 +57,10 @@ pub(super) struct Excerpt {
     pub inspection: Inspection,
     pub run: Arc<Run>,
     pub comparison: Option<Comparison>,
+    /// What went wrong at the inspected event, and why.
+    pub finding: Option<Sentence>,
+    /// The metrics' counts when the excerpt starts.
+    pub meter: Meter,
 }
 
 #[derive(Clone)]
@@ -69,7 +76,9 @@ impl Replay {
     pub(super) fn new(session: &Session, inspection: Inspection) -> Self {
         let live = session.live();
         let until = if let Inspection::Event(_, at, _) = inspection { at } else { live.now() };
-        let mut replay = Replay { inspection, recorders: Vec::new(), until, comparison: None, played_ms: 0 };
+        let finding =
+            if let Inspection::Event(id, _, partition) = inspection { finding(live, id, partition) } else { None };
+        let mut replay = Replay { inspection, finding, recorders: Vec::new(), until, comparison: None, played_ms: 0 };
         if inspection == Inspection::Comparison
             && let Some((clusters, changed_at)) = session.around_last_change()
         {
@@ -116,6 +125,7 @@ impl Replay {
     }
 
     pub(super) fn finish(mut self) -> Excerpt {
+        let meter = self.recorders[0].meter().clone();
         let (run, earlier) = self.recorders.remove(0).finish();
         if let Inspection::Event(id, ..) = &mut self.inspection {
             id.0 = id.0.saturating_sub(earlier as u32);
@@ -126,8 +136,20 @@ impl Replay {
             counts: pending.clusters.map(|cluster| cluster.live.summarizer().counts()),
             counted_at: pending.counted_at,
         });
-        Excerpt { inspection: self.inspection, run: Arc::new(run), comparison }
+        Excerpt { inspection: self.inspection, run: Arc::new(run), comparison, finding: self.finding, meter }
     }
+}
+
+fn finding(live: &LiveCluster, event: EventId, partition: Option<PartitionId>) -> Option<Sentence> {
+    let findings = live.summarizer().summary(live.world()).findings;
+    let finding = findings.iter().find(|it| it.event == event && it.partitions.first() == partition.as_ref())?;
+    let FindingText { label, text, settings, .. } = FindingText::new(finding, live.world().names());
+    Some(
+        Sentence::new()
+            .noun(Noun::Danger, label)
+            .say(format!(", as of {}: {text} ", duration(live.now().0)))
+            .noun(Noun::Data, settings.unwrap_or_default()),
+    )
 }
 
 pub(super) fn percent(start: Tick, now: Tick, end: Tick) -> i64 {

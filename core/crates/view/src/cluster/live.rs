@@ -10,6 +10,7 @@ use crate::command::{Command, Script};
 use crate::event::Event;
 use crate::fold::Fold;
 use crate::ids::Tick;
+use crate::metrics::Meter;
 use crate::scenario::{Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::summary::Summarizer;
@@ -37,17 +38,19 @@ pub struct LiveCluster {
 struct State {
     run: LiveRun,
     fold: Fold,
+    meter: Meter,
 }
 
 impl State {
     fn new(scenario: &mut Scenario, rules: Option<SharedRules>) -> Self {
-        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), fold: Fold::default() };
+        let mut state =
+            State { run: LiveRun::with_rules(scenario.seed, rules), fold: Fold::default(), meter: Meter::default() };
         state.playhead(scenario).play_to(Tick::ZERO);
         state
     }
 
     fn playhead<'a>(&'a mut self, scenario: &'a mut Scenario) -> Playhead<'a> {
-        Playhead { run: &mut self.run, scenario, fold: &mut self.fold }
+        Playhead { run: &mut self.run, scenario, fold: &mut self.fold, meter: &mut self.meter }
     }
 }
 
@@ -57,16 +60,21 @@ pub struct Playhead<'a> {
     pub run: &'a mut LiveRun,
     pub scenario: &'a mut Scenario,
     fold: &'a mut Fold,
+    meter: &'a mut Meter,
 }
 
 impl Playhead<'_> {
     pub fn play_to(&mut self, to: Tick) {
-        self.run.play_to(self.scenario, to, &mut |event| self.fold.push(event));
+        self.run.play_to(self.scenario, to, &mut |event| {
+            self.fold.push(event);
+            self.meter.note_counts(event);
+        });
     }
 
     /// A caller that plays the run itself must pass on every event.
     pub fn observe(&mut self, event: &Event) {
         self.fold.push(event);
+        self.meter.note_counts(event);
     }
 }
 
@@ -203,7 +211,8 @@ impl LiveCluster {
         let from_start = || LiveRun::with_rules(self.scenario.seed, self.world().rules().cloned());
         let mut run = checkpoint.map_or_else(from_start, |state| state.run.clone());
         run.arm_recording(&self.scenario, from);
-        Recorder { run, scenario: self.scenario.clone() }
+        let meter = checkpoint.map(|state| state.meter.clone()).unwrap_or_default();
+        Recorder { run, scenario: self.scenario.clone(), meter }
     }
 
     fn checkpoint_before(&self, at: Tick) -> Option<&State> {
@@ -261,6 +270,7 @@ fn is_kept(checkpoint: u64, current: u64, last: u64, sparseness: u64) -> bool {
 pub struct Recorder {
     run: LiveRun,
     scenario: Scenario,
+    meter: Meter,
 }
 
 impl Recorder {
@@ -270,7 +280,13 @@ impl Recorder {
     }
 
     pub fn advance(&mut self, to: Tick) {
-        self.run.play_to(&mut self.scenario, to, &mut |_| ());
+        self.run.play_to(&mut self.scenario, to, &mut |event| self.meter.note(event));
+    }
+
+    /// The metrics' counts from before the excerpt.
+    #[must_use]
+    pub fn meter(&self) -> &Meter {
+        &self.meter
     }
 
     /// The excerpt, and the number of events before it.

@@ -20,5 +20,5 @@ impl TapeId {
 #[cfg_attr(clippy, deprecated = "use `controller_lines_in`")]
 #[must_use]
 pub fn controller_lines(controller: &Controller) -> Vec<Sentence> {
-    controller_lines_in(controller, controller.image.topic)
+    controller_lines_in(controller, (controller.image.topic.unclean_elections.into(), 1))
 }

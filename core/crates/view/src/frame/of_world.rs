@@ -98,7 +98,7 @@ fn replicas(view: PartitionView<'_>, window: Window) -> Frame {
 
 fn actors(view: PartitionView<'_>) -> Vec<Actor> {
     let clients = clients(view, view.world.consumers.values());
-    clients.into_iter().chain(view.controllers().map(controller)).collect()
+    clients.into_iter().chain(view.controllers().map(|it| controller(view, it))).collect()
 }
 
 /// All producers, and these consumers.
@@ -293,11 +293,18 @@ fn reader(view: PartitionView<'_>, consumer: &Consumer) -> Actor {
     }
 }
 
-fn controller(controller: ControllerView<'_>) -> Actor {
+fn controller(view: PartitionView<'_>, controller: ControllerView<'_>) -> Actor {
     let id = Endpoint::Controller(controller.id);
+    // Without `t1`, the overview has no topic of its own.
+    let topics = if view.is_deleted() { view.world.user_topics() } else { vec![view.id.topic] };
+    let allows_unclean = |topic: &&TopicName| {
+        let first = view.world.partition(PartitionId { topic: **topic, index: 0 });
+        first.state.known.get(&id).is_some_and(|known| known.topic.unclean_elections)
+    };
+    let unclean = topics.iter().filter(allows_unclean).count();
     Actor {
         id,
-        lines: words::controller_lines_in(controller.node, controller.known.topic),
+        lines: words::controller_lines_in(controller.node, (unclean, topics.len())),
         pending: Vec::new(),
         table: None,
     }

@@ -36,6 +36,8 @@ pub struct Picture {
     pub connections: Vec<Link>,
     /// Logs that the step leaves out. They still count as replicas.
     pub hidden_logs: Vec<Tape>,
+    /// No lesson chose these records, so each partition gets its own ruler, and cells widen to fit their keys.
+    pub fits_records: bool,
 }
 
 impl Picture {

@@ -2,7 +2,7 @@
 
 use super::Metric;
 use crate::event::{ConsumerEvent, Event, EventKind};
-use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId};
+use crate::ids::{BrokerId, BrokerSet, Endpoint, MessageKind, Offset, PartitionId};
 use crate::state::first_partitions;
 use crate::timeline::{Moment, Run};
 use crate::world::{Body, ErrorCode, MetadataRecord};
@@ -11,7 +11,7 @@ use litemap::LiteMap;
 /// The counts of all meters, and the high watermarks that were told last.
 #[derive(Clone, Debug, Default)]
 pub struct Meter {
-    counts: LiteMap<(Metric, Endpoint), i64>,
+    pub(super) counts: LiteMap<(Metric, Endpoint), i64>,
     partitions: LiteMap<PartitionId, OfPartition>,
 }
 
@@ -32,9 +32,22 @@ impl Meter {
     /// After the first `moment` events of a run.
     #[must_use]
     pub fn at(run: &Run, moment: Moment) -> Meter {
-        let mut meter = Meter::default();
-        run.events().iter().take(moment).for_each(|event| meter.note(event));
-        meter
+        Meter::default().after(run, moment)
+    }
+
+    /// Like [`Meter::at`], for an excerpt that starts with these counts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn after(mut self, run: &Run, moment: Moment) -> Meter {
+        run.events().iter().take(moment).for_each(|event| self.note(event));
+        self
+    }
+
+    /// A cheaper [`Meter::note`], which skips the high watermarks that the next fetch would replace anyway.
+    pub(crate) fn note_counts(&mut self, event: &Event) {
+        if !matches!(event.kind, EventKind::MessageDelivered { .. }) {
+            self.note(event);
+        }
     }
 
     /// How often it has happened in this process.
@@ -79,7 +92,7 @@ impl Meter {
             EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.forget(Endpoint::Consumer(*consumer)),
             EventKind::ProducerEnded { producer, .. } => self.forget(Endpoint::Producer(*producer)),
             EventKind::Stopped { broker } => self.forget(Endpoint::Broker(*broker)),
-            EventKind::MessageSent { message, .. } => {
+            EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::ProduceResponse => {
                 message.parts().for_each(|(_, body)| self.sent(message.id.from, body));
             }
             EventKind::MessageDelivered { message } => {

@@ -5,9 +5,12 @@
 
 mod gauge;
 mod meter;
+mod rate;
 mod table;
 
 pub use meter::Meter;
+#[doc(hidden)]
+pub use rate::Rates;
 pub use table::{Known, METRICS};
 
 use crate::ids::{Endpoint, Tick};
@@ -88,7 +91,14 @@ impl Metric {
 /// How the metric goes over a run: its first value, and each that differs from the one before.
 #[must_use]
 pub fn series(run: &Run, metric: Metric) -> Vec<Point> {
-    let (mut world, mut meter) = (run.world_at(0), Meter::default());
+    series_from(Meter::default(), run, metric)
+}
+
+/// Like [`series`], for an excerpt that starts with these counts.
+#[doc(hidden)]
+#[must_use]
+pub fn series_from(mut meter: Meter, run: &Run, metric: Metric) -> Vec<Point> {
+    let mut world = run.world_at(0);
     let mut points: Vec<Point> = Vec::new();
     for (index, event) in run.events().iter().enumerate() {
         world.apply_event(event);

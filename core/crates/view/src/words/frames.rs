@@ -12,9 +12,7 @@ use crate::frame::{
 };
 use crate::ids::{Endpoint, Offset, PartitionId};
 use crate::state::Place;
-use crate::world::{
-    Consumer, Controller, Folded, PartitionView, Process, Producer, ProducerView, TopicSettings, World,
-};
+use crate::world::{Consumer, Controller, Folded, PartitionView, Process, Producer, ProducerView, World};
 use std::fmt::Write;
 
 /// What a producer holds and waits for.
@@ -78,7 +76,8 @@ fn belief(view: PartitionView<'_>, client: Endpoint) -> Option<Sentence> {
 }
 
 /// What a controller is, by which settings it elects if it does, and how much metadata there is.
-pub(crate) fn controller_lines_in(controller: &Controller, topic: TopicSettings) -> Vec<Sentence> {
+/// `unclean` is how many topics allow unclean elections, and out of how many.
+pub(crate) fn controller_lines_in(controller: &Controller, unclean: (usize, usize)) -> Vec<Sentence> {
     let say = Sentence::new();
     let role = match controller.process {
         Process::Frozen => say.noun(Noun::Danger, "frozen"),
@@ -89,9 +88,12 @@ pub(crate) fn controller_lines_in(controller: &Controller, topic: TopicSettings)
     };
     let decides = controller.process == Process::Up && controller.is_active();
     let epoch = decides.then(|| Sentence::new().say(format!("{CONTROLLER_EPOCH}{}", controller.voter.epoch)));
-    let unclean = decides.then(|| match topic.unclean_elections {
-        true => Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on")),
-        false => Sentence::new().say(format!("{UNCLEAN}off")),
+    let unclean = decides.then(|| match unclean {
+        (0, _) => Sentence::new().say(format!("{UNCLEAN}off")),
+        (some, all) if some < all => {
+            Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on in {some} of {all} topics"))
+        }
+        _ => Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on")),
     });
     let log = Sentence::new().say(format!("{METADATA}{}", records(controller.log.size())));
     [role].into_iter().chain(epoch).chain(unclean).chain([log]).collect()

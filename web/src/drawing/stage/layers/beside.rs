@@ -11,8 +11,8 @@ use crate::drawing::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point
 
 /// What is marked on the stage of one side.
 pub fn layer(differences: &[FrameDifference], side: Side, layout: &Layout) -> Vec<Shape> {
-    let drawn = differences.iter().filter(|difference| !is_crowded_out(difference, differences));
-    drawn.filter_map(|difference| draw(difference, side, layout)).collect()
+    let drawn: Vec<_> = differences.iter().filter(|difference| !is_crowded_out(difference, differences)).collect();
+    layout.per_ruler(&|layout| drawn.iter().filter_map(|difference| draw(difference, side, layout)).collect())
 }
 
 /// Where records differ, the ghosts of the log's own marks would lie on those very records.
@@ -28,7 +28,7 @@ fn draw(difference: &FrameDifference, side: Side, layout: &Layout) -> Option<Sha
     let key = |part: String| format!("beside/{}/{part}", tape_key(tape));
     let here_is = |left: bool, right: bool| if side == Side::Left { left } else { right };
     match difference {
-        FrameDifference::Cell { offset, left, right, .. } if layout.shows(*offset) => {
+        FrameDifference::Cell { offset, left, right, .. } if layout.shows(*offset) && *offset < layout.live_end => {
             let is_here = here_is(left.is_some(), right.is_some());
             Some(cell(key(offset.to_string()), is_here, layout.cell_bounds(row, *offset)))
         }

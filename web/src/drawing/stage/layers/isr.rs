@@ -13,6 +13,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let first = layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes());
     let (Some(set), Some(first)) = (in_sync_set(frame), first) else { return Vec::new() };
     let words = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
+    let words = frame.names.resolve(words);
     let (x, top) = (layout.metrics.margin * 0.4, first.bounds.y - 10.0);
     let reach = n(layout.metrics.margin - x);
     let mut shape = Shape::new("isr".into(), point(x, top), "isr").fixed();

@@ -1,7 +1,7 @@
 //! The metadata log: named records, and under them who has read how far.
 
 use kafka_lab::frame::{Frame, MetadataCell, MetadataView};
-use kafka_lab::ids::{Endpoint, Offset};
+use kafka_lab::ids::{Endpoint, Names, Offset};
 
 use crate::drawing::stage::layout::Layout;
 use crate::drawing::stage::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point, rect};
@@ -38,7 +38,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         let ring = rect(0.0, 0.0, WIDTH, HEIGHT);
         shapes.push(if is_highlighted(record) { cell.rect(ring, 3.0, "tone-accent tone-bar") } else { cell });
     }
-    shapes.extend(readers(view, shown, left, top + HEIGHT));
+    shapes.extend(readers(view, &frame.names, shown, left, top + HEIGHT));
     shapes
 }
 
@@ -78,7 +78,7 @@ fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
 }
 
 /// Under the last record that they have, who has come so far: brokers in the first line, controllers in the second.
-fn readers(view: &MetadataView, shown: &[MetadataCell], left: f64, top: f64) -> Vec<Shape> {
+fn readers(view: &MetadataView, names: &Names, shown: &[MetadataCell], left: f64, top: f64) -> Vec<Shape> {
     let first = shown.first().map_or(Offset::ZERO, |record| record.offset);
     let mut shapes = Vec::new();
     for (row, is_broker) in [(1, true), (2, false)] {
@@ -87,7 +87,7 @@ fn readers(view: &MetadataView, shown: &[MetadataCell], left: f64, top: f64) -> 
         for (place, record) in (0_u8..).zip(shown) {
             let has_all_to = |at: Offset| at == record.offset.plus(1) || record.offset == first && at <= first;
             let here = view.readers.iter().filter(|(end, at)| of_kind(end) && has_all_to(*at));
-            let here: Vec<String> = here.map(|(end, _)| end.to_string()).collect();
+            let here: Vec<String> = here.map(|(end, _)| names.resolve(end)).collect();
             if here.is_empty() {
                 continue;
             }

@@ -43,16 +43,7 @@ pub const STANDARD: &[Layer] = &[
     bodies::subject,
     bodies::badges,
     verdicts::layer,
-    ruler::layer,
-    ruler::margin,
-    epochs::layer,
-    batches::layer,
-    cells::layer,
-    compaction::layer,
-    parted::layer,
-    annotations::layer,
-    readers::layer,
-    marks::layer,
+    logs,
     bodies::contents,
     isr::layer,
     readers_over_time::layer,
@@ -61,6 +52,23 @@ pub const STANDARD: &[Layer] = &[
     wires::layer,
     messages::layer,
 ];
+
+/// Everything that is placed by its offset.
+fn logs(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    const LAYERS: [Layer; 10] = [
+        ruler::layer,
+        ruler::margin,
+        epochs::layer,
+        batches::layer,
+        cells::layer,
+        compaction::layer,
+        parted::layer,
+        annotations::layer,
+        readers::layer,
+        marks::layer,
+    ];
+    layout.per_ruler(&|layout| LAYERS.iter().flat_map(|layer| layer(frame, layout)).collect())
+}
 
 /// All shapes of a frame, back to front.
 #[must_use]

@@ -1,9 +1,9 @@
-//! The ruler: one axis of offsets for all tapes, and a faint column line at each.
+//! The ruler: an axis of offsets for a layout's tapes, and a faint column line at each.
 
 use kafka_lab::frame::Frame;
 use kafka_lab::ids::Offset;
 
-use super::n;
+use super::{n, tape_key};
 use crate::drawing::stage::layout::Layout;
 use crate::drawing::stage::shape::{Anchor, Line, Shape, TextStyle, point};
 use crate::drawing::stage::text;
@@ -16,8 +16,16 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         return Vec::new();
     }
     let mut shapes = vec![columns(frame, layout)];
-    shapes.extend(numbers(layout));
+    shapes.extend(numbers(frame, layout));
     shapes
+}
+
+/// Keeps the shapes of several rulers apart.
+fn key(frame: &Frame, layout: &Layout, name: &str) -> String {
+    match &layout.tapes[..] {
+        [row] if frame.tapes.len() > 1 => format!("{name}/{}", tape_key(&row.id)),
+        _ => name.to_owned(),
+    }
 }
 
 fn drawn_offsets(layout: &Layout) -> impl Iterator<Item = Offset> {
@@ -32,18 +40,18 @@ fn columns(frame: &Frame, layout: &Layout) -> Shape {
         let line = format!("{}V{}", n(row.cell_top), n(row.cell_bottom));
         d.extend(drawn_offsets(layout).map(|offset| format!("M{} {line}", n(layout.border_x(offset)))));
     }
-    Shape::new("columns".to_owned(), point(0.0, 0.0), "ruler").path(d, "column-line")
+    Shape::new(key(frame, layout, "columns"), point(0.0, 0.0), "ruler").path(d, "column-line")
 }
 
 /// Every offset has its number, or every second, fifth, tenth when they are too long for a column.
-fn numbers(layout: &Layout) -> Vec<Shape> {
+fn numbers(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let every = label_step(layout);
-    let baseline = layout.ruler_y + layout.metrics.ruler - BASELINE_UP;
+    let baseline = layout.tapes.first().map_or(0.0, |row| row.flag_top) - BASELINE_UP;
     drawn_offsets(layout)
         .filter(|offset| offset.0.rem_euclid(every) == 0)
         .map(|offset| {
             let at = point(layout.x_from_offset(offset) + layout.metrics.cell_width / 2.0, baseline);
-            Shape::new(format!("offset/{offset}"), at, "ruler").text(Line {
+            Shape::new(key(frame, layout, &format!("offset/{offset}")), at, "ruler").text(Line {
                 at: point(0.0, 0.0),
                 anchor: Anchor::Middle,
                 style: TextStyle::Small,
@@ -64,8 +72,10 @@ fn label_step(layout: &Layout) -> i64 {
 
 /// An arrow beside each log that continues to the left.
 pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    let rows = layout.rows(frame).filter(|(tape, _)| layout.scroll_px > 0.0 && !tape.cells.is_empty());
+    let hides_start =
+        layout.x_from_offset(Offset(layout.visible.start)) - layout.metrics.tape_x + 0.01 < layout.scroll_px;
+    let rows = layout.rows(frame).filter(|(tape, _)| hides_start && !tape.cells.is_empty());
     let d: String =
         rows.map(|(_, row)| format!("M{} {}l5 -5v10z", n(layout.metrics.tape_x - 8.5), n(row.middle()))).collect();
-    vec![Shape::new("earlier".to_owned(), point(0.0, 0.0), "ruler").fixed().path(d, "ruler-number")]
+    vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(d, "ruler-number")]
 }

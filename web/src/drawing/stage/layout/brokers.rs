@@ -74,14 +74,13 @@ impl Layout {
         self.height_px += y;
     }
 
-    /// Gives a log only the rows that it needs, and returns its bottom. The first log also has the ruler.
+    /// Gives a log only the rows that it needs, and returns its bottom. The first log has the shared ruler.
     pub(super) fn stack_log(&mut self, frame: &Frame, tape: &Tape, top: f64) -> f64 {
         let metrics = self.metrics;
         let is_file = matches!(tape.id, TapeId::File(_));
         let when = |is_needed: bool, height: f64| if is_needed || is_file { height } else { 0.0 };
         let mut flag_top = top;
-        if self.tapes.is_empty() {
-            self.ruler_y = top;
+        if self.tapes.is_empty() || self.own_rulers.is_some() {
             flag_top += metrics.ruler;
         }
         let is_elsewhere = tape.standing.as_ref().is_some_and(|at| at.membership == Membership::NoReplica);

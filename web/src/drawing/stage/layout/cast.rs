@@ -92,7 +92,7 @@ impl<'a> Member<'a> {
         let health = frame.picture.unhealthy.iter().find(|(id, _)| *id == node).map_or(Health::Up, |(_, is)| *is);
         let mut lines = self.replica().map(standing_lines).unwrap_or_default();
         lines.extend(actor.iter().flat_map(|actor| actor.lines.iter().cloned()));
-        self.notes = lines.iter().map(|line| (line.to_string(), note_class(line))).collect();
+        self.notes = lines.iter().map(|line| (frame.names.resolve(line), note_class(line))).collect();
         let state = match health {
             Health::Up => None,
             Health::Frozen => Some("frozen"),

@@ -1,5 +1,10 @@
 //! The sizes that a picture is drawn with, before it is scaled.
 
+use kafka_lab::frame::{Frame, TapeId};
+
+use crate::drawing::stage::shape::TextStyle;
+use crate::drawing::stage::text::width_px;
+
 /// Chosen by the stage's own width.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SizeClass {
@@ -38,6 +43,17 @@ pub struct Metrics {
 }
 
 impl Metrics {
+    /// Widens cells to the frame's longest key, up to three times, if the frame asks for it.
+    pub(super) fn fitted(self, frame: &Frame) -> Self {
+        const PADDING: f64 = 14.0;
+        let is_internal = |id: &TapeId| matches!(id, TapeId::Partition(partition) if partition.topic.is_internal());
+        let tapes = frame.tapes.iter().filter(|tape| frame.picture.fits_records && !is_internal(&tape.id));
+        let keys = tapes.flat_map(|tape| &tape.cells).filter_map(|cell| cell.key.as_deref());
+        let needed = keys.map(|key| width_px(key, TextStyle::Small).ceil() + PADDING).fold(self.cell_width, f64::max);
+        let cell_width = needed.min(3.0 * self.cell_width);
+        Metrics { cell_width, pitch: self.pitch - self.cell_width + cell_width, ..self }
+    }
+
     pub(super) fn of(size: SizeClass) -> Self {
         match size {
             SizeClass::Wide => Metrics {

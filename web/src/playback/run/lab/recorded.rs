@@ -2,14 +2,28 @@
 
 use std::sync::Arc;
 
-use kafka_lab::ids::GroupIndex;
+use kafka_lab::ids::{EventId, GroupIndex};
 use kafka_lab::timeline::{BranchId, Run, Timeline};
+use kafka_lab::words::Sentence;
 use leptos::prelude::*;
 
 use super::Lab;
 use crate::playback::player::Moment;
 
 impl Lab {
+    /// Goes to an event and asks why it happened. The finding is its caption, and heads its chain of causes.
+    pub(crate) fn explain(self, id: EventId, finding: Option<Sentence>) {
+        self.finding.set_value(finding.map(|text| (id, text)));
+        self.show(Timeline::TRUNK, Moment::START);
+        self.choose(id);
+        self.ask_why(id);
+    }
+
+    pub(crate) fn finding_at(self, id: EventId) -> Option<Sentence> {
+        let (at, text) = self.finding.get_value()?;
+        (at == id && self.branch.get_untracked() == Timeline::TRUNK).then_some(text)
+    }
+
     /// Shows a run beside the lesson, at its start.
     pub(crate) fn open_run(self, run: Arc<Run>) -> BranchId {
         self.leave_lesson();
