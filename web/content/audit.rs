@@ -3,9 +3,12 @@
 use kafka_lab::words::count;
 
 pub(crate) const HEADING: &str = "Audit your cluster";
-pub(crate) const LEAD: &str = "Find the risks in a real configuration, and watch a simulation of what each can cost.";
+pub(crate) const LEAD: &str = "Find the risks in a real configuration, and watch a simulation of what each can cost. \
+                               With a list of its partitions, you can also run the cluster in the sandbox.";
 pub(crate) const NEEDS_SCRIPT: &str = "The audit runs in your browser, so it needs JavaScript.";
 pub(super) const WATCH: &str = "Watch it happen";
+pub(super) const REHEARSE: &str = "Run this cluster in the sandbox";
+pub(super) const REHEARSAL_IS_A_LINK: &str = "Its topics and their settings become part of the page's address.";
 pub(super) const BACK: &str = "Back to the findings";
 pub(super) const PASTE_LABEL: &str = "Paste or drop one cluster's settings: the output of kafka-topics.sh --describe \
                                       or kcat -L, properties, client logs, or Strimzi, Kubernetes, Compose, Helm, \

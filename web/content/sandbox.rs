@@ -47,6 +47,7 @@ pub(crate) const STARTS: [Start; 6] = [
 pub(crate) const LEAD: &str =
     "A running Kafka cluster of your own. Grow it, break it, then rewind to see what happened.";
 pub(super) const START_FROM: &str = "Start over";
+pub(super) const OWN_CLUSTER: &str = "Paste your own cluster";
 pub(super) const OWN_SCRIPT: &str = "Write your own script";
 pub(super) const OPEN_RECORDING: &str = "Open a recording of real clients";
 pub(super) const HINT: &str = "Select anything to change it, or to crash it.";

@@ -7,6 +7,7 @@ use kafka_lab::design::Replay;
 use kafka_lab::event::EventKind;
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::client::NodeIds;
 use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
@@ -26,19 +27,28 @@ pub(crate) fn AttackReplay(
     title: String,
     replay: Replay,
     cause: Option<String>,
+    /// The ids to show for brokers 1, 2, 3…
+    #[prop(optional_no_strip)]
+    node_ids: Option<NodeIds>,
+    /// What the sandbox opens instead of this run.
+    #[prop(optional_no_strip)]
+    cluster: Option<Route>,
     back: &'static str,
     on_close: Callback<()>,
 ) -> impl IntoView {
     close_on_back(move || on_close.run(()));
     let Replay { script, steps } = replay;
-    let script = Scenario::parse(&script).scenario;
+    let script =
+        node_ids.map_or_else(|| Scenario::parse(&script).scenario, |ids| Scenario::parse_renumbered(&script, ids));
     let (run, sides) = (script.play(), vec![Side::new("", &script)]);
     let records = Some(received(&run)).filter(|records| (1..=RECEIVED_MAX).contains(&records.len()));
     window().scroll_to_with_x_and_y(0.0, 0.0);
     focus_soon(".canvas-watch h2");
     let sandbox = use_context::<Frame>().is_none().then(|| {
-        let query = Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]);
-        view! { <a class="button" href=Route::Sandbox { query }.to_string()>{words::SANDBOX}</a> }
+        let query = || Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]);
+        let (label, route) =
+            cluster.map_or_else(|| (words::SANDBOX, Route::Sandbox { query: query() }), |it| (words::CLUSTER, it));
+        view! { <a class="button" href=route.to_string()>{label}</a> }
     });
     view! {
         <div class="canvas-watch">

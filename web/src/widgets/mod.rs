@@ -25,6 +25,7 @@ pub(crate) mod not_found;
 pub(crate) mod overlay;
 pub(crate) mod present;
 pub(crate) mod sandbox;
+pub(crate) mod script_notes;
 pub(crate) mod scroll;
 pub(crate) mod share;
 pub(crate) mod shortcut;

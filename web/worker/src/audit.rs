@@ -65,5 +65,5 @@ fn summarise(audit: &Audit) -> AuditResult {
         let isr = audit.isr_snapshot(&topic.design.topic.name);
         AuditedTopic { isr, design: topic.design.to_string(), name: topic.design.topic.name, assumed: topic.assumed }
     });
-    AuditResult { topics: topics.collect(), places, report }
+    AuditResult { topics: topics.collect(), places, report, rehearsal: audit.rehearsal() }
 }

@@ -1,6 +1,6 @@
 //! What the page and its worker say to each other. Both are built from this file.
 
-use kafka_lab::audit::{Options, Report};
+use kafka_lab::audit::{Options, Rehearsal, Report};
 use kafka_lab::design::IsrSnapshot;
 use kafka_lab::inspect::{DataFolder, FolderGiven};
 use serde::{Deserialize, Serialize};
@@ -114,6 +114,7 @@ pub(crate) struct AuditResult {
     /// For each finding, the lines that say where it is set.
     pub(crate) places: Vec<Vec<String>>,
     pub(crate) topics: Vec<AuditedTopic>,
+    pub(crate) rehearsal: Option<Rehearsal>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

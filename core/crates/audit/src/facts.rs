@@ -141,6 +141,8 @@ pub(super) fn same_values(left: &Settings, right: &Settings) -> bool {
 pub(super) struct Settings {
     values: BTreeMap<&'static str, Fact>,
     pub slots: Slots,
+    /// A topic's numeric settings that the simulator has, but no rule judges.
+    pub unjudged: BTreeMap<&'static str, String>,
 }
 
 /// Where each setting would be added if it isn't set.
@@ -174,7 +176,7 @@ impl DerefMut for Settings {
 
 impl FromIterator<(&'static str, Fact)> for Settings {
     fn from_iter<I: IntoIterator<Item = (&'static str, Fact)>>(values: I) -> Settings {
-        Settings { values: values.into_iter().collect(), slots: Slots::new() }
+        Settings { values: values.into_iter().collect(), ..Settings::default() }
     }
 }
 
@@ -242,12 +244,14 @@ pub(super) struct TopicFacts {
     pub partitions: BTreeMap<u32, Partition>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(super) struct Partition {
-    pub has_leader: bool,
+    pub leader: Option<u32>,
     /// Without observers, and without those that a reassignment is still adding. Never empty.
     pub replicas: Vec<u32>,
     pub isr: Vec<u32>,
+    pub elr: Vec<u32>,
+    pub last_known_elr: Vec<u32>,
     pub is_moving: bool,
     pub place: Place,
 }

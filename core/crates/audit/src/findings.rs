@@ -7,6 +7,7 @@ use crate::assemble::Model;
 use crate::design::{IsrSnapshot, Verdict};
 use crate::fix::{self, FixAction, FixStep, Plan};
 use crate::proof::Prover;
+use crate::rehearsal::Rehearsal;
 use crate::rules::{self, Rule, Violation};
 use crate::subject::{JUDGED, Kind, Subject};
 use crate::{Basis, Cluster, Message, Options, Proof, Report, Risk, Severity, Source, coverage, hazards, listed};
@@ -103,6 +104,13 @@ impl Audit {
     #[must_use]
     pub fn isr_snapshot(&self, topic: &str) -> Option<IsrSnapshot> {
         self.model.listings.get(topic)?.snapshot.clone()
+    }
+
+    /// The cluster as a script, if the input lists any of its partitions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rehearsal(&self) -> Option<Rehearsal> {
+        Rehearsal::new(&self.model)
     }
 
     /// The findings that have been proved so far, worst first.

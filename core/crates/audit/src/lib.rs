@@ -17,6 +17,7 @@ mod note;
 mod options;
 mod platform;
 mod proof;
+mod rehearsal;
 mod report;
 mod rules;
 mod site;
@@ -33,6 +34,8 @@ pub use note::Note;
 #[doc(hidden)]
 pub use note::listed;
 pub use options::{Client, Options, Provider, Version};
+#[doc(hidden)]
+pub use rehearsal::Rehearsal;
 pub use report::{Basis, Evidence, Location, Message, Proof, Report, Risk, Severity};
 
 /// The size limit for all sources together, not counting the lines that list topics and partitions.

@@ -4,6 +4,7 @@ use crate::command::Acks;
 use crate::design::{Attack, Broker, Check, Design, Knob, Outage, Outcome, Part, Sizing, Verdict, Workload};
 use crate::rules::{Rule, after_zone_outage};
 use crate::{Proof, listed};
+use kafka_lab_sim::client::NodeIds;
 
 #[derive(Debug)]
 pub(crate) struct Prover {
@@ -62,6 +63,16 @@ impl Prover {
         }
         let steps = verdict.steps.iter().map(|step| renumber(step, ids.unwrap_or_default())).collect();
         Some(Proof { promise: self.promise.to_owned(), script, steps, legend })
+    }
+}
+
+impl Proof {
+    /// The ids that its legend gives for the script's brokers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn node_ids(&self) -> Option<NodeIds> {
+        let (_, list) = self.legend.as_ref()?.split_once("your broker")?;
+        list.replace(" and ", ",").replace(['s', ' ', '.'], "").parse().ok()
     }
 }
 

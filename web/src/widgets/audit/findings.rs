@@ -6,7 +6,7 @@ use kafka_lab::audit::{CheckStatus, FixStep, Message, Report, Risk, Severity};
 use kafka_lab::design::{Outcome, Verdict};
 use leptos::prelude::*;
 
-use super::{Pasting, Status, Watched, words};
+use super::{Pasting, Status, Watched, rehearsal, words};
 use crate::platform::course::SceneId;
 use crate::platform::focus::focus_soon;
 use crate::platform::links::{Frame, href};
@@ -56,6 +56,7 @@ fn report(pasting: Pasting, result: &Arc<AuditResult>) -> AnyView {
         .map(|it| section(it.label(), &result.report.check_lines(it), it == CheckStatus::NotChecked));
     view! {
         {section(words::NOT_READ, &texts(unread), true)}
+        {result.rehearsal.as_ref().and_then(rehearsal::offer)}
         <ol class="canvas-findings">{findings.collect_view()}</ol>
         {checks.into_iter().collect_view()}
         {section(words::JUDGED_AS, &texts(context), true)}
@@ -70,10 +71,12 @@ fn report(pasting: Pasting, result: &Arc<AuditResult>) -> AnyView {
 fn finding(pasting: Pasting, result: &AuditResult, index: usize, risk: &Risk) -> AnyView {
     let (id, topic) = (format!("finding-{index}"), result.topic_of(risk));
     let watch = risk.proof.clone().map(|proof| {
-        let says = format!("{} {}", risk.consequence, proof.legend.unwrap_or_default());
+        // A renumbered run has no link of its own, so it needs the whole cluster's.
+        let node_ids = proof.node_ids().filter(|_| result.rehearsal.is_some());
+        let says = format!("{} {}", risk.consequence, proof.legend.filter(|_| node_ids.is_none()).unwrap_or_default());
         let (script, steps) = (Some(proof.script), proof.steps);
         let verdict = Verdict { outcome: Outcome::Unknown, says, script, steps, down: Vec::new() };
-        let watched = Watched { index, promise: proof.promise, verdict };
+        let watched = Watched { index, promise: proof.promise, verdict, node_ids };
         view! {
             <button class="canvas-link" type="button" id=format!("watch-{id}") aria-describedby=id.clone()
                 on:click=move |_| pasting.watched.set(Some(watched.clone()))>{words::WATCH}</button>

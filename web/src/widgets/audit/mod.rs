@@ -1,6 +1,7 @@
 //! The audit: pasted text, and chosen or dropped files. A worker reads and judges them.
 
 mod findings;
+mod rehearsal;
 #[path = "../../../content/audit.rs"]
 pub(crate) mod words;
 
@@ -9,6 +10,7 @@ use std::sync::Arc;
 use js_sys::Array;
 use kafka_lab::audit::Options;
 use kafka_lab::design::{Design, IsrSnapshot, Key, Replay, Sizing, Verdict, Workload};
+use kafka_lab_sim::client::NodeIds;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
@@ -55,6 +57,7 @@ struct Watched {
     index: usize,
     promise: String,
     verdict: Verdict,
+    node_ids: Option<NodeIds>,
 }
 
 /// The input and its result. They may contain secrets, so they survive navigation but are never stored.
@@ -146,13 +149,15 @@ impl Pasting {
     }
 
     /// The run takes its names from the chosen topic.
-    fn replay(self, Watched { promise, verdict, .. }: Watched) -> Option<AnyView> {
+    fn replay(self, Watched { promise, verdict, node_ids, .. }: Watched) -> Option<AnyView> {
         let key = Key { name: "key".to_owned(), values: None, hot: Vec::new(), contains: Vec::new() };
         let workload = Workload { keys: vec![key], ..Workload::default() };
         let design = self.audit.topic(&workload).map(|(design, _)| design).unwrap_or_default();
         let replay = Replay::new(&Sizing::new(design, workload), &verdict)?;
         let (cause, on_close) = (Some(verdict.says), Callback::new(move |()| self.close_run()));
-        Some(view! { <AttackReplay title=promise replay cause back=words::BACK on_close/> }.into_any())
+        let Status::Done(result) = self.audit.status.get_untracked() else { return None };
+        let cluster = result.rehearsal.as_ref().map(rehearsal::route);
+        Some(view! { <AttackReplay title=promise replay cause node_ids cluster back=words::BACK on_close/> }.into_any())
     }
 
     /// Files of the same name are all kept, because every broker has a `server.properties`.

@@ -27,6 +27,7 @@ use crate::platform::late::Late;
 use crate::platform::route::{Query, Route};
 use crate::widgets::controls::guarded_button;
 use crate::widgets::present::{Direction, PresentButton, present};
+use crate::widgets::script_notes;
 use crate::widgets::share::{self, ShareButton, ShareTarget};
 use crate::widgets::terminal::{TerminalHost, TerminalPanel};
 
@@ -91,6 +92,7 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
                 <RestoreButton sandbox/>
                 <Counters sandbox/>
             </div>
+            {move || sandbox.notes.with(|notes| script_notes::view(notes))}
             <p class="live-status" role="status">{move || sandbox.status.get()}</p>
             {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
             <Show when=move || is_busy.get()>
@@ -121,6 +123,7 @@ fn Picture(sandbox: Sandbox) -> impl IntoView {
     let turns = Turns::from_context();
     let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
         (Some(shown), Some(_)) => Arc::clone(shown),
+        (Some(shown), _) if sandbox.shell.awaited.read().is_some() => Arc::clone(shown),
         (Some(shown), _) if !turns.is_due(Turn::ReadState) => Arc::new(sandbox.session.read().frame(Some(shown))),
         _ => {
             let mut frame = sandbox.session.read().frame(None);

@@ -57,7 +57,8 @@ fn starts(sandbox: Sandbox) -> AnyView {
         let address = href(&Route::Sandbox { query: Query(vec![(view.0.to_owned(), view.1.to_owned())]) });
         view! { <a class="button-plain" href=address>{label}</a> }
     });
-    view! { {starts.collect_view()} {links.collect_view()} }.into_any()
+    let paste = view! { <a class="button-plain" href=href(&Route::Audit)>{words::OWN_CLUSTER}</a> };
+    view! { {starts.collect_view()} {paste} {links.collect_view()} }.into_any()
 }
 
 fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {

@@ -24,6 +24,7 @@ use crate::platform::dom::matches_media;
 use crate::platform::parts;
 use crate::platform::parts::{with_linked_rules, with_rules};
 use crate::platform::route::{Query, Route};
+use crate::widgets::script_notes;
 
 pub(super) const ROOM_FOR_GRAPHS: &str = "(min-width: 48rem) and (min-height: 50rem)";
 
@@ -52,6 +53,8 @@ pub(super) struct Sandbox {
     pub excerpt: RwSignal<Option<Excerpt>>,
     /// The outcome of the last action.
     pub status: RwSignal<String>,
+    /// What the link that was opened says about its cluster.
+    pub notes: RwSignal<Vec<String>>,
     /// A learner's parts, which every starting point then runs on.
     pub rules: RwSignal<Option<SharedRules>>,
     /// In the lesson editor, everything before this time is part of the lesson and can't be changed here.
@@ -75,12 +78,14 @@ impl Sandbox {
             recording_from: RwSignal::new(None),
             rules: RwSignal::new(None),
             status: RwSignal::new(String::new()),
+            notes: RwSignal::default(),
             saving: Saving::new(),
             shell: ShellState::default(),
         }
     }
 
     pub(super) fn start(self, script: &str) {
+        self.notes.set(Vec::new());
         self.load(Session::start(script, self.rules.get_untracked()));
         self.playing.set(wants_motion());
     }
@@ -96,6 +101,7 @@ impl Sandbox {
         let linked = query.clone();
         with_linked_rules(query, move |rules| {
             self.rules.set(rules.clone().ok().flatten());
+            self.notes.set(script_notes::of_link(&linked));
             self.restore_or(&linked, || self.open_script(&linked));
             match rules {
                 Ok(None) => {}
@@ -127,6 +133,8 @@ impl Sandbox {
             Some(Ok((script, time))) => {
                 self.load(Session::new(&script, self.rules.get_untracked()));
                 self.seek(time);
+                // A pasted cluster has no particular moment to show.
+                self.playing.set(!self.notes.read_untracked().is_empty() && wants_motion());
             }
             Some(Err(problem)) => {
                 self.start(words::STARTS[0].script);

@@ -26,9 +26,9 @@ enum Cause {
 
 impl State {
     fn of(partition: &Partition, min_isr: u8) -> Option<State> {
-        let Partition { has_leader, replicas, isr, is_moving, .. } = partition;
+        let Partition { leader, replicas, isr, is_moving, .. } = partition;
         let states = [
-            (State::Offline, !has_leader),
+            (State::Offline, leader.is_none()),
             (State::BelowMinIsr, isr.len() < replicas.len().min(min_isr.into())),
             (State::UnderReplicated, isr.len() < replicas.len()),
             (State::Moving, *is_moving),
@@ -54,6 +54,8 @@ type ByState<'a> = BTreeMap<State, Vec<(&'a str, &'a Partition)>>;
 pub(crate) struct Listing {
     pub shows_reassignments: bool,
     pub snapshot: Option<IsrSnapshot>,
+    pub partitions: BTreeMap<u32, Partition>,
+    pub unjudged: BTreeMap<&'static str, String>,
 }
 
 #[derive(Default)]
@@ -62,17 +64,17 @@ pub(super) struct Health<'a> {
     unsafe_to_stop: BTreeSet<u32>,
     lacks_min_isr: bool,
     /// Brokers that are in sync for at least one partition that has a leader.
-    alive: BTreeSet<u32>,
+    pub alive: BTreeSet<u32>,
     problems: BTreeMap<Cause, ByState<'a>>,
 }
 
 fn missing(partition: &Partition) -> impl Iterator<Item = u32> {
-    partition.replicas.iter().copied().filter(|id| !partition.has_leader || !partition.isr.contains(id))
+    partition.replicas.iter().copied().filter(|id| partition.leader.is_none() || !partition.isr.contains(id))
 }
 
 impl<'a> Health<'a> {
     pub(super) fn new(facts: &Facts) -> Health<'a> {
-        let led = facts.topics.values().flat_map(|topic| topic.partitions.values()).filter(|it| it.has_leader);
+        let led = facts.topics.values().flat_map(|topic| topic.partitions.values()).filter(|it| it.leader.is_some());
         let mut alive = BTreeSet::new();
         led.for_each(|partition| alive.extend(&partition.isr));
         alive.retain(|id| facts.live_brokers.is_empty() || facts.live_brokers.contains(id));
@@ -83,7 +85,7 @@ impl<'a> Health<'a> {
         let design = &subject.topic.design;
         let state = |it: &Partition| PartitionIsr {
             replicas: it.replicas.clone(),
-            isr: if it.has_leader { it.isr.clone() } else { Vec::new() },
+            isr: if it.leader.is_some() { it.isr.clone() } else { Vec::new() },
         };
         let partitions: BTreeSet<_> = topic.partitions.values().map(state).collect();
         self.unsafe_to_stop.extend(partitions.iter().flat_map(|it| it.unsafe_to_stop(design.topic.min_in_sync)));
@@ -93,7 +95,13 @@ impl<'a> Health<'a> {
         let caveat =
             snapshot.as_ref().map(|it| format!("The design has every replica in sync. {}", it.warning(design)));
         subject.topic.assumed.extend(caveat);
-        self.listings.insert(subject.label.clone(), Listing { shows_reassignments: !topic.is_from_kcat, snapshot });
+        let listing = Listing {
+            shows_reassignments: !topic.is_from_kcat,
+            snapshot,
+            partitions: topic.partitions.clone(),
+            unjudged: topic.described.iter().chain(&topic.configured).flat_map(|it| it.unjudged.clone()).collect(),
+        };
+        self.listings.insert(subject.label.clone(), listing);
     }
 
     /// Records a topic's problems, and adds them to its subject as sentences.

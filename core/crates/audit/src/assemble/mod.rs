@@ -12,6 +12,7 @@ mod topic;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use environment::Environment;
+pub(crate) use health::Listing;
 
 use crate::design::{Design, Knob, Part};
 use crate::facts::{BrokerSettings, Fact, Facts, Hazard, MIN_ISR, Pool};
@@ -32,6 +33,8 @@ pub(crate) struct Model {
     pub observed: Vec<Risk>,
     /// By topic.
     pub listings: BTreeMap<String, health::Listing>,
+    /// The brokers that have replicas, but no sign of life.
+    pub down: BTreeSet<u32>,
     pub hazards: BTreeSet<Hazard>,
     pub nodes: Vec<BrokerSettings>,
     pub pools: Vec<Pool>,
@@ -108,6 +111,9 @@ impl Model {
         }
         subjects.extend(producers);
         self.observed = health.findings(&self.files);
+        let replicas = health.listings.values().flat_map(|it| it.partitions.values()).flat_map(|it| &it.replicas);
+        self.down =
+            replicas.copied().filter(|id| !health.alive.contains(id) && !facts.live_brokers.contains(id)).collect();
         self.listings = health.listings;
     }
 

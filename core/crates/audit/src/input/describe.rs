@@ -50,17 +50,19 @@ impl Reader<'_> {
         let ids = |name: &str| broker_ids(column(name)?, ',');
         let (all, in_sync) = (ids("replicas")?, ids("isr")?);
         let leader = if ["none", "-1"].contains(&column("leader")?) { Vec::new() } else { ids("leader")? };
-        let [adding, removing, observers, eligible] =
-            ["addingreplicas", "removingreplicas", "observers", "elr"].map(|name| ids(name).unwrap_or_default());
+        let [adding, removing, observers, elr, last_known_elr] =
+            ["addingreplicas", "removingreplicas", "observers", "elr", "lastknownelr"]
+                .map(|name| ids(name).unwrap_or_default());
         let replicas: Vec<_> =
             all.iter().copied().filter(|id| !adding.contains(id) && !observers.contains(id)).collect();
         if replicas.is_empty() || in_sync.iter().chain(&leader).any(|id| !all.contains(id)) {
             self.unread("Skipped this partition, because its leader or ISR doesn't match its replicas.");
             return Some(());
         }
-        let (has_leader, is_moving) = (!leader.is_empty(), !adding.is_empty() || !removing.is_empty());
-        let partition = Partition { has_leader, replicas, isr: in_sync, is_moving, place: self.place };
-        let state = |it: &Partition| (it.has_leader, it.replicas.len(), it.isr.len());
+        let has_elr = !elr.is_empty();
+        let (leader, is_moving) = (leader.first().copied(), !adding.is_empty() || !removing.is_empty());
+        let partition = Partition { leader, replicas, isr: in_sync, elr, last_known_elr, is_moving, place: self.place };
+        let state = |it: &Partition| (it.leader.is_some(), it.replicas.len(), it.isr.len());
         let now = state(&partition);
         if let Some(before) = self.facts.topic(name)?.partitions.insert(number, partition).filter(|it| state(it) != now)
         {
@@ -68,7 +70,7 @@ impl Reader<'_> {
         }
         self.facts.broker_ids.extend(all);
         self.facts.hints_at_no_elr |= ids("elr").is_none();
-        self.facts.elr = self.facts.elr.or((!eligible.is_empty()).then_some((true, self.place)));
+        self.facts.elr = self.facts.elr.or(has_elr.then_some((true, self.place)));
         Some(())
     }
 

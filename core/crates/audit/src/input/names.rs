@@ -1,4 +1,4 @@
-//! Which settings matter to a design. The values of all others are dropped here, so no secret gets any further.
+//! Which settings matter to a design or a run. All other values are dropped here, so no secret gets any further.
 
 use super::{NOT_UNDERSTOOD, Reader};
 use crate::facts::{Fact, Settings};
@@ -14,6 +14,16 @@ pub(super) const TOPIC: Names = &[
     "cleanup.policy",
     "retention.ms",
     "delete.retention.ms",
+];
+const UNJUDGED: Names = &[
+    "max.compaction.lag.ms",
+    "max.message.bytes",
+    "min.cleanable.dirty.ratio",
+    "min.compaction.lag.ms",
+    "retention.bytes",
+    "segment.bytes",
+    "segment.index.bytes",
+    "segment.ms",
 ];
 pub(super) const BROKER: Names = &[
     "node.id",
@@ -195,6 +205,12 @@ impl Reader<'_> {
         } else if value == "1" && ["flush.messages", "log.flush.interval.messages"].contains(&name.as_str()) {
             self.note(format!("The canvas doesn't model {name}=1, so findings about power cuts may not apply."));
         } else {
+            let simulated = UNJUDGED.iter().find(|known| **known == name);
+            if let Some(known) =
+                simulated.filter(|_| value.bytes().all(|it| it.is_ascii_digit() || b"-.".contains(&it)))
+            {
+                settings.unjudged.insert(known, value.to_owned());
+            }
             self.facts.unmodelled.insert(name);
         }
     }
