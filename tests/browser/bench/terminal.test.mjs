@@ -19,7 +19,8 @@ test("describing 1,000 partitions", async (t) => {
   await page.getByRole("button", { name: "Terminal", exact: true }).click();
   const topics = Array.from({ length: TOPICS }, (_, index) =>
     `topic wide${index} partitions=${PARTITIONS} replication.factor=3`);
-  await enter(page, ["remove-producer checkout", "delete-topic orders", "sleep 1", ...topics, "sleep 1"].join("\n"));
+  const clients = ["remove-producer checkout", "close billing-1", "close billing-2", "sleep 1"];
+  await enter(page, [...clients, "delete-topic orders", "sleep 1", ...topics, "sleep 1"].join("\n"));
   assert.deepEqual(await page.locator(".shell-log > .is-stderr").allTextContents(), []);
   const [line, times] = [page.locator(".terminal-line"), []];
   for (let round = 0; round < 5; round += 1) {

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use kafka_lab_shell::player::{Row, RowKind};
+use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, PointerEvent};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, HtmlElement, PointerEvent};
 
 use super::prompt::Editor;
 use super::words;
@@ -51,15 +52,17 @@ pub(super) fn Output(sandbox: Sandbox, tab: u8, column: RwSignal<Option<Column>>
             column.set(None);
         }
     };
+    let log = NodeRef::<Div>::new();
+    Effect::new(move |shown: Option<Vec<_>>| {
+        log.get().map(|log| show_rows(&log, shown.unwrap_or_default(), &screen.read().0)).unwrap_or_default()
+    });
     let columns = Memo::new(move |_| last_columns(&screen.read().0));
     view! {
         <Show when=move || revision.get() == 0>{welcome(editor)}</Show>
         <Show when=move || screen.read().1><p class="shell-note">{words::DROPPED}</p></Show>
         <div class="shell-log" role="log" aria-label=words::OUTPUT tabindex=move || (revision.get() != 0).then_some("0")
             class:has-subject=move || sandbox.shell.pointed.get().is_some()
-            on:pointerover=point on:pointerleave=leave on:keydown=|event| event.stop_propagation()>
-            <For each=move || screen.get().0 key=|row| row.id children=|row| row_view(&row)/>
-        </div>
+            on:pointerover=point on:pointerleave=leave on:keydown=|event| event.stop_propagation() node_ref=log></div>
         {move || legend(columns.get())}
     }
 }
@@ -69,23 +72,43 @@ fn explained_cells(row: &Row) -> Vec<(Option<Column>, &str)> {
     cells.into_iter().map(|(name, text)| (name.and_then(find_column), text)).collect()
 }
 
-fn row_view(row: &Row) -> AnyView {
+/// Updates the log, whose rows are in order of id. `<For>` took longer over a long listing than the command itself.
+fn show_rows(log: &Element, shown: Vec<(u64, Element)>, rows: &[Arc<Row>]) -> Vec<(u64, Element)> {
+    let is_kept = |(id, _): &(u64, Element)| rows.binary_search_by_key(id, |row| row.id).is_ok();
+    let (kept, gone): (Vec<_>, Vec<_>) = shown.into_iter().partition(is_kept);
+    gone.iter().for_each(|(_, element)| element.remove());
+    let mut kept = kept.into_iter().peekable();
+    let show = |row: &Arc<Row>| {
+        kept.next_if(|(id, _)| *id == row.id).or_else(|| {
+            let element = row_element(row).ok()?;
+            log.insert_before(&element, kept.peek().map(|(_, next)| &**next)).ok()?;
+            Some((row.id, element))
+        })
+    };
+    rows.iter().filter_map(show).collect()
+}
+
+fn row_element(row: &Row) -> Result<Element, JsValue> {
     let class = match row.kind {
         RowKind::Input => "is-input",
         RowKind::Stderr => "is-stderr",
         RowKind::Stdout if row.header.is_some() || row.text.starts_with('\t') => "is-table",
         RowKind::Stdout => "is-stdout",
     };
-    let cells = explained_cells(row);
-    let content = if cells.iter().any(|(column, _)| column.is_some()) {
-        let cells = cells.into_iter().map(|(column, text)| {
-            view! { <span data-column=column.map(|(name, _)| name)>{text.to_owned()}</span> }
-        });
-        cells.collect_view().into_any()
-    } else {
-        row.text.clone().into_any()
-    };
-    view! { <div class=class data-row=row.id.to_string()>{content}</div> }.into_any()
+    let (element, cells) = (document().create_element("div")?, explained_cells(row));
+    element.set_class_name(class);
+    element.set_attribute("data-row", &row.id.to_string())?;
+    if cells.iter().all(|(column, _)| column.is_none()) {
+        element.set_text_content(Some(&row.text));
+        return Ok(element);
+    }
+    for (column, text) in cells {
+        let cell = document().create_element("span")?;
+        column.map_or(Ok(()), |(name, _)| cell.set_attribute("data-column", name))?;
+        cell.set_text_content(Some(text));
+        element.append_child(&cell)?;
+    }
+    Ok(element)
 }
 
 /// The columns in the output of the last command.
