@@ -31,7 +31,7 @@ const OUTPUT = {
   "05a": [/^Created topic balances/],
   "06": [/partitionLeaderEpoch: 0.*partitionLeaderEpoch: [1-9]/s, /Leader: \d/],
   "07": [/packing-1 .*orders/],
-  "08": [/^Topic\s+Partition\s+ProducerId/, /metadata\.version/],
+  "08": [/^Topic\s+Partition\s+ProducerId/, /^transaction\.version was upgraded to 2\.$/],
 };
 
 for (const scene of SCENES) {
