@@ -1,17 +1,18 @@
 //! Tab completion. It reads the world directly, so that pressing Tab doesn't change a run.
 
-use crate::builtins::BUILTINS;
+use crate::builtins::{BUILTINS, options};
 use crate::client::addresses;
 use crate::host::Host;
 use crate::tools::{self, TOOLS};
 use kafka_lab_model::settings::{SETTINGS, Scope};
+use kafka_lab_sim::command::reference::{CommandDoc, parameters};
 use kafka_lab_sim::command::{Known, complete_with_names};
 use kafka_lab_sim::scenario::HELP;
 use kafka_lab_sim::world::World;
 use std::collections::BTreeSet;
 
 pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
-    let command = line.rsplit(['|', ';', '&']).next().unwrap_or(line).trim_start().trim_start_matches("$ ");
+    let command = last_command(line);
     let (before, partial) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
     let words: Vec<_> = before.split_whitespace().collect();
     let candidates = match words[..] {
@@ -32,9 +33,37 @@ pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
             }
         }
         [name, ..] if BUILTINS.iter().any(|(other, _)| *other == name) => values(host, "FILE"),
-        _ => complete_statement(host.gateway.borrow().world(), command),
+        _ if partial.starts_with("topic=") => {
+            values(host, "TOPIC").iter().map(|name| format!("topic={name}")).collect()
+        }
+        [verb, ref given @ ..] => {
+            [complete_statement(host.gateway.borrow().world(), command), remaining_options(verb, given)].concat()
+        }
     };
     Vec::from_iter(candidates.into_iter().filter(|word| word.starts_with(partial)).collect::<BTreeSet<_>>())
+}
+
+/// The options that a lab command can still take, once it has its other arguments.
+fn remaining_options(verb: &str, given: &[&str]) -> Vec<String> {
+    let has_arguments =
+        |doc: &&CommandDoc| parameters(doc.help.usage).iter().filter(|it| it.name.is_none()).count() <= given.len();
+    let all = CommandDoc::find(verb).filter(has_arguments).into_iter().flat_map(CommandDoc::options);
+    all.map(|it| format!("{}=", options::name(it)))
+        .filter(|it| !given.iter().any(|word| word.starts_with(it)))
+        .collect()
+}
+
+/// The values and meanings of the options of the lab command that a line ends in.
+pub(crate) fn describe_options(host: &Host, line: &str) -> Vec<(&'static str, String)> {
+    let words: Vec<_> = last_command(line).split_whitespace().collect();
+    let Some(doc) = words.first().and_then(|verb| CommandDoc::find(verb)) else { return Vec::new() };
+    // Any other command starts from the defaults.
+    let topic = words.iter().find_map(|word| word.strip_prefix("topic=")).filter(|_| doc.help.word == "config");
+    options::describe(&host.gateway.borrow(), doc, topic)
+}
+
+fn last_command(line: &str) -> &str {
+    line.rsplit(['|', ';', '&']).next().unwrap_or(line).trim_start().trim_start_matches("$ ")
 }
 
 /// Completes one of the lab's own commands, with this world's clients and messages.

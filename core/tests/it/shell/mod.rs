@@ -2,7 +2,9 @@
 
 mod admin;
 mod consoles;
+mod lab_commands;
 mod program;
+mod rehearsal;
 mod syntax;
 mod transcripts;
 

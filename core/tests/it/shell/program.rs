@@ -33,3 +33,15 @@ fn a_script_sets_up_the_cluster_and_the_last_command_sets_the_exit_code() {
     assert_eq!(shell(&["missing.lab"], b"").1, Some(2));
     assert_eq!(shell(&[], b"echo 'open").1, Some(1));
 }
+
+#[test]
+fn run_plays_the_terminal_input_in_a_link_up_to_its_time() {
+    let document = "version 4\nnode-ids 101\ncluster brokers=3\nterminal 1\n\
+        0 type 0 \"seq 2 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic typed\"\n\
+        3000 type 1 \"crash 102\"\n5000 type 1 \"crash 103\"\n";
+    let link = format!("#/sandbox?live={}&ms=4000", kafka_lab::link::write_document(document));
+    let output = Command::new(env!("CARGO_BIN_EXE_kafka-lab")).args(["run", &link]).output().expect("it runs");
+    let story = String::from_utf8_lossy(&output.stdout);
+    let found = ["typed-0", "2 acknowledged", "Broker 102 crashes", "Broker 103 crashes"].map(|it| story.contains(it));
+    assert_eq!((found, output.status.code()), ([true, true, true, false], Some(0)), "{story}");
+}

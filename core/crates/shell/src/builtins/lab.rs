@@ -1,5 +1,7 @@
 //! The script language's commands, such as `stop 2`, and advice for commands that don't exist.
 
+use super::advice::kafka_instead;
+use super::receipt::Receipt;
 use crate::failure::{Failure, Outcome, unsupported};
 use crate::process::Process;
 use crate::terminal::SessionMode;
@@ -31,6 +33,11 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
     {
         return unsupported(format!("`{line}` in the shell"));
     }
+    let advice = kafka_instead(process.host.gateway.borrow().world(), name, args);
+    if let Some(advice) = advice {
+        process.note(&advice);
+        return Err(Failure::Exit(1));
+    }
     for problem in &parsed.problems {
         if problem.expected == Expected::CommandWord {
             process.note(&format!("{name}: {}", not_found(name)));
@@ -41,11 +48,15 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
     if let Some(ms) = parsed.scenario.statements().find_map(Statement::wait_ms) {
         return super::sleep(process, ms.into()).await;
     }
+    let receipt = Receipt::new(process.host.gateway.borrow().world(), &parsed.scenario);
     let result = process.host.gateway.borrow_mut().execute(&line);
     if let Err(ExecuteError::Refused(refusal)) = result {
         process.note(&format!("{name}: {}", process.host.gateway.borrow().world().names().resolve(refused(refusal))));
     }
     result.map_err(|_| Failure::Exit(1))?;
+    if let Some(receipt) = receipt {
+        return receipt.report(process).await;
+    }
     let (host, commands) = (&process.host, || parsed.scenario.statements().filter_map(Statement::as_command));
     let deadline = host.after(if process.terminal.mode == SessionMode::Batch { BROKER_WAIT_MS_MAX } else { 0 });
     while host.now() < deadline && commands().any(|command| is_pending(host.gateway.borrow().world(), command)) {

@@ -1,8 +1,11 @@
 //! The commands that aren't Kafka's tools.
 
+mod advice;
 mod filters;
 mod lab;
+pub(crate) mod options;
 mod print;
+mod receipt;
 
 pub(crate) use print::unescape;
 
@@ -12,7 +15,7 @@ use crate::syntax::{COMMAND_BYTES_MAX, is_name};
 use crate::terminal::Signal;
 use crate::{datetime, tools};
 use kafka_lab_sim::command::reference::CommandDoc;
-use kafka_lab_sim::scenario::{HELP, example};
+use kafka_lab_sim::scenario::HELP;
 
 const SLEEP_MS_MAX: i64 = 3_600_000;
 
@@ -25,7 +28,7 @@ pub(crate) const BUILTINS: [(&str, &str); 18] = [
     ("export", "NAME=VALUE"),
     ("grep", "[-cEFioqvwx] PATTERN [FILE...]"),
     ("head", "[-n COUNT] [FILE...]"),
-    ("help", "[COMMAND]"),
+    ("help", "[COMMAND [CLIENT|TOPIC]]"),
     ("jobs", ""),
     ("kill", "[-9] %JOB"),
     ("ls", ""),
@@ -96,7 +99,7 @@ pub(crate) async fn execute(process: &Process, name: &str, args: &[String], type
             return Err(Failure::Exit(code));
         }
         ("help", []) => overview(process),
-        ("help", [command]) => help(process, command)?,
+        ("help", [command] | [command, _]) => help(process, command, args.get(1).copied())?,
         _ if synopsis(name).is_some() => return Err(misuse(name)),
         _ => lab::execute(process, name, &args, typed).await?,
     }
@@ -155,14 +158,13 @@ fn overview(process: &Process) {
     outln!(process, "\nFor details, type `help COMMAND`.");
 }
 
-fn help(process: &Process, command: &str) -> Outcome {
+fn help(process: &Process, command: &str, subject: Option<&str>) -> Outcome {
     if let Some(text) = tools::find(command).map(tools::Tool::help).or_else(|| synopsis(command)) {
         outln!(process, "{text}");
         return Ok(());
     }
     let doc = CommandDoc::find(command).ok_or_else(|| Failure::Lab(format!("There is no command `{command}`.")))?;
-    let example = example(&doc.help, process.host.gateway.borrow().world());
-    outln!(process, "{example}\n{}", doc.help.says);
-    doc.options().for_each(|option| outln!(process, "  {}: {}", option.name, option.meaning));
+    let text = options::help(&process.host.gateway.borrow(), doc, subject).map_err(Failure::Lab)?;
+    process.print(&text);
     Ok(())
 }

@@ -22,7 +22,11 @@ use std::sync::Arc;
 
 /// Broker 1 is at `localhost:9092`, broker 2 at `localhost:9093`, and so on.
 pub(crate) fn addresses(host: &Host) -> Vec<(NodeId, String)> {
-    host.gateway.borrow().nodes().map(|(id, node)| (node, format!("localhost:{}", 9_091 + u16::from(id.0)))).collect()
+    host.gateway
+        .borrow()
+        .nodes()
+        .map(|(id, node)| (node, format!("localhost:{}", 9_091 + u16::from(id.ordinal()))))
+        .collect()
 }
 
 pub(crate) fn address_of(host: &Host, node: NodeId) -> String {

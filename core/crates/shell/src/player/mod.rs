@@ -17,6 +17,7 @@ pub use journal::{Action, Journal};
 pub use row::{Row, RowKind};
 pub use screen::{ROW_BYTES_MAX, ROWS_MAX, Screen};
 
+use crate::complete::describe_options;
 use crate::shell::{Shell, Snapshot};
 use crate::terminal::Status;
 use crate::tools;
@@ -265,18 +266,20 @@ impl Player {
     }
 }
 
-/// The words that could replace the last word of a line, each with a description if it is a tool or a flag.
+/// The words that could replace the last word of a line, each with a description if it has one.
 #[must_use]
-pub fn complete(player: Option<&Player>, live: &LiveCluster, line: &str) -> Vec<(String, &'static str)> {
+pub fn complete(player: Option<&Player>, live: &LiveCluster, line: &str) -> Vec<(String, String)> {
     let shell = Shell::restore(player.map(|player| player.shell.snapshot()).unwrap_or_default());
-    shell.host.gateway.borrow_mut().borrow_run(&mut live.run().clone(), &mut Scenario::default());
+    shell.host.gateway.borrow_mut().borrow_run(&mut live.run().clone(), &mut live.scenario().clone());
+    let options = describe_options(&shell.host, line);
     let tool = line.split_whitespace().rev().find_map(tools::find);
     let describe = |word: String| {
         let help = match word.strip_prefix("--") {
             Some(name) => tool.and_then(|tool| tool.flag(name)).map(|flag| flag.help),
+            None if let Some(name) = word.strip_suffix('=') => options.iter().find(|it| it.0 == name).map(|it| &*it.1),
             None => tools::find(&word).map(|tool| tool.summary),
         };
-        (word, help.unwrap_or_default())
+        (word, help.unwrap_or_default().to_owned())
     };
     shell.complete(line).into_iter().map(describe).collect()
 }

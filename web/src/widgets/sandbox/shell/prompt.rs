@@ -16,14 +16,14 @@ pub(super) struct Editor {
     sandbox: Sandbox,
     text: RwSignal<String>,
     /// Each with its description.
-    candidates: RwSignal<Vec<(String, &'static str)>>,
+    candidates: RwSignal<Vec<(String, String)>>,
     /// How far back in the history the text is from, and the text that it replaced.
     recalled: StoredValue<Option<(usize, String)>>,
 }
 
 #[component]
 pub(super) fn Prompt(editor: Editor, status: Memo<Status>) -> impl IntoView {
-    let candidate = move |(word, help): (String, &'static str)| {
+    let candidate = move |(word, help): (String, String)| {
         let label = word.clone();
         view! {
             <button class="shell-choice" type="button" on:click=move |_| editor.replace_word(&word, true)>
