@@ -76,7 +76,12 @@ fn explained_cells(row: &Row) -> Vec<(Option<Column>, &str)> {
 fn show_rows(log: &Element, shown: Vec<(u64, Element)>, rows: &[Arc<Row>]) -> Vec<(u64, Element)> {
     let is_kept = |(id, _): &(u64, Element)| rows.binary_search_by_key(id, |row| row.id).is_ok();
     let (kept, gone): (Vec<_>, Vec<_>) = shown.into_iter().partition(is_kept);
-    gone.iter().for_each(|(_, element)| element.remove());
+    if kept.is_empty() {
+        // Leptos reuses the element, so it may still have another tab's rows.
+        log.set_text_content(None);
+    } else {
+        gone.iter().for_each(|(_, element)| element.remove());
+    }
     let mut kept = kept.into_iter().peekable();
     let show = |row: &Arc<Row>| {
         kept.next_if(|(id, _)| *id == row.id).or_else(|| {
