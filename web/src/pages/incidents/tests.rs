@@ -127,5 +127,5 @@ fn a_common_error_gets_its_meaning_and_only_weak_matches_with_other_causes() {
 fn a_group_that_cannot_commit_never_shows_a_low_lag() {
     let incident = all().into_iter().find(|incident| incident.slug == "rebalance-loop").unwrap();
     let [broken, fixed] = [&incident.broken, &incident.fixed].map(|variant| outcome(variant).frame.describe());
-    assert!(broken.contains("lag 8") && fixed.contains("lag 0"), "{broken}\n{fixed}");
+    assert!(broken.contains("no commit.") && fixed.contains("lag 0"), "{broken}\n{fixed}");
 }

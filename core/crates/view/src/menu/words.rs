@@ -76,7 +76,8 @@ pub const ROLLING_RESTART: &str = "Rolling restart";
 pub const PROTOCOL: &str = "Rebalance protocol (a rolling restart)";
 pub const ISOLATION: &str = "isolation.level (a rolling restart)";
 
-pub const NO_SHRINKING: &str = "Kafka can't remove one partition, because its records would have nowhere to go.";
+pub const NO_SHRINKING: &str =
+    "Kafka can't remove one partition. A client that still uses a deleted topic usually recreates it.";
 pub const REMOVAL_KEEPS_REPLICAS: &str = "Kafka won't replace its replicas, so move them away first.";
 pub const OFFSETS_REMAIN: &str = "A removed group's committed offsets stay until they expire.";
 pub const ROLLING_NOTE: &str = "Every 10 s, one member closes cleanly and returns 2 s later.";
