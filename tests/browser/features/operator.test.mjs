@@ -112,3 +112,15 @@ test("twelve brokers with 144 partitions are all in view, with totals", async ()
   assert.equal(Number(total), output.match(/Topic: [xyz]\s/g).length);
   await closeClean(page);
 });
+
+test("Undo passes over queries and typos, and a stopped group can be resumed", async () => {
+  const page = await openSandbox();
+  await press(page, "Terminal", "+10 s");
+  await select(page, "group billing", "Remove this group", "+10 s", "+ Group", "billing", "+10 s");
+  for (const line of ["crash 1", "heal", "kafka-topics --bootstrap-server b:1 --list"]) await enter(page, line);
+  await press(page, "Undo");
+  const picture = await page.locator(".cluster-description").textContent();
+  assert.match(picture, /Group billing: stable/);
+  assert.doesNotMatch(picture, /crashed/);
+  await closeClean(page);
+});

@@ -1,6 +1,6 @@
 //! The Kafka command that does the same as a line of a script.
 
-use kafka_lab_sim::world::World;
+use kafka_lab_sim::world::{PartitionView, World};
 
 const SERVER: &str = "--bootstrap-server localhost:9092";
 
@@ -39,10 +39,14 @@ pub fn kafka_equivalent(world: &World, line: &str) -> Option<String> {
     Some(format!("kafka-{tool}.sh {SERVER} {flags}"))
 }
 
-/// Unlike `spread-replicas`, this leaves the internal topics where they are.
 fn reassignment(world: &World, brokers: &str) -> String {
-    let topics =
-        world.user_topics().iter().map(|name| format!(r#"{{"topic":"{name}"}}"#)).collect::<Vec<_>>().join(",");
+    // The tools only know an internal topic once it has a record.
+    let is_used =
+        |view: &PartitionView<'_>| view.id.topic.is_internal() && view.brokers().any(|it| it.log.log_end().0 > 0);
+    let mut topics = world.user_topics();
+    topics.extend(world.partition_views().filter(is_used).map(|view| view.id.topic));
+    topics.dedup();
+    let topics = topics.iter().map(|name| format!(r#"{{"topic":"{name}"}}"#)).collect::<Vec<_>>().join(",");
     let tool = format!("kafka-reassign-partitions.sh {SERVER}");
     format!(
         "echo '{{\"version\":1,\"topics\":[{topics}]}}' > topics.json\n\

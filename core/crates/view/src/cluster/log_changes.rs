@@ -2,7 +2,6 @@
 
 use super::Note;
 use super::activity::RECENT_MS;
-use super::words::partition_list;
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::ids::{BrokerId, PartitionId, ProducerIndex, Tick};
@@ -69,7 +68,7 @@ impl LogChanges {
     pub(super) fn caption(&self, now: Tick) -> Option<(Tick, String)> {
         let (partition, latest) = self.recent(now).next()?;
         let alike = || self.recent(now).filter(|(_, it)| std::mem::discriminant(*it) == std::mem::discriminant(latest));
-        let partitions = partition_list(&alike().map(|(id, _)| id).collect::<Vec<_>>());
+        let partitions = if alike().count() == 1 { partition.to_string() } else { count(alike().count(), "partition") };
         let text = match latest {
             Note::Sent(offset) => format!("the record was appended to {partition} at offset {offset}."),
             Note::DeletedBelow(offset) => {

@@ -43,7 +43,13 @@ pub(super) fn new_group(world: &World) -> Vec<Row> {
     let unused = words::GROUP_NAMES.into_iter().filter(|name| !has_members(name));
     let Some(name) = unused.min_by_key(|name| !is_free(world, name)) else { return Vec::new() };
     let add = |topic| action(topic, format!("consumer {} group.id={name} topic={topic}", member_name(world, name)));
-    vec![row(words::READS, world.user_topics().into_iter().map(add))]
+    let resume = |group| {
+        let members = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(group));
+        let name = Some(world.names().resolve(group)).filter(|name| !has_members(name))?;
+        Some(action(name, lines(members.map(|member| format!("start {}", member.id)))))
+    };
+    let stopped = crate::cluster::groups_with_offsets(world).into_iter().filter_map(resume);
+    vec![row(words::READS, world.user_topics().into_iter().map(add)), row(words::RESUME_GROUP, stopped)]
 }
 
 pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {

@@ -36,7 +36,12 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
     let Some(broker) = world.default_partition().broker(id) else { return Vec::new() };
     let own = [action(words::STOP, format!("stop {id}")), action(words::WIPE, format!("wipe {id}"))];
     let disk = |ms| choice(duration(ms), ms == broker.disk.slow_ms, format!("slow-disk {id} ms={ms}"));
-    let others: Vec<_> = world.brokers.keys().filter(|other| **other != id).map(ToString::to_string).collect();
+    let others: Vec<_> = world
+        .brokers
+        .keys()
+        .filter(|other| **other != id && world.process((**other).into()) == Process::Up)
+        .map(ToString::to_string)
+        .collect();
     let drain = format!("spread-replicas brokers={}", others.join(","));
     let drain = (!others.is_empty()).then(|| action(words::DRAIN, drain));
     let mut rows = vec![

@@ -21,6 +21,7 @@ pub const NEW_PRODUCER: &str = "Add a producer";
 pub const NEW_GROUP: &str = "Add a consumer group";
 pub const PARTITIONS: &str = "Partitions";
 pub const WRITES_TO: &str = "Writes to";
+pub const RESUME_GROUP: &str = "Or resume a stopped group";
 pub const READS: &str = "Reads from";
 
 pub const CRASH: &str = "Crash";

@@ -31,7 +31,9 @@ pub(super) fn member_lines(world: &World, consumer: &Consumer) -> Option<Vec<Sen
     let member = &membership.member;
     // Beside transactions it is one of the three counters, and no group is drawn that would show it.
     let is_counter = world.has_transactions() && member.epoch > 0;
-    let generation = is_counter.then(|| Sentence::new().say(format!("generation {}", member.epoch)));
+    let counter =
+        if member.settings.protocol == crate::command::GroupProtocol::Classic { "generation" } else { "epoch" };
+    let generation = is_counter.then(|| Sentence::new().say(format!("{counter} {}", member.epoch)));
     Some(match membership.process {
         Process::Down { .. } if member.step == Step::Ended => vec![Sentence::new().say("stopped")],
         Process::Down { .. } => danger("crashed"),

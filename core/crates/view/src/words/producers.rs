@@ -143,7 +143,9 @@ fn describe(producer: ProducerIndex, event: &ProducerEvent) -> Option<Sentence> 
                 .say(" The producer keeps trying, so the call may still take effect.")
         }
         ProducerEvent::Closing => who.say(" calls close(), which waits for its remaining records."),
-        ProducerEvent::External(event) => super::connections::sentence(who, event)?,
+        ProducerEvent::External(event) => {
+            super::connections::sentence(Sentence::new().say("client ").noun(Noun::Data, producer), event)?
+        }
         ProducerEvent::Database(name, event) => super::applications::database_event(who, *name, event),
         ProducerEvent::Closed => who.say(" closes."),
         ProducerEvent::TrafficSet(None) => who.say(" stops its traffic."),

@@ -2,7 +2,7 @@
 
 use kafka_lab_shell::player::Action;
 use kafka_lab_shell::{Input, Status};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::scenario::{HELP, Scenario};
 use leptos::prelude::*;
 
 use super::{Awaited, player, words};
@@ -24,10 +24,9 @@ impl Sandbox {
             && !text.contains(['\n', ';', '&', '>', '|']);
         let statements = is_command.then(|| session.parse(text)).flatten().unwrap_or_default();
         let wait_ms = statements.first().and_then(|statement| statement.wait_ms());
+        let is_change = !is_command || !is_read_only(text, !statements.is_empty());
         let remark = needless_election(session.live().world().clone(), &Scenario::of(0, statements));
         drop(session);
-        let is_change =
-            !is_command || !matches!(text.split_whitespace().next(), None | Some("help" | "clear" | "wait"));
         let action = match wait_ms {
             Some(_) => Action::Echo(tab, text.to_owned()),
             None => Action::Input(tab, Input::Text(text.to_owned())),
@@ -61,5 +60,19 @@ impl Sandbox {
         }
         self.status.set(result.err().unwrap_or_else(|| words::HINT.to_owned()));
         is_accepted
+    }
+}
+
+/// Whether a single command is known to leave the cluster alone, so that Undo and Compare can pass over it.
+fn is_read_only(command: &str, is_valid_statement: bool) -> bool {
+    const QUERIES: [&str; 7] =
+        ["--describe", "--list", "--help", "--generate", "--dry-run", "describe", "find-hanging"];
+    let mut words = command.split_whitespace().skip_while(|word| *word == "$");
+    match words.next() {
+        None | Some("help" | "clear" | "wait" | "cat" | "ls") => true,
+        Some(tool) if tool.contains("kafka-get-offsets") || tool.contains("kafka-dump-log") => true,
+        Some(tool) if tool.contains("kafka-") => words.any(|word| QUERIES.contains(&word)),
+        // The shell may still make a statement of a line with variables or its own quotes.
+        Some(word) => !is_valid_statement && !command.contains(['$', '\'']) && HELP.iter().any(|it| it.word == word),
     }
 }
