@@ -31,6 +31,8 @@ const TIMES: &[(&str, i64, Origin)] = &[
     ("world/METADATA_MAX_AGE_MS", 300_000, Setting("producer/metadata.max.age.ms", 1)),
     ("world/CONTROLLER_SOCKET_TIMEOUT_MS", 30_000, Setting("broker/controller.socket.timeout.ms", 1)),
     ("world/OFFSETS_COMMIT_TIMEOUT_MS", 5_000, Setting("broker/offsets.commit.timeout.ms", 1)),
+    ("world/ADD_PARTITIONS_BACKOFF_MS", 20, Setting("broker/add.partitions.to.txn.retry.backoff.ms", 1)),
+    ("world/ADD_PARTITIONS_RETRY_MS", 100, Setting("broker/add.partitions.to.txn.retry.backoff.max.ms", 1)),
     ("world/JOIN_GRACE_MS", 5_000, Class("AbstractCoordinator")),
     ("world/METADATA_FETCH_WAIT_MS", 500, Class("KafkaRaftClient")),
     ("world/MARK_CHECKPOINT_INTERVAL_MS", 5_000, Setting("broker/replica.high.watermark.checkpoint.interval.ms", 1)),

@@ -11,7 +11,7 @@ const NAMES: [&str; 8] =
     ["std::time", "std::thread", "std::fs", "std::net", "std::env", "HashMap", "HashSet", "SystemTime"];
 
 /// The one crate with sockets and a clock.
-const SERVER: &str = "core/crates/server/";
+pub(super) const SERVER: &str = "core/crates/server/";
 
 /// The command-line program and its helpers may read files and print; the library may not.
 pub(crate) fn is_library(path: &str) -> bool {

@@ -98,7 +98,7 @@ fn the_rules_for_the_core_cover_every_crate_and_every_floor() {
     let roots: Vec<_> =
         crates.captures_iter(&files["Cargo.toml"]).map(|found| format!("{}/src/lib.rs", &found[1])).collect();
     assert!(roots.len() >= 7, "some of the core's crates are missing from {roots:?}");
-    for root in roots {
+    for root in roots.into_iter().filter(|root| !root.starts_with(core_is_pure::SERVER)) {
         assert!(files.contains_key(&root) && core_is_pure::is_library(&root), "{root} isn't checked");
     }
     for floor in floors::FLOORS {

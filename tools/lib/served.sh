@@ -46,6 +46,6 @@ served_streams() {
 served_transcripts() {
   record_transcripts "$program"
   compare_transcripts
-  save_result "Kafka 4.3.1’s command-line tools" "$(cat "$work"/*.txt | grep -c '^\$ .*kafka-') commands printed the \
+  save_result "Kafka 4.3.1's command-line tools" "$(cat "$work"/*.txt | grep -c '^\$ .*kafka-') commands printed the \
 same as on a real cluster, apart from ids, times, addresses and the levels of features that the lab lacks."
 }

@@ -219,14 +219,15 @@ test("commands find their topic, and stay in the run through a rewind, Compare, 
   await button(page, "Terminal").click();
   await answer("elect preferred");
   assert.match(await page.locator(".live-status").textContent(), /orders already has its preferred leader/);
-  for (const command of ["send checkout key=order-42 value=hello", "config min.insync.replicas=2", "topic payments"]) {
+  assert.match(await answer("send checkout key=order-42 value=hello"), /^Stored in orders-0 at offset \d+\.$/);
+  for (const command of ["traffic checkout rate=0", "config min.insync.replicas=2", "topic payments"]) {
     assert.equal(await answer(command), "");
   }
   assert.match(await answer("elect preferred"), /which topic\? Use `topic=orders` or `topic=payments`/);
   await skip(10);
   const acknowledged = await count(page, "acknowledged");
   await skip(-10);
-  assert.equal(await answer("send checkout count=7 partition=2"), "");
+  assert.match(await answer("send checkout count=7 partition=2"), /^Stored 7 records in orders-2/);
   await skip(10);
   assert.equal(await count(page, "acknowledged"), acknowledged + 7);
 

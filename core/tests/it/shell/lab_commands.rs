@@ -6,7 +6,7 @@ use kafka_lab_sim::scenario::Scenario;
 fn shop() -> Console {
     Console::new(
         "default.replication.factor=3\ntopic orders partitions=3 retention.ms=5000000\nwait 200\n\
-         producer web linger.ms=7\nconsumer billing-1 group.id=billing enable.auto.commit=false\nwait 5s",
+         producer shop linger.ms=7\nconsumer billing-1 group.id=billing enable.auto.commit=false\nwait 5s",
     )
 }
 
@@ -16,7 +16,7 @@ fn help_and_completion_have_every_option_with_its_value() {
     for (line, text) in [
         ("help producer", "retries (default: 2147483647)"),
         ("help producer", "enable.idempotence (default: true)"),
-        ("help producer web", "linger.ms (now: 7)"),
+        ("help producer shop", "linger.ms (now: 7)"),
         ("help producer nobody", "no values for `nobody`"),
         ("help consumer", "topic (default: inferred) "),
         ("help consumer", "only work.ms (`work`) and program (`deploy`) can change"),
@@ -30,14 +30,14 @@ fn help_and_completion_have_every_option_with_its_value() {
     }
     let options = console.shell.complete("consumer z topic=orders ");
     assert_eq!(["group.id=", "group.protocol=", "topic="].map(|it| options.contains(&it.into())), [true, true, false]);
-    assert_eq!(console.shell.complete("send "), ["web"]);
-    assert_eq!(console.shell.complete("send web topic="), ["topic=orders"]);
+    assert_eq!(console.shell.complete("send "), ["shop"]);
+    assert_eq!(console.shell.complete("send shop topic="), ["topic=orders"]);
 }
 
 #[test]
 fn the_kafka_command_that_is_suggested_works() {
     let mut console = shop();
-    console.run("topic other; send web topic=orders partition=1 count=4; commit billing-1; close billing-1; sleep 2");
+    console.run("topic other; send shop topic=orders partition=1 count=4; commit billing-1; close billing-1; sleep 2");
     for (line, check, text) in [
         ("config log.retention.ms=1000", "help config other", " retention.ms (now: 1000)"),
         ("cluster cleanup.policy=compact,delete", "help config other", "(now: compact,delete)"),
@@ -58,14 +58,14 @@ fn the_kafka_command_that_is_suggested_works() {
 fn send_says_what_became_of_its_records() {
     let mut console = shop();
     for (line, text) in [
-        ("send web partition=2 count=3", "Stored 3 records in orders-2, from offset 0 to 2.\n"),
-        ("send web partition=2 key=order-42", "Stored in orders-2 at offset 3.\n"),
+        ("send shop partition=2 count=3", "Stored 3 records in orders-2, from offset 0 to 2.\n"),
+        ("send shop partition=2 key=order-42", "Stored in orders-2 at offset 3.\n"),
         ("producer p1 acks=0; send p1", "Sent. With acks=0, no offset comes back.\n"),
         (
             "producer p2 max.request.size=100; send p2 bytes=200",
             "! 1 record failed. The producer's last error is RecordTooLarge.\n",
         ),
-        ("freeze 2; send web", "No acknowledgement yet for 1 record.\n"),
+        ("freeze 2; send shop", "No acknowledgement yet for 1 record.\n"),
     ] {
         assert_eq!(console.run(line), text);
     }
