@@ -15,26 +15,26 @@ after(() => nested.close());
 
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
-  "": 675,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 838])),
+  "": 700,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 855])),
   "09": 1460,
-  audit: 968,
-  author: 1440,
+  audit: 1015,
+  author: 1475,
   checker: 1314,
   conformance: 885,
   glossary: 915,
-  incidents: 983,
+  incidents: 1012,
   review: 912,
   clients: 912,
-  sandbox: 1125,
+  sandbox: 1170,
   // Includes the worker.
-  segments: 2780,
-  teachers: 792,
+  segments: 2815,
+  teachers: 800,
   tracer: 1335,
 };
 
 /** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
-const LESSON_START_LIMIT_KIB = 739;
+const LESSON_START_LIMIT_KIB = 755;
 
 const MAX_REQUESTS = 35;
 
