@@ -46,7 +46,7 @@ pub(super) fn random_result(random: &RandomScripts) -> String {
 }
 
 pub(super) const CLIENTS: &str = "Real clients, connected to the lab";
-pub(super) const CLIENTS_METHOD: &str = "The lab\u{2019}s command-line program can serve its brokers over TCP. These \
+pub(super) const CLIENTS_METHOD: &str = "The lab's command-line program can serve its brokers over TCP. These \
     clients connected to it as they would to Kafka.";
 pub(super) const LAST_RUN: &str = "The most recent run was on";
 
