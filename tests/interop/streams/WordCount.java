@@ -87,7 +87,7 @@ final class WordCount {
         while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
             check();
         }
-        System.out.println("With exactly_once_v2, it counted each of " + total(sent)
+        System.out.println("In exactly-once mode, it counted each of " + total(sent)
             + " words once, while all three brokers crashed in turn, and after restoring its state.");
     }
 
