@@ -7,6 +7,7 @@
 pub mod clients;
 mod compile;
 pub mod conformance;
+pub mod drills;
 pub mod examples;
 pub mod glossary;
 pub mod incidents;
