@@ -1,7 +1,7 @@
 //! What must hold after a fix. A check reports what it saw, never why.
 
 use kafka_lab::ids::{BrokerId, PartitionId};
-use kafka_lab::summary::FindingKind;
+use kafka_lab::summary::{Cause, FindingKind};
 use kafka_lab::words::count;
 use kafka_lab::world::Process;
 use kafka_lab_sim::state::Known;
@@ -36,6 +36,7 @@ impl Evidence<'_> {
             terms.retire.as_deref().map(|broker| self.retired(broker)),
             terms.restart_all.then(|| self.restarted()),
             terms.no_downtime.then(|| self.no_downtime()),
+            self.now.disks(),
         ];
         let usual = [self.writes(), self.reads(), self.data(), self.replicas(), self.guarantees()];
         special.into_iter().flatten().chain(usual).collect()
@@ -43,7 +44,8 @@ impl Evidence<'_> {
 
     /// Whether something that time can heal is still wrong, and no data has been lost.
     pub(super) fn is_undecided(self) -> bool {
-        self.data().passed && !(self.writes().passed && self.reads().passed && self.replicas().passed)
+        let mut healing = [self.writes(), self.reads(), self.replicas()].into_iter().chain(self.now.disks());
+        self.data().passed && healing.any(|check| !check.passed)
     }
 
     fn writes(self) -> Check {
@@ -117,8 +119,7 @@ impl Evidence<'_> {
             if has < had {
                 Some(format!("{name} has {} instead of {had}.", count(has, "replica")))
             } else {
-                let in_sync = partition.isr.len();
-                partition.replicas.iter().any(is_missing).then(|| format!("{name} has {in_sync} of {has} in sync."))
+                partition.replicas.iter().any(is_missing).then(|| "At least one partition is under-replicated.".into())
             }
         });
         let problem =
@@ -154,7 +155,11 @@ impl Evidence<'_> {
             let [old, new] = [self.call, self.now].map(|it| it.members(group).all(|it| it.settings.reads_committed));
             weakened(self.now.name(group), &[("isolation.level", old && !new)])
         });
-        let problem = of_topics.or(of_producers).or(of_groups);
+        let invalid = self.now.summary.findings.iter().find_map(|finding| {
+            let Cause::AbortedRecordKept { consumer, .. } = finding.cause else { return None };
+            Some(format!("{} has saved a record whose transaction was aborted.", self.now.name(consumer)))
+        });
+        let problem = of_topics.or(of_producers).or(of_groups).or(invalid);
         check("The guarantees still hold", problem, "No topic or client was left with an unsafe setting.")
     }
 

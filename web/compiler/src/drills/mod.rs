@@ -2,6 +2,7 @@
 
 mod checks;
 mod costs;
+mod disks;
 mod judge;
 mod permissions;
 mod reading;

@@ -1,9 +1,9 @@
 //! Which of the lab's commands someone on call could carry out.
 
-use kafka_lab::command::Command;
-use kafka_lab::ids::{BrokerId, Endpoint, GroupId};
+use kafka_lab::command::{Command, TransactionStep};
+use kafka_lab::ids::{BrokerId, Endpoint, GroupId, TopicName};
 use kafka_lab::world::{Consumer, World};
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 
 use super::Case;
 
@@ -30,17 +30,10 @@ impl Case {
                 let mut peers = world.consumers.values().filter(|it| it.id == *id || Some(it.group()) == group);
                 peers.any(|it| it.settings.work_ms != settings.work_ms).then_some(WORK)
             }
-            (_, Some(Command::Traffic { producer, rate, records })) => {
-                let topic = match statement.as_command() {
-                    Some(Command::OnTopic { topic, .. }) => Some(*topic),
-                    Some(Command::On { partition, .. }) => Some(partition.topic),
-                    _ => None,
-                };
-                let is_same_load = world.producers.get(producer).and_then(|it| it.traffic()).is_some_and(|old| {
-                    (old.rate, &old.records.values) == (*rate, &records.values)
-                        && topic.is_none_or(|topic| topic == old.to.topic)
-                });
-                if self.terms.may_rekey { (!is_same_load).then_some(ONLY_KEYS) } else { Some(TRAFFIC) }
+            (_, Some(Command::Traffic { .. })) if self.is_usual_traffic(statement) => None,
+            (_, Some(Command::Traffic { .. })) => Some(if self.terms.may_rekey { ONLY_KEYS } else { TRAFFIC }),
+            (_, Some(Command::Transaction { step: TransactionStep::Commit, .. })) => {
+                Some("Only the application knows whether a transaction is safe to commit.")
             }
             (_, Some(Command::Start { at: Endpoint::Broker(broker) } | Command::Wipe { broker })) => {
                 self.is_dead(world, *broker).then_some(DEAD)
@@ -59,9 +52,32 @@ impl Case {
         }
     }
 
+    /// Whether this is the traffic that the script last gave its producer, apart from keys that may change.
+    fn is_usual_traffic(&self, new: &Statement) -> bool {
+        let Some(Command::Traffic { producer, rate, records }) = new.unscoped() else { return false };
+        let script = Scenario::parse(&self.script).scenario;
+        let is_same = script.lines.iter().rev().map(|line| &line.statement).find_map(|old| match old.unscoped()? {
+            Command::Traffic { producer: id, rate: old_rate, records: old_records } if id == producer => {
+                let is_same_load = (old_rate, &old_records.values) == (rate, &records.values)
+                    && topic(new).is_none_or(|it| Some(it) == topic(old));
+                Some(old == new || self.terms.may_rekey && is_same_load)
+            }
+            _ => None,
+        });
+        is_same == Some(true)
+    }
+
     /// A replacement with the same id is alive.
     pub(super) fn is_dead(&self, world: &World, broker: BrokerId) -> bool {
         self.terms.dead_broker == Some(broker.0.to_string())
             && world.brokers.get(&broker).is_none_or(|it| it.duties.start == 1)
+    }
+}
+
+fn topic(statement: &Statement) -> Option<TopicName> {
+    match statement.as_command()? {
+        Command::OnTopic { topic, .. } => Some(*topic),
+        Command::On { partition, .. } => Some(partition.topic),
+        _ => None,
     }
 }
