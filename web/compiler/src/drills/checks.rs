@@ -184,6 +184,7 @@ impl Evidence<'_> {
     fn no_downtime(self) -> Check {
         let kinds = [FindingKind::Failed, FindingKind::FailedButStored, FindingKind::LostSilently];
         let problem = kinds.into_iter().find_map(|kind| self.harm(kind)).or_else(|| self.turned_away());
+        let problem = problem.map(|harm| format!("{harm} That can't be undone, so start the drill again."));
         check("Customers noticed nothing", problem, "No write has failed since the call.")
     }
 }

@@ -35,10 +35,10 @@ impl<'a> Evidence<'a> {
             }
         }
         costs.extend(HARMS.iter().filter_map(|(kind, ..)| self.harm(*kind)).chain(self.turned_away()));
-        let is_rekeyed = self.call.senders().zip(self.now.senders()).any(|(old, new)| old.1.records != new.1.records);
-        if is_rekeyed && self.case.terms.may_rekey
-            || self.now.summary.findings.iter().any(|it| it.cause == Cause::KeyMoved)
-        {
+        let is_rekeyed = self.call.senders().any(|(producer, old)| {
+            self.now.senders().any(|(it, new)| it.id == producer.id && new.records != old.records)
+        });
+        if is_rekeyed || self.now.summary.findings.iter().any(|it| it.cause == Cause::KeyMoved) {
             costs.push("Records that used to share a partition no longer do, so they can be read out of order.".into());
         }
         costs

@@ -3,6 +3,7 @@
 use kafka_lab::cluster::log_size_bytes;
 use kafka_lab::command::{CleanupPolicy, Values};
 use kafka_lab::ids::{BrokerId, TopicName};
+use kafka_lab_sim::host::DiskUsage;
 
 use super::Check;
 use super::checks::check;
@@ -14,10 +15,8 @@ const FORECAST_MS: i64 = 3_600_000;
 impl Reading {
     /// `None` if no disk has a capacity.
     pub(super) fn disks(&self) -> Option<Check> {
-        let mut disks = self.world.brokers.keys().filter_map(|id| Some((*id, self.world.disk_usage(*id)?))).peekable();
-        disks.peek()?;
-        let problem = disks.find_map(|(id, usage)| {
-            let limit = usage.capacity_bytes * PERCENT_MAX / 100;
+        self.limited_disks().next()?;
+        let problem = self.limited_disks().find_map(|(id, usage, limit)| {
             let state = format!("The disk of broker {} is {}% full", id.0, usage.percent());
             if usage.used_bytes >= limit {
                 Some(format!("{state}."))
@@ -31,6 +30,19 @@ impl Reading {
             problem,
             &format!("At this traffic, all stay below {PERCENT_MAX}% for the next hour."),
         ))
+    }
+
+    /// Whether a disk is too full, but retention is going to make enough room.
+    pub(super) fn awaits_retention(&self) -> bool {
+        self.limited_disks().any(|(id, usage, limit)| {
+            (limit..usage.capacity_bytes).contains(&usage.used_bytes) && self.forecast_bytes(id) < limit
+        })
+    }
+
+    /// Each with the number of bytes that it must stay below.
+    fn limited_disks(&self) -> impl Iterator<Item = (BrokerId, DiskUsage, u64)> {
+        let disks = self.world.brokers.keys().filter_map(|id| Some((*id, self.world.disk_usage(*id)?)));
+        disks.map(|(id, usage)| (id, usage, usage.capacity_bytes * PERCENT_MAX / 100))
     }
 
     /// Retention deletes whole segments, so a log can exceed its limit by one.

@@ -68,6 +68,9 @@ impl Judge {
                 (*lowest, self.improved) = (backlog, now.at);
             }
         }
+        if now.awaits_retention() {
+            self.improved = now.at;
+        }
         let deadline = self.improved.plus_ms(PATIENCE_MS).min(self.started.plus_ms(WATCH_MS_MAX));
         if now.at < deadline && self.evidence(&now).is_undecided() {
             self.round = now;
