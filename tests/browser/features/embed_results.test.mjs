@@ -6,7 +6,7 @@ import { closeClean, useLab } from "../harness.mjs";
 import { attack, button, configure, readSetting, tab } from "../support/canvas.mjs";
 import { call, labFrame, lastMessage, messages, openEmbed, validStatements } from "../support/embed.mjs";
 import { readOn } from "../support/steps.mjs";
-import { startsOf } from "../support/workshop.mjs";
+import { editor, solutionOf } from "../support/workshop.mjs";
 
 const lab = await useLab();
 
@@ -65,7 +65,7 @@ test("a single step and a single challenge each complete by themselves", async (
 
 test("“Build it” reports its part, and the code travels in the full attempt", async (t) => {
   const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="03" beat="build" attempt></kafka-lab>');
-  await button(frame, startsOf("03").find(({ passes }) => passes).name).click();
+  await editor(frame).fill(`${solutionOf("03")}// mine`);
   await button(frame, "Attack it").click();
   await lastMessage(page, "part", { scene: "03" });
   const { full } = await lastMessage(page, "attempt", { passed: true });

@@ -11,6 +11,7 @@ pub mod examples;
 pub mod glossary;
 pub mod incidents;
 pub mod lesson;
+pub mod lines;
 pub mod model;
 mod noun;
 pub mod pacing;

@@ -122,8 +122,10 @@ pub struct BuildText {
     pub text: Vec<Block>,
     /// A calm run that calls the function a few times.
     pub script: String,
-    /// The first is the naive version.
+    /// The first is the naive version. None of them passes.
     pub starts: Vec<StartText>,
+    pub solution: StartText,
+    pub lines: crate::lines::Lines,
     pub hints: Vec<Vec<Inline>>,
 }
 

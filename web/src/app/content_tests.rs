@@ -6,6 +6,7 @@ use kafka_lab::event::EventKind;
 use kafka_lab::explain::decided;
 use kafka_lab::frame::{Term, Terms};
 use kafka_lab::goal::{Condition, Goal, Quantity, Sight};
+use kafka_lab::parts::attack::{Attack, Verdict};
 use kafka_lab::parts::{Code, Part, Question};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, describe};
@@ -334,6 +335,30 @@ fn every_part_opens_on_a_short_run_that_calls_its_naive_version() {
         assert_eq!(run.limit_reached(), None, "{slug}");
         // A long run is played twice as fast.
         assert!(plays_ms(slug, &build.script) / 2.0 <= 15_000.0, "{slug}");
+    }
+}
+
+#[test]
+fn no_starting_point_passes_but_some_choice_of_lines_does() {
+    let practices = practices();
+    for part in Part::ALL {
+        let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
+        let build = practice.build.as_ref().expect(slug);
+        let attack = |source: &str| Attack::new(part, &Code::compile_part(part, source).expect(source)).finish();
+        for source in build.starts.iter().map(|start| start.code.clone()).chain([build.lines.code(&[])]) {
+            assert!(matches!(attack(&source), Verdict::Refuted(_)), "{source}");
+        }
+        let right = build.lines.picks(&build.solution.code).expect(slug);
+        assert!(matches!(attack(&build.lines.code(&right)), Verdict::Passed(_)), "{slug}");
+        for (gap, choice) in build.lines.choices.iter().enumerate() {
+            for pick in 0..choice.lines.len() {
+                let mut picks = right.clone();
+                picks[gap] = pick;
+                let source = build.lines.code(&picks);
+                assert!(Code::compile_part(part, &source).is_ok(), "{source}");
+                assert_eq!(build.lines.picks(&source), Some(picks));
+            }
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 //! Errors read `FILE: line N: MESSAGE` or `FILE, HEADING: MESSAGE`. The lesson editor finds their lines from that.
 
 pub(crate) mod authored;
+mod build;
 mod minutes;
 mod pictures;
 mod practice;
