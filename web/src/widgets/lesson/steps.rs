@@ -4,6 +4,7 @@
 mod along;
 mod asking;
 mod column;
+mod missing;
 mod picture;
 mod program;
 mod reading;

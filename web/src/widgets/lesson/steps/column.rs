@@ -10,11 +10,10 @@ use super::program::Program;
 use super::{Step, Steps};
 use crate::platform::focus::focus_soon;
 use crate::platform::late::{Late, chunk, prerendered};
-use crate::platform::links::{Frame, href, is_reachable};
-use crate::platform::progress::Progress;
-use crate::platform::route::Route;
+use crate::platform::links::{Frame, href};
 use crate::platform::signals::on_change;
 use crate::platform::words::scene as words;
+use crate::widgets::contents::next_button;
 use crate::widgets::lesson::open_batch::open_batch;
 use crate::widgets::lesson::practice::practice;
 use crate::widgets::lesson::prose::{spans, still};
@@ -78,6 +77,7 @@ fn StepItem(
     };
     view! {
         <li class="beat" class:open=move || open.get() class:done=move || is_done()>
+            {move || steps.mark(step).filter(|_| !open.get())}
             <h2 id=id.map(|id| format!("beat-{id}")) tabindex="-1">
                 <a href=steps.route_of(step).map(|route| href(&route))
                     aria-current=move || open.get().then_some("step")>{title}</a>
@@ -229,27 +229,20 @@ fn verdict_of(steps: Steps, index: usize) -> AnyView {
 }
 }
 
-/// The way to the next scene. None after the last.
+/// A teacher's lesson leads nowhere.
 fn next_scene(steps: Steps) -> Option<AnyView> {
-    let next = steps.scene.next().filter(|next| is_reachable(&Route::scene(*next)))?;
-    Some(
-        view! {
-            <a class="button primary" href=href(&Route::scene(next))>{words::NEXT_SCENE} {next.entry().title}</a>
-        }
-        .into_any(),
-    )
+    steps.scene.next().and_then(|_| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))
 }
 
 const BEING_READ: &str = ".beat.open .piece.being-read";
 
 #[component]
 fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
-    let progress = Progress::use_context();
     if index + 1 == steps.main_count() {
         Effect::new(move |_| {
             let is_read = move || steps.asks(index) || steps.lab.playback.moment.get() >= steps.border(index + 1);
             if !asking.get() && is_read() {
-                progress.finish(steps.scene);
+                steps.reach_end();
             }
         });
     }
