@@ -10,6 +10,7 @@ use super::{route, words};
 use crate::drawing::sentence::with_code;
 use crate::platform::links::{href, is_reachable};
 use crate::platform::route::Route;
+use crate::widgets::contents::next_button;
 
 const REPLAY_SPEED: f64 = 16.0;
 
@@ -71,6 +72,7 @@ fn debrief(call: Call, incident: &Route) -> AnyView {
         {fixes.collect_view()}
         {call.has_given_up.get().then(|| view! { <p class="note">{words::NOT_COUNTED}</p> })}
         <p class="drill-actions">
+            {untrack(|| next_button(call.progress, &call.drill.read_value().slug))}
             <button class="button" type="button" on:click=move |_| call.start_another()>{words::ANOTHER}</button>
             {links.collect_view()}
         </p>
