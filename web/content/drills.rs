@@ -25,8 +25,7 @@ pub(super) const EVERY_SOURCE: &str = "all processes";
 pub(super) const FILTER: &str = "Filter";
 pub(super) const ONLY_WARNINGS: &str = "warnings and errors";
 pub(super) const NO_LINES: &str = "No line matches.";
-pub(super) const ABRIDGED: &str =
-    "The last 200 matching lines, abridged from Kafka's. A warning repeats at most every 10 s.";
+pub(super) const ABRIDGED: &str = "The last 200 lines, abridged from Kafka's. Repeats within 10 s are left out.";
 
 pub(super) const APPLICATION: &str = "app: ";
 pub(super) const REDEPLOY: &str = "Restart with these settings";

@@ -164,7 +164,7 @@ impl Progress {
         match stop {
             Stop::Scene(scene) if self.is_under_way(scene) => Route::scene(scene).with_query(flag(RESUME)),
             Stop::Scene(scene) => Route::scene(scene),
-            Stop::Drill { slug, .. } => Route::parse(&["#/drills/", slug].concat()),
+            Stop::Drill { slug, .. } => Route::Drills { slug: Some(slug.to_owned()), query: Default::default() },
         }
     }
 

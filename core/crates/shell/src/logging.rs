@@ -1,7 +1,7 @@
 //! What brokers and simulated clients would log. The lines are a selection, abridged from Kafka's own.
 
 use crate::failure::Exception;
-use kafka_lab_model::ids::{Endpoint, PartitionId, Tick};
+use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_sim::application::{self, HandlerEvent};
 use kafka_lab_sim::client::ApiError;
 use kafka_lab_sim::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
@@ -20,12 +20,6 @@ pub fn log(logs: &mut ProcessLogs, event: &Event) {
     if let Some((source, level, message)) = writers.find_map(|write| write(&event.kind, partition)) {
         logs.write(event.tick, source, level, event.names.resolve(message));
     }
-}
-
-/// `00:12:03`.
-#[must_use]
-pub fn time_of_day(at: Tick) -> String {
-    crate::datetime::format(at).split([' ', ',']).nth(1).unwrap_or_default().to_owned()
 }
 
 fn line(source: impl Into<Endpoint>, level: Level, message: impl Into<String>) -> Option<Line> {

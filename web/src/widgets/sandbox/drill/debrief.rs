@@ -2,7 +2,6 @@
 
 use kafka_lab::ids::Tick;
 use kafka_lab_content::drills::Verdict;
-use kafka_lab_shell::logging::time_of_day;
 use leptos::prelude::*;
 
 use super::call::Call;
@@ -11,6 +10,7 @@ use crate::drawing::sentence::with_code;
 use crate::platform::links::{href, is_reachable};
 use crate::platform::route::Route;
 use crate::widgets::contents::next_button;
+use crate::widgets::sandbox::words::time;
 
 const REPLAY_SPEED: f64 = 16.0;
 
@@ -111,7 +111,7 @@ fn timeline(call: Call) -> AnyView {
         let is_past = move || at <= now.get();
         view! {
             <li class:is-past=is_past>
-                <button class="shell-choice" type="button" on:click=seek><time>{time_of_day(at)}</time>{what}</button>
+                <button class="shell-choice" type="button" on:click=seek><time>{time(at)}</time>{what}</button>
             </li>
         }
     });

@@ -2,12 +2,12 @@
 
 use kafka_lab::cluster::{Level, LiveCluster};
 use kafka_lab::ids::Endpoint;
-use kafka_lab_shell::logging::time_of_day;
 use leptos::prelude::*;
 
 use super::words;
 use crate::drawing::cluster::{Turn, Turns};
 use crate::widgets::sandbox::state::Sandbox;
+use crate::widgets::sandbox::words::time;
 
 const ROWS_MAX: usize = 200;
 
@@ -50,7 +50,7 @@ fn matching(live: &LiveCluster, filter: Filter) -> Vec<Row> {
     let lowest = if filter.only_warnings.get() { Level::Warn } else { Level::Info };
     let newest_first = live.logs().lines().into_iter().rev().filter(|line| line.level >= lowest).filter_map(|line| {
         let name = Some(name(live, line.source)).filter(|name| source.is_empty() || *name == source)?;
-        let text = format!("{} {} {name}: {}", time_of_day(line.at), line.level.name(), line.message);
+        let text = format!("{} {} {name}: {}", time(line.at), line.level.name(), line.message);
         let row = Row { number: line.number, source: line.source, level: line.level, text };
         row.text.to_lowercase().contains(&wanted).then_some(row)
     });
