@@ -259,6 +259,8 @@ pub struct Ask {
     pub because: usize,
     /// What is said to wrong answers; the first that fits.
     pub wrong: Vec<WrongText>,
+    /// The answer can't be worked out, so it isn't scored.
+    pub is_guess: bool,
 }
 
 impl Ask {
