@@ -4,6 +4,7 @@
 //! comes from a run. The crate has no file access and no user interface, so it also runs in a browser. `web/pack` feeds
 //! it the repository's scenes.
 
+pub mod catalogue;
 pub mod clients;
 mod compile;
 pub mod conformance;

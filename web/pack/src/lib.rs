@@ -5,6 +5,7 @@
 
 mod cache;
 mod canvas;
+mod catalogue;
 mod clients;
 mod conformance;
 mod disk;
@@ -49,6 +50,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);
+    files.insert(kafka_lab_content::catalogue::FILE.to_owned(), catalogue::json(&scenes, &canvas)?);
     for scene in &scenes {
         let slug = &scene.text.slug;
         files.insert(SceneText::file(slug), encode(&scene.text)?);
