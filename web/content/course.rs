@@ -27,14 +27,15 @@ pub(crate) const PATHS: [Path; 3] = [
 ];
 /// The slug of each drill on a path, and the label of its link.
 pub(crate) const DRILLS: [(&str, &str); 3] = [
-    ("late-invoices", "On call: late invoices"),
-    ("patch-night", "On call: patch night"),
-    ("repeated-work", "On call: repeated work"),
+    ("late-invoices", "Some invoices are late"),
+    ("patch-night", "Every broker needs a restart"),
+    ("repeated-work", "Customers get the same email again and again"),
 ];
 pub(crate) const DRILL: &str = "drill";
 pub(crate) const NEXT: &str = "Next: ";
+pub(crate) const NEXT_DRILL: &str = "Next, a drill: ";
 
-pub(crate) const PARTS_HEADING: &str = "Build your own Kafka";
+pub(crate) const PARTS_HEADING: &str = "Ten parts to build";
 pub(crate) const PARTS_LEAD: &str =
     "You write ten of Kafka's rules, by typing code or choosing between lines. Then the lab tries to break each one.";
 /// In the order of `Part::ALL`.

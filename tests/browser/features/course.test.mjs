@@ -116,7 +116,7 @@ test("progress from earlier releases opens, and the main button follows it to a 
 test("a shorter route leads from scene to scene, through its drill, to the last page", async () => {
   const page = await open("#/contents");
   await page.getByRole("button", { name: "For application developers" }).click();
-  await page.locator(".contents").getByRole("link", { name: "late invoices" }).waitFor();
+  await page.locator(".contents").getByRole("link", { name: "invoices are late" }).waitFor();
   await reload(page, { finished: "01 01a 02 02a 03 07", drills: "late-invoices" });
   assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/08");
   for (const [scene, next] of [["03", "07"], ["07", "drills/late-invoices"], ["08", "review"]]) {

@@ -94,7 +94,7 @@ pub(crate) fn next_button(progress: Progress, slug: &str) -> Option<AnyView> {
     let here = Stop::from_slug(slug).filter(|here| here.scene().is_some() || path.stops().contains(here))?;
     let (prefix, title, route) = match path.after(here).first() {
         Some(next @ Stop::Scene(_)) => (NEXT_SCENE, next.title(), progress.route_to(*next)),
-        Some(next) => (words::NEXT, next.title(), progress.route_to(*next)),
+        Some(next) => (words::NEXT_DRILL, next.title(), progress.route_to(*next)),
         None => (words::NEXT, words::REVIEW, Route::review()),
     };
     let label = [prefix, title].concat();

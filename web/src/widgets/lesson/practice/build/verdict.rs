@@ -111,6 +111,9 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
         Ordering::Greater => words::AFTERWARDS.to_owned(),
     };
     let fold = move |_| {
+        if shop.is_editing.get_untracked() {
+            shop.play(start, stop);
+        }
         shop.is_editing.update(|is_editing| *is_editing = !*is_editing);
         look_at(".workshop-actions", ".workshop-actions");
     };
