@@ -131,3 +131,11 @@ fn a_group_that_cannot_commit_never_shows_a_low_lag() {
     let [broken, fixed] = [&incident.broken, &incident.fixed].map(|variant| outcome(variant).frame.describe());
     assert!(broken.contains("no commit.") && fixed.contains("lag 0"), "{broken}\n{fixed}");
 }
+
+#[test]
+fn the_routes_name_drills_by_their_own_titles() {
+    let drills: Vec<_> = super::all().into_iter().filter_map(|incident| incident.drill).collect();
+    for (slug, title) in crate::platform::course::words::DRILLS {
+        assert!(drills.iter().any(|drill| drill.slug == slug && drill.title == title), "{slug}: {title}");
+    }
+}
