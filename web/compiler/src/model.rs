@@ -304,6 +304,11 @@ pub enum Inline {
         id: String,
         span: Box<Inline>,
     },
+    /// A link to a drill: `[take the call](#/drills/late-invoices)`.
+    Link {
+        address: String,
+        text: String,
+    },
 }
 
 impl Inline {
@@ -320,7 +325,7 @@ impl Inline {
     pub fn text(&self) -> &str {
         match self {
             Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text,
-            Inline::Noun { text, .. } | Inline::Number { text, .. } => text,
+            Inline::Noun { text, .. } | Inline::Number { text, .. } | Inline::Link { text, .. } => text,
             Inline::Term { span, .. } => span.text(),
             Inline::Value(_) => "0",
         }
