@@ -120,7 +120,7 @@ fn stops(run: &Run, scene: &SceneText, place: usize) -> Vec<(PieceText, Sight)> 
 fn in_words(spans: &[Inline], sight: &Sight) -> String {
     let word = |span: &Inline| match span {
         Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text.clone(),
-        Inline::Noun { .. } | Inline::Term { .. } => span.text().to_owned(),
+        Inline::Noun { .. } | Inline::Term { .. } | Inline::Link { .. } => span.text().to_owned(),
         Inline::Value(subject) => {
             let quantity = Quantity::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
             let value = quantity.read(sight).unwrap_or_else(|| panic!("{subject} has no value there"));
@@ -272,6 +272,42 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
             }
             let moves = crate::playback::run::moves::moves(&Scenario::parse(&challenge.solution).scenario);
             assert_eq!(u32::try_from(moves).ok(), challenge.par, "{what}: the solution sets the par");
+        }
+    }
+}
+
+/// The clients, brokers and offsets that a text names: `p1`, `broker 2`, `offset 3`.
+fn particulars(spans: &[Inline]) -> Vec<String> {
+    let text = format!(" {}", Inline::plain(spans).to_lowercase());
+    let words: Vec<&str> = text.split(|letter: char| !letter.is_alphanumeric()).collect();
+    let named = words.windows(2).filter_map(|pair| match (pair[0], pair[1].as_bytes()) {
+        (_, [b'p' | b'c', b'0'..=b'9']) => Some(pair[1].to_owned()),
+        ("broker" | "offset", [b'0'..=b'9', ..]) => Some(pair.join(" ")),
+        _ => None,
+    });
+    named.collect()
+}
+
+/// Any run that reaches the goals gets this text, so it can't retell the stored solution.
+#[test]
+fn a_challenges_closing_words_name_only_what_its_goals_do() {
+    for (slug, practice) in practices() {
+        for challenge in practice.challenges {
+            let fixed: Vec<String> = challenge.goal.iter().flat_map(|goal| particulars(&goal.says)).collect();
+            let loose = particulars(&challenge.told).into_iter().find(|name| !fixed.contains(name));
+            assert_eq!(loose, None, "{slug}, {}", challenge.id);
+        }
+    }
+}
+
+#[test]
+fn a_step_ends_with_the_clients_that_its_question_is_about() {
+    for scene in scenes() {
+        for beat in &scene.beats {
+            let asked = beat.ask.as_ref().map(|ask| particulars(&ask.question)).unwrap_or_default();
+            let ideas = &beat.pictures.last().expect("a picture").ideas;
+            let mut hidden = ideas.iter().filter_map(|idea| idea.strip_prefix("hide ")).flat_map(str::split_whitespace);
+            assert_eq!(hidden.find(|name| asked.iter().any(|it| it == name)), None, "{}/{}", scene.slug, beat.id);
         }
     }
 }

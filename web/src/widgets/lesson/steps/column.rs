@@ -6,6 +6,7 @@ use std::ops::Range;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
+use super::knobs::knobs;
 use super::program::Program;
 use super::{Step, Steps};
 use crate::platform::focus::focus_soon;
@@ -149,6 +150,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             {asked(steps, index, asking)}
             {move || after()}
             <BeatControls steps index asking/>
+            {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
             {(index == 0).then(|| {
                 let is_read = move || steps.reading(index) + 1 >= before || steps.is_behind_button(index, before);
                 view! { <p class="note" hidden=is_read>{words::BY_PARAGRAPH}</p> }
@@ -195,6 +197,8 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     on_change(move || is_there.get(), move |_| _ = is_led().then(|| focus_soon("#ask-text")));
     // One answer replaces another when a presentation ends.
     let saved = Memo::new(move |_| steps.answer(index));
+    // The question is about the lesson's run, so it can't be answered on a rerun.
+    let has_controls = Memo::new(move |_| is_there.get() && !(asking.get() && steps.shows_rerun()));
     let answer = move || match saved.get().is_none() {
         true => view! { <Late class="answer-place" part=move || answer_to(steps, index)/> }.into_any(),
         false => view! { <Late class="verdict-place" part=move || verdict_of(steps, index)/> }.into_any(),
@@ -204,7 +208,7 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
             <div class="ask" class:piece=is_to_come class:to-come=is_to_come hidden=is_to_come role="group"
                 aria-labelledby="ask-text">
                 <p id="ask-text" tabindex="-1">{question}</p>
-                {move || is_there.get().then(&answer)}
+                {move || has_controls.get().then(&answer)}
             </div>
         }
         .into_any(),
