@@ -136,7 +136,9 @@ fn outcome(steps: Steps, beat: usize, turns: &Turns) -> Option<AnyView> {
     let start = steps.beat(beat, |beat| run.moment_of_mark(&beat.id))??;
     let setting = |knob: &Knob| Some(format!("{}={}", name(*knob), value(*knob, run.end())?));
     let heading = words::rerun_with(&turns.keys().filter_map(setting).collect::<Vec<_>>());
-    let result = steps.lab.playback.is_at_end().then(|| fates(&run, start).join(" "));
+    let known = run.end().default_partition().active_controller()?.known;
+    let cap = if known.min_in_sync() < usize::from(known.topic.min_in_sync) { words::CAPPED } else { "" };
+    let result = steps.lab.playback.is_at_end().then(|| fates(&run, start).join(" ") + cap);
     Some(view! { <p class="rerun-settings">{heading}</p> <p class="rerun-result">{result}</p> }.into_any())
 }
 

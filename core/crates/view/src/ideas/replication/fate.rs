@@ -106,7 +106,7 @@ pub fn loss_account(run: &Run, moment: usize) -> Option<String> {
     let copies = holders(then.default_partition(), id);
     let is_everywhere =
         then.default_partition().leader()?.0.known.partition.replicas.iter().all(|it| copies.contains(it));
-    let remark = if is_everywhere { ", one on each replica, so a higher minimum wouldn't have saved it" } else { "" };
+    let remark = if is_everywhere { ", one on each replica, so a higher minimum wouldn't have added any" } else { "" };
     let name = draw::record_name(&appended(run, id)?);
     let mut sentences = vec![format!("{name} {}{remark}.", acknowledged_with(copies.len()))];
 

@@ -102,7 +102,7 @@ fn a_loss_is_explained_by_what_happened_to_each_copy() {
     for (before, after, expected) in [
         (alone, "crash 1 keep=1; wait 11000; start 1", "1 copy. Broker 1 lost power before it was on disk. No replica"),
         (alone, "crash 1; thaw 2; wait 11000; elect unclean", "still on broker 1, but broker 2 leads. Broker 2 took"),
-        (everywhere, "start 1; start 2; start 3", "wouldn't have saved it. Brokers 1, 2 and 3 lost power"),
+        (everywhere, "start 1; start 2; start 3", "wouldn't have added any. Brokers 1, 2 and 3 lost power"),
     ] {
         let run = play(REPLICATED, &format!("{before}; {after}; wait 20000"));
         let account = loss_account(&run, run.len()).expect(expected);
