@@ -8,6 +8,7 @@ use crate::command::{ElectionType, MAX_BROKERS};
 use crate::event::{ClusterEvent, ClusterRefusal};
 use crate::ids::{BrokerId, TopicName};
 
+#[expect(clippy::too_many_lines, reason = "one arm per event")]
 pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
     let about = |id| Sentence::new().span(broker(id));
     Some(match event {
