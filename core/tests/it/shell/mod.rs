@@ -3,7 +3,6 @@
 mod admin;
 mod consoles;
 mod lab_commands;
-mod operations;
 mod program;
 mod rehearsal;
 mod syntax;

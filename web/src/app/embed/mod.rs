@@ -6,7 +6,6 @@
 mod address;
 mod attempt;
 mod canvas;
-mod drill;
 mod follow;
 mod gradebook;
 mod host;

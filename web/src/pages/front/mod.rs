@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use crate::platform::late::{chunk, late_or_prerendered};
 use crate::widgets::contents::Contents;
-use crate::widgets::navigation::site_map;
+use crate::widgets::navigation::{described_links, experiments, tools};
 
 #[component]
 pub(crate) fn FrontPage() -> impl IntoView {
@@ -33,7 +33,8 @@ pub(crate) fn ContentsPage() -> impl IntoView {
 }
 
 fn contents() -> AnyView {
-    view! { <Contents/> <div class="front-more">{site_map(None)}</div> }.into_any()
+    let links = described_links("", experiments().into_iter().chain(tools()).collect());
+    view! { <Contents/> <section class="front-more"><h2>{words::MORE}</h2>{links}</section> }.into_any()
 }
 
 chunk! { front:

@@ -4,4 +4,3 @@ pub(crate) mod lab;
 pub(crate) mod moves;
 pub(crate) mod pair;
 pub(crate) mod reel;
-pub(crate) mod rerun;

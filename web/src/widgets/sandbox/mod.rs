@@ -5,7 +5,6 @@ mod clock;
 mod counters;
 mod details;
 mod dialog;
-pub(crate) mod drill;
 mod forms;
 mod graphs;
 mod inspector;

@@ -1,7 +1,6 @@
 //! The commands that aren't Kafka's tools.
 
 mod advice;
-pub(crate) mod deployments;
 mod filters;
 mod lab;
 pub(crate) mod options;
@@ -21,7 +20,7 @@ use kafka_lab_sim::scenario::HELP;
 const SLEEP_MS_MAX: i64 = 3_600_000;
 
 /// Each command's name and arguments.
-pub(crate) const BUILTINS: [(&str, &str); 21] = [
+pub(crate) const BUILTINS: [(&str, &str); 18] = [
     ("cat", "[FILE...]"),
     ("date", ""),
     ("echo", "[-n] [-e] [TEXT...]"),
@@ -34,11 +33,8 @@ pub(crate) const BUILTINS: [(&str, &str); 21] = [
     ("kill", "[-9] %JOB"),
     ("ls", ""),
     ("printf", "FORMAT [ARGUMENT...]"),
-    ("redeploy", "CLIENT|GROUP [SETTING=VALUE...]"),
     ("rm", "[-f] FILE..."),
-    ("scale", "GROUP COUNT"),
     ("seq", "[FIRST] LAST"),
-    ("settings", "CLIENT|GROUP"),
     ("sleep", "SECONDS"),
     ("sort", "[-nru] [FILE...]"),
     ("tail", "[-n COUNT] [FILE...]"),
@@ -102,11 +98,6 @@ pub(crate) async fn execute(process: &Process, name: &str, args: &[String], type
             process.terminal.is_exiting.set(!process.job.is_background);
             return Err(Failure::Exit(code));
         }
-        ("settings", [target]) => deployments::print_settings(process, target)?,
-        ("redeploy", [target, changes @ ..]) => deployments::redeploy(process, target, changes).await?,
-        ("scale", [group, count]) => {
-            deployments::scale(process, group, count.parse().map_err(|_| misuse(name))?).await?
-        }
         ("help", []) => overview(process),
         ("help", [command] | [command, _]) => help(process, command, args.get(1).copied())?,
         _ if synopsis(name).is_some() => return Err(misuse(name)),
@@ -169,7 +160,7 @@ fn overview(process: &Process) {
 
 fn help(process: &Process, command: &str, subject: Option<&str>) -> Outcome {
     if let Some(text) = tools::find(command).map(tools::Tool::help).or_else(|| synopsis(command)) {
-        outln!(process, "{text}{}", deployments::help(command));
+        outln!(process, "{text}");
         return Ok(());
     }
     let doc = CommandDoc::find(command).ok_or_else(|| Failure::Lab(format!("There is no command `{command}`.")))?;

@@ -3,7 +3,6 @@
 mod clients;
 mod deploys;
 mod servers;
-pub mod settings;
 mod topics;
 pub mod words;
 
@@ -11,7 +10,6 @@ use std::fmt::Display;
 
 use kafka_lab_sim::scenario::{Scenario, Statement};
 
-pub use self::clients::{add_member, is_removed};
 pub use self::topics::unused_topic_name;
 use crate::cluster::Entity;
 use crate::ids::{ConsumerIndex, ProducerIndex};

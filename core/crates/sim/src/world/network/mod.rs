@@ -2,7 +2,6 @@
 
 mod connections;
 mod delivery;
-mod listeners;
 mod request_context;
 mod requests;
 mod sending;
