@@ -21,7 +21,7 @@ const LIMITS_KIB = {
   audit: 1015,
   author: 1475,
   checker: 1314,
-  conformance: 925,
+  conformance: 895,
   glossary: 915,
   incidents: 1012,
   review: 912,
