@@ -79,6 +79,7 @@ const standardLibrary = "The Rust standard library (MIT OR Apache-2.0)\n  by The
 console.log([
   section("Build Kafka: the visual lab", read("LICENSE")),
   ...licenceFiles(FONTS).map((file) => section(`Font: ${file.replace(/^LICENCE-|\.txt$/g, "")}`, read(FONTS, file))),
+  section("fflate, in SCORM packages and their builder", read("tools/node_modules/fflate/LICENSE")),
   section("Rust crates, followed by their licences", [standardLibrary, ...crates.map(credit)].join("\n\n")),
   ...crateSections(crates),
 ].join("\n"));

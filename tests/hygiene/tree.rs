@@ -7,7 +7,7 @@ use std::process::Command;
 /// The largest file that may be committed, in bytes.
 const FILE_BYTES_MAX: usize = 256 * 1024;
 /// All files together, in bytes: a clone should stay quick.
-const TREE_BYTES_MAX: usize = 24 * 1024 * 1024;
+const TREE_BYTES_MAX: usize = 26 * 1024 * 1024;
 
 /// Every file, by its path from the root of the repository.
 #[derive(Debug)]

@@ -105,6 +105,7 @@ test_browser() {
   fi
   check "the bare core, natively and as wasm" build_test_measures
   need_served_cluster
+  need_npm_packages tools
   check "the hosted site in browsers" browser_tests "$PWD/dist" tests/browser/{features,release}/*.test.mjs
 }
 

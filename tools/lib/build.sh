@@ -18,7 +18,7 @@ build_dev_site() {
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock LICENSE index.html tools/lib/{build,tools}.sh \
-      tools/{licences,server,sizes}.mjs tools/package-lock.json
+      tools/{licences,server,sizes}.mjs tools/package-lock.json docs/teaching.md
     find core/src core/crates core/Cargo.toml web tools/package tests/{fixtures,results,interop/scripts} -type f
   } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; rustc --version 2>/dev/null || true; } | digest
 }
@@ -49,7 +49,7 @@ make_site() {
   local log compiling
   need_rust
   need_wasm_target
-  need_node
+  need_npm_packages tools
   need_crates
   log=$(mktemp)
   say "compiling the app (several minutes)"
@@ -73,11 +73,12 @@ make_site() {
   say "bundling the wasm, rendering the pages"
   "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web)" "$target/lab-late" "$target/lab-site"
   node tools/licences.mjs >"$target/lab-site/licences.txt"
+  node tools/package/teachers.mjs "$target/lab-site"
   node tools/sizes.mjs --compress "$target/lab-site"
   step "packaging the downloads" write_downloads "$target/lab-site"
 }
 
-# write_package KIND SITE OUT [SCENE…]
+# write_package KIND SITE OUT [ITEM…] [OPTION…]
 write_package() {
   need_npm_packages tools
   need_esbuild

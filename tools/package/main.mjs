@@ -1,18 +1,23 @@
 // Writes a package from a hosted build. `./lab package` and `./lab build` run this.
-// usage: node tools/package/main.mjs (scorm | offline) SITE OUT [SCENE…]      OUT is a file or a folder
+// usage: node tools/package/main.mjs (scorm | offline) SITE OUT [ITEM…] [OPTION…]      OUT is a file or a folder
 import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parseArgs } from "node:util";
 
 import { offlineFile } from "./offline.mjs";
 import { scormPackage } from "./scorm.mjs";
 import { Site, UsageError } from "./site.mjs";
 
-const [kind, folder, out, ...words] = process.argv.slice(2);
-const scenes = [...new Set(words)];
+const text = /** @type {const} */ ({ type: "string" });
+const { values: options, positionals: [kind, folder, out, ...items] } = parseArgs({
+  allowPositionals: true,
+  options: { title: text, completion: text, seed: text, separate: { type: "boolean" } },
+});
+const stem = ["kafka-lab-scorm", ...new Set(items)].join("-").replaceAll("/", "-").slice(0, 100);
 try {
   const site = new Site(folder);
   const [name, bytes] = kind === "scorm"
-    ? [`${["kafka-lab-scorm", ...scenes].join("-")}.zip`, scormPackage(site, scenes)]
+    ? [`${stem}.zip`, scormPackage(site, items, options)]
     : ["kafka-lab-offline.html", offlineFile(site)];
   const path = out.endsWith("/") || (existsSync(out) && statSync(out).isDirectory()) ? join(out, name) : out;
   mkdirSync(dirname(path), { recursive: true });

@@ -1,62 +1,50 @@
-// A SCORM 1.2 package: the app, a launch page for each scene, and the manifest that lists them.
-import { zipSync } from "fflate";
-
+// A SCORM 1.2 package from a hosted build and the arguments of `./lab package scorm`.
+import { LAUNCH_PAGE, archive } from "../../web/package/archive.mjs";
+import { DEFAULT_BRIEF } from "../../web/package/record.mjs";
 import { bundle } from "./bundle.mjs";
 import { UsageError, render, templatePath } from "./site.mjs";
 
-/** @import { Site } from "./site.mjs" */
-
-/** A fixed date makes the zip reproducible. */
-const MODIFIED = new Date(2000, 0, 1);
-
 /**
- * @param {Site} site
- * @param {string[]} scenes
- * @param {string[]} sharedFiles
+ * @import { Item } from "../../web/package/record.mjs"
+ * @import { Site } from "./site.mjs"
  */
-function manifest(site, scenes, sharedFiles) {
-  /** @param {string} scene */
-  const item = (scene) => `
-      <item identifier="item-${scene}" identifierref="scene-${scene}">
-        <title>${scene} · ${site.title(scene)}</title>
-      </item>`;
-  /** @param {string} scene */
-  const resource = (scene) => `
-    <resource identifier="scene-${scene}" type="webcontent" adlcp:scormtype="sco" href="scene-${scene}.html">
-      <file href="scene-${scene}.html"/>
-      <dependency identifierref="lab"/>
-    </resource>`;
-  return render("imsmanifest.xml", {
-    identifier: ["kafka-lab", ...scenes].join("-"),
-    title: site.title(scenes.length === 1 ? scenes[0] : ""),
-    items: scenes.map(item).join("").trim(),
-    resources: scenes.map(resource).join("").trim(),
-    files: sharedFiles.map((name) => `<file href="${name}"/>`).join("\n      "),
-  });
+
+/** @param {Site} site */
+function appFiles(site) {
+  const copied = [...site.assets, ...site.snippets(), "recovery.js", "licences.txt"];
+  const values = { style: site.hashed("style.css"), icon: site.hashed("icon.svg"), title: site.title() };
+  return {
+    ...Object.fromEntries(copied.map((name) => [name, site.read(name)])),
+    "index.html": Buffer.from(site.text("index.html").replace("<html ", '<html data-package="scorm" ')),
+    // Not a module, so that it can explain itself when someone unzips the package and opens a page.
+    "launcher.js": Buffer.from(bundle(templatePath("launcher.mjs"), "iife")),
+    "launcher.css": Buffer.from(render("launcher.css")),
+    [LAUNCH_PAGE]: Buffer.from(render("launcher.html", values)),
+  };
+}
+
+/** @type {(catalogue: Item[], name: string) => Item[]} */
+function itemsNamed(catalogue, name) {
+  const found = catalogue.filter(({ id }) => name === "all" || id === (name === "09" ? DEFAULT_BRIEF : name));
+  if (found.length > 0) return found;
+  const related = catalogue.filter(({ scene }) => scene === name.split("/")[0]);
+  const choices = (related.length > 0 ? related : catalogue).map(({ id }) => id);
+  throw new UsageError(`there is no item '${name}'. Choose from: ${choices.join(" ")}`);
 }
 
 /**
  * @param {Site} site
- * @param {string[]} chosen The scenes to include, in order. None means the whole course.
+ * @param {string[]} names The items to include, in order. None means the whole course.
+ * @param {{ title?: string, completion?: string, seed?: string, separate?: boolean }} options
  */
-export function scormPackage(site, chosen) {
-  const course = site.scenes();
-  const unknown = chosen.find((scene) => !course.includes(scene));
-  if (unknown !== undefined) throw new UsageError(`there is no scene '${unknown}'. Choose from: ${course.join(" ")}`);
-  const scenes = chosen.length > 0 ? chosen : course;
-
-  const copied = [...site.assets, ...site.snippets(), "recovery.js", "licences.txt"];
-  /** @type {Record<string, string | Buffer>} */
-  const shared = {
-    ...Object.fromEntries(copied.map((name) => [name, site.read(name)])),
-    "index.html": site.text("index.html").replace("<html ", '<html data-package="scorm" '),
-    // Not a module, so that it can explain itself when someone unzips the package and opens a page.
-    "launcher.js": bundle(templatePath("launcher.mjs"), "iife"),
-    "launcher.css": render("launcher.css"),
-  };
-  const links = { style: site.hashed("style.css"), icon: site.hashed("icon.svg") };
-  const pages = scenes.map((scene) =>
-    [`scene-${scene}.html`, render("launcher.html", { ...links, scene, title: site.title(scene) })]);
-  const files = [["imsmanifest.xml", manifest(site, scenes, Object.keys(shared))], ...pages, ...Object.entries(shared)];
-  return zipSync(Object.fromEntries(files.map(([name, data]) => [name, Buffer.from(data)])), { mtime: MODIFIED });
+export function scormPackage(site, names, { title, completion = "0", seed = "1", separate }) {
+  /** @type {Item[]} */
+  const catalogue = JSON.parse(site.text(site.hashed("catalogue.json")));
+  const items = names.length > 0
+    ? [...new Set(names.flatMap((name) => itemsNamed(catalogue, name)))]
+    : catalogue.filter(({ id, kind }) => kind === "lesson" || id === DEFAULT_BRIEF || (kind === "part" && !separate));
+  title ??= items.length === 1 ? items[0].title : site.title();
+  const course = { title, completion: Number(completion), seed: Number(seed), items };
+  const courses = separate ? items.map((item) => ({ ...course, title: item.title, items: [item] })) : [course];
+  return archive(appFiles(site), title, courses);
 }

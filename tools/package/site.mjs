@@ -62,15 +62,15 @@ export class Site {
   }
 
   /** @param {RegExp} pattern */
-  #extract(pattern, page = "") {
-    const match = pattern.exec(this.text(join(page, "index.html")));
-    if (!match) throw new Error(`/${page} doesn't match ${pattern}`);
+  #extract(pattern) {
+    const match = pattern.exec(this.text("index.html"));
+    if (!match) throw new Error(`index.html doesn't match ${pattern}`);
     return match[1];
   }
 
-  /** A page's title without the site's name, escaped for HTML and XML. */
-  title(page = "") {
-    return this.#extract(/<title>(.*?)(?: · .*?)?<\/title>/, page);
+  /** The site's title. */
+  title() {
+    return this.#extract(/<title>(.*?)(?: · .*?)?<\/title>/);
   }
 
   /** The content security policy. */
@@ -81,11 +81,6 @@ export class Site {
   /** The files that the app loads by name, as pairs of name and hashed name. */
   fileTable() {
     return this.#extract(/name="kafka-lab-files" content="([^"]*)"/).split(" ").map((entry) => entry.split("=./"));
-  }
-
-  /** The course's scenes in order. */
-  scenes() {
-    return this.names.filter((name) => /^\d\d[a-z]?$/.test(name));
   }
 
   /** JavaScript that the wasm's glue imports from Rust crates. */

@@ -5,12 +5,11 @@ use kafka_lab::ids::BrokerId;
 use kafka_lab::words::count;
 
 pub(super) const HEADING: [&str; 2] = ["This is Kafka. ", "Try to break it."];
-pub(super) const LEAD: &str = "A simulated cluster is running in this page, by the same rules as the real one.";
+pub(super) const LEAD: &str = "This simulated cluster follows Kafka's rules. In the course, you build ten of them.";
 pub(super) const CRASH_ANY: &str = "Crash a broker";
-pub(super) const TO_COURSE: &str = "Learn how it works";
+pub(super) const TO_COURSE: &str = "Learn by building it";
 pub(super) const TO_SANDBOX: &str = "Break more in the sandbox";
 pub(super) const NEEDS_SCRIPT: &str = "Turn on JavaScript to run the cluster.";
-pub(super) const MORE: &str = "Beyond the course";
 
 pub(super) const HEALTHY: &str =
     "Each square is an order. Checkout writes it, every broker keeps a copy, and billing reads it.";

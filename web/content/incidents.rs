@@ -18,6 +18,7 @@ pub(super) const CAUSE: &str = "The cause";
 pub(super) const FIX: &str = "The fix";
 pub(super) const ERRORS: &str = "What to look for";
 pub(super) const LESSON: &str = "Learn how it works";
+pub(super) const TAKE_THE_CALL: &str = "Fix it yourself, in a drill";
 pub(super) const SOURCES: &str = "Sources";
 pub(super) const OPEN_BROKEN: &str = "Open the problem in the sandbox";
 pub(super) const OPEN_FIXED: &str = "Open the fix in the sandbox";

@@ -20,6 +20,7 @@ pub(crate) const YOURS: &str = "yours";
 pub(crate) const THEIRS: &str = "shared";
 pub(crate) const PASSED: &str = "passed";
 pub(crate) const UNPROVEN: &str = "unproven";
+pub(crate) const REVEALED: &str = "solution shown";
 pub(crate) const FAILED: &str = "failed";
 pub(crate) const CALL: &str = "call";
 

@@ -1,15 +1,49 @@
-//! The name and description of each page outside the course.
+//! The site's pages, grouped by what people come to do.
 
 pub(super) const LABEL: &str = "Site";
 pub(super) const MENU: &str = "Menu";
-pub(super) const TOOLS: &str = "Tools";
 
-pub(super) const CONTENTS: [&str; 2] = ["Contents", "The course, chapter by chapter."];
-pub(super) const GLOSSARY: [&str; 2] = ["Glossary", "Look up a Kafka term."];
-pub(super) const SANDBOX: [&str; 2] = ["Sandbox", "Build a running cluster, then break it."];
-pub(super) const INCIDENTS: [&str; 2] = ["Incidents", "Paste an error, and watch what causes it."];
-pub(super) const AUDIT: [&str; 2] = ["Audit your cluster", "Find the risks in your real configuration."];
-pub(super) const CHECKER: [&str; 2] = ["Break my settings", "Search for a failure that loses a record."];
-pub(super) const SEGMENTS: [&str; 2] = ["Log file inspector", "Look inside a real broker's files."];
-pub(super) const CONFORMANCE: [&str; 2] = ["Compared with real Kafka", "See how this simulator is checked."];
-pub(super) const TEACHERS: [&str; 2] = ["For teachers", "Present, embed, grade or write a lesson."];
+/// A page's address, name and description.
+pub(super) type Page = [&'static str; 3];
+
+/// Each group's class, name and pages.
+pub(super) const GROUPS: [(&str, &str, &[Page]); 4] = [
+    (
+        "menu-learn",
+        "Learn",
+        &[
+            ["#/contents", "Contents", "The course, and two shorter routes."],
+            ["#/review", "My Kafka", "Run the parts that you have built."],
+            ["#/glossary", "Glossary", "Look up a Kafka term."],
+            ["#/conformance", "Compared with real Kafka", "See how this simulator is checked."],
+        ],
+    ),
+    (
+        "menu-practise",
+        "Practise",
+        &[
+            ["#/drills", "On-call drills", "Start from an alert, and fix the cluster."],
+            ["#/sandbox", "Sandbox", "Build a running cluster, then break it."],
+            ["#/09", "Design a system", "Meet a brief, and survive its failures."],
+            ["#/clients", "Write a client", "Run programs in Python or Java."],
+        ],
+    ),
+    (
+        "menu-check",
+        "Check your cluster",
+        &[
+            ["#/incidents", "Incidents", "Paste an error, and watch what causes it."],
+            ["#/audit", "Audit your cluster", "Find the risks in your real configuration."],
+            ["#/checker", "Break my settings", "Search for a failure that loses a record."],
+            ["#/segments", "Log file inspector", "Look inside a real broker's files."],
+        ],
+    ),
+    (
+        "menu-teach",
+        "Teach",
+        &[
+            ["#/teachers", "For teachers", "Present, embed or grade the course."],
+            ["#/author", "Lesson editor", "Turn a run into a lesson of your own."],
+        ],
+    ),
+];

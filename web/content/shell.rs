@@ -15,6 +15,9 @@ pub(super) const EXAMPLES: [&str; 4] = [
     "crash 1",
     "help",
 ];
+pub(super) const DRILL_WELCOME: &str = "Kafka's own tools work here. For applications, use settings, redeploy and \
+    scale. For brokers, use stop, start and advertise. To skip ahead, type wait 30s. You could start with:";
+pub(super) const DRILL_EXAMPLES: [&str; 4] = [EXAMPLES[0], EXAMPLES[1], "help redeploy", "help"];
 pub(super) const HINT: &str = "Point at a row of output to find it in the picture.";
 pub(super) const KEYS: &str = "Tab completes a word, and Up recalls a command.";
 pub(super) const RUNNING: &str = "The command is running. Ctrl-C stops it.";

@@ -3,6 +3,13 @@
 pub(crate) const HEADING: &str = "For teachers";
 pub(crate) const LEAD: &str = "Use the lab in a lecture, a course page or a gradebook. Students need no account.";
 
+pub(super) const GUIDE: [&str; 2] = [
+    "Plan a course",
+    "The teaching guide has each scene's objectives, a plan for a 90-minute class, the grading rules and the \
+     settings to choose in Moodle.",
+];
+pub(super) const READ_GUIDE: &str = "Read the teaching guide";
+pub(super) const NO_GUIDE: &str = "You can read it on the hosted site, or in the repository as docs/teaching.md.";
 pub(super) const PRESENT: [&str; 2] = [
     "In a lecture",
     "Press Present on a scene, an incident or the sandbox. The picture fills the screen and follows your clicker. \
@@ -22,10 +29,12 @@ pub(super) const AUTHOR: [&str; 2] = [
 ];
 pub(super) const GRADEBOOK: [&str; 2] = [
     "In a gradebook",
-    "Upload the SCORM 1.2 package to your learning platform. Each scene reports a score, completion and time, and \
-     students resume where they stopped. Try it with a test student first.",
+    "Choose scenes, exercises, briefs, drills and your own lessons, and upload them to your learning platform as one \
+     SCORM 1.2 package. It reports one score and a result for each question. Students see the rules first, and \
+     resume where they stopped. Try it with a test student.",
 ];
-pub(super) const GET_SCORM: &str = "Download the SCORM package";
+pub(super) const BUILD: &str = "Build a package";
+pub(super) const GET_SCORM: &str = "Download the whole course";
 pub(super) const OFFLINE: [&str; 2] = [
     "Without a network",
     "The whole course fits in one HTML file. Copy it to a laptop or a USB stick, and open it in a browser.",

@@ -69,6 +69,8 @@ pub(crate) mod scene {
     pub(crate) const BEGIN: &str = "Begin";
     pub(crate) const CONTINUE: &str = "Continue";
     pub(crate) const BACK: &str = "Previous step";
+    pub(crate) const TO_DO: &str = "to do";
+    pub(crate) const ANSWERED: &str = "done";
     pub(crate) const NEXT_SCENE: &str = "Next scene: ";
     pub(crate) const REPLAY: &str = "Replay";
     pub(crate) const COMMIT: &str = "Check answer";
@@ -190,7 +192,8 @@ pub(crate) mod practice {
     pub(crate) const OF: &str = "of";
     pub(crate) const SHOW_ME: &str = "Show me";
     pub(crate) const CARD_KEPT: &str = "You've finished this scene. You can come back to this card at any time.";
-    pub(crate) const CARD_NOT_YET: &str = "You earn this card by working through the steps above.";
+    pub(crate) const CARD_NOT_YET: &str =
+        "You earn this card by answering the questions above, and building the part if there is one.";
 }
 
 pub(crate) mod sandbox {

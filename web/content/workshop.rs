@@ -14,6 +14,22 @@ pub(super) const TO_CHOICES: &str = "Choices";
 pub(super) const TO_ATTACK: &str = "Attack";
 pub(super) const HINT: &str = "Give me a hint";
 pub(super) const NEXT_HINT: &str = "Another hint";
+pub(super) const MODE: &str = "How to build it";
+pub(super) const WRITE: &str = "Write the code";
+pub(super) const CHOOSE: &str = "Choose the lines";
+pub(super) const FOLD: &str = "Hide the picture";
+pub(super) const UNFOLD: &str = "Watch it happen";
+
+pub(super) const REVEAL: &str = "Show the solution";
+pub(super) const REVEAL_COST: &str =
+    "Once you have seen the solution, this part won't count as built, and it scores nothing.";
+pub(super) const REVEAL_ANYWAY: &str = "Show it anyway";
+pub(super) const REVEALED: &str =
+    "You have seen the solution, so this part doesn't count as built. You can still experiment.";
+pub(super) const IS_SOLUTION: &str = "This is the lab's solution, so its pass doesn't count as yours.";
+pub(super) const SOLUTION: &str = "The lab's solution";
+pub(super) const RUNNING_SOLUTION: &str = "This cluster runs on the lab's solution.";
+pub(super) const SOLUTION_PASSED: &str = "Passed, with the solution shown.";
 
 pub(super) fn version(number: usize) -> String {
     if number == 1 { "my code".to_owned() } else { format!("my code {number}") }

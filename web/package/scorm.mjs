@@ -1,18 +1,11 @@
 // The content's side of the SCORM 1.2 run-time API.
+import { MAX_SUSPEND_DATA } from "./record.mjs";
 
 /**
  * @typedef {Record<"LMSInitialize" | "LMSGetValue" | "LMSSetValue" | "LMSCommit" | "LMSFinish",
  *   (...values: string[]) => unknown>} Api
- *
- * @typedef {object} Attempt The embed's `attempt` message (docs/embedding.md).
- * @property {string} attempt
- * @property {string} full The same, plus the learner's code and written answers.
- * @property {number} score
- * @property {number} max
- * @property {boolean} complete
  */
 
-export const MAX_SUSPEND_DATA = 4096;
 /** From worst to best. Any other status, such as "not attempted", ranks below them. */
 const STATUSES = ["incomplete", "failed", "completed", "passed"];
 
@@ -57,12 +50,15 @@ function succeeds(call) {
   }
 }
 
-/** One visit to one scene. It never lowers the score or status that the platform already has. */
+/** One visit to a package. It never lowers the score or status that the platform already has. */
 export class Session {
   #api;
   #masteryScore;
   #startedAt = performance.now();
   #isFinished = false;
+  #interactionCount;
+  /** @type {Record<string, string>} The values of the interactions that haven't been committed. */
+  #interactions = {};
 
   /** @param {Api | undefined} api */
   static start(api) {
@@ -75,6 +71,8 @@ export class Session {
     const get = (name) => String(api.LMSGetValue(`cmi.${name}`) ?? "");
     this.#api = api;
     this.#masteryScore = parseFloat(get("student_data.mastery_score"));
+    // Interactions are optional in SCORM 1.2. A platform without them has no count.
+    this.#interactionCount = parseInt(get("interactions._count"));
     this.isForCredit = get("core.credit") !== "no-credit" && !["browse", "review"].includes(get("core.lesson_mode"));
     this.suspendData = get("suspend_data");
     this.score = Number(get("core.score.raw")) || 0;
@@ -87,11 +85,20 @@ export class Session {
     if (STATUSES.indexOf(status) > STATUSES.indexOf(this.status)) this.status = status;
   }
 
-  /** @param {Attempt} message */
-  update({ attempt, full, score, max, complete }) {
-    // A truncated attempt couldn't be restored.
-    this.suspendData = [full, attempt].find((data) => data.length <= MAX_SUSPEND_DATA) ?? this.suspendData;
-    this.score = Math.max(this.score, Math.round(100 * (max > 0 ? score / max : Number(complete))));
+  /** @type {(name: string, response: string, result: "correct" | "wrong" | "neutral") => void} */
+  addInteraction(name, response, result) {
+    if (!this.isForCredit || Number.isNaN(this.#interactionCount)) return;
+    const [id, time] = [name.replace("/", "_"), new Date().toTimeString().slice(0, 8)];
+    const values = { id, type: "fill-in", time, student_response: response.slice(0, 255), result };
+    const prefix = `interactions.${this.#interactionCount++}`;
+    for (const [field, value] of Object.entries(values)) this.#interactions[`${prefix}.${field}`] = value;
+  }
+
+  /** @param {{ suspendData: string, score: number, complete: boolean }} progress */
+  update({ suspendData, score, complete }) {
+    // Truncated data couldn't be restored.
+    if (suspendData.length <= MAX_SUSPEND_DATA) this.suspendData = suspendData;
+    this.score = Math.max(this.score, score);
     if (!complete) return;
     if (Number.isNaN(this.#masteryScore)) this.#raiseStatus("completed");
     else this.#raiseStatus(this.score >= this.#masteryScore ? "passed" : "failed");
@@ -100,7 +107,7 @@ export class Session {
   /** Writes everything each time, because a closing window may not get to. Returns whether the platform accepted it. */
   commit() {
     if (this.#isFinished) return false;
-    // Just opening a scene shouldn't put a zero in the gradebook.
+    // Just opening a package shouldn't put a zero in the gradebook.
     const hasScore = this.isForCredit && (this.score > 0 || this.status !== "incomplete");
     const values = {
       ...(hasScore && { "core.score.min": 0, "core.score.max": 100, "core.score.raw": this.score }),
@@ -109,9 +116,14 @@ export class Session {
       // Also when finished: otherwise some platforms discard the answers, and the questions could be taken again.
       "core.exit": "suspend",
     };
-    const accepted = Object.entries(values)
-      .map(([name, value]) => succeeds(() => this.#api.LMSSetValue(`cmi.${name}`, String(value))));
-    return succeeds(() => this.#api.LMSCommit("")) && accepted.every(Boolean);
+    /** @param {[string, unknown]} entry */
+    const set = ([name, value]) => succeeds(() => this.#api.LMSSetValue(`cmi.${name}`, String(value)));
+    // The learner loses nothing if one of these is refused.
+    Object.entries(this.#interactions).forEach(set);
+    const accepted = Object.entries(values).map(set);
+    const isSaved = succeeds(() => this.#api.LMSCommit("")) && accepted.every(Boolean);
+    if (isSaved) this.#interactions = {};
+    return isSaved;
   }
 
   finish() {

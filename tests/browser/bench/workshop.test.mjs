@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { animationFrames } from "../support/waiting.mjs";
-import { BUILD_SCENES, button, editor, startsOf } from "../support/workshop.mjs";
+import { BUILD_SCENES, button, editor, solutionOf, startsOf } from "../support/workshop.mjs";
 
 const REFUTED_MS_MAX = 2_000;
 const PASSED_MS_MAX = 10_000;
@@ -42,7 +42,8 @@ for (const scene of BUILD_SCENES) {
     const page = await lab.open(`#/${scene}/build`, { clock: "real", inside: false });
     const tooSlow = [];
     const [definition] = (await editor(page).inputValue()).match(/fn \w+\(/);
-    const starts = startsOf(scene).map((start) => ({ ...start, code: "" }));
+    const starts = startsOf(scene).map((name) => ({ name, passes: false, code: "" }));
+    starts.push({ name: "the solution", passes: true, code: solutionOf(scene) });
     for (const { name, passes, code } of [...starts, ...solutions.filter((it) => it.code.includes(definition))]) {
       // Choosing a starting point also clears the last verdict.
       await button(page, code ? starts[0].name : name).click();

@@ -128,7 +128,8 @@ test("a knob on the stage is turned where it stands, and turned back", async () 
   await page.waitForFunction(() => /min 3/.test(document.querySelector(".stage-words").textContent));
   await act("Undo");
   await page.waitForFunction(() => /min 2/.test(document.querySelector(".stage-words").textContent));
-  assert.equal(await page.getByRole("button", { name: /unclean/ }).count(), 0, "it has not been explained yet");
+  const unclean = page.locator(".acts-list").getByRole("button", { name: /unclean/ });
+  assert.equal(await unclean.count(), 0, "it has not been explained yet");
   await page.evaluate(() => { location.hash = "#/05/cost"; });
   await page.locator('.stage [data-key="actor/k1"]').focus();
   await page.keyboard.press("Enter");

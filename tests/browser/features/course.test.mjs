@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { SCENES, appRuns, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
-import { goToStep, showAnswer } from "../support/steps.mjs";
+import { goToStep, readOn, showAnswer } from "../support/steps.mjs";
+import { attack, chooseRightLines } from "../support/workshop.mjs";
 
 const lab = await useLab();
 const open = (route, options) => lab.open(route, { reducedMotion: true, inside: false, ...options });
@@ -109,5 +110,43 @@ test("progress from earlier releases opens, and the main button follows it to a 
     const pdf = await page.pdf({ format, margin: { top: "1cm", bottom: "1cm", left: "1cm", right: "1cm" } });
     assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, 1, format);
   }
+  await closeClean(page);
+});
+
+test("a shorter route leads from scene to scene, through its drill, to the last page", async () => {
+  const page = await open("#/contents");
+  await page.getByRole("button", { name: "For application developers" }).click();
+  await page.locator(".contents").getByRole("link", { name: "invoices are late" }).waitFor();
+  await reload(page, { finished: "01 01a 02 02a 03 07", drills: "late-invoices" });
+  assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/08");
+  for (const [scene, next] of [["03", "07"], ["07", "drills/late-invoices"], ["08", "review"]]) {
+    await goToStep(page, `#/${scene}/card`);
+    assert.equal(await page.locator(".beat-controls .primary").getAttribute("href"), `#/${next}`);
+  }
+  await closeClean(page);
+});
+
+test("an unfinished scene opens at what is missing, and its questions come back a few at a time", async () => {
+  const page = await open("#/03/build");
+  await chooseRightLines(page, "03");
+  await attack(page);
+  const missing = page.locator(".beat:has(.is-missing) > h2 a");
+  const routes = await missing.evaluateAll((all) => all.map((link) => link.hash));
+  await page.getByRole("link", { name: "Open My Kafka" }).click();
+  await page.getByRole("link", { name: "Continue: Partitions" }).click();
+  await page.waitForURL((url) => url.hash === routes[0]);
+  for (const route of routes) {
+    assert.equal(await page.locator(".course-cell.finished").count(), 0);
+    await goToStep(page, route);
+    await readOn(page);
+  }
+  await page.locator(".course-cell.finished").waitFor();
+  await page.goto(`${lab.address}#/review`);
+  await reload(page, { "attempt.02": "1 shown:queue shown:keep" });
+  assert.deepEqual((await page.locator("main h2").allInnerTexts()).slice(0, 3),
+    ["My Kafka", "Your designs", "What to do next"]);
+  assert.equal(await page.locator(".review-missed li").count(), 3);
+  await page.getByRole("button", { name: "Show more questions" }).click();
+  await page.locator(".review-missed li:nth-child(4) a:focus").waitFor();
   await closeClean(page);
 });

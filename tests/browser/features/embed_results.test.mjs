@@ -6,7 +6,7 @@ import { closeClean, useLab } from "../harness.mjs";
 import { attack, button, configure, readSetting, tab } from "../support/canvas.mjs";
 import { call, labFrame, lastMessage, messages, openEmbed, validStatements } from "../support/embed.mjs";
 import { readOn } from "../support/steps.mjs";
-import { startsOf } from "../support/workshop.mjs";
+import { editor, solutionOf } from "../support/workshop.mjs";
 
 const lab = await useLab();
 
@@ -42,6 +42,16 @@ test("a lesson resumes after a reload, and from an attempt that the host saved",
   await closeClean(page);
 });
 
+test("a guess is reported, but isn't scored", async (t) => {
+  const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="03" beat="guess" panels="prose" only>');
+  await readOn(frame);
+  await lastMessage(page, "answer", { beat: "guess", response: null, scored: false });
+  await lastMessage(page, "attempt", { max: 0, passed: true });
+  assert.equal((await validStatements(page))[0], "answered urn:kafka-lab:03/question/guess");
+  await call(page, "restore", "1;03;;;r:guess:0;");
+  await lastMessage(page, "attempt", { score: 0, max: 0 });
+});
+
 test("a single step and a single challenge each complete by themselves", async (t) => {
   const html = '<kafka-lab scene="02" beat="queue" panels="prose" only activity="urn:course:"></kafka-lab>';
   const { page, frame } = await openEmbed(t, lab, html);
@@ -65,7 +75,7 @@ test("a single step and a single challenge each complete by themselves", async (
 
 test("“Build it” reports its part, and the code travels in the full attempt", async (t) => {
   const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="03" beat="build" attempt></kafka-lab>');
-  await button(frame, startsOf("03").find(({ passes }) => passes).name).click();
+  await editor(frame).fill(`${solutionOf("03")}// mine`);
   await button(frame, "Attack it").click();
   await lastMessage(page, "part", { scene: "03" });
   const { full } = await lastMessage(page, "attempt", { passed: true });

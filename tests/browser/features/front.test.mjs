@@ -55,16 +55,22 @@ test("the cluster is on the first screen at every width, and rests when it is ou
 for (const look of LOOKS) {
   test(`the header leads to every section and tool at ${look.width}`, async () => {
     const page = await lab.open("#/contents", look);
-    const [menu, links] = [page.locator(".site-menu summary"), page.locator(".header-nav a:visible")];
-    await menu.click();
-    assert.deepEqual(await links.evaluateAll((all) => all.map((link) => link.hash.slice(2))),
-      ["contents", "glossary", "sandbox", "incidents", "audit", "checker", "segments", "teachers", "conformance"]);
+    const [menus, links] = ["summary", "a"].map((tag) => page.locator(`.header-nav ${tag}:visible`));
+    assert.deepEqual(await menus.allInnerTexts(),
+      look.width === 390 ? ["Menu"] : ["Learn", "Practise", "Check your cluster", "Teach"]);
+    const pages = [];
+    for (const menu of await menus.all()) {
+      await menu.click();
+      pages.push(...await links.evaluateAll((all) => all.map((link) => link.hash.slice(2))));
+    }
+    assert.deepEqual(pages, ["contents", "review", "glossary", "conformance", "drills", "sandbox", "09", "clients",
+      "incidents", "audit", "checker", "segments", "teachers", "author"]);
     await axeFindsNothing(page, "the menu");
     await links.last().press("Escape");
-    await page.locator(".site-menu:not([open]) summary:focus").press("Enter");
-    await links.last().click();
-    await page.locator("h1", { hasText: "Compared with real Kafka" }).waitFor();
-    assert.equal(await page.locator(".site-menu[open]").count(), 0);
+    await page.locator(".header-nav details:not([open]) summary:focus").press("Enter");
+    await links.filter({ hasText: "For teachers" }).click();
+    await page.waitForURL(/teachers$/);
+    assert.equal(await page.locator(".header-nav [open]").count(), 0);
     await closeClean(page);
   });
 }

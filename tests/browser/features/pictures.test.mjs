@@ -1,8 +1,10 @@
 // Every stop of every lesson: the stage's share of the window, the subject in view, and no overlapping labels.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
-import { SCENES, closeClean, useLab } from "../harness.mjs";
+import { ROOT, SCENES, closeClean, useLab } from "../harness.mjs";
 import { pictureProblems } from "../support/picture.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 
@@ -30,6 +32,19 @@ async function walkPictures(scene, width) {
   assert.deepEqual([...new Set(problems)], []);
   await closeClean(page);
 }
+
+test("a link to a scene's first step opens on the picture that its text describes", async () => {
+  const page = await lab.open("#/", { reducedMotion: true, inside: false });
+  for (const scene of SCENES.filter((scene) => scene !== "09")) {
+    const [first] = readFileSync(join(ROOT, "web/content", scene, "frames.txt"), "utf8").split("\n== ");
+    const [, step] = first.match(/^== (.+)/);
+    const [beforeQuestion, question] = first.split("\n? ");
+    const time = beforeQuestion.match(/^At .+?s\./gm).at(question ? -1 : 0);
+    await goToStep(page, `#/${scene}/${step}`);
+    assert.equal((await page.locator(".stage-words").textContent()).slice(0, time.length), time, scene);
+  }
+  await closeClean(page);
+});
 
 for (const scene of SCENES.filter((scene) => scene !== "09")) {
   for (const width of [390, 1440]) test(`pictures of ${scene} at ${width}`, () => walkPictures(scene, width));

@@ -87,6 +87,7 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
   const turn = async (key, act) => {
     await page.locator(`.stage [data-key="${key}"]`).focus();
     await page.keyboard.press("Enter");
+    await page.locator(".explanation:focus").waitFor();
     await pauseClock(page);
     await page.locator(".acts-list").getByRole("button", { name: act, exact: true }).click();
   };

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { clickAsSoonAs } from "../support/waiting.mjs";
-import { PASSED, attack, button, editor, startsOf } from "../support/workshop.mjs";
+import { PASSED, attack, button, chooseRightLines, editor, solutionOf, startsOf } from "../support/workshop.mjs";
 
 const lab = await useLab();
 const open = (route, options) => lab.open(route, { reducedMotion: true, inside: false, ...options });
@@ -74,7 +74,7 @@ test("the editor indents, undoes and lets the keyboard out, and starting points 
   for (const key of ["Escape", "Tab"]) await page.keyboard.press(key);
   assert.equal(await page.locator("textarea:focus").count(), 0);
 
-  await button(page, startsOf("03")[1].name).click();
+  await button(page, startsOf("03")[1]).click();
   await editor(page).fill(partitioner("1"));
   await page.locator(".workshop-calls .workshop-answer", { hasText: "1" }).waitFor();
   await button(page, "Previous call").click();
@@ -182,5 +182,39 @@ test("printed lines appear as text with their call, and swapped parameters get a
   await editor(page).fill("fn partition_for_key(partitions, hash) { 0 }");
   await page.locator(".source-problems", { hasText: "your partitions gets the value of hash" }).waitFor();
   assert.equal(await output.count(), 0);
+  await closeClean(page);
+});
+
+test("on a phone, a part is built by choosing lines, with the harm in view", async () => {
+  const page = await open("#/03/build", { width: 390 });
+  await button(page, "Choose the lines").tap();
+  assert.notEqual(await attack(page), PASSED);
+  assert.ok((await page.locator(".stage-top").boundingBox()).height < 250, "the lines keep most of the screen");
+  await axeFindsNothing(page, "the lines");
+  await button(page, "Watch it happen").tap();
+  await page.locator(".is-now > .workshop-decision").waitFor();
+  await button(page, "Hide the picture").tap();
+  await chooseRightLines(page, "03");
+  await page.reload();
+  await page.getByRole("radio", { name: "It loses its sign", checked: true }).waitFor();
+  assert.equal(await attack(page), PASSED);
+  await button(page, "Show the solution").tap();
+  await page.getByText("This is the lab's solution").waitFor();
+  await page.goto(`${lab.address}#/contents`);
+  assert.match(await page.locator(".ten-parts .is-built").innerText(), /Partitioner/);
+  await closeClean(page);
+});
+
+test("a revealed solution is marked everywhere, and retyping it earns nothing", async () => {
+  const page = await open("#/03/build");
+  for (const name of ["Show the solution", "Show it anyway"]) await button(page, name).click();
+  await page.locator(".source-editor", { hasText: "// The lab's solution." }).waitFor();
+  await editor(page).fill(solutionOf("03"));
+  assert.equal(await attack(page), "Passed, with the solution shown.");
+  assert.equal(await page.evaluate(() => localStorage.getItem("kafka-lab.attempt.03")), "1 shown:build");
+  for (const [route, parts] of [["review", ".my-kafka"], ["contents", ".ten-parts"]]) {
+    await page.goto(`${lab.address}#/${route}`);
+    await page.locator(parts, { hasText: "built 0 of 10" }).getByText("solution shown").waitFor();
+  }
   await closeClean(page);
 });

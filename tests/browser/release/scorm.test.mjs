@@ -1,68 +1,26 @@
-// The SCORM package under scorm-again, on a server that doesn't know wasm's content type.
+// SCORM packages from the site, the teachers' page, the lesson editor and ./lab package, under scorm-again.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
-import { serve } from "../../../tools/server.mjs";
-import { ROOT, SCENES, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { ROOT, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
 import { attack, button, configure, readSetting } from "../support/canvas.mjs";
+import { solveDrill } from "../support/drills.mjs";
 import { click } from "../support/input.mjs";
+import { childFrame, grade, launch, launchPath, resumed, unzip, usePlatform } from "../support/scorm.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { readOn, showAnswer } from "../support/steps.mjs";
-
-/** Uses another implementation than the one that wrote the zip. */
-function unzip(path, folder) {
-  execFileSync("python3", ["-m", "zipfile", "--extract", path, folder]);
-  return readFileSync(join(folder, "imsmanifest.xml"), "utf8");
-}
+import { editor } from "../support/workshop.mjs";
 
 const lab = await useLab();
-const folder = scratchFolder();
-const course = join(folder, "course");
-const manifest = unzip(join(SITE, "downloads/kafka-lab-scorm.zip"), course);
-copyFileSync(join(ROOT, "tests/browser/node_modules/scorm-again/dist/scorm12.min.js"), join(folder, "runtime.js"));
-writeFileSync(join(folder, "index.html"),
-  '<!doctype html><link rel="icon" href="data:,"><script src="runtime.js"></script><body>');
-const platform = await serve(folder, { types: { ".wasm": "application/octet-stream" } });
-after(() => platform.close());
+const platform = await usePlatform();
+const wholeCourse = unzip(join(SITE, "downloads/kafka-lab-scorm.zip"));
 
-const launchPages = (manifest) => manifest.match(/(?<="sco" href=")[^"]+/g);
-const openPlatform = () => lab.open(platform.address, { waitForApp: false, reducedMotion: true });
-const childFrame = async (parent) => (await parent.waitForSelector("iframe")).contentFrame();
-
-/** Opens a scene for a student whose record is `cmi`. `close` returns the record as last committed. */
-async function launch(page, scene, cmi = {}) {
-  await page.evaluate(({ src, cmi }) => {
-    const runtime = new window.Scorm12API({ logLevel: 5 });
-    runtime.loadFromJSON({ cmi });
-    window.visit = { calls: [], errors: [] };
-    window.API = new Proxy({}, {
-      get: (_, name) => (...values) => {
-        if (name === "LMSCommit" && window.isDown) return "false";
-        const result = runtime[name](...values);
-        window.visit.calls.push(name);
-        if (runtime.LMSGetLastError() !== "0") window.visit.errors.push([name, ...values, runtime.LMSGetLastError()]);
-        if (name === "LMSCommit") window.visit.cmi = runtime.renderCMIToJSONObject().cmi;
-        return result;
-      },
-    });
-    document.body.append(Object.assign(document.createElement("iframe"), { src, width: 1200, height: 800 }));
-  }, { src: `course/${launchPages(manifest)[SCENES.indexOf(scene)]}`, cmi });
-  const launcher = await childFrame(page);
-  const close = async () => {
-    await page.locator("iframe").evaluate((frame) => frame.remove());
-    const { calls, errors, cmi } = await page.evaluate(() => window.visit);
-    assert.deepEqual([calls[0], calls.at(-1), errors], ["LMSInitialize", "LMSFinish", []]);
-    return cmi;
-  };
-  return { launcher, frame: await childFrame(launcher), close };
-}
-
-const grade = ({ core }) => [core.lesson_status, core.score.raw];
-const resumed = ({ core: { lesson_status, score }, suspend_data }) =>
-  ({ core: { lesson_status, score, entry: "resume" }, suspend_data });
+const openPlatform = () => lab.open(platform, { waitForApp: false, reducedMotion: true });
 const continueButton = (frame) => frame.locator(".beat-controls .continue");
 const openStep = (frame) => frame.locator(".beat.open > h2");
 
@@ -70,93 +28,183 @@ const openStep = (frame) => frame.locator(".beat.open > h2");
 const ANSWERS = { "One lagging replica": [1, 2, 3], "A replica goes silent": [1, 2], "Only one of the three": [3] };
 
 /** Reads on to the end of the step whose title contains `last`. */
-async function readThrough(frame, last) {
+async function readThrough(frame, last, answerOthers = showAnswer) {
   for (;;) {
     const title = await openStep(frame).textContent();
     const brokers = Object.entries(ANSWERS).find(([step]) => title.includes(step))?.[1];
     await partsLoaded(frame);
     await readOn(frame, click, async () => {
-      if (!brokers) return showAnswer(frame, click);
+      if (!brokers) return answerOthers(frame, click);
       for (const id of brokers) await button(frame.locator(".ask-controls"), `broker ${id}`).click();
       await button(frame, "Check answer").click();
     });
     if (title.includes(last)) return;
-    await continueButton(frame).click();
+    await frame.locator(".beat.open + .beat > h2 a").click();
     await openStep(frame).filter({ hasNotText: title }).waitFor();
   }
 }
 
-test("the manifest lists every scene and exactly the package's files, licences included", () => {
-  assert.deepEqual(launchPages(manifest), SCENES.map((scene) => `scene-${scene}.html`));
-  const files = readdirSync(course, { recursive: true }).filter((name) => statSync(join(course, name)).isFile());
-  assert.deepEqual([...manifest.match(/(?<=<file href=")[^"]+/g), "imsmanifest.xml"].sort(), files.sort());
-  assert.ok(readFileSync(join(course, "licences.txt")).equals(readFileSync(join(SITE, "licences.txt"))));
-});
+async function answerTwo(frame) {
+  await frame.getByRole("spinbutton").fill("2");
+  await button(frame, "Check answer").click();
+}
 
-test("./lab package writes the chosen scenes to the current folder, and rejects mistakes", () => {
+async function download(page, control) {
+  const [file] = await Promise.all([page.waitForEvent("download"), control.click()]);
+  return file.path();
+}
+
+const downloadPackage = async (page) => unzip(await download(page, button(page, "Download the SCORM package")));
+
+/** The editor, with the example lesson as a draft. */
+async function openEditor() {
+  const page = await lab.open("teachers/#/author", { reducedMotion: true });
+  await button(page, "Lessons").click();
+  await page.locator(".author-library [type=file]").setInputFiles(join(ROOT, "web/content/example.lesson.txt"));
+  await page.locator(".author-library").waitFor({ state: "detached" });
+  return page;
+}
+
+function assertListsItsFiles({ folder, manifest, pages }) {
+  assert.equal(pages.length, 1);
+  const files = readdirSync(folder, { recursive: true }).filter((name) => statSync(join(folder, name)).isFile());
+  assert.deepEqual([...manifest.match(/(?<=<file href=")[^"]+/g), "imsmanifest.xml"].sort(), files.sort());
+  assert.ok(readFileSync(join(folder, "licences.txt")).equals(readFileSync(join(SITE, "licences.txt"))));
+}
+
+test("./lab package writes the chosen items to the current folder, and rejects mistakes", () => {
   const cwd = scratchFolder();
   const run = (...words) =>
     spawnSync(join(ROOT, "lab"), ["package", ...words, "--site", SITE], { cwd, encoding: "utf8" });
-  for (const words of [["zip"], ["scorm", "4"], ["scorm", "09a"], ["offline", "04"]]) {
+  for (const words of [["zip"], ["scorm", "4"], ["scorm", "09a"], ["scorm", "--seed", "x"], ["offline", "04"]]) {
     const { status, stderr } = run(...words);
     assert.ok(status === 2 && stderr.includes(`'${words.at(-1)}'`), stderr);
   }
-  assert.equal(run("scorm", "05a", "04", "04").status, 0);
-  const chosen = unzip(join(cwd, "kafka-lab-scorm-05a-04.zip"), cwd);
-  assert.deepEqual(launchPages(chosen), ["scene-05a.html", "scene-04.html"]);
+  assert.equal(run("scorm", "09", "04", "04", "--separate").status, 0);
+  const { manifest, pages } = unzip(join(cwd, "kafka-lab-scorm-09-04.zip"));
+  assert.deepEqual([pages, manifest.match(/item-\w+/g)], [["scene-09.html", "scene-04.html"], ["item-09", "item-04"]]);
+  assertListsItsFiles(wholeCourse);
 });
 
-test("a learner does half a scene, lends the browser to another, resumes and finishes", async () => {
+test("a package made in the page from a scene, an exercise, a drill and a lesson resumes with one score", async () => {
+  const [teacher, title] = [await openEditor(), 'Week 3: <b>"acks"</b> & $& more'];
+  await teacher.evaluate(() => { location.hash = "#/teachers"; });
+  await button(teacher, "Build a package").click();
+  await button(teacher, "Download the SCORM package").click();
+  await teacher.getByText("Select at least one item").waitFor();
+  for (const hasText of ["Challenges", "Drills"]) await teacher.locator(".package summary", { hasText }).click();
+  for (const id of ["04", "02/challenge-repair", "drills/late-invoices", "lesson-failover"]) {
+    await teacher.locator(`[value="${id}"]`).check();
+  }
+  await teacher.getByLabel("Title for students").fill(title);
+  await axeFindsNothing(teacher, "the builder");
+  const course = await downloadPackage(teacher);
+  assertListsItsFiles(course);
+  await closeClean(teacher);
+
   const page = await openPlatform();
-  const first = await launch(page, "04");
-  await readThrough(first.frame, "One lagging replica");
-  await first.launcher.getByText("17 of 100").waitFor();
+  const first = await launch(page, course);
+  await first.launcher.getByText("only your first answer").waitFor();
+  assert.equal(await first.launcher.locator("h1").innerText(), title);
+  const challenge = await first.open(/^Challenge/);
+  for (const name of ["Let c1 run balances-v2", "Let c1 poll"]) await button(challenge, name).click();
+  await first.launcher.getByText("25 of 100").waitFor();
+  const drill = await first.open(/^Drill/);
+  await drill.locator(".drill-task").waitFor();
+  await solveDrill(drill);
+  await first.launcher.getByText("50 of 100").waitFor();
+  await readThrough(await first.open("Replication"), "One lagging replica");
+  await first.launcher.getByText("54 of 100").waitFor();
   const half = await first.close();
-  assert.deepEqual([...grade(half), half.core.exit], ["incomplete", "17", "suspend"]);
+  assert.deepEqual([...grade(half), half.core.exit], ["incomplete", "54", "suspend"]);
   assert.match(half.core.session_time, /^(?!00:00:00)\d\d:\d\d:\d\d/);
 
-  const other = await launch(page, "04");
-  assert.match(await openStep(other.frame).textContent(), /Followers pull/);
+  const other = await launch(page, course);
+  assert.match(await openStep(await other.open("Replication")).textContent(), /Followers pull/);
   assert.deepEqual(grade(await other.close()), ["incomplete", ""]);
 
-  const second = await launch(page, "04", resumed(half));
-  assert.match(await openStep(second.frame).textContent(), /One lagging replica/);
-  await readThrough(second.frame, "Only one of the three");
+  const second = await launch(page, course, resumed(half));
+  const scene = await childFrame(second.launcher);
+  assert.match(await openStep(scene).textContent(), /One lagging replica/);
+  await readThrough(scene, "Only one of the three");
+  await second.launcher.locator("#next.primary").waitFor();
+  await readThrough(await second.open("When a broker dies"), "Orders keep flowing", answerTwo);
   await second.launcher.getByText("Completed").waitFor();
-  assert.deepEqual(grade(await second.close()), ["completed", "33"]);
-  assert.deepEqual(page.diary.requests.filter((address) => !address.startsWith(platform.address)), []);
+  const end = await second.close();
+  assert.deepEqual(grade(end), ["completed", "83"]);
+  const results = Object.values(end.interactions).map((it) => `${it.id} ${it.result}: ${it.student_response}`);
+  assert.deepEqual(results, [
+    "02_challenge-repair correct: 1 of 1", "drills_late-invoices correct: 1 of 1",
+    "04_majority wrong: Show me", "04_commit wrong: Show me", "04_slow correct: 1, 2, 3", "04_shrink wrong: Show me",
+    "04_frozen correct: 1, 2", "04_survive wrong: 3", "lesson-failover_crash correct: 2",
+  ]);
+  assert.deepEqual(page.diary.requests.filter((address) => !address.startsWith(platform)), []);
   page.diary.errors = page.diary.errors.filter((text) => !text.includes("`application/wasm` MIME type"));
   await closeClean(page);
 });
 
-test("scene 09 reports points, and keeps the design through a reload of its frame and a new visit", async () => {
+test("Share makes a lesson's package, which opens without a platform and says that it isn't graded", async () => {
+  const teacher = await openEditor();
+  await button(teacher.locator(".author-bar"), "Share").click();
+  const page = await lab.open(platform + launchPath(await downloadPackage(teacher)), { waitForApp: false });
+  await page.getByRole("alert").getByText("No learning platform").waitFor();
+  assert.match(await page.locator("#items").innerText(), /When a broker dies[^]*Repair the cluster/);
+  await axeFindsNothing(page, "the rules");
+  await button(page, "Start").click();
+  await continueButton(await childFrame(page)).waitFor();
+});
+
+test("a brief reports points, and keeps the design through a reload of its frame and a new visit", async () => {
   const page = await openPlatform();
-  const first = await launch(page, "09");
-  await configure(first.frame, "source", { "enable.idempotence": "idempotent" });
-  await configure(first.frame, "worker-0", { consumers: "12" });
-  await attack(first.frame);
-  await first.launcher.getByText(/ [1-9]\d? of 100/).waitFor();
-  await Promise.all([page.waitForEvent("framedetached"), first.frame.evaluate(() => location.reload())]);
+  const first = await launch(page, wholeCourse);
+  const frame = await first.open("A payments ledger");
+  await configure(frame, "source", { "enable.idempotence": "idempotent" });
+  await configure(frame, "worker-0", { consumers: "12" });
+  await attack(frame);
+  await first.launcher.getByText(/ [1-9] of 100/).waitFor();
+  await Promise.all([page.waitForEvent("framedetached"), frame.evaluate(() => location.reload())]);
   assert.equal(await readSetting(await childFrame(first.launcher), "source", "acks"), "acks=all");
   const saved = await first.close();
-  assert.match(grade(saved).join(), /^incomplete,[1-9]\d?$/);
-  const second = await launch(page, "09", resumed(saved));
-  assert.equal(await readSetting(second.frame, "source", "acks"), "acks=all");
+  const second = await launch(page, wholeCourse, resumed(saved));
+  assert.equal(await readSetting(await childFrame(second.launcher), "source", "acks"), "acks=all");
   assert.deepEqual(grade(await second.close()), grade(saved));
+});
+
+test("released code is restored, and code that doesn't fit is downloaded and loaded on the next visit", async () => {
+  const { scorm } = JSON.parse(readFileSync(join(ROOT, "tests/released/samples/43066f8/attempts.json"), "utf8"));
+  const page = await openPlatform();
+  const first = await launch(page, wholeCourse, scorm);
+  const field = editor(await first.open(/^Code03 .*Done · 100%/));
+  assert.match(await field.inputValue(), /Zoë/);
+  const code = `// ${randomBytes(3300).toString("base64")}`;
+  await field.fill(code);
+  await first.launcher.getByRole("alert").getByText("Download it before you leave").waitFor();
+  const file = await download(page, button(first.launcher, "Download my work"));
+  assert.ok(readFileSync(file, "utf8").includes(code));
+
+  const { launcher, close } = await launch(page, wholeCourse, resumed(await first.close()));
+  await button(launcher, "Load my work").waitFor();
+  for (const [path, notice] of [[join(ROOT, "LICENSE"), "no work for this package"], [file, "Loaded your work"]]) {
+    await launcher.locator("[type=file]").setInputFiles(path);
+    await launcher.getByRole("alert").getByText(notice).waitFor();
+  }
+  assert.equal(await editor(await childFrame(launcher)).inputValue(), code);
+  assert.deepEqual(grade(await close()), ["completed", "100"]);
 });
 
 test("the learner is told of a failed save and of damaged data, and keeps the grade", async () => {
   const page = await openPlatform();
   await page.evaluate(() => { window.isDown = true; });
   const stored = { core: { lesson_status: "completed", score: { raw: "83" } }, suspend_data: "%not&an=attempt" };
-  const { launcher, close } = await launch(page, "04", stored);
+  const { launcher, close } = await launch(page, wholeCourse, stored);
   await launcher.getByRole("alert").getByText(/couldn’t be saved.*couldn’t be read/).waitFor();
   await page.evaluate(() => { window.isDown = false; });
   assert.deepEqual(grade(await close()), ["completed", "83"]);
 });
 
-test("without a platform, a scene opens and says that it isn't graded", async () => {
-  const page = await lab.open(`${platform.address}course/scene-04.html`, { waitForApp: false });
-  await page.getByRole("alert").getByText("No learning platform").waitFor();
-  await continueButton(await childFrame(page)).waitFor();
+test("an embed doesn't show the front page while it loads", async () => {
+  const page = await lab.open("about:blank", { waitForApp: false });
+  await page.route("**/boot*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await page.goto(`${lab.address}#/embed/v1/04`);
+  assert.equal(await page.locator("#app").evaluate((app) => getComputedStyle(app).visibility), "hidden");
 });

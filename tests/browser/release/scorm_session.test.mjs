@@ -12,7 +12,7 @@ function visit(stored, ...attempts) {
   api.loadFromJSON({ cmi: stored });
   const session = Session.start(api);
   for (const attempt of attempts) {
-    session.update({ attempt: "short", full: "full", score: 0, max: 3, complete: false, ...attempt });
+    session.update({ suspendData: "full", score: 0, complete: false, ...attempt });
     assert.ok(session.commit(), api.LMSGetLastError());
   }
   session.finish();
@@ -21,9 +21,8 @@ function visit(stored, ...attempts) {
 
 test("a score is reported once there is one", () => {
   assert.deepEqual(visit({}, {}), ["incomplete", "", "full"]);
-  assert.deepEqual(visit({}, { score: 2 }), ["incomplete", "67", "full"]);
+  assert.deepEqual(visit({}, { score: 67 }), ["incomplete", "67", "full"]);
   assert.deepEqual(visit({}, { complete: true }), ["completed", "0", "full"]);
-  assert.deepEqual(visit({}, { complete: true, max: 0 }), ["completed", "100", "full"]);
 });
 
 test("a finished status and a better score are never lowered", () => {
@@ -36,20 +35,19 @@ test("a finished status and a better score are never lowered", () => {
 
 test("a platform's mastery score decides between passed and failed", () => {
   const statusAt = (score) => visit({ student_data: { mastery_score: "67" } }, { score, complete: true })[0];
-  assert.deepEqual([1, 2].map(statusAt), ["failed", "passed"]);
+  assert.deepEqual([66, 67].map(statusAt), ["failed", "passed"]);
 });
 
 test("suspend data is never too long or truncated", () => {
   const [fits, tooLong] = [4096, 4097].map((length) => "x".repeat(length));
-  assert.equal(visit({}, { full: fits })[2], fits);
-  assert.equal(visit({}, { full: tooLong })[2], "short");
-  assert.equal(visit({}, {}, { full: tooLong, attempt: tooLong })[2], "full");
+  assert.equal(visit({}, { suspendData: fits })[2], fits);
+  assert.equal(visit({}, {}, { suspendData: tooLong })[2], "full");
 });
 
 test("a review changes neither the grade nor the answers", () => {
   for (const mode of [{ lesson_mode: "review" }, { credit: "no-credit" }]) {
     const stored = { core: { ...mode, lesson_status: "failed", score: { raw: "10" } }, suspend_data: "old" };
-    assert.deepEqual(visit(stored, { score: 3, complete: true }), ["failed", "10", "old"]);
+    assert.deepEqual(visit(stored, { score: 100, complete: true }), ["failed", "10", "old"]);
   }
 });
 

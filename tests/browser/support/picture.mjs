@@ -32,6 +32,12 @@ function findProblems(needsSubject) {
       const fits = Math.min(whole.width, room.width) * Math.min(whole.height, room.height);
       if (area(intersect(whole, room)) <= 0.9 * fits) problems.push("the subject is out of view");
     }
+    const caption = needsSubject ? canvas.parentElement.querySelector(".stage-caption")?.textContent : "";
+    for (const client of caption?.match(/\b[pc]\d\b/g) ?? []) {
+      const body = canvas.querySelector(`[data-key="body/${client}"]`);
+      const isCropped = body && area(intersect(box(body), box(canvas))) < 0.9 * area(box(body));
+      if (isCropped) problems.push(`${client} is cropped in "${caption}"`);
+    }
     // Each plane is checked by itself, because the front one covers what scrolls under it.
     for (const plane of all("svg", canvas)) {
       const labels = all("text", plane).filter((text) => text.checkVisibility({ opacityProperty: true }))

@@ -8,10 +8,20 @@ const contentFile = (scene, name) => join(ROOT, "web/content", scene, name);
 
 export const BUILD_SCENES = SCENES.filter((scene) => existsSync(contentFile(scene, "build.toml")));
 
-/** A scene's starting points. The first is the naive one. */
-export function startsOf(scene) {
-  const tables = readFileSync(contentFile(scene, "build.toml"), "utf8").split("[[start]]").slice(1);
-  return tables.map((table) => ({ name: table.match(/^name = "(.*)"/m)[1], passes: /^passes = true/m.test(table) }));
+const settings = (scene, pattern) =>
+  [...readFileSync(contentFile(scene, "build.toml"), "utf8").matchAll(pattern)].map(([, value]) => value);
+
+/** The names of a scene's starting points. The first is the naive one. */
+export const startsOf = (scene) => settings(scene, /^name = "(.*)"/gm);
+
+export const solutionOf = (scene) => readFileSync(
+  join(ROOT, "core/crates/parts/starts", scene, `${settings(scene, /^\[solution\]\nid = "(.*)"/gm)[0]}.rhai`), "utf8");
+
+export async function chooseRightLines(page, scene) {
+  await button(page, "Choose the lines").click();
+  for (const [gap, right] of settings(scene, /^right = (\d+)/gm).entries()) {
+    await page.locator(`[name=line-${gap}]`).nth(Number(right)).check();
+  }
 }
 
 export const button = (page, name) => page.getByRole("button", { name, exact: true });

@@ -4,13 +4,16 @@
 //! comes from a run. The crate has no file access and no user interface, so it also runs in a browser. `web/pack` feeds
 //! it the repository's scenes.
 
+pub mod catalogue;
 pub mod clients;
 mod compile;
 pub mod conformance;
+pub mod drills;
 pub mod examples;
 pub mod glossary;
 pub mod incidents;
 pub mod lesson;
+pub mod lines;
 pub mod model;
 mod noun;
 pub mod pacing;

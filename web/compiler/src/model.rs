@@ -122,8 +122,10 @@ pub struct BuildText {
     pub text: Vec<Block>,
     /// A calm run that calls the function a few times.
     pub script: String,
-    /// The first is the naive version.
+    /// The first is the naive version. None of them passes.
     pub starts: Vec<StartText>,
+    pub solution: StartText,
+    pub lines: crate::lines::Lines,
     pub hints: Vec<Vec<Inline>>,
 }
 
@@ -259,6 +261,8 @@ pub struct Ask {
     pub because: usize,
     /// What is said to wrong answers; the first that fits.
     pub wrong: Vec<WrongText>,
+    /// The answer can't be worked out, so it isn't scored.
+    pub is_guess: bool,
 }
 
 impl Ask {
@@ -304,6 +308,11 @@ pub enum Inline {
         id: String,
         span: Box<Inline>,
     },
+    /// A link to a drill: `[take the call](#/drills/late-invoices)`.
+    Link {
+        address: String,
+        text: String,
+    },
 }
 
 impl Inline {
@@ -320,7 +329,7 @@ impl Inline {
     pub fn text(&self) -> &str {
         match self {
             Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text,
-            Inline::Noun { text, .. } | Inline::Number { text, .. } => text,
+            Inline::Noun { text, .. } | Inline::Number { text, .. } | Inline::Link { text, .. } => text,
             Inline::Term { span, .. } => span.text(),
             Inline::Value(_) => "0",
         }

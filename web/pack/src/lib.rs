@@ -5,6 +5,7 @@
 
 mod cache;
 mod canvas;
+mod catalogue;
 mod clients;
 mod conformance;
 mod disk;
@@ -38,17 +39,19 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
     let definitions = glossary.compile(&scenes).map_err(|error| format!("{}: {error}", path.display()))?;
     scenes.iter_mut().for_each(|scene| glossary.mark(scene));
     let canvas = canvas::read(&content, &scenes)?;
+    let incidents = incidents::read(&content, &scenes)?;
     let mut files = Files::from([
         (RuleText::FILE.to_owned(), encode(&rules::read(root, cache)?)?),
         (kafka_lab_content::examples::FILE.to_owned(), encode(&examples::read(root)?)?),
         (kafka_lab_content::conformance::FILE.to_owned(), encode(&conformance::read(root, cache)?)?),
         (CanvasText::FILE.to_owned(), encode(&canvas)?),
-        (kafka_lab_content::incidents::FILE.to_owned(), encode(&incidents::read(&content, &scenes)?)?),
+        (kafka_lab_content::incidents::FILE.to_owned(), encode(&incidents)?),
         (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
         (kafka_lab_content::incidents::ERRORS_FILE.to_owned(), encode(&incidents::read_errors(&content)?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);
+    files.insert(kafka_lab_content::catalogue::FILE.to_owned(), catalogue::json(&scenes, &canvas, &incidents)?);
     for scene in &scenes {
         let slug = &scene.text.slug;
         files.insert(SceneText::file(slug), encode(&scene.text)?);

@@ -15,7 +15,7 @@ pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<S
     let is_scene = |path: &Path| path.is_dir() && !others.iter().any(|folder| path.ends_with(folder));
     for folder in disk::list(content, 1)?.iter().filter(|path| is_scene(path)) {
         let slug = folder.file_name().unwrap_or_default().to_string_lossy();
-        let is_in_course = slug.starts_with(|first: char| first.is_ascii_digit());
+        let is_in_course = is_in_course(&slug);
         let terms = if is_in_course { course_terms } else { Terms::NONE };
         let mut sources = disk::read_folder(folder)?;
         let starts = starts.join(&*slug);
@@ -31,4 +31,8 @@ pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<S
         scenes.push(scene);
     }
     Ok(scenes)
+}
+
+pub(crate) fn is_in_course(slug: &str) -> bool {
+    slug.starts_with(|first: char| first.is_ascii_digit())
 }

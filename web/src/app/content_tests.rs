@@ -6,6 +6,7 @@ use kafka_lab::event::EventKind;
 use kafka_lab::explain::decided;
 use kafka_lab::frame::{Term, Terms};
 use kafka_lab::goal::{Condition, Goal, Quantity, Sight};
+use kafka_lab::parts::attack::{Attack, Verdict};
 use kafka_lab::parts::{Code, Part, Question};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, describe};
@@ -120,7 +121,7 @@ fn stops(run: &Run, scene: &SceneText, place: usize) -> Vec<(PieceText, Sight)> 
 fn in_words(spans: &[Inline], sight: &Sight) -> String {
     let word = |span: &Inline| match span {
         Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text.clone(),
-        Inline::Noun { .. } | Inline::Term { .. } => span.text().to_owned(),
+        Inline::Noun { .. } | Inline::Term { .. } | Inline::Link { .. } => span.text().to_owned(),
         Inline::Value(subject) => {
             let quantity = Quantity::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
             let value = quantity.read(sight).unwrap_or_else(|| panic!("{subject} has no value there"));
@@ -276,6 +277,42 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
     }
 }
 
+/// The clients, brokers and offsets that a text names: `p1`, `broker 2`, `offset 3`.
+fn particulars(spans: &[Inline]) -> Vec<String> {
+    let text = format!(" {}", Inline::plain(spans).to_lowercase());
+    let words: Vec<&str> = text.split(|letter: char| !letter.is_alphanumeric()).collect();
+    let named = words.windows(2).filter_map(|pair| match (pair[0], pair[1].as_bytes()) {
+        (_, [b'p' | b'c', b'0'..=b'9']) => Some(pair[1].to_owned()),
+        ("broker" | "offset", [b'0'..=b'9', ..]) => Some(pair.join(" ")),
+        _ => None,
+    });
+    named.collect()
+}
+
+/// Any run that reaches the goals gets this text, so it can't retell the stored solution.
+#[test]
+fn a_challenges_closing_words_name_only_what_its_goals_do() {
+    for (slug, practice) in practices() {
+        for challenge in practice.challenges {
+            let fixed: Vec<String> = challenge.goal.iter().flat_map(|goal| particulars(&goal.says)).collect();
+            let loose = particulars(&challenge.told).into_iter().find(|name| !fixed.contains(name));
+            assert_eq!(loose, None, "{slug}, {}", challenge.id);
+        }
+    }
+}
+
+#[test]
+fn a_step_ends_with_the_clients_that_its_question_is_about() {
+    for scene in scenes() {
+        for beat in &scene.beats {
+            let asked = beat.ask.as_ref().map(|ask| particulars(&ask.question)).unwrap_or_default();
+            let ideas = &beat.pictures.last().expect("a picture").ideas;
+            let mut hidden = ideas.iter().filter_map(|idea| idea.strip_prefix("hide ")).flat_map(str::split_whitespace);
+            assert_eq!(hidden.find(|name| asked.iter().any(|it| it == name)), None, "{}/{}", scene.slug, beat.id);
+        }
+    }
+}
+
 #[test]
 fn every_myth_is_refuted_by_its_run() {
     for (slug, practice) in practices() {
@@ -334,6 +371,30 @@ fn every_part_opens_on_a_short_run_that_calls_its_naive_version() {
         assert_eq!(run.limit_reached(), None, "{slug}");
         // A long run is played twice as fast.
         assert!(plays_ms(slug, &build.script) / 2.0 <= 15_000.0, "{slug}");
+    }
+}
+
+#[test]
+fn no_starting_point_passes_but_some_choice_of_lines_does() {
+    let practices = practices();
+    for part in Part::ALL {
+        let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
+        let build = practice.build.as_ref().expect(slug);
+        let attack = |source: &str| Attack::new(part, &Code::compile_part(part, source).expect(source)).finish();
+        for source in build.starts.iter().map(|start| start.code.clone()).chain([build.lines.code(&[])]) {
+            assert!(matches!(attack(&source), Verdict::Refuted(_)), "{source}");
+        }
+        let right = build.lines.picks(&build.solution.code).expect(slug);
+        assert!(matches!(attack(&build.lines.code(&right)), Verdict::Passed(_)), "{slug}");
+        for (gap, choice) in build.lines.choices.iter().enumerate() {
+            for pick in 0..choice.lines.len() {
+                let mut picks = right.clone();
+                picks[gap] = pick;
+                let source = build.lines.code(&picks);
+                assert!(Code::compile_part(part, &source).is_ok(), "{source}");
+                assert_eq!(build.lines.picks(&source), Some(picks));
+            }
+        }
     }
 }
 

@@ -23,6 +23,7 @@ use crate::pages::author::AuthorPage;
 use crate::pages::canvas::CanvasPage;
 use crate::pages::checker::CheckerPage;
 use crate::pages::conformance::Conformance;
+use crate::pages::drills::DrillsPage;
 use crate::pages::front::{ContentsPage, FrontPage};
 use crate::pages::incidents::IncidentsPage;
 use crate::pages::reference::ReferencePage;
@@ -72,6 +73,7 @@ pub fn App(#[prop(into)] route: Signal<Route>, content: Content) -> impl IntoVie
     let shown = move || match page.get() {
         Route::Front => view! { <FrontPage/> }.into_any(),
         Route::Contents => view! { <ContentsPage/> }.into_any(),
+        Route::Drills { slug, query } => view! { <DrillsPage slug query/> }.into_any(),
         Route::Incidents { slug } => view! { <IncidentsPage slug/> }.into_any(),
         Route::Scene { scene: SceneId::CANVAS, .. } => view! { <CanvasPage route host=None/> }.into_any(),
         Route::Scene { scene, .. } => view! { <ScenePage scene route/> }.into_any(),
@@ -107,6 +109,7 @@ pub fn title_of(route: &Route) -> String {
     match route {
         Route::Front => words::SITE_TITLE.to_owned(),
         Route::Contents => words::page_title(crate::platform::course::words::CONTENTS),
+        Route::Drills { .. } => words::page_title(crate::widgets::sandbox::drill::words::HEADING),
         Route::Incidents { .. } => words::page_title(crate::pages::incidents::words::HEADING),
         Route::Scene { scene, .. } | Route::Embed { target: EmbedTarget::Scene(scene), .. } => {
             words::page_title(scene.entry().title)

@@ -67,7 +67,9 @@ fn page(route: &Route) -> Page {
         Route::Audit => AUDIT.to_owned(),
         Route::Conformance => CONFORMANCE.to_owned(),
         Route::Incidents { .. } => route.to_string().trim_start_matches("#/").to_owned(),
-        Route::Front | Route::Contents | Route::Embed { .. } | Route::Unknown { .. } => String::new(),
+        Route::Front | Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
+            String::new()
+        }
     };
     let depth = folder.split('/').filter(|part| !part.is_empty()).count();
     let owner = Owner::new();

@@ -5,6 +5,7 @@ pub(crate) mod author;
 pub(crate) mod canvas;
 pub(crate) mod checker;
 pub(crate) mod conformance;
+pub(crate) mod drills;
 pub(crate) mod front;
 pub(crate) mod incidents;
 pub(crate) mod reference;

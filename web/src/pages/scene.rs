@@ -7,7 +7,6 @@ use leptos::prelude::*;
 use crate::platform::content::SceneText;
 use crate::platform::course::SceneId;
 use crate::platform::late::{chunk, prerendered};
-use crate::platform::progress::Progress;
 use crate::platform::route::Route;
 use crate::platform::words::scene as words;
 use crate::playback::run::lab::Lab;
@@ -67,8 +66,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
         }
         step
     });
-    let progress = Progress::use_context();
-    Effect::new(move |_| steps.here().iter().for_each(|here| progress.stand_at(here)));
+    steps.track_progress();
     let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
     let inside = Inside::new();
     let stage = StageOverride::default();

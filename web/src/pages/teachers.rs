@@ -34,20 +34,46 @@ fn late_sections() -> AnyView {
 }
 }
 
+chunk! { author:
+fn package_builder() -> AnyView {
+    crate::widgets::package::builder()
+}
+}
+
+/// The builder needs the lesson compiler, so it is loaded on request. `ready_made` is the whole course's zip.
+fn packages(ready_made: Option<String>) -> AnyView {
+    let is_open = RwSignal::new(false);
+    let ready_made =
+        ready_made.map(|address| view! { <a class="button" href=address download="">{words::GET_SCORM}</a> });
+    view! {
+        <div class="teachers-actions">
+            <button class="button primary" type="button" aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.set(!is_open.get_untracked())>{words::BUILD}</button>
+            {ready_made}
+        </div>
+        {move || is_open.get().then(|| view! { <Late class="package-late" part=package_builder/> })}
+    }
+    .into_any()
+}
+
 /// `root` is the site's folder. A package has none.
 fn sections(root: Option<&str>, is_hosted: bool) -> AnyView {
     let hosted = |path: &str| root.filter(|_| is_hosted).map(|root| format!("{root}{path}"));
+    let note = |text: &'static str| view! { <p class="note">{text}</p> }.into_any();
     let download = |path, label: &'static str| match hosted(path) {
         Some(address) => view! { <a class="button primary" href=address download="">{label}</a> }.into_any(),
-        None => view! { <p class="note">{words::NO_DOWNLOAD}</p> }.into_any(),
+        None => note(words::NO_DOWNLOAD),
     };
     let link = |address: Option<String>, label: &'static str| {
         address.map(|address| view! { <a class="button" href=address>{label}</a> }).into_any()
     };
+    let guide = hosted("teaching-guide.html").map(|address| link(Some(address), words::READ_GUIDE));
+    let gradebook = root.map(|_| packages(hosted("downloads/kafka-lab-scorm.zip")));
     let sections = [
+        (words::GUIDE, guide.unwrap_or_else(|| note(words::NO_GUIDE))),
+        (words::GRADEBOOK, gradebook.unwrap_or_else(|| note(words::NO_DOWNLOAD))),
         (words::PRESENT, link(SceneId::course().next().map(|scene| href(&Route::scene(scene))), words::OPEN_SCENE)),
         (words::EMBED, link(root.map(|root| format!("{root}example-course/")), words::EXAMPLE)),
-        (words::GRADEBOOK, download("downloads/kafka-lab-scorm.zip", words::GET_SCORM)),
         (words::OFFLINE, download("downloads/kafka-lab-offline.html", words::GET_OFFLINE)),
         (words::AUTHOR, link(Some(href(&Route::Author { query: Query::default() })), words::WRITE_LESSON)),
     ]

@@ -1,10 +1,13 @@
 //! The course: thirteen scenes in their order, its contents, its glossary and its last page.
 
 mod authored;
+mod path;
 #[path = "../../content/course.rs"]
 pub(crate) mod words;
 
 use std::fmt;
+
+pub(crate) use self::path::{Path, Stop};
 
 /// A page that shows one stage: a scene of the course, the tracer that comes before it, or a teacher's lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -89,6 +89,8 @@ fn page_address(route: &Route, depth: usize) -> String {
         Route::Review { .. } => format!("{root}{}/", crate::platform::route::REVIEW),
         Route::Audit => format!("{root}{}/", crate::platform::route::AUDIT),
         Route::Conformance => format!("{root}{}/", crate::platform::route::CONFORMANCE),
-        Route::Contents | Route::Embed { .. } | Route::Unknown { .. } => format!("{root}{route}"),
+        Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
+            format!("{root}{route}")
+        }
     }
 }

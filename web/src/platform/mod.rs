@@ -4,6 +4,7 @@ pub(crate) mod animation;
 pub mod content;
 pub(crate) mod course;
 pub(crate) mod dom;
+pub(crate) mod drafts;
 pub(crate) mod dropped;
 pub(crate) mod events;
 pub(crate) mod exercise;

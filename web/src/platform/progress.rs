@@ -5,12 +5,16 @@ mod attempt;
 use leptos::prelude::*;
 
 pub(crate) use self::attempt::{Answer, Attempt};
-use crate::platform::course::SceneId;
+use crate::platform::course::{Path, SceneId, Stop, words};
+use crate::platform::query::{RESUME, flag};
 use crate::platform::route::Route;
 use crate::platform::storage::Keep;
 use crate::platform::work::{self, Work};
 
 const PLACE: &str = "place";
+const PATH: &str = "path";
+/// The slugs of the drills that were passed.
+const DRILLS: &str = "drills";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
 const LEGACY: [&str; 2] = ["finished", "solved"];
 
@@ -86,7 +90,7 @@ impl Progress {
     /// Whether there is anything to forget.
     #[must_use]
     pub fn is_begun(self) -> bool {
-        SceneId::all().any(|scene| self.is_started(scene))
+        SceneId::all().any(|scene| self.is_started(scene)) || !self.read(DRILLS).is_empty()
     }
 
     pub(crate) fn answer(self, scene: SceneId, step: &str) -> Option<Answer> {
@@ -123,23 +127,66 @@ impl Progress {
         }
     }
 
-    /// The last step that was open or, if its scene is finished, the next unfinished scene. None once all are finished.
+    pub fn solve_drill(self, slug: &str) {
+        if !untrack(|| self.is_drill_solved(slug)) {
+            self.write(DRILLS, format!("{} {slug}", untrack(|| self.read(DRILLS))).trim_start());
+        }
+    }
+
     #[must_use]
-    pub fn next_step(self) -> Option<(SceneId, Route)> {
-        let unfinished = || SceneId::course().filter(|scene| !self.is_finished(*scene));
-        let first = unfinished().next()?;
-        let place = Route::parse(&self.read(PLACE));
-        let next = match place {
-            Route::Scene { scene, .. } if !self.is_finished(scene) => return Some((scene, place)),
-            Route::Scene { scene, .. } => unfinished().find(|next| *next > scene).unwrap_or(first),
-            _ => first,
-        };
-        Some((next, Route::scene(next)))
+    pub fn is_drill_solved(self, slug: &str) -> bool {
+        self.read(DRILLS).split(' ').any(|other| other == slug)
+    }
+
+    pub(crate) fn path(self) -> Path {
+        let id = self.read(PATH);
+        words::PATHS.into_iter().find(|path| path.id == id).unwrap_or(words::PATHS[0])
+    }
+
+    pub(crate) fn set_path(self, path: Path) {
+        self.write(PATH, path.id);
+    }
+
+    pub(crate) fn is_done(self, stop: Stop) -> bool {
+        match stop {
+            Stop::Scene(scene) => self.is_finished(scene),
+            Stop::Drill { slug, .. } => self.is_drill_solved(slug),
+        }
+    }
+
+    /// Whether it is a lesson that was started but not finished.
+    pub(crate) fn is_under_way(self, scene: SceneId) -> bool {
+        scene != SceneId::CANVAS && self.is_started(scene) && !self.is_finished(scene)
+    }
+
+    /// A lesson that is under way opens at what is missing.
+    pub(crate) fn route_to(self, stop: Stop) -> Route {
+        match stop {
+            Stop::Scene(scene) if self.is_under_way(scene) => Route::scene(scene).with_query(flag(RESUME)),
+            Stop::Scene(scene) => Route::scene(scene),
+            Stop::Drill { slug, .. } => Route::Drills { slug: Some(slug.to_owned()), query: Default::default() },
+        }
+    }
+
+    /// The last step that was open, or else the path's next unfinished stop. None once all are finished.
+    pub(crate) fn next_step(self) -> Option<(Stop, Route)> {
+        let (path, place) = (self.path(), Route::parse(&self.read(PLACE)));
+        let unfinished = |stops: Vec<Stop>| stops.into_iter().find(|stop| !self.is_done(*stop));
+        let mut next = unfinished(path.stops())?;
+        if let Route::Scene { scene, .. } = place
+            && path.stops().contains(&Stop::Scene(scene))
+        {
+            if !self.is_finished(scene) {
+                return Some((Stop::Scene(scene), place));
+            }
+            next = unfinished(path.after(Stop::Scene(scene))).unwrap_or(next);
+        }
+        Some((next, self.route_to(next)))
     }
 
     /// Resets the course.
     pub fn forget(self) -> Forgotten {
-        let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE]).map(str::to_owned));
+        let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE, DRILLS]).map(str::to_owned));
         let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
         let challenges =
             self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));

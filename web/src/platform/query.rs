@@ -13,6 +13,15 @@ pub(crate) const OWN_BRIEF: &str = "own";
 pub(crate) const RECORDING: &str = "recording";
 /// Marks the address of a question that was opened from this page.
 pub(crate) const FROM: &str = "from";
+/// Opens a scene at the first step that the learner still has to do.
+pub(crate) const RESUME: &str = "resume";
+/// Opens a brief at its configuration files.
+pub(crate) const FILES: &str = "files";
+
+/// A query with one option that is switched on.
+pub(crate) fn flag(name: &str) -> Query {
+    Query(vec![(name.to_owned(), "1".to_owned())])
+}
 
 /// The `beat` that shows a scene's opening experiment.
 pub(crate) const OPENER: &str = "opener";

@@ -17,6 +17,11 @@ pub enum Route {
     Incidents {
         slug: Option<String>,
     },
+    /// One drill, or their list: `#/drills/late-invoices?seed=3`.
+    Drills {
+        slug: Option<String>,
+        query: Query,
+    },
     /// One scene; the beat is a name from its content, not checked here because the content is loaded later.
     Scene {
         scene: SceneId,
@@ -71,12 +76,13 @@ pub enum EmbedTarget {
     Scene(SceneId),
     Sandbox,
     Incidents,
+    Drills,
     Checker,
     Segments,
 }
 
 impl EmbedTarget {
-    const TOOLS: [Self; 4] = [Self::Sandbox, Self::Incidents, Self::Checker, Self::Segments];
+    const TOOLS: [Self; 5] = [Self::Sandbox, Self::Incidents, Self::Drills, Self::Checker, Self::Segments];
 
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         SceneId::all().map(Self::Scene).chain(Self::TOOLS)
@@ -91,6 +97,7 @@ impl EmbedTarget {
             Self::Scene(scene) => scene.entry().slug,
             Self::Sandbox => SANDBOX,
             Self::Incidents => INCIDENTS,
+            Self::Drills => DRILLS,
             Self::Checker => CHECKER,
             Self::Segments => SEGMENTS,
         }
@@ -129,6 +136,7 @@ pub(crate) const AUDIT: &str = "audit";
 pub(crate) const GLOSSARY: &str = "glossary";
 const CONTENTS: &str = "contents";
 pub(crate) const INCIDENTS: &str = "incidents";
+pub(crate) const DRILLS: &str = "drills";
 pub(crate) const AUTHOR: &str = "author";
 pub(crate) const TEACHERS: &str = "teachers";
 pub(crate) const CLIENTS: &str = "clients";
@@ -181,6 +189,7 @@ impl Route {
             (GLOSSARY, None) => Route::Glossary { query },
             (AUTHOR, None) => Route::Author { query },
             (REVIEW, None) => Route::Review { query },
+            (DRILLS, _) => Route::Drills { slug: beat.map(decoded), query },
             (INCIDENTS, _) => Route::Incidents { slug: beat.map(decoded) },
             _ if let Some(scene) = SceneId::from_slug(first) => Route::Scene { scene, beat: beat.map(decoded), query },
             _ => unknown(),
@@ -193,6 +202,7 @@ impl Route {
         match self {
             Route::Scene { query, .. }
             | Route::Embed { query, .. }
+            | Route::Drills { query, .. }
             | Route::Sandbox { query }
             | Route::Checker { query }
             | Route::Glossary { query }
@@ -215,6 +225,7 @@ impl Route {
     pub fn with_query(mut self, new: Query) -> Route {
         if let Route::Scene { query, .. }
         | Route::Embed { query, .. }
+        | Route::Drills { query, .. }
         | Route::Sandbox { query }
         | Route::Checker { query }
         | Route::Glossary { query }
@@ -259,6 +270,8 @@ impl fmt::Display for Route {
             Route::Contents => write!(f, "#/{CONTENTS}"),
             Route::Incidents { slug: None } => write!(f, "#/{INCIDENTS}"),
             Route::Incidents { slug: Some(slug) } => write!(f, "#/{INCIDENTS}/{}", encoded(slug)),
+            Route::Drills { slug: None, query } => write!(f, "#/{DRILLS}{query}"),
+            Route::Drills { slug: Some(slug), query } => write!(f, "#/{DRILLS}/{}{query}", encoded(slug)),
             Route::Author { query } => write!(f, "#/{AUTHOR}{query}"),
             Route::Teachers => write!(f, "#/{TEACHERS}"),
             Route::Clients => write!(f, "#/{CLIENTS}"),

@@ -112,6 +112,11 @@ impl Keep {
     }
 }
 
+/// The name of something that the canvas stores for a brief.
+pub(crate) fn canvas_key(brief: &str, what: &str) -> String {
+    format!("canvas.{brief}.{what}")
+}
+
 fn key(name: &str) -> String {
     format!("{PREFIX}{name}")
 }

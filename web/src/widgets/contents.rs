@@ -1,39 +1,104 @@
 //! The table of contents, with the learner's progress.
 
+use kafka_lab::seam::Part;
 use leptos::prelude::*;
 
-use crate::platform::course::{SceneId, words};
-use crate::platform::links::href;
+use crate::platform::course::{SceneId, Stop, words};
+use crate::platform::links::{href, is_reachable};
+use crate::platform::parts::{self, BUILD_STEP, Standing, Store};
 use crate::platform::progress::Progress;
 use crate::platform::query::FROM;
 use crate::platform::route::{REVIEW, Route};
+use crate::platform::words::scene::NEXT_SCENE;
 
 #[component]
 pub fn Contents() -> impl IntoView {
     let progress = Progress::use_context();
-    let mut scenes = SceneId::course();
-    let chapters = words::CHAPTERS.into_iter().map(|(title, count)| {
-        let mut rows: Vec<AnyView> = scenes.by_ref().take(count).map(|scene| scene_row(progress, scene)).collect();
-        if scenes.len() == 0 {
-            rows.push(view! { <li><a href=href(&Route::review())>{words::REVIEW}</a></li> }.into_any());
+    let paths = words::PATHS.into_iter().map(|path| {
+        view! {
+            <button class="button" type="button" aria-pressed=move || (progress.path() == path).to_string()
+                on:click=move |_| progress.set_path(path)>{path.name}</button>
         }
-        view! { <li><h3>{title}</h3><ol class="contents-scenes">{rows}</ol></li> }
     });
-    let chapters = chapters.collect_view();
+    let about = move || {
+        let done = if progress.is_begun() { summary(progress) } else { String::new() };
+        [progress.path().about, " ", &done].concat()
+    };
     view! {
+        {move || ten_parts(progress)}
         <section class="contents" aria-labelledby="contents">
             <h2 id="contents" tabindex="-1">{words::CONTENTS}</h2>
-            <p>{move || if progress.is_begun() { summary(progress) } else { words::INTRODUCTION.to_owned() }}</p>
+            <div class="contents-paths" role="group" aria-label=words::CHOOSE_PATH>{paths.collect_view()}</div>
+            <p aria-live="polite">{move || about()}</p>
             <p><ContinueButton/></p>
-            <ol class="contents-chapters">{chapters}</ol>
+            {move || chapters(progress)}
         </section>
     }
     .into_any()
 }
 
+/// The parts as a log that fills up.
+fn ten_parts(progress: Progress) -> AnyView {
+    let (store, mut built, mut cells) = (Store::new(), 0, Vec::new());
+    for (part, name) in Part::ALL.into_iter().zip(words::PARTS) {
+        let standing = Standing::of(part, store, progress);
+        built += usize::from(standing == Standing::Built);
+        let (class, state) = match standing {
+            Standing::ToBuild => ("", words::TO_BUILD),
+            Standing::Built => ("is-built", words::BUILT),
+            Standing::Revealed => ("is-revealed", parts::words::REVEALED),
+        };
+        let step = SceneId::from_slug(part.scene()).map(|scene| href(&Route::beat(scene, BUILD_STEP)));
+        cells.push(view! { <li><a class=class href=step>{part.scene()}" "<b>{name}</b>" "{state}</a></li> }.into_any());
+    }
+    view! {
+        <section class="ten-parts">
+            <h2>{words::PARTS_HEADING}</h2>
+            <p>{words::PARTS_LEAD}</p>
+            <ol>{cells}</ol>
+            <p>
+                {parts::words::passed(built, Part::ALL.len())} " "
+                <a href=href(&Route::review())>{words::TO_MY_KAFKA}</a>
+            </p>
+        </section>
+    }
+    .into_any()
+}
+
+/// The stops of the learner's path. A drill belongs to the chapter of the scene before it.
+fn chapters(progress: Progress) -> AnyView {
+    let (mut scenes, mut stops) = (SceneId::course(), progress.path().stops().into_iter().peekable());
+    let mut chapters = Vec::new();
+    for (title, count) in words::CHAPTERS {
+        let last = scenes.nth(count - 1);
+        let own = std::iter::from_fn(|| stops.next_if(|stop| stop.scene() <= last));
+        let mut rows: Vec<AnyView> = own.map(|stop| row(progress, stop)).collect();
+        if scenes.len() == 0 {
+            rows.push(view! { <li><a href=href(&Route::review())>{words::REVIEW}</a></li> }.into_any());
+        }
+        if !rows.is_empty() {
+            chapters.push(view! { <li><h3>{title}</h3><ol class="contents-scenes">{rows}</ol></li> }.into_any());
+        }
+    }
+    view! { <ol class="contents-chapters">{chapters}</ol> }.into_any()
+}
+
 pub(crate) fn summary(progress: Progress) -> String {
-    let finished = SceneId::course().filter(|scene| progress.is_finished(*scene));
-    words::scenes_finished(finished.count(), SceneId::course().len())
+    let scenes: Vec<_> = progress.path().stops().into_iter().filter_map(Stop::scene).collect();
+    words::scenes_finished(scenes.iter().filter(|scene| progress.is_finished(**scene)).count(), scenes.len())
+}
+
+/// The way on from a scene or a drill, along the learner's path. A drill that isn't on it has none.
+pub(crate) fn next_button(progress: Progress, slug: &str) -> Option<AnyView> {
+    let path = progress.path();
+    let here = Stop::from_slug(slug).filter(|here| here.scene().is_some() || path.stops().contains(here))?;
+    let (prefix, title, route) = match path.after(here).first() {
+        Some(next @ Stop::Scene(_)) => (NEXT_SCENE, next.title(), progress.route_to(*next)),
+        Some(next) => (words::NEXT_DRILL, next.title(), progress.route_to(*next)),
+        None => (words::NEXT, words::REVIEW, Route::review()),
+    };
+    let label = [prefix, title].concat();
+    is_reachable(&route).then(|| view! { <a class="button primary" href=href(&route)>{label}</a> }.into_any())
 }
 
 /// Starts the course, resumes it or leads to its last page.
@@ -42,9 +107,9 @@ pub fn ContinueButton() -> impl IntoView {
     let progress = Progress::use_context();
     let button = move || {
         let (label, route) = match progress.next_step() {
-            Some((scene, route)) => {
+            Some((stop, route)) => {
                 let is_start = route == Route::scene(SceneId::SHOWN_FIRST) && !progress.is_begun();
-                ([if is_start { words::START } else { words::CONTINUE }, scene.entry().title].concat(), route)
+                ([if is_start { words::START } else { words::CONTINUE }, stop.title()].concat(), route)
             }
             None => (words::FINISH.to_owned(), Route::review()),
         };
@@ -53,17 +118,15 @@ pub fn ContinueButton() -> impl IntoView {
     view! { {move || button()} }
 }
 
-fn scene_row(progress: Progress, scene: SceneId) -> AnyView {
-    let state = move || match progress.is_finished(scene) {
+fn row(progress: Progress, stop: Stop) -> AnyView {
+    let state = match progress.is_done(stop) {
         true => Some(words::FINISHED),
-        false => progress.is_started(scene).then_some(words::STARTED),
+        false => stop.scene().is_some_and(|scene| progress.is_started(scene)).then_some(words::STARTED),
     };
     view! {
-        <li data-state=move || state()>
-            <span class="contents-number">{scene.entry().slug}</span>
-            <span>
-                <a href=href(&Route::scene(scene))>{scene.entry().title}</a> " " <small>{move || state()}</small>
-            </span>
+        <li data-state=state>
+            <span class="contents-number">{stop.scene().map_or(words::DRILL, |scene| scene.entry().slug)}</span>
+            <span><a href=href(&progress.route_to(stop))>{stop.title()}</a> " " <small>{state}</small></span>
         </li>
     }
     .into_any()

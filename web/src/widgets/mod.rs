@@ -23,6 +23,8 @@ pub(crate) mod navigation;
 pub(crate) mod news;
 pub(crate) mod not_found;
 pub(crate) mod overlay;
+pub(crate) mod package;
+pub(crate) mod popover;
 pub(crate) mod present;
 pub(crate) mod sandbox;
 pub(crate) mod script_notes;

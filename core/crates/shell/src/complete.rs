@@ -1,6 +1,6 @@
 //! Tab completion. It reads the world directly, so that pressing Tab doesn't change a run.
 
-use crate::builtins::{BUILTINS, options};
+use crate::builtins::{BUILTINS, deployments, options};
 use crate::client::addresses;
 use crate::host::Host;
 use crate::tools::{self, TOOLS};
@@ -32,6 +32,8 @@ pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
                     .collect(),
             }
         }
+        ["settings" | "redeploy" | "scale"] => deployments::names(host.gateway.borrow().world()),
+        ["redeploy", target, ..] => deployments::setting_names(host.gateway.borrow().world(), target),
         [name, ..] if BUILTINS.iter().any(|(other, _)| *other == name) => values(host, "FILE"),
         _ if partial.starts_with("topic=") => {
             values(host, "TOPIC").iter().map(|name| format!("topic={name}")).collect()

@@ -1,5 +1,6 @@
 //! What all sessions share: the cluster, its clock and the files. Also the few combinators that tasks need.
 
+use crate::policy::Policy;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::client::{ConnectionId, Gateway, Output};
@@ -25,6 +26,7 @@ pub(crate) struct Host {
     /// A task has resumed, which may have unblocked another.
     pub has_progressed: Cell<bool>,
     pub draws: Cell<u64>,
+    pub policy: RefCell<Option<Policy>>,
 }
 
 impl Host {
@@ -36,6 +38,7 @@ impl Host {
             next_timer: Cell::default(),
             has_progressed: Cell::default(),
             draws: Cell::default(),
+            policy: RefCell::default(),
         }
     }
 

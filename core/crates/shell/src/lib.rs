@@ -23,7 +23,9 @@ mod equivalent;
 mod failure;
 mod host;
 mod interpreter;
+pub mod logging;
 pub mod player;
+mod policy;
 mod process;
 mod shell;
 mod syntax;
@@ -32,5 +34,6 @@ mod tools;
 
 pub use complete::complete_statement;
 pub use equivalent::kafka_equivalent;
+pub use policy::Policy;
 pub use shell::{DEFAULT_CLUSTER, Input, START_TIME, SessionId, Shell};
 pub use terminal::{Output, SessionMode, Status, Stream};

@@ -9,6 +9,7 @@ pub mod deployment;
 pub mod event;
 pub mod fingerprint;
 pub mod groups;
+pub mod host;
 pub mod pipeline;
 pub mod sample;
 pub mod scenario;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::cluster::{Activity, ClusterFrame};
+use crate::cluster::{Activity, ClusterFrame, ProcessLogs};
 use crate::event::Event;
 use crate::ids::Tick;
 use crate::summary::{Summarizer, Summary};
@@ -16,12 +16,14 @@ const CHECKPOINT_EVENTS: usize = 4_000;
 pub(crate) struct Fold {
     pub activity: Activity,
     pub summarizer: Summarizer,
+    pub logs: ProcessLogs,
 }
 
 impl Fold {
     pub(crate) fn push(&mut self, event: &Event) {
         self.activity.push(event);
         self.summarizer.push(event);
+        self.logs.push(event);
     }
 
     pub(crate) fn frame(&self, world: &World, now: Tick) -> ClusterFrame {

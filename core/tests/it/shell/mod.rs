@@ -3,6 +3,7 @@
 mod admin;
 mod consoles;
 mod lab_commands;
+mod operations;
 mod program;
 mod rehearsal;
 mod syntax;

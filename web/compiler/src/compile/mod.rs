@@ -3,6 +3,7 @@
 //! Errors read `FILE: line N: MESSAGE` or `FILE, HEADING: MESSAGE`. The lesson editor finds their lines from that.
 
 pub(crate) mod authored;
+mod build;
 mod minutes;
 mod pictures;
 mod practice;
@@ -54,6 +55,8 @@ struct AskSettings {
     at: Option<String>,
     /// What the story says of the event that decides (see `deciding`).
     because: Option<String>,
+    #[serde(default)]
+    guess: bool,
 }
 
 /// The script is `hook.lab`.
@@ -303,7 +306,14 @@ fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, S
     let ask = match (question, ask) {
         (Some(question), Some(settings)) => {
             let at = settings.at.unwrap_or_else(|| id.clone());
-            Some(Ask { question, subject: settings.subject, at, because: Ask::NO_EVENT, wrong })
+            Some(Ask {
+                question,
+                subject: settings.subject,
+                at,
+                because: Ask::NO_EVENT,
+                wrong,
+                is_guess: settings.guess,
+            })
         }
         (None, None) if after.is_empty() => None,
         (None, None) => return Err(in_step(&id, "`---` can only follow a question")),

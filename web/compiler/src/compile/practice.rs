@@ -10,12 +10,12 @@ use kafka_lab::worst_case::{Asked, Knob};
 use kafka_lab_sim::scenario::Scenario;
 use serde::Deserialize;
 
+use super::build::build_text;
 use super::prose::{self, Section, still};
 use super::{script_of, sections_of};
 use crate::Sources;
 use crate::model::{
-    Block, BuildText, ChallengeText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, SearchText,
-    StartText, WayText,
+    Block, ChallengeText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, SearchText, WayText,
 };
 
 /// `practice.toml`.
@@ -36,26 +36,6 @@ struct Settings {
     pipeline: bool,
     #[serde(default)]
     myth: Vec<MythSettings>,
-}
-
-/// `build.toml`. The script is `build.lab`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct BuildSettings {
-    hints: Vec<String>,
-    start: Vec<StartSettings>,
-}
-
-/// The code is `starts/<id>.rhai`, which `web/pack` reads from `core/crates/parts/starts/<scene>/`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct StartSettings {
-    id: String,
-    name: String,
-    /// The verdict that the tests expect.
-    passes: bool,
-    #[serde(default)]
-    why: String,
 }
 
 /// The script is `challenge-<id>.lab`.
@@ -189,22 +169,6 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     let production = still(production.text)?;
     let practice = PracticeText { build, challenges, search, deployment, pipeline, production, myths, explains, card };
     Ok(Some((parts, practice)))
-}
-
-fn build_text(sources: &Sources, section: Section) -> Result<BuildText, String> {
-    let BuildSettings { hints, start: starts } = sources.toml("build.toml")?;
-    if starts.iter().position(|start| start.passes).is_none_or(|index| index == 0) {
-        return Err("build.toml: the first start must fail, and another must pass".to_owned());
-    }
-    let start = |StartSettings { id, name, why, .. }| {
-        Ok(StartText { name, code: sources.text(&format!("starts/{id}.rhai"))?, why: prose::line(&why)? })
-    };
-    Ok(BuildText {
-        text: still(section.text)?,
-        script: script_of(sources, "build.lab")?,
-        starts: starts.into_iter().map(start).collect::<Result<_, String>>()?,
-        hints: hints.iter().map(|hint| prose::line(hint)).collect::<Result<_, _>>()?,
-    })
 }
 
 fn challenge(sources: &Sources, settings: ChallengeSettings, section: Section) -> Result<ChallengeText, String> {

@@ -239,7 +239,10 @@ fn special(address: String, text: String) -> Result<Vec<Inline>, String> {
         let (quantity, partition) = subject.split_at(subject.find('@').unwrap_or(subject.len()));
         return Ok(vec![Inline::Value(quantity.replacen('.', " ", 1) + partition)]);
     }
-    // Prose never links anywhere, so a web address is spelled out.
+    if address.starts_with("#/drills/") {
+        return Ok(vec![Inline::Link { address, text }]);
+    }
+    // Prose never links to another site, so a web address is spelled out.
     if address.starts_with("https://") || address.starts_with("http://") {
         return Ok(vec![Inline::Text(if text == address { text } else { format!("{text} ({address})") })]);
     }

@@ -101,7 +101,9 @@ impl<'a> Marker<'a> {
             start += span.text().len();
             match &span {
                 Inline::Text(text) => self.mark_text(text, rest, spans),
-                Inline::Value(_) | Inline::Number { .. } | Inline::Term { .. } => spans.push(span),
+                Inline::Value(_) | Inline::Number { .. } | Inline::Term { .. } | Inline::Link { .. } => {
+                    spans.push(span);
+                }
                 _ => spans.push(self.mark_styled(span)),
             }
         }

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Scene;
 use crate::compile::prose;
+use crate::drills::Drill;
 use crate::glossary::StepLink;
 use crate::model::Inline;
 
@@ -38,6 +39,7 @@ pub struct Incident {
     /// A label that only the broken variant's last picture has.
     pub shows: String,
     pub sources: Vec<Source>,
+    pub drill: Option<Drill>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,6 +74,7 @@ pub struct IncidentFile {
     shows: String,
     script: String,
     source: Vec<Source>,
+    drill: Option<Drill>,
 }
 
 impl IncidentFile {
@@ -84,6 +87,7 @@ impl IncidentFile {
         if cues.is_empty() {
             return Err("the script needs a line of narration, starting with `> `".into());
         }
+        self.drill.iter().try_for_each(Drill::validate)?;
         Ok(Incident {
             slug: slug.to_owned(),
             title: self.title,
@@ -100,6 +104,7 @@ impl IncidentFile {
             cues,
             shows: self.shows,
             sources: self.source,
+            drill: self.drill,
         })
     }
 }

@@ -6,6 +6,7 @@
 mod address;
 mod attempt;
 mod canvas;
+mod drill;
 mod follow;
 mod gradebook;
 mod host;

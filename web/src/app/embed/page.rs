@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use super::address::{VISIT, follow_link};
+use super::address::{VISIT, follow_link, page_route};
 use super::attempt::SavedAttempt;
 use super::canvas::Canvas;
 use super::host::{Host, Sizing};
@@ -17,7 +17,7 @@ use super::received::Value;
 use super::report::Ready;
 use super::scenario::{Scenario, standalone_run};
 use super::session::Session;
-use super::{input, words};
+use super::{drill, input, words};
 use crate::app::shell::StorageNotice;
 use crate::pages::checker::CheckerPage;
 use crate::pages::incidents::IncidentsPage;
@@ -47,6 +47,7 @@ enum View {
     /// The sandbox, opened from another page.
     Visit,
     Incidents(Option<String>),
+    Drills(Option<String>, Query),
     Checker,
     Segments,
     Nowhere {
@@ -101,10 +102,14 @@ pub(super) fn Page(route: Signal<Route>, content: NodeRef<Main>) -> impl IntoVie
 fn restore(session: Session, attempt: &str) {
     let keep = Keep::use_context();
     keep.detach();
-    let Some(EmbedTarget::Scene(scene)) = session.target().filter(|_| !attempt.is_empty()) else { return };
-    match SavedAttempt::decode(attempt, scene) {
-        Some(saved) => saved.store(keep, Progress::use_context()),
-        None => session.host.report(&Problem { place: "?attempt".to_owned(), wrong: Wrong::Attempt }, &Value::Nothing),
+    let progress = Progress::use_context();
+    let restored = match session.target().filter(|_| !attempt.is_empty()) {
+        Some(EmbedTarget::Scene(scene)) => SavedAttempt::decode(attempt, scene).map(|it| it.store(keep, progress)),
+        Some(EmbedTarget::Drills) => drill::restore(attempt, progress),
+        _ => return,
+    };
+    if restored.is_none() {
+        session.host.report(&Problem { place: "?attempt".to_owned(), wrong: Wrong::Attempt }, &Value::Nothing);
     }
 }
 
@@ -135,6 +140,9 @@ impl View {
             }
             EmbedTarget::Sandbox => View::Sandbox,
             EmbedTarget::Incidents => View::Incidents(options.beat.clone()),
+            EmbedTarget::Drills => {
+                View::Drills(options.beat.clone(), page_route(route).query().cloned().unwrap_or_default())
+            }
             EmbedTarget::Checker => View::Checker,
             EmbedTarget::Segments => View::Segments,
         }
@@ -144,7 +152,7 @@ impl View {
     fn sizing(&self) -> Sizing {
         match self {
             View::Scene { panels, single, .. } if panels.prose || single.as_deref() == Some(OPENER) => Sizing::Flexible,
-            View::Sandbox | View::Visit | View::Checker | View::Segments => Sizing::Flexible,
+            View::Sandbox | View::Visit | View::Checker | View::Segments | View::Drills(Some(_), _) => Sizing::Flexible,
             _ => Sizing::Content,
         }
     }
@@ -182,6 +190,7 @@ impl View {
                 let page = view! { <IncidentsPage slug/> }.into_any();
                 tool(EmbedTarget::Incidents, crate::pages::incidents::words::HEADING, page)
             }
+            View::Drills(slug, query) => drill::view(session, slug, query),
             View::Checker => tool(
                 EmbedTarget::Checker,
                 crate::widgets::checker::words::HEADING,

@@ -61,6 +61,14 @@ pub(super) enum Report {
         grade: Grade,
         passed: bool,
     },
+    /// `response` is in words, and missing after "Show me".
+    Answer {
+        scene: String,
+        beat: String,
+        response: Option<String>,
+        right: bool,
+        scored: bool,
+    },
     Challenge {
         scene: String,
         beat: String,

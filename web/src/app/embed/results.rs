@@ -3,6 +3,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab::goal::Quantity;
+use kafka_lab::words;
 use leptos::prelude::*;
 
 use super::attempt::{Bookmark, work_key};
@@ -25,7 +27,7 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     let (has_prose, only) = session.options.with_untracked(|options| (options.panels.prose, options.only));
     let book = Gradebook::new(session, scene.name(), scene.entry().title);
     let single = untrack(|| steps.current_name()).filter(|_| only);
-    report_answers(book.clone(), Arc::clone(text), steps);
+    report_answers(book.clone(), Arc::clone(text), lab, steps, only);
     report_exercises(book.clone(), Arc::clone(text), steps);
     if let Some(part) = text.parts.iter().find(|part| Some(&part.id) == single.as_ref()) {
         return grade_exercise(&book, scene, part);
@@ -96,7 +98,7 @@ fn grade_exercise(book: &Gradebook, scene: SceneId, part: &PartHead) {
 }
 
 /// Only the open step's answer is watched, because other frames may add answers to the same storage.
-fn report_answers(book: Gradebook, text: Arc<SceneText>, steps: Steps) {
+fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps, is_single_step: bool) {
     Effect::new(move |previous: Option<Option<(usize, Option<Answer>)>>| {
         let current = steps.current_answer();
         if let Some((index, Some(answer))) = current
@@ -106,7 +108,16 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, steps: Steps) {
         {
             let question = book.activity.child(Kind::Question, &beat.id, &plain(&ask.question));
             let response = answer.value().map(|value| value.to_string());
-            book.record("answered", &question, Grade::binary(answer.is_right()), response);
+            let grade = if ask.is_guess { Grade::UNSCORED } else { Grade::binary(answer.is_right()) };
+            book.record("answered", &question, grade, response);
+            let in_words = |(quantity, value)| lab.lesson().end().names().resolve(words::value(&quantity, value));
+            book.host.tell(&Report::Answer {
+                scene: book.name.clone(),
+                beat: beat.id.clone(),
+                response: Quantity::parse(&ask.subject).zip(answer.value()).map(in_words),
+                right: answer.is_right(),
+                scored: !ask.is_guess && (is_single_step || !beat.is_deeper),
+            });
         }
         current
     });

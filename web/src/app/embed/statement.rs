@@ -97,6 +97,8 @@ pub(super) struct Grade {
 }
 
 impl Grade {
+    pub(super) const UNSCORED: Self = Grade { score: 0, max: 0, complete: true };
+
     /// For something that is either right or wrong.
     pub(super) fn binary(is_right: bool) -> Self {
         Grade { score: is_right.into(), max: 1, complete: true }

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::help::HelpButton;
 use super::settings::SettingsMenu;
-use crate::platform::course::SceneId;
+use crate::platform::course::{SceneId, Stop};
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
 use crate::platform::route::Route;
@@ -55,7 +55,7 @@ fn Cell(scene: SceneId, route: Signal<Route>) -> impl IntoView {
         <a
             class="course-cell"
             class:finished=move || progress.is_finished(scene)
-            href=href(&Route::scene(scene))
+            href=move || href(&if here() { Route::scene(scene) } else { progress.route_to(Stop::Scene(scene)) })
             title=move || full()
             aria-label=move || full()
             aria-current=move || here().then_some("page")

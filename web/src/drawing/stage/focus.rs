@@ -72,7 +72,7 @@ fn row(shape: &Shape, target: &Target, layout: &Layout) -> usize {
         Subject::Tape(tape) | Subject::Cell { tape, .. } | Subject::Batch { tape, .. } | Subject::Mark { tape, .. } => {
             layout.tape_row(tape)
         }
-        Subject::Isr | Subject::Actor(_) | Subject::Table(_) => None,
+        Subject::Isr | Subject::Actor(_) | Subject::Table(_) | Subject::Knob(_) => None,
         Subject::Message(_) | Subject::Link(_) => return usize::MAX,
     };
     log.map_or(shape.at.y, |row| row.top) as usize

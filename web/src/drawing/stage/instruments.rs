@@ -1,10 +1,11 @@
 //! Draws instruments side by side, wrapped to a width.
 
-use kafka_lab::frame::picture::{Chip, Counter, Instrument, Parcel, Row, Tone};
+use kafka_lab::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Row, Tone};
 
 use super::layout::Metrics;
 use super::record::{self, tone_class};
 use super::shape::{Point, Shape, TextStyle, grow, label, point, rect};
+use super::subject::Subject;
 use super::text::{elide, width_px, wrap};
 use super::{body, key_fill};
 
@@ -55,6 +56,7 @@ pub(super) fn draw(host: &str, instruments: &[Instrument], width: f64, metrics: 
         let pen = Pen { host, index, width, metrics };
         match instrument {
             Instrument::Counter(counter) => pen.counter(0, counter),
+            Instrument::Knob(knob, counter) => pen.knob(*knob, counter),
             Instrument::Flow { record, steps } => pen.flow(record.as_ref(), steps),
             Instrument::Gauge { label, text, value, max, tone } => pen.gauge(label, text, (*value, *max), *tone),
             Instrument::Tray { label, records, slots, tone } => pen.titled(label, *tone, pen.tray(records, *slots)),
@@ -114,6 +116,17 @@ impl Pen<'_> {
             shape = shape.text(label(width / 2.0, y, line, "tone-text").centred());
         }
         Block::of(shape, width, y + 2.0)
+    }
+
+    /// A counter with a menu's arrow under its value.
+    fn knob(&self, knob: Knob, counter: &Counter) -> Block {
+        let Block { width, height, shapes } = self.counter(0, counter);
+        let clickable = |shape: Shape| {
+            let shape = shape.path(format!("M{} 31h8l-4 5z", (width / 2.0) as i32 - 4), "tone-fill");
+            let name = format!("the setting {}", knob.setting());
+            shape.target(Subject::Knob(knob), name, rect(0.0, 0.0, width, height))
+        };
+        Block { width, height, shapes: shapes.into_iter().map(clickable).collect() }
     }
 
     fn flow(&self, record: Option<&Parcel>, steps: &[Counter]) -> Block {

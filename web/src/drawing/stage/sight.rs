@@ -2,6 +2,7 @@
 
 use kafka_lab::frame::picture::{Focus, Host};
 use kafka_lab::frame::{Frame, TapeId};
+use kafka_lab::ids::Endpoint;
 
 use super::by_key::index;
 use super::layout::{GroupPlace, Layout};
@@ -58,6 +59,14 @@ pub fn subject(frame: &Frame, layout: &Layout) -> Vec<Bounds> {
         areas.extend(layout.groups.iter().map(|group| across(group.top - 2.0, group.bottom - group.top)));
     }
     areas
+}
+
+/// The clients that the caption names.
+pub fn captioned(frame: &Frame, layout: &Layout) -> Option<Heights> {
+    let caption = frame.caption.to_string();
+    let clients = frame.actors.iter().filter(|it| matches!(it.id, Endpoint::Producer(_) | Endpoint::Consumer(_)));
+    let named = clients.filter(|client| caption.contains(&frame.names.resolve(client.id)));
+    named.filter_map(|client| Some(heights(layout.body(client.id)?.bounds))).reduce(union)
 }
 
 /// Where a thing is drawn.

@@ -2,6 +2,7 @@
 
 use kafka_lab::command::Link;
 use kafka_lab::frame::TapeId;
+use kafka_lab::frame::picture::Knob;
 use kafka_lab::ids::{ConsumerIndex, Endpoint, MessageId, Offset};
 
 /// One thing on a stage. It keeps its name while the run plays and in every fork.
@@ -31,6 +32,8 @@ pub enum Subject {
     Message(MessageId),
     /// What messages between two ends travel on, named by the direction from the end that comes first.
     Link(Link),
+    /// The tile that shows a setting.
+    Knob(Knob),
 }
 
 /// The marks that touch a tape.

@@ -7,9 +7,9 @@ use kafka_lab::timeline::Run;
 use kafka_lab_content::lesson::{Document, Problem, Runs};
 use leptos::prelude::*;
 
-use super::drafts::Drafts;
 use super::words;
 use crate::platform::content::authored::AuthoredLesson;
+use crate::platform::drafts::Drafts;
 use crate::platform::storage::Keep;
 use crate::widgets::sandbox::Recorder;
 use crate::widgets::sandbox::words::STARTS;

@@ -1,7 +1,6 @@
 //! The lesson editor. Its state is the lesson's text, which the forms, the source view and the recorder all edit.
 
 mod challenge;
-mod drafts;
 mod editor;
 mod fields;
 mod library;

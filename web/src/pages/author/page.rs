@@ -19,6 +19,7 @@ use crate::platform::query::RECORDING;
 use crate::platform::route::{Query, Route};
 use crate::widgets::code_editor::go_to_line;
 use crate::widgets::controls::guarded_button;
+use crate::widgets::package::lesson_section;
 use crate::widgets::share::words::SHARE;
 use crate::widgets::share::{ShareButton, ShareTarget, download};
 
@@ -120,7 +121,10 @@ fn Export(editor: Editor) -> impl IntoView {
     let targets = move || {
         editor.finish_typing();
         let lesson = editor.document.get();
-        let target = |scene| ShareTarget::new(words::THIS_LESSON, lesson.setting("title"), Route::scene(scene));
+        let target = |scene| {
+            ShareTarget::new(words::THIS_LESSON, lesson.setting("title"), Route::scene(scene))
+                .with_section(lesson_section)
+        };
         SceneId::from_slug(&lesson.to_slug()).map(target).into_iter().collect()
     };
     let unavailable = || {

@@ -20,7 +20,7 @@ use crate::platform::content::CanvasText;
 use crate::platform::dom::find;
 use crate::platform::focus::{focus, focus_soon, focus_without_scrolling};
 use crate::platform::links::whole_address;
-use crate::platform::storage::{Area, Keep};
+use crate::platform::storage::{Area, Keep, canvas_key};
 use crate::platform::work::in_memory;
 use crate::widgets::share::{self, ShareTarget};
 
@@ -97,7 +97,7 @@ pub(super) fn falls_behind(system: &System) -> bool {
 }
 
 fn stored_as(opened: &Opened, what: &str) -> String {
-    format!("canvas.{}.{what}", opened.name())
+    canvas_key(&opened.name(), what)
 }
 
 /// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.

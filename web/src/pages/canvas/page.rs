@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use super::address::{OWN, Opened, default_slug, slugs};
 use super::board::Board;
 use super::brief::BriefColumn;
-use super::panels::{Editor, Panels};
+use super::panels::{Editor, Panels, Tab};
 use super::stage::Stage;
 use super::{Notice, words};
 use crate::platform::content::{CanvasText, Content, fetch_error};
@@ -16,6 +16,7 @@ use crate::platform::events::{closest, use_window_event};
 use crate::platform::focus::{catch_focus, focus_soon};
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
+use crate::platform::query::FILES;
 use crate::platform::route::{Query, Route};
 use crate::platform::words::notices;
 use crate::widgets::audit::take_chosen_topic;
@@ -53,7 +54,13 @@ pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl
 fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> AnyView {
     host.inspect(|host| host.run(Notice::Opened { briefs: slugs(&text) }));
     match Opened::at(slug.unwrap_or_else(|| default_slug(query, host.is_some())), query, &text) {
-        Ok(opened) => view! { <Canvas board=Board::new(opened, text, host)/> }.into_any(),
+        Ok(opened) => {
+            let board = Board::new(opened, text, host);
+            if query.get(FILES).is_some() {
+                Effect::new(move |_| Tab::Export.open(board));
+            }
+            view! { <Canvas board/> }.into_any()
+        }
         Err(says) => {
             host.inspect(|host| host.run(Notice::Unreadable(says.clone())));
             let first = href(&Route::scene(SceneId::CANVAS));

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use crate::platform::late::{chunk, late_or_prerendered};
 use crate::widgets::contents::Contents;
-use crate::widgets::navigation::{described_links, experiments, tools};
+use crate::widgets::navigation::site_map;
 
 #[component]
 pub(crate) fn FrontPage() -> impl IntoView {
@@ -33,8 +33,7 @@ pub(crate) fn ContentsPage() -> impl IntoView {
 }
 
 fn contents() -> AnyView {
-    let links = described_links("", experiments().into_iter().chain(tools()).collect());
-    view! { <Contents/> <section class="front-more"><h2>{words::MORE}</h2>{links}</section> }.into_any()
+    view! { <Contents/> <div class="front-more">{site_map(None)}</div> }.into_any()
 }
 
 chunk! { front:

@@ -33,6 +33,7 @@ pub(super) fn page(incident: &Incident) -> AnyView {
         Side::new([words::FIXED, &fixed.title].concat(), &fixed_script),
     ];
     let lesson = SceneId::from_slug(&step.scene).map(|scene| href(&Route::beat(scene, &step.step)));
+    let drill = incident.drill.as_ref().map(|it| crate::widgets::sandbox::drill::route(Some(&it.slug), None));
     let remote = RwSignal::new(None);
     let start_at = cues[0].0.clone();
     let errors = (!errors.is_empty()).then(|| {
@@ -56,6 +57,7 @@ pub(super) fn page(incident: &Incident) -> AnyView {
                 <section>
                     <h2>{words::LESSON}</h2>
                     <p><a class="incident-step" href=lesson>{words::step(&step.scene, &step.title)}</a></p>
+                    {drill.map(|drill| view! { <p><a href=href(&drill)>{words::TAKE_THE_CALL}</a></p> })}
                     <h2>{words::SOURCES}</h2>
                     <ul>{sources.collect_view()}</ul>
                 </section>

@@ -1,7 +1,7 @@
 use kafka_lab::cluster::LiveCluster;
 use kafka_lab::event::EventKind;
 use kafka_lab::link::{self, live};
-use kafka_lab::summary::Summary;
+use kafka_lab::summary::{Cause, Summary};
 use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Variant, errors_in, is_weak_match, search};
 use kafka_lab_view::shared_run;
 
@@ -20,7 +20,9 @@ fn summary(variant: &Variant) -> Summary {
 fn each_incident_has_a_finding_that_its_fix_removes() {
     assert!(all().len() >= 12);
     for incident in all() {
-        let (broken, fixed) = (summary(&incident.broken), summary(&incident.fixed));
+        let (broken, mut fixed) = (summary(&incident.broken), summary(&incident.fixed));
+        // The summary mentions a dead letter, although it is the intended outcome.
+        fixed.findings.retain(|finding| !matches!(finding.cause, Cause::DeadLettered { .. }));
         assert!(fixed.findings.len() < broken.findings.len(), "{}: {fixed:?}", incident.slug);
         let is_old = |cause| broken.findings.iter().any(|finding| finding.cause == cause);
         assert!(fixed.findings.iter().all(|finding| is_old(finding.cause)), "{}: {fixed:?}", incident.slug);
@@ -106,8 +108,8 @@ fn a_common_error_gets_its_meaning_and_only_weak_matches_with_other_causes() {
         ("retrying (2147483646 attempts left). Error: NOT_LEADER_OR_FOLLOWER", "leader has moved", 0),
         ("TimeoutException: Topic orders not present in metadata after 60000 ms", "can't find the topic", 0),
         ("Connection to node -1 (localhost/127.0.0.1:9092) could not be established.", "can't be reached", 0),
-        ("java.io.IOException: No space left on device", "disk is full", 0),
-        ("RecordDeserializationException: Error deserializing VALUE for partition", "can't be deserialized", 0),
+        ("java.io.IOException: No space left on device", "disk is full", 1),
+        ("RecordDeserializationException: Error deserializing VALUE for partition", "can't be deserialized", 1),
         ("kafka.errors.CommitFailedError", "lost its place", 1),
     ] {
         assert!(matches!(errors_in(&errors, log)[..], [only] if only.title.contains(meaning)), "{log}");
@@ -128,4 +130,12 @@ fn a_group_that_cannot_commit_never_shows_a_low_lag() {
     let incident = all().into_iter().find(|incident| incident.slug == "rebalance-loop").unwrap();
     let [broken, fixed] = [&incident.broken, &incident.fixed].map(|variant| outcome(variant).frame.describe());
     assert!(broken.contains("no commit.") && fixed.contains("lag 0"), "{broken}\n{fixed}");
+}
+
+#[test]
+fn the_routes_name_drills_by_their_own_titles() {
+    let drills: Vec<_> = super::all().into_iter().filter_map(|incident| incident.drill).collect();
+    for (slug, title) in crate::platform::course::words::DRILLS {
+        assert!(drills.iter().any(|drill| drill.slug == slug && drill.title == title), "{slug}: {title}");
+    }
 }

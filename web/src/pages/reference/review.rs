@@ -1,4 +1,4 @@
-//! The course's last page: My Kafka, the cards, the missed questions, what to do next and Kafka's commands.
+//! The course's last page: what was built, what to do next, the missed questions, the cards and Kafka's commands.
 
 use std::sync::Arc;
 
@@ -9,29 +9,31 @@ use leptos::prelude::*;
 use crate::pages::reference::my_kafka::MyKafka;
 use crate::platform::content::with_file;
 use crate::platform::course::{SceneId, words};
+use crate::platform::focus::focus;
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
-use crate::platform::query::{FROM, OWN_BRIEF};
+use crate::platform::query::{DESIGN, FILES, FROM, OWN_BRIEF, flag};
 use crate::platform::route::{Query, REVIEW, Route};
+use crate::platform::storage::{Keep, canvas_key};
 use crate::widgets::command::{command, words as command_words};
 use crate::widgets::contents::{ContinueButton, summary};
+
+const QUESTIONS_AT_A_TIME: usize = 3;
 
 pub(crate) fn page(query: Query) -> AnyView {
     let progress = Progress::use_context();
     with_file(ReviewText::FILE, move |text: Arc<ReviewText>| {
         let (cards, commands) = (cards(&text), commands(&text));
+        let (questions, shown) = (Arc::clone(&text), RwSignal::new(QUESTIONS_AT_A_TIME));
         view! {
             <p class="review-row">
                 <span>{move || summary(progress)}</span>
                 {move || progress.next_step().map(|_| view! { <ContinueButton/> })}
             </p>
-            <MyKafka query=query.clone()/>
-            <div class="review">
-                <div class="review-tasks">
-                    {move || vec![missed(&text, progress), designs(&text, progress), next_steps(&text, progress)]}
-                </div>
-                {cards}
-            </div>
+            <MyKafka query=query.clone()>
+                <div class="review">{move || vec![designs(&text, progress), next_steps(&text, progress)]}</div>
+            </MyKafka>
+            <div class="review">{move || missed(&questions, progress, shown)} {cards}</div>
             {commands}
         }
         .into_any()
@@ -83,7 +85,7 @@ fn commands(text: &ReviewText) -> AnyView {
     .into_any()
 }
 
-fn missed(text: &ReviewText, progress: Progress) -> AnyView {
+fn missed(text: &ReviewText, progress: Progress, shown: RwSignal<usize>) -> AnyView {
     let (mut right, mut missed) = (0, Vec::new());
     for (link, question) in &text.questions {
         let Some(scene) = SceneId::from_slug(&link.scene) else { continue };
@@ -97,7 +99,15 @@ fn missed(text: &ReviewText, progress: Progress) -> AnyView {
         0 => words::NOTHING_ANSWERED.to_owned(),
         answered => words::score(right, answered),
     };
-    view! { <section class="review-missed"><h2>{words::MISSED}</h2><p>{score}</p><ul>{missed}</ul></section> }
+    let count = shown.get();
+    let show_more = move |_| {
+        shown.set(count + QUESTIONS_AT_A_TIME);
+        request_animation_frame(move || focus(&format!(".review-missed li:nth-child({}) a", count + 1)));
+    };
+    let more = (missed.len() > count)
+        .then(|| view! { <button class="button" type="button" on:click=show_more>{words::MORE_QUESTIONS}</button> });
+    missed.truncate(count);
+    view! { <section class="review-missed"><h2>{words::MISSED}</h2><p>{score}</p><ul>{missed}</ul>{more}</section> }
         .into_any()
 }
 
@@ -117,10 +127,25 @@ fn missed_question(progress: Progress, scene: SceneId, link: &StepLink, question
 
 fn designs(text: &ReviewText, progress: Progress) -> AnyView {
     let solved = text.briefs.iter().filter(|(slug, _)| progress.is_solved(SceneId::CANVAS, slug));
-    let links: Vec<_> = solved
-        .map(|(slug, title)| view! { <li><a href=href(&Route::beat(SceneId::CANVAS, slug))>{title.clone()}</a></li> })
-        .collect();
-    (!links.is_empty()).then(|| view! { <section><h2>{words::DESIGNS}</h2><ul>{links}</ul></section> }).into_any()
+    let items: Vec<_> = solved.map(|(slug, title)| design(slug, title)).collect();
+    let none = items.is_empty().then(|| view! { <p class="note">{words::NO_DESIGNS}</p> });
+    view! { <section class="review-designs"><h2>{words::DESIGNS}</h2>{none}<ul>{items}</ul></section> }.into_any()
+}
+
+fn design(slug: &str, title: &str) -> AnyView {
+    let route = Route::beat(SceneId::CANVAS, slug);
+    let (address, files) = (href(&route), href(&route.with_query(flag(FILES))));
+    let settings = Keep::use_context().read(&canvas_key(slug, DESIGN));
+    view! {
+        <li>
+            <h3><a href=address>{title.to_owned()}</a></h3>
+            <a class="step-link" href=files>{words::DESIGN_FILES}</a>
+            {settings.map(|text| view! {
+                <details class="step-link"><summary>{words::DESIGN_SETTINGS}</summary><pre>{text}</pre></details>
+            })}
+        </li>
+    }
+    .into_any()
 }
 
 fn next_steps(text: &ReviewText, progress: Progress) -> AnyView {
@@ -134,7 +159,7 @@ fn next_steps(text: &ReviewText, progress: Progress) -> AnyView {
         view! { <li><a href=href(&route)>{label}</a><p class="note">{about}</p></li> }
     });
     view! {
-        <section>
+        <section class="review-next">
             <h2>{words::NEXT_STEPS}</h2>
             <ul>{items.collect_view()}</ul>
             <p class="note">{words::NOT_COVERED}</p>

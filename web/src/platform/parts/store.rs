@@ -5,6 +5,7 @@ use std::fmt;
 use kafka_lab::seam::Part;
 use leptos::prelude::*;
 
+use super::is_solution;
 use crate::platform::storage::Keep;
 use crate::platform::work::{Snapshot, Work};
 
@@ -31,12 +32,11 @@ impl Saved {
         self.open = Some(after.to_owned());
     }
 
-    /// Records a pass. If it is only a starting point's, the learner's own earlier pass is kept as a version.
-    pub(crate) fn pass(&mut self, code: String, is_start: impl Fn(&str) -> bool) {
-        if let Some(own) = self.passed.take().filter(|earlier| is_start(&code) && !is_start(earlier)) {
-            self.add_version(own);
+    /// Records a pass. The solution never replaces an earlier one.
+    pub(crate) fn pass(&mut self, code: String) {
+        if self.passed.is_none() || !is_solution(&code) {
+            self.passed = Some(code);
         }
-        self.passed = Some(code);
     }
 
     /// Makes code from elsewhere the part's code, and keeps whatever it replaces as a version.
@@ -100,9 +100,14 @@ impl Store {
         Store { keep: Keep::use_context(), changed: Trigger::new() }
     }
 
-    pub(crate) fn read(self, part: Part) -> Saved {
+    /// What all tabs have in common.
+    pub(super) fn shared(self, part: Part) -> Saved {
         self.changed.track();
-        let mut saved = self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default();
+        self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default()
+    }
+
+    pub(crate) fn read(self, part: Part) -> Saved {
+        let mut saved = self.shared(part);
         // Another tab may have opened other code, or gone on editing this tab's version.
         if let Some(Snapshot { numbers, mut versions }) = Work::new(self.keep, &key(part)).load() {
             saved.open = versions.pop().map(|(_, code)| code);

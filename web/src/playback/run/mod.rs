@@ -4,3 +4,4 @@ pub(crate) mod lab;
 pub(crate) mod moves;
 pub(crate) mod pair;
 pub(crate) mod reel;
+pub(crate) mod rerun;

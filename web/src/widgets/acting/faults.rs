@@ -37,6 +37,9 @@ pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
             unclean.chain(at_machine(at).into_iter().chain(elections()).map(one)).collect()
         }
         Who::Isr => knobs::min_in_sync(world).map(|(does, command)| act(does, vec![command])).collect(),
+        Who::Knob(knob) => {
+            knobs::turns(knob, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
+        }
         Who::Producer(id) => {
             let end = (words::END_PROGRAM.to_owned(), vec![Command::Crash { at: id.into(), keep: None }]);
             let acks = knobs::acks(id, world).map(|(does, command)| (does, vec![command]));

@@ -5,9 +5,32 @@
 //! another producer.
 
 use kafka_lab::command::{Acks, Command, ProducerSettings, TopicChange};
+use kafka_lab::frame::picture::Knob;
 use kafka_lab::ids::ProducerIndex;
 use kafka_lab::ids::names::NAMED;
 use kafka_lab::world::World;
+
+use crate::playback::run::rerun::PRODUCER;
+
+/// The other values of a setting's tile.
+pub(super) fn turns(knob: Knob, world: &World) -> Vec<(String, Command)> {
+    match knob {
+        Knob::Acks => acks(PRODUCER, world).collect(),
+        Knob::MinInSync => min_in_sync(world).collect(),
+        Knob::Replicas => replication_factors(world),
+        Knob::Unclean => unclean_elections(world).into_iter().collect(),
+    }
+}
+
+/// Reassignments that keep as many of the current replicas as they can.
+fn replication_factors(world: &World) -> Vec<(String, Command)> {
+    let Some(active) = world.default_partition().active_controller() else { return Vec::new() };
+    let now = &active.known.partition.replicas;
+    let all: Vec<_> = now.iter().chain(world.brokers.keys().filter(|id| !now.contains(id))).copied().collect();
+    let reassign =
+        |count: usize| (format!("replication.factor={count}"), Command::Reassign { replicas: all[..count].to_vec() });
+    (1..=all.len()).filter(|count| *count != now.len()).map(reassign).collect()
+}
 
 /// `min.insync.replicas`, for each number of replicas that there are, but for what it is.
 pub(super) fn min_in_sync(world: &World) -> impl Iterator<Item = (String, Command)> {

@@ -8,6 +8,7 @@ mod everyday;
 mod faults;
 mod knobs;
 mod members;
+mod menu;
 mod transactions;
 mod who;
 
@@ -20,6 +21,8 @@ use leptos::html::Details;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
+use menu::Menu;
+pub(crate) use menu::has_menu;
 use who::Who;
 
 use crate::drawing::sentence::{seconds, sentence};
@@ -30,6 +33,7 @@ use crate::platform::signals::on_change;
 use crate::platform::words::acting as words;
 use crate::playback::run::lab::{Lab, event_at};
 use crate::widgets::acting::challenge::challenge_controls;
+use crate::widgets::popover::focused_shape;
 use crate::widgets::scroll::back_to_lesson;
 use crate::widgets::shortcut::reveal;
 use crate::widgets::terminal::TerminalView;
@@ -94,40 +98,37 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     if is_message && lab.has_acts_at_hand.get_untracked() {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
     }
-    let buttons = move || {
-        let run = untrack(|| lab.run());
-        let buttons = own.get().into_iter().map(|Act { does, label, commands, is_possible, .. }| {
-            // So that it can be typed, too.
-            let typed = match is_possible {
-                true => commands
-                    .iter()
-                    .map(|command| run.end().names().resolve(command))
-                    .collect::<Vec<_>>()
-                    .join(", then "),
-                false => words::WAITS.to_owned(),
-            };
-            // Pressed twice, it may have been done already.
-            let act = move |event: web_sys::MouseEvent| {
-                has_keyboard.set_value(event.detail() == 0);
-                lab.finish_act();
-                if lab.can(&commands).is_ok() {
-                    lab.act(&commands);
-                }
-            };
-            view! {
-                <button class="button" type="button" aria-label=label title=typed disabled=!is_possible on:click=act>
-                    {does}
-                </button>
-            }
-        });
-        buttons.collect_view()
-    };
+    let pressed = move |event: &web_sys::MouseEvent| has_keyboard.set_value(event.detail() == 0);
+    let buttons = move || own.get().into_iter().map(|act| act_button(lab, act, pressed)).collect_view();
     view! {
         <div class="acts-row" class:acts-message=is_message role="group" aria-label=name.clone() node_ref=row>
             <span class="acts-who">{crate::drawing::sentence::unbroken(&name)}</span>
             {move || buttons()}
         </div>
     }
+}
+
+fn act_button(lab: Lab, act: Act, pressed: impl Fn(&web_sys::MouseEvent) + 'static) -> AnyView {
+    let (Act { does, label, commands, is_possible, .. }, run) = (act, untrack(|| lab.run()));
+    // So that it can be typed, too.
+    let typed = match is_possible {
+        true => commands.iter().map(|command| run.end().names().resolve(command)).collect::<Vec<_>>().join(", then "),
+        false => words::WAITS.to_owned(),
+    };
+    // Pressed twice, it may have been done already.
+    let act = move |event: web_sys::MouseEvent| {
+        pressed(&event);
+        lab.finish_act();
+        if lab.can(&commands).is_ok() {
+            lab.act(&commands);
+        }
+    };
+    view! {
+        <button class="button" type="button" aria-label=label title=typed disabled=!is_possible on:click=act>
+            {does}
+        </button>
+    }
+    .into_any()
 }
 
 /// Catches a focus that has fallen to the page. Returns false once the reader has moved on.
@@ -183,7 +184,7 @@ pub(crate) fn ActsAtHand(lab: Lab) -> impl IntoView {
     let has_menus = Memo::new(move |_| lab.playback.picture().is_some_and(|picture| picture.is_recorded));
     let controls = move || match has_menus.get() {
         true => view! { <Late class="acts-list menus-late" part=move || challenge_controls(lab)/> }.into_any(),
-        false => view! { <div class="acts-list"><Acts acting/></div> }.into_any(),
+        false => view! { <div class="acts-list"><Acts acting/><Menu acting/></div> }.into_any(),
     };
     view! {
         <div class="acts acts-at-hand" role="group" aria-label=words::LABEL>
@@ -213,13 +214,11 @@ impl Acting {
         let who = RwSignal::new(None);
         Effect::new(move |_| {
             if let Some(subject) = lab.playback.selected.get() {
-                let chosen = Who::of(&subject, &lab.playback.frame.get_untracked());
+                let is_in_menu = has_menu(lab, &subject) && focused_shape().is_some();
+                let chosen = Who::of(&subject, &lab.playback.frame.get_untracked()).filter(|_| !is_in_menu);
                 let is_told = |who: &Who| who.term().is_none_or(|term| lab.playback.knows(term));
                 if chosen.filter(is_told).is_some_and(Who::has_knobs) {
                     is_open.set(true);
-                    if lab.has_acts_at_hand.get_untracked() {
-                        request_animation_frame(reveal_chosen);
-                    }
                 }
                 who.set(chosen);
             }

@@ -1,6 +1,7 @@
 //! What can be acted upon besides clients: chosen on the stage, or in the list.
 
 use kafka_lab::command::Link;
+use kafka_lab::frame::picture::Knob;
 use kafka_lab::frame::{Frame, TapeId, Term};
 use kafka_lab::ids::{BrokerId, Endpoint, MessageId, ProducerIndex};
 use kafka_lab::words::endpoint_name;
@@ -25,6 +26,7 @@ pub(super) enum Who {
     Isr,
     Producer(ProducerIndex),
     Rules,
+    Knob(Knob),
 }
 
 impl Who {
@@ -61,6 +63,7 @@ impl Who {
             Subject::Actor(end @ (Endpoint::Broker(_) | Endpoint::Controller(_))) => Some(Who::Machine(*end)),
             Subject::Actor(Endpoint::Producer(id)) => Some(Who::Producer(*id)),
             Subject::Isr => Some(Who::Isr),
+            Subject::Knob(knob) => Some(Who::Knob(*knob)),
             Subject::Message(id) => Some(Who::Message(*id)),
             Subject::Link(link) => Some(Who::Link(*link)),
             Subject::Actor(_) | Subject::Table(_) | Subject::Tape(_) | Subject::Cell { .. } | Subject::Batch { .. } => {
@@ -74,7 +77,7 @@ impl Who {
     pub(super) fn term(self) -> Option<Term> {
         match self {
             Who::Machine(Endpoint::Controller(_)) => Some(Term::Controller),
-            Who::Machine(_) => None,
+            Who::Machine(_) | Who::Knob(_) => None,
             Who::Producer(_) => Some(Term::Batch),
             Who::Link(_) | Who::Message(_) | Who::Messages => Some(Term::Leader),
             Who::Isr => Some(Term::MinInSyncReplicas),
@@ -96,6 +99,7 @@ impl Who {
             Who::Mark(id) => Some(Subject::Mark { tape: TapeId::Broker(id), mark: MarkName::HighWatermark }),
             Who::Link(link) => Some(Subject::Link(link)),
             Who::Isr => Some(Subject::Isr),
+            Who::Knob(knob) => Some(Subject::Knob(knob)),
             Who::Producer(id) => Some(Subject::Actor(id.into())),
             Who::Messages | Who::Rules => None,
         }
@@ -114,6 +118,7 @@ impl Who {
             Who::Isr => words::IN_SYNC.to_owned(),
             Who::Producer(id) => endpoint_name(id.into()),
             Who::Rules => words::RULES.to_owned(),
+            Who::Knob(knob) => knob.label().to_owned(),
         }
     }
 }

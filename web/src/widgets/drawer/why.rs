@@ -174,6 +174,7 @@ pub(crate) fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
         Subject::Actor(Endpoint::Broker(id)) => world.last_touch_anywhere(Of::Log(*id)),
         Subject::Actor(Endpoint::Controller(_)) => world.last_touch_anywhere(Of::Partition),
         Subject::Isr => world.last_touch_anywhere(Of::Isr),
+        Subject::Knob(_) => None,
     };
     touch.and_then(|id| event_at(&lab.run(), id).cloned())
 }

@@ -1,25 +1,20 @@
 //! A popover that explains whatever was clicked in the picture.
 
 use kafka_lab::words::sentence_case;
-use leptos::ev;
-use leptos::html::Div;
 use leptos::prelude::*;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
 use crate::drawing::sentence::{seconds, sentence};
-use crate::platform::dom::{find, find_all, set_style_px};
-use crate::platform::events::{on_leaving, use_window_event};
-use crate::platform::focus::focus_element;
+use crate::drawing::stage::Subject;
+use crate::platform::dom::{find, find_all};
 use crate::platform::late::{Late, chunk};
+use crate::platform::signals::on_change;
 use crate::playback::player::words::explanation as words;
 use crate::playback::run::lab::Lab;
+use crate::widgets::acting::has_menu;
 use crate::widgets::drawer::{first_reason, touched};
 use crate::widgets::inside::Inside;
-
-const GAP_PX: f64 = 10.0;
-
-/// The element that is being explained.
-type Anchor = RwSignal<Option<Element>, LocalStorage>;
+use crate::widgets::popover::{Anchor, Kind, close, popover};
 
 /// `inside` is given where there is a drawer to lead on to.
 #[component]
@@ -28,19 +23,22 @@ pub(crate) fn Explanation(lab: Lab, inside: Option<Inside>) -> impl IntoView {
     Effect::new(move |_| {
         // Controls elsewhere can select things too. Zones and groups have a button but no subject.
         let selector = match lab.playback.selected.get() {
+            // These open their own popovers.
+            Some(Subject::Knob(_)) if find(".knobs-late").is_some() => return anchor.set(None),
+            Some(subject) if has_menu(lab, &subject) => return anchor.set(None),
             Some(_) => ".stage g[role=button]:focus, .cluster-button:focus",
             None => ".cluster-button:focus",
         };
         anchor.set(find(selector));
     });
     let shown = move || {
-        anchor.get().map(|_| view! { <Late class="explanation-late" part=move || popover(lab, inside, anchor)/> })
+        anchor.get().map(|_| view! { <Late class="explanation-late" part=move || explained(lab, inside, anchor)/> })
     };
     view! { {move || shown()} }
 }
 
 chunk! { panels:
-fn popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> AnyView {
+fn explained(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> AnyView {
     view! { <Popover lab inside anchor/> }.into_any()
 }
 }
@@ -52,23 +50,7 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
     if is_dialog && inside.is_some() {
         lab.playback.pause();
     }
-    let node = NodeRef::<Div>::new();
-    let place = move || {
-        if let Some((node, anchor)) = node.try_get_untracked().flatten().zip(anchor.try_get_untracked().flatten()) {
-            place_beside(&node, &anchor);
-        }
-    };
-    node.on_load(move |node| {
-        request_animation_frame(move || {
-            place();
-            if is_dialog {
-                _ = node.focus();
-            }
-        });
-    });
-    use_window_event(ev::scroll, move |_| place());
-    use_window_event(ev::resize, move |_| place());
-    dismiss_when_left(lab, anchor);
+    on_change(move || lab.playback.moment.get(), move |_| close(anchor));
 
     let label = anchor.get_untracked().and_then(|anchor| title_of(&anchor)).unwrap_or_default();
     let subject = lab.playback.selected.get_untracked();
@@ -80,22 +62,13 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
             close(anchor);
             lab.ask_why(event);
         };
-        view! { <button class="button" type="button" on:click=ask>{words::WHY}</button> }
+        view! { <button class="button" type="button" on:click=ask>{words::WHY}</button> }.into_any()
     });
     let last_change = event.map(|event| {
         view! { <p>{sentence(untrack(|| lab.story(&event)))} {format!(" ({})", seconds(event.tick))}</p> }
     });
-    view! {
-        <div class="explanation" role=if is_dialog { "dialog" } else { "tooltip" } tabindex="-1" node_ref=node
-            aria-labelledby="explanation-title" aria-describedby="explanation-text">
-            <p id="explanation-title">{sentence_case(label)}</p>
-            <div id="explanation-text">{last_change} {reason}</div>
-            <p class="explanation-buttons" hidden=!is_dialog>
-                {why}
-                <button class="button-plain" type="button" on:click=move |_| close(anchor)>{words::CLOSE}</button>
-            </p>
-        </div>
-    }
+    let kind = if is_dialog { Kind::Dialog } else { Kind::Tooltip };
+    popover(anchor, kind, sentence_case(label), view! { {last_change} {reason} }.into_any(), why)
 }
 
 /// A shape's accessible name starts with the text that is drawn on it, which the title needn't repeat.
@@ -103,39 +76,4 @@ fn title_of(anchor: &Element) -> Option<String> {
     let name = anchor.get_attribute("aria-label")?;
     let drawn: Vec<String> = find_all(anchor, "text").iter().filter_map(|text| text.text_content()).collect();
     Some(name.strip_prefix(&format!("{}: ", drawn.join(" "))).unwrap_or(&name).to_owned())
-}
-
-/// Closes on Escape, when the run moves, and when the reader turns to something else.
-fn dismiss_when_left(lab: Lab, anchor: Anchor) {
-    let opened_at = lab.playback.moment.get_untracked();
-    Effect::new(move |_| {
-        if lab.playback.moment.get() != opened_at {
-            close(anchor);
-        }
-    });
-    use_window_event(ev::keyup, move |event| {
-        if event.key() == "Escape" {
-            close(anchor);
-        }
-    });
-    on_leaving(".explanation", move || anchor.set(None));
-}
-
-/// Returns the focus to the picture, if the popover has it.
-fn close(anchor: Anchor) {
-    let has_focus =
-        find(".explanation").is_some_and(|popover| popover.contains(document().active_element().as_deref()));
-    anchor.get_untracked().filter(|_| has_focus).inspect(focus_element);
-    anchor.set(None);
-}
-
-/// Below the anchor if there is room, otherwise above it, and always inside the window.
-fn place_beside(popover: &HtmlElement, anchor: &Element) {
-    let Some(root) = document().document_element() else { return };
-    let (own, at) = (popover.get_bounding_client_rect(), anchor.get_bounding_client_rect());
-    let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
-    let top_max = f64::from(root.client_height()) - own.height() - GAP_PX;
-    let top = if at.bottom() + GAP_PX <= top_max { at.bottom() + GAP_PX } else { at.top() - GAP_PX - own.height() };
-    set_style_px(popover, "left", at.left().min(left_max).max(GAP_PX));
-    set_style_px(popover, "top", top.min(top_max).max(GAP_PX));
 }

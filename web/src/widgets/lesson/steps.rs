@@ -4,6 +4,8 @@
 mod along;
 mod asking;
 mod column;
+mod knobs;
+mod missing;
 mod picture;
 mod program;
 mod reading;
@@ -23,7 +25,7 @@ use self::reading::Stretch;
 pub(crate) use self::tools::LessonTools;
 use crate::platform::content::{BeatText, PartHead, SceneText};
 use crate::platform::course::SceneId;
-use crate::platform::links::{href, is_reachable};
+use crate::platform::links::{Frame, href, is_reachable};
 use crate::platform::progress::{Answer, Attempt, Progress};
 use crate::platform::route::Route;
 use crate::platform::signals::set_if_changed;
@@ -61,6 +63,8 @@ pub(crate) struct Steps {
     reads_along: StoredValue<bool>,
     /// The run of a summary that has its own script.
     summary_branch: RwSignal<Option<BranchId>>,
+    /// The latest run of a step with other settings.
+    rerun_branch: RwSignal<Option<BranchId>>,
     /// The client code is shown beside the picture instead of in the prose.
     is_program_beside: RwSignal<bool>,
 }
@@ -86,6 +90,7 @@ impl Steps {
             is_answer_new: StoredValue::new(false),
             reads_along: StoredValue::new(false),
             summary_branch: RwSignal::new(None),
+            rerun_branch: RwSignal::new(None),
             is_program_beside: RwSignal::new(false),
         };
         Effect::new(move |_| steps.update_picture());
@@ -195,8 +200,8 @@ impl Steps {
         set_if_changed(self.opened, step);
     }
 
-    /// A link opens the beat at its question, at its first button or else at its beginning. An answered beat opens at
-    /// its end, because its text describes the answer.
+    /// A link opens the beat at its question, or else on the picture that its first paragraph describes. An answered
+    /// beat opens at its end, because its text describes the answer.
     fn open_beat(self, beat: usize, plays: bool) {
         let asking = untrack(move || self.is_asking(beat));
         if self.asks(beat) && !asking {
@@ -206,8 +211,11 @@ impl Steps {
         }
         let asks_at = self.stretch(beat, Stretch::asks_at).filter(|_| asking);
         let first = self.beat(beat, |beat| beat.pictures.first().cloned()).flatten();
-        let button_at = first.filter(|first| first.button.is_some()).map(|first| Moment(first.moments.end));
-        self.lab.playback.seek(asks_at.or(button_at).filter(|_| !plays).unwrap_or_else(|| self.border(beat)));
+        // Lessons outside the course, and an embed's later steps, wait at their start to be played.
+        let shows_result = self.scene.offset().is_some() && (beat == 0 || use_context::<Frame>().is_none());
+        let first_stop =
+            first.filter(|first| shows_result || first.button.is_some()).map(|first| Moment(first.moments.end));
+        self.lab.playback.seek(asks_at.or(first_stop).filter(|_| !plays).unwrap_or_else(|| self.border(beat)));
         // The question itself comes with the answer's controls.
         self.lab.playback.hold_at(asks_at);
         if plays {
@@ -277,6 +285,9 @@ impl Steps {
     fn point_to_question(self, beat: usize) -> bool {
         let asking = untrack(move || self.is_asking(beat));
         if asking {
+            if untrack(|| self.shows_rerun()) {
+                self.lab.back_to_lesson();
+            }
             self.lab.playback.point_to_question();
         }
         asking

@@ -5,6 +5,7 @@ mod clock;
 mod counters;
 mod details;
 mod dialog;
+pub(crate) mod drill;
 mod forms;
 mod graphs;
 mod inspector;

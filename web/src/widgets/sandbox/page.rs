@@ -76,13 +76,11 @@ pub(super) fn LiveSandbox(sandbox: Sandbox) -> impl IntoView {
 fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
     let additions = ADDITIONS
         .map(|(name, target)| view! { <PopupButton sandbox popup=Popup::Menu(target) label=format!("+ {name}")/> });
-    let limit = Memo::new(move |_| sandbox.limit());
-    let progress = Memo::new(move |_| sandbox.progress());
-    let is_busy = Memo::new(move |_| progress.get().is_some());
+    let is_busy = Memo::new(move |_| sandbox.is_busy());
     // A lesson is a script, so its editor only takes the lab's own commands.
     let is_recording = sandbox.recording_from.get_untracked().is_some();
     view! {
-        <div class="live" aria-busy=move || (is_busy.get() || sandbox.shell.is_busy()).to_string()>
+        <div class="live" aria-busy=move || is_busy.get().to_string()>
             <div class="live-toolbar">
                 <Show when=move || sandbox.recording_from.get().is_none()>
                     <PopupButton sandbox popup=Popup::Starts label=words::START_FROM/>
@@ -93,14 +91,7 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
                 <Counters sandbox/>
             </div>
             {move || sandbox.notes.with(|notes| script_notes::view(notes))}
-            <p class="live-status" role="status">{move || sandbox.status.get()}</p>
-            {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
-            <Show when=move || is_busy.get()>
-                <div class="live-progress">
-                    <label>{words::SIMULATING}<progress max="100" value=move || progress.get()></progress></label>
-                    <button class="button" type="button" on:click=move |_| sandbox.pause()>{words::STOP}</button>
-                </div>
-            </Show>
+            <Notices sandbox/>
             <div class="live-body">
                 <Picture sandbox/>
                 <Show when=move || sandbox.shell.is_open.get() && !is_recording>
@@ -118,8 +109,26 @@ fn RunningCluster(sandbox: Sandbox) -> impl IntoView {
     }
 }
 
+/// The outcome of the last action, and the progress of a long one.
 #[component]
-fn Picture(sandbox: Sandbox) -> impl IntoView {
+pub(super) fn Notices(sandbox: Sandbox) -> impl IntoView {
+    let limit = Memo::new(move |_| sandbox.limit());
+    let progress = Memo::new(move |_| sandbox.progress());
+    let is_busy = Memo::new(move |_| progress.get().is_some());
+    view! {
+        <p class="live-status" role="status">{move || sandbox.status.get()}</p>
+        {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
+        <Show when=move || is_busy.get()>
+            <div class="live-progress">
+                <label>{words::SIMULATING}<progress max="100" value=move || progress.get()></progress></label>
+                <button class="button" type="button" on:click=move |_| sandbox.pause()>{words::STOP}</button>
+            </div>
+        </Show>
+    }
+}
+
+#[component]
+pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
     let turns = Turns::from_context();
     let frame = Memo::new(move |shown: Option<&Arc<ClusterFrame>>| match (shown, sandbox.returning_to()) {
         (Some(shown), Some(_)) => Arc::clone(shown),
@@ -129,6 +138,9 @@ fn Picture(sandbox: Sandbox) -> impl IntoView {
             let mut frame = sandbox.session.read().frame(None);
             if let Some(record) = sandbox.selected_record() {
                 frame.state.mark(record.partition, record.offset);
+            }
+            if let Some(conceal) = sandbox.on_call.read().as_ref().and_then(|on_call| on_call.conceal) {
+                conceal(&mut frame);
             }
             Arc::new(frame)
         }

@@ -63,16 +63,27 @@ fn starts(sandbox: Sandbox) -> AnyView {
 
 fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
     let session = sandbox.session.read();
-    let (menu, world) = (session.menu(target), session.live().world());
-    let (above, below) = match target {
+    let (mut menu, world, on_call) = (session.menu(target), session.live().world(), sandbox.on_call.get());
+    let (mut above, below) = match target {
         Target::Entity(Entity::Partition(id)) => (vec![record_viewer(sandbox), details::log(world, id)], None),
         Target::Entity(Entity::Group(id)) => (vec![Some(details::offsets(world, id))], None),
-        Target::Entity(Entity::Producer(id)) => (Vec::new(), forms::send_record(sandbox, world, id)),
+        Target::Entity(Entity::Producer(id)) if on_call.is_none() => {
+            (Vec::new(), forms::send_record(sandbox, world, id))
+        }
         Target::Entity(Entity::Broker(id)) => (Vec::new(), details::replicas(sandbox, world, id)),
         Target::NewTopic => (Vec::new(), Some(forms::new_topic(sandbox, world))),
         _ => (Vec::new(), None),
     };
+    if let (Some(on_call), Target::Entity(entity)) = (&on_call, target) {
+        let is_allowed =
+            |item: &Item| session.parse(&item.script).iter().flatten().all(|it| (on_call.policy)(world, it).is_none());
+        menu.rows.iter_mut().for_each(|row| row.items.retain(is_allowed));
+        menu.rows.retain(|row| row.items.iter().any(|item| item.is_current != Some(true)));
+        above.push((on_call.client_form)(sandbox, entity));
+    }
     let details = match target {
+        // The inspector explains everything.
+        _ if on_call.is_some() => None,
         Target::Entity(Entity::Partition(id)) => Some((words::SHOW_REPLICAS, Inspection::Partition(id))),
         Target::Entity(Entity::Group(id)) => Some((words::SHOW_LANES, Inspection::Group(id))),
         _ => None,

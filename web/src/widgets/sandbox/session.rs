@@ -14,7 +14,7 @@ use kafka_lab_view::refusal::try_first_step;
 use super::simulation::{OpenJournal, Simulation, Terminals};
 
 pub(super) struct Session {
-    simulation: Simulation,
+    pub simulation: Simulation,
     /// The latest time that the clock has shown.
     horizon: Tick,
     changes: Vec<Change>,
@@ -106,7 +106,11 @@ impl Session {
 
     pub(super) fn seek(&mut self, to: Tick) {
         self.simulation.seek(to);
-        self.horizon = self.horizon.max(self.live().now());
+        self.extend_horizon(self.live().now());
+    }
+
+    pub(super) fn extend_horizon(&mut self, to: Tick) {
+        self.horizon = self.horizon.max(to);
     }
 
     pub(super) fn menu(&self, target: Target) -> Menu {

@@ -3,6 +3,7 @@
 use kafka_lab::cluster::{ClusterFrame, LiveCluster};
 use kafka_lab::ids::Tick;
 use kafka_lab::seam::SharedRules;
+use kafka_lab_shell::Policy;
 use kafka_lab_shell::player::{Action, Journal, Player};
 use kafka_lab_sim::scenario::Scenario;
 
@@ -10,6 +11,7 @@ use kafka_lab_sim::scenario::Scenario;
 pub(super) trait Terminals: Send + Sync {
     fn player(&self) -> &Player;
     fn document(&self) -> String;
+    fn restrict(&mut self, policy: Policy);
     fn add_consoles(&self, frame: &mut ClusterFrame);
     fn seek(&mut self, live: &mut LiveCluster, to: Tick);
     fn insert(&mut self, live: &mut LiveCluster, action: Action);

@@ -11,6 +11,7 @@ use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
+use super::drill::OnCall;
 use super::popup::Popup;
 use super::record::RecordLocation;
 use super::replay::{Excerpt, Inspection, Replay, percent};
@@ -59,6 +60,7 @@ pub(super) struct Sandbox {
     pub rules: RwSignal<Option<SharedRules>>,
     /// In the lesson editor, everything before this time is part of the lesson and can't be changed here.
     pub recording_from: RwSignal<Option<Tick>>,
+    pub on_call: RwSignal<Option<OnCall>>,
     pub saving: Saving,
     pub shell: ShellState,
 }
@@ -79,6 +81,7 @@ impl Sandbox {
             rules: RwSignal::new(None),
             status: RwSignal::new(String::new()),
             notes: RwSignal::default(),
+            on_call: RwSignal::new(None),
             saving: Saving::new(),
             shell: ShellState::default(),
         }
@@ -230,6 +233,10 @@ impl Sandbox {
         seek.or_else(|| self.replay.read().as_ref().map(Replay::percent))
     }
 
+    pub(super) fn is_busy(self) -> bool {
+        self.progress().is_some() || self.shell.is_busy()
+    }
+
     /// Carries out statements now, or says why not. A `wait` only moves the clock.
     pub(super) fn act(self, statements: &[Statement]) -> Result<(), String> {
         match statements {
@@ -254,6 +261,7 @@ impl Sandbox {
         if untrack(|| self.returning_to()).is_some() || at < self.earliest() {
             return Err(words::STILL_SEEKING.to_owned());
         }
+        self.on_call.read_untracked().iter().try_for_each(|on_call| on_call.check_time(at))?;
         self.replay.set(None);
         edit(&mut self.session.write())?;
         if self.now() < at {

@@ -36,6 +36,7 @@ fn ShareDialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> impl IntoV
     let is_embedded = document().document_element().is_some_and(|root| root.has_attribute("data-embed"));
     let picture = (!is_embedded).then(Picture::capture).flatten();
     let save = picture.map(|picture| view! { <SaveButtons picture title=targets[0].title.clone()/> });
+    let section = targets[0].section.filter(|_| package().is_none()).map(|section| section(&targets[0].route));
     let target = Signal::derive(move || targets[selected.get()].clone());
     let embed = match package().as_deref() {
         Some("offline") => view! { <p class="note">{words::OFFLINE}</p> }.into_any(),
@@ -54,6 +55,7 @@ fn ShareDialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> impl IntoV
                     <CopyField class="share-address" label=words::LINK button=words::COPY_LINK text=link/>
                 </section>
                 {embed}
+                {section}
                 {save}
                 <button class="button-plain share-close" type="button" on:click=move |_| close()>{words::CLOSE}</button>
             </div>

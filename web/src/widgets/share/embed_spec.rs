@@ -26,6 +26,7 @@ impl EmbedSpec {
         let (target, beat) = match page {
             Route::Scene { scene, beat, .. } => (EmbedTarget::Scene(*scene), beat.as_deref()),
             Route::Incidents { slug } => (EmbedTarget::Incidents, slug.as_deref()),
+            Route::Drills { slug, .. } => (EmbedTarget::Drills, slug.as_deref()),
             Route::Sandbox { .. } => (EmbedTarget::Sandbox, None),
             Route::Checker { .. } => (EmbedTarget::Checker, None),
             Route::Segments { .. } => (EmbedTarget::Segments, None),
@@ -39,7 +40,7 @@ impl EmbedSpec {
         let spec = spec.set("beat", beat).set(PARAMS, params.as_deref());
         Some(match target {
             EmbedTarget::Scene(scene) if scene != SceneId::CANVAS => spec.set("panels", Some("prose")),
-            EmbedTarget::Incidents if beat.is_some() => spec.only(),
+            EmbedTarget::Incidents | EmbedTarget::Drills if beat.is_some() => spec.only(),
             _ => spec,
         })
     }

@@ -27,6 +27,8 @@ pub(crate) struct ShareTarget {
     title: String,
     route: Route,
     embedding: Embedding,
+    /// A further way to share it, which needs the hosted site.
+    section: Option<fn(&Route) -> AnyView>,
 }
 
 /// How much of a target's page an embed shows.
@@ -44,7 +46,11 @@ impl ShareTarget {
         // An embed can't run a link's code.
         let has_code = route.query().is_some_and(|query| query.get(kafka_lab::parts::LINK_PARAMETER).is_some());
         let embedding = if has_code { Embedding::Unavailable } else { Embedding::Page };
-        ShareTarget { label, title: title.into(), route, embedding }
+        ShareTarget { label, title: title.into(), route, embedding, section: None }
+    }
+
+    pub(crate) fn with_section(self, section: fn(&Route) -> AnyView) -> Self {
+        ShareTarget { section: Some(section), ..self }
     }
 
     pub(crate) fn embedding(self, embedding: Embedding) -> Self {

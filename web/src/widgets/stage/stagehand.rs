@@ -233,7 +233,8 @@ impl Stagehand {
         let equipped = self.layout.bodies.iter().filter(has_instruments).map(|body| body.bounds);
         let equipped =
             equipped.chain(self.layout.strips.iter().map(|(_, area)| *area)).map(sight::heights).reduce(sight::union);
-        let wanted = [selected, sight::asked(&self.layout), subject, verdict, equipped, self.changed];
+        let captioned = subject.and_then(|_| sight::captioned(&self.frame, &self.layout));
+        let wanted = [selected, sight::asked(&self.layout), subject, captioned, verdict, equipped, self.changed];
         if let Some(scroll_px) = sight::scrolled_to(&wanted.into_iter().flatten().collect::<Vec<_>>(), seen_px) {
             canvas.set_scroll_top(scroll_px.round() as i32);
         }

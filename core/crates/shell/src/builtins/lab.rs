@@ -9,7 +9,7 @@ use crate::tools;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::client::ExecuteError;
 use kafka_lab_sim::command::{Command, Expected};
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::world::{self, World};
 use kafka_lab_view::words::refused;
 
@@ -48,6 +48,7 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
     if let Some(ms) = parsed.scenario.statements().find_map(Statement::wait_ms) {
         return super::sleep(process, ms.into()).await;
     }
+    check_policy(process, &parsed.scenario)?;
     let receipt = Receipt::new(process.host.gateway.borrow().world(), &parsed.scenario);
     let result = process.host.gateway.borrow_mut().execute(&line);
     if let Err(ExecuteError::Refused(refusal)) = result {
@@ -63,6 +64,12 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
         host.sleep(50).await;
     }
     Ok(())
+}
+
+pub(super) fn check_policy(process: &Process, lines: &Scenario) -> Outcome {
+    let (policy, gateway) = (process.host.policy.borrow(), process.host.gateway.borrow());
+    let reason = lines.statements().find_map(|statement| policy.as_ref()?(gateway.world(), statement));
+    reason.map_or(Ok(()), |reason| Err(Failure::Lab(reason.to_owned())))
 }
 
 /// Whether a broker is still stopping or starting.

@@ -1,6 +1,7 @@
 //! The commands that aren't Kafka's tools.
 
 mod advice;
+pub(crate) mod deployments;
 mod filters;
 mod lab;
 pub(crate) mod options;
@@ -20,7 +21,7 @@ use kafka_lab_sim::scenario::HELP;
 const SLEEP_MS_MAX: i64 = 3_600_000;
 
 /// Each command's name and arguments.
-pub(crate) const BUILTINS: [(&str, &str); 18] = [
+pub(crate) const BUILTINS: [(&str, &str); 21] = [
     ("cat", "[FILE...]"),
     ("date", ""),
     ("echo", "[-n] [-e] [TEXT...]"),
@@ -33,8 +34,11 @@ pub(crate) const BUILTINS: [(&str, &str); 18] = [
     ("kill", "[-9] %JOB"),
     ("ls", ""),
     ("printf", "FORMAT [ARGUMENT...]"),
+    ("redeploy", "CLIENT|GROUP [SETTING=VALUE...]"),
     ("rm", "[-f] FILE..."),
+    ("scale", "GROUP COUNT"),
     ("seq", "[FIRST] LAST"),
+    ("settings", "CLIENT|GROUP"),
     ("sleep", "SECONDS"),
     ("sort", "[-nru] [FILE...]"),
     ("tail", "[-n COUNT] [FILE...]"),
@@ -98,6 +102,11 @@ pub(crate) async fn execute(process: &Process, name: &str, args: &[String], type
             process.terminal.is_exiting.set(!process.job.is_background);
             return Err(Failure::Exit(code));
         }
+        ("settings", [target]) => deployments::print_settings(process, target)?,
+        ("redeploy", [target, changes @ ..]) => deployments::redeploy(process, target, changes).await?,
+        ("scale", [group, count]) => {
+            deployments::scale(process, group, count.parse().map_err(|_| misuse(name))?).await?
+        }
         ("help", []) => overview(process),
         ("help", [command] | [command, _]) => help(process, command, args.get(1).copied())?,
         _ if synopsis(name).is_some() => return Err(misuse(name)),
@@ -160,7 +169,7 @@ fn overview(process: &Process) {
 
 fn help(process: &Process, command: &str, subject: Option<&str>) -> Outcome {
     if let Some(text) = tools::find(command).map(tools::Tool::help).or_else(|| synopsis(command)) {
-        outln!(process, "{text}");
+        outln!(process, "{text}{}", deployments::help(command));
         return Ok(());
     }
     let doc = CommandDoc::find(command).ok_or_else(|| Failure::Lab(format!("There is no command `{command}`.")))?;

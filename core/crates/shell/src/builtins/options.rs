@@ -11,12 +11,12 @@ use kafka_lab_view::words::sentence_case;
 fn live_changes(verb: &str) -> &'static str {
     match verb {
         "producer" => {
-            "None of these can change while it runs: use `remove-producer`, then add it again. `help producer NAME` \
+            "None of these can change while it runs: `redeploy` restarts it with new ones. `help producer NAME` \
              shows a producer's values."
         }
         "consumer" => {
-            "While it runs, only work.ms (`work`) and program (`deploy`) can change. For the others, `close` it and \
-             add it again. `help consumer NAME` shows a consumer's values."
+            "While it runs, only work.ms (`work`) and program (`deploy`) can change. For the others, use \
+             `redeploy`. `help consumer NAME` shows a consumer's values."
         }
         "topic" => {
             "The brokers' settings can override these defaults. Later, `topic` adds partitions, `reassign` changes \

@@ -62,6 +62,11 @@ impl Journal {
         self.entries.first().map(|entry| entry.at)
     }
 
+    /// Oldest first.
+    pub fn actions(&self) -> impl Iterator<Item = (Tick, &Action)> {
+        self.entries.iter().map(|entry| (entry.at, &entry.action))
+    }
+
     /// What was typed into any tab, newest first.
     #[must_use]
     pub fn history(&self) -> Vec<&str> {

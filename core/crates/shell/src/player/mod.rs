@@ -18,6 +18,7 @@ pub use row::{Row, RowKind};
 pub use screen::{ROW_BYTES_MAX, ROWS_MAX, Screen};
 
 use crate::complete::describe_options;
+use crate::policy::Policy;
 use crate::shell::{Shell, Snapshot};
 use crate::terminal::Status;
 use crate::tools;
@@ -93,11 +94,22 @@ impl Player {
         player
     }
 
+    /// Applies to whatever is played from now on.
+    pub fn restrict(&mut self, policy: Policy) {
+        self.shell.host.policy.replace(Some(policy));
+    }
+
+    fn restore_shell(&self, snapshot: Snapshot) -> Shell {
+        let shell = Shell::restore(snapshot);
+        shell.host.policy.replace(self.shell.host.policy.borrow().clone());
+        shell
+    }
+
     /// A player for a clone of the cluster, whose clock may move.
     pub fn fork(&self, clone: &mut LiveCluster) -> Self {
         let mut fork = Player {
             journal: self.journal.clone(),
-            shell: Shell::restore(self.shell.snapshot()),
+            shell: self.restore_shell(self.shell.snapshot()),
             tabs: self.tabs.clone(),
             consoles: self.consoles.clone(),
             checkpoints: self.checkpoints.clone(),
@@ -175,7 +187,7 @@ impl Player {
         let Some(checkpoint) = self.checkpoints.pop() else { return };
         (self.played, self.idle_since) = (checkpoint.played, Some(checkpoint.since));
         self.frontier = checkpoint.until.min(at);
-        self.shell = Shell::restore(checkpoint.shell.clone());
+        self.shell = self.restore_shell(checkpoint.shell.clone());
         self.tabs.iter_mut().zip(&checkpoint.screens).for_each(|(tab, len)| tab.roll_back(*len));
         self.consoles.truncate(checkpoint.consoles);
         let lines = [&live.scenario().lines[..checkpoint.line], &checkpoint.rest].concat();

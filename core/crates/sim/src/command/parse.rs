@@ -10,6 +10,7 @@ mod script;
 mod unknown;
 
 use super::{Command, ElectionType, MAX_BROKERS, Schedule, Script};
+use crate::host::Address;
 use crate::ids::{BrokerId, Endpoint, MessageKind, Names, Offset, PartitionId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -53,10 +54,18 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
         "process" => super::application::parse::process(rest)?,
         "save" => super::application::parse::save(rest)?,
         "relay" => super::application::parse::relay(rest)?,
+        "advertise" => Statement::Advertise { broker: broker(rest)?, address: rest.fits(ADDRESS, Address::parse)? },
+        "resize-disk" => {
+            Statement::ResizeDisk { broker: broker(rest)?, bytes: rest.needed_number("bytes", 1, i64::MAX)? }
+        }
+        "supervise" => {
+            Statement::Supervise { consumer: consumer(rest)?, delay_ms: rest.needed_number("delay.ms", 1, 86_400_000)? }
+        }
         _ => scoped_command(word, rest, version)?,
     })
 }
 
+const ADDRESS: Expected = Expected::Rule("a host that clients can reach and its port, such as kafka-2:9092");
 const NODE_IDS: Expected = Expected::Rule("up to 12 different ids from 0 to 2147483647, such as 1001,1002,1003");
 
 pub(super) const NEEDS_VERSION_4: Expected =

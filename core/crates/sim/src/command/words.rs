@@ -421,4 +421,20 @@ commands! {
         summary: "makes a producer send the records in a database's outbox",
         details: "Needs version 4. It deletes up to 100 rows at a time, once all of them are acknowledged.",
     }
+    [Statement::Supervise { .. }] => "supervise" in Consumers with SUPERVISE {
+        example: "supervise c1 delay.ms=10s",
+        summary: "restarts a consumer after each crash",
+        details: "Needs version 4. `close` stops the consumer, even while it is waiting to be restarted.",
+    }
+    [Statement::Advertise { .. }] => "advertise" in Cluster {
+        example: "advertise 2 kafka-2:9092",
+        summary: "sets a broker's advertised.listeners, from its next start",
+        details: "Needs version 4. At time 0, it applies at once. Simulated clients only reach broker N at \
+                  `kafka-N:9092`, but can always bootstrap. Brokers and Kafka's tools aren't affected.",
+    }
+    [Statement::ResizeDisk { .. }] => "resize-disk" in Cluster with RESIZE_DISK {
+        example: "resize-disk 2 bytes=5000000",
+        summary: "sets the capacity of a broker's disk",
+        details: "Needs version 4. Once its segments fill the disk, the broker halts as after `fill-disk`.",
+    }
 }

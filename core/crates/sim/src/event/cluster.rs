@@ -4,6 +4,7 @@ use super::{EventKind, Refusal, Subject};
 use crate::application::ApplicationRefusal;
 use crate::client::{ConnectionError, NodeIds};
 use crate::command::{ElectionType, Link};
+use crate::host::Address;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupId, MessageKind, Offset, PartitionId, Rack, Tick, TopicName,
     TransactionalId,
@@ -99,6 +100,23 @@ pub enum ClusterEvent {
         group: GroupId,
         offset: Offset,
     },
+    #[doc(hidden)]
+    AddressConfigured {
+        broker: BrokerId,
+        address: Address,
+    },
+    /// A client finds nothing at the address that the broker advertises.
+    #[doc(hidden)]
+    AddressUnreachable {
+        client: Endpoint,
+        broker: BrokerId,
+        address: Address,
+    },
+    #[doc(hidden)]
+    DiskResized {
+        broker: BrokerId,
+        bytes: u64,
+    },
 }
 
 impl ClusterEvent {
@@ -107,10 +125,14 @@ impl ClusterEvent {
             Self::BrokerAdded { broker, .. }
             | Self::BrokerRemoved { broker, .. }
             | Self::DiskFilled { broker }
+            | Self::DiskResized { broker, .. }
+            | Self::AddressConfigured { broker, .. }
             | Self::DiskFreed { broker }
             | Self::LogDirFailed { broker }
             | Self::StartFailed { broker } => vec![Subject::Process(broker.into())],
-            Self::TopicIdLearned { client, .. } => vec![Subject::Leader(client)],
+            Self::TopicIdLearned { client, .. } | Self::AddressUnreachable { client, .. } => {
+                vec![Subject::Leader(client)]
+            }
             Self::ReplicaStalled { broker } => vec![Subject::Role(broker)],
             Self::TopicDeleted { .. } => vec![Subject::MetadataCommit, Subject::Partition],
             Self::LogDeleted { broker } => vec![Subject::Log(broker), Subject::Role(broker), Subject::Disk(broker)],
@@ -127,6 +149,7 @@ impl ClusterEvent {
     pub(super) fn decided_by(self) -> Vec<Subject> {
         match self {
             Self::LogDirFailed { .. } | Self::StartFailed { .. } | Self::InternalTopicMissing { .. } => self.subjects(),
+            Self::AddressUnreachable { broker, .. } => vec![Subject::Process(broker.into())],
             Self::LogDeleted { .. } => vec![Subject::MetadataCommit],
             Self::CoordinatorBelowMinIsr { .. } => vec![Subject::Isr, Subject::TopicSettings],
             _ => Vec::new(),

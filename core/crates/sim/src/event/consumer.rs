@@ -36,12 +36,16 @@ pub enum ConsumerEvent {
     CommitTopicUnknown { retry_at: Tick },
     #[doc(hidden)]
     Handler(Box<HandlerEvent>),
+    #[doc(hidden)]
+    Supervised { delay_ms: u32 },
 }
 
 impl ConsumerEvent {
     pub(super) fn subject(&self, id: ConsumerIndex) -> Subject {
         match self {
-            Self::Created(_) | Self::Closing | Self::Closed | Self::WorkTimeSet { .. } => Subject::Process(id.into()),
+            Self::Created(_) | Self::Closing | Self::Closed | Self::WorkTimeSet { .. } | Self::Supervised { .. } => {
+                Subject::Process(id.into())
+            }
             Self::AwaitsReset(_) | Self::Handler(_) => Subject::Position(id),
             Self::CoordinatorUnavailable
             | Self::AwaitsTopic(_)

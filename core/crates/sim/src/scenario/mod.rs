@@ -15,7 +15,8 @@ use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
 use crate::command::{Command, ElectionType, Link, Problem, VERSION};
-use crate::ids::{ConsumerIndex, MessageKind, Names, ProducerIndex};
+use crate::host::Address;
+use crate::ids::{BrokerId, ConsumerIndex, MessageKind, Names, ProducerIndex};
 use crate::timeline::Moment;
 use std::sync::Arc;
 
@@ -53,6 +54,18 @@ pub enum Statement {
         database: DatabaseName,
         role: DatabaseRole,
     },
+    Advertise {
+        broker: BrokerId,
+        address: Address,
+    },
+    ResizeDisk {
+        broker: BrokerId,
+        bytes: u64,
+    },
+    Supervise {
+        consumer: ConsumerIndex,
+        delay_ms: u32,
+    },
     /// An input from outside the simulation. It has no text form.
     External(ExternalInput),
 }
@@ -76,6 +89,9 @@ impl Statement {
             | Statement::ElectAll(_)
             | Statement::Process { .. }
             | Statement::UseDatabase { .. }
+            | Statement::Advertise { .. }
+            | Statement::ResizeDisk { .. }
+            | Statement::Supervise { .. }
             | Statement::External(_) => None,
         }
     }

@@ -6,7 +6,9 @@ use super::log::ReplicaLog;
 use super::message::ErrorCode;
 use super::metadata::Image;
 use super::transaction::{CoordinatedTransaction, HeldBatch};
+use crate::fingerprint::HashedIfSet;
 use crate::groups::Coordinated;
+use crate::host::BrokerHost;
 use crate::ids::{
     BrokerId, ControllerId, GroupIndex, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId, Rack, Tick,
     TransactionalId,
@@ -52,6 +54,7 @@ pub struct Broker {
     /// The same of transactional ids.
     pub transactions: LiteMap<TransactionalId, Arc<CoordinatedTransaction>>,
     pub(crate) disk_space: DiskSpace,
+    pub(crate) host: HashedIfSet<BrokerHost>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -23,6 +23,15 @@ impl World {
             Statement::UseDatabase { producer, database, role } => {
                 return self.handle(statement, recording, |acting| acting.use_database(producer, database, role));
             }
+            Statement::Advertise { broker, address } => {
+                return self.handle(statement, recording, |acting| acting.advertise(broker, address));
+            }
+            Statement::ResizeDisk { broker, bytes } => {
+                return self.handle(statement, recording, |acting| acting.resize_disk(broker, bytes));
+            }
+            Statement::Supervise { consumer, delay_ms } => {
+                return self.handle(statement, recording, |acting| acting.supervise(consumer, delay_ms));
+            }
             Statement::External(ref input) => return self.handle_external_input(input, recording),
             Statement::InPartition { index, ref command } => self.infer_topic(command, Some(index)).map(|topic| {
                 Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) }

@@ -89,7 +89,8 @@ impl Source<'_> {
                 node.session = self.countdown(node.health, session, HEARTBEAT_INTERVAL_MS);
             }
         }
-        node.notes.extend(self.world.is_disk_full(id).then_some(Note::DiskFull));
+        let used = self.world.disk_usage(id).map(|usage| Note::DiskUsed(usage.percent()));
+        node.notes.extend(self.world.is_disk_full(id).then_some(Note::DiskFull).or(used));
         if node.health == Health::Up {
             node.notes.extend(self.workload(id));
         }

@@ -5,7 +5,7 @@
 
 mod compat;
 
-use super::{ClusterFrame, SAMPLE_INTERVAL_MS, Sample, TREND_INTERVAL_MS};
+use super::{ClusterFrame, Logger, ProcessLogs, SAMPLE_INTERVAL_MS, Sample, TREND_INTERVAL_MS};
 use crate::command::{Command, Script};
 use crate::event::Event;
 use crate::fold::Fold;
@@ -42,9 +42,9 @@ struct State {
 }
 
 impl State {
-    fn new(scenario: &mut Scenario, rules: Option<SharedRules>) -> Self {
-        let mut state =
-            State { run: LiveRun::with_rules(scenario.seed, rules), fold: Fold::default(), meter: Meter::default() };
+    fn new(scenario: &mut Scenario, rules: Option<SharedRules>, logger: Option<Logger>) -> Self {
+        let fold = Fold { logs: ProcessLogs::new(logger), ..Fold::default() };
+        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), fold, meter: Meter::default() };
         state.playhead(scenario).play_to(Tick::ZERO);
         state
     }
@@ -84,7 +84,7 @@ impl LiveCluster {
     pub fn start(scenario: &Scenario, rules: Option<SharedRules>) -> Self {
         let mut scenario = Scenario::of(scenario.seed, scenario.statements().filter(|it| !it.counts_steps()).cloned());
         LiveCluster {
-            state: State::new(&mut scenario, rules),
+            state: State::new(&mut scenario, rules, None),
             scenario,
             script: OnceLock::new(),
             checkpoints: Vec::new(),
@@ -127,6 +127,19 @@ impl LiveCluster {
     pub fn frame_from(&self, earlier: &ClusterFrame) -> ClusterFrame {
         let (now, state, caption) = (self.now(), earlier.state.clone(), earlier.caption.clone());
         ClusterFrame { now, state, transfers: self.state.fold.activity.transfers.unfinished(now), caption }
+    }
+
+    /// Returns to time 0, and keeps the logs of its processes from there on.
+    pub fn enable_logs(&mut self, logger: Logger) {
+        self.state.fold.logs.logger = Some(logger);
+        self.checkpoints.clear();
+        self.restore(Tick::ZERO);
+    }
+
+    /// Empty without [`LiveCluster::enable_logs`].
+    #[must_use]
+    pub fn logs(&self) -> &ProcessLogs {
+        &self.state.fold.logs
     }
 
     /// The metrics from time 0 until now.
@@ -221,8 +234,9 @@ impl LiveCluster {
 
     fn restore(&mut self, at: Tick) {
         self.script.take();
-        let rules = self.world().rules().cloned();
-        self.state = self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.scenario, rules));
+        let (rules, logger) = (self.world().rules().cloned(), self.logs().logger);
+        self.state =
+            self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.scenario, rules, logger));
     }
 
     fn save_checkpoint(&mut self) {

@@ -93,6 +93,8 @@ pub enum Note {
     Produced(usize),
     Fetched(usize),
     Disconnected,
+    /// In percent.
+    DiskUsed(u64),
 }
 
 /// How much attention a note deserves.
@@ -119,6 +121,8 @@ impl Note {
             }
             Note::Protocol(_) | Note::ReadsCommitted | Note::InTransaction(false) => Tone::Quiet,
             Note::Retained { .. } | Note::Follows(_) | Note::Produced(_) | Note::Fetched(_) => Tone::Quiet,
+            Note::DiskUsed(..70) => Tone::Quiet,
+            Note::DiskUsed(_) => Tone::Warning,
             Note::Disconnected => Tone::Notice,
             Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
             Note::AwaitsOldProcess(_) | Note::WithoutCommit(_) | Note::OpenTransaction(_) => Tone::Warning,
@@ -142,6 +146,7 @@ impl fmt::Display for Note {
             Note::Active => f.write_str("active"),
             Note::Standby => f.write_str("standby"),
             Note::Fenced => f.write_str("fenced"),
+            Note::DiskUsed(percent) => write!(f, "disk {percent}%"),
             Note::DiskFull => f.write_str("disk full"),
             Note::SlowDisk(ms) => write!(f, "slow disk: {}", duration((*ms).into())),
             Note::Leads { partitions, internal: 0 } => write!(f, "leads {partitions}"),

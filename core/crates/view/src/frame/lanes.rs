@@ -29,7 +29,7 @@ pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
 }
 
 /// A partition's log.
-fn lane(view: PartitionView<'_>, window: Window) -> Option<Tape> {
+pub(crate) fn lane(view: PartitionView<'_>, window: Window) -> Option<Tape> {
     let current = Current::of(view);
     let leader = current.reference()?;
     let tape = tape(view, leader, &current, window);

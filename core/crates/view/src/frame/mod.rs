@@ -23,6 +23,7 @@ pub use compaction::CompactionView;
 pub use groups::{GroupLane, GroupView, of_group, shows_groups};
 #[doc(inline)]
 pub use kafka_lab_model::format::readable;
+pub(crate) use lanes::lane;
 pub use links::{Direction, Wire};
 pub use metadata::{MetadataCell, MetadataView};
 pub use of_world::{Window, of_partition, of_world, on_stage};

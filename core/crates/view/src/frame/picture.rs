@@ -104,6 +104,8 @@ pub enum Tone {
 pub enum Instrument {
     /// A large boxed value above its label.
     Counter(Counter),
+    /// A counter that shows a setting, and can be clicked to change it.
+    Knob(Knob, Counter),
     /// Counters joined by arrows, optionally starting from a record.
     Flow { record: Option<Parcel>, steps: Vec<Counter> },
     /// A bar that is `value / max` full, with `text` as its reading. Timers are gauges.
@@ -118,6 +120,40 @@ pub enum Instrument {
     Chips { label: String, chips: Vec<Chip> },
     /// Bold text. A client's notes go beside its name.
     Note { text: String, tone: Tone },
+}
+
+/// The four settings that decide what an acknowledged record survives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Knob {
+    Acks,
+    MinInSync,
+    Replicas,
+    Unclean,
+}
+
+impl Knob {
+    pub const ALL: [Knob; 4] = [Knob::Acks, Knob::MinInSync, Knob::Replicas, Knob::Unclean];
+
+    /// Its short name in the picture.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Knob::Acks => "acks",
+            Knob::MinInSync => "min in sync",
+            Knob::Replicas => "replicas",
+            Knob::Unclean => "unclean",
+        }
+    }
+
+    #[must_use]
+    pub fn setting(self) -> &'static str {
+        match self {
+            Knob::Acks => "acks",
+            Knob::MinInSync => "min.insync.replicas",
+            Knob::Replicas => "replication.factor",
+            Knob::Unclean => "unclean.leader.election.enable",
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

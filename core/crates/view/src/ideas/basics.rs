@@ -1,7 +1,9 @@
 //! The course's first pictures: what each producer has sent, and what each consumer has received.
 
-use super::Context;
-use crate::event::EventKind;
+use std::sync::Arc;
+
+use super::{Context, draw};
+use crate::event::{Event, EventKind};
 use crate::frame::Frame;
 use crate::frame::picture::{Annotation, Instrument, Parcel, ParcelState, Tone};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
@@ -13,7 +15,7 @@ pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame)
     frame.actors.iter_mut().for_each(|actor| actor.lines.clear());
     for id in frame.actors.iter().map(|actor| actor.id).collect::<Vec<_>>() {
         if let Endpoint::Consumer(consumer) = id {
-            show_received(context, consumer, frame);
+            show_received(context.events(), "has read", consumer, frame);
         }
     }
     let written = context.step_events().iter().rev().find_map(|event| match &event.kind {
@@ -27,15 +29,23 @@ pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame)
     }
 }
 
-fn show_received(context: &Context<'_>, id: ConsumerIndex, frame: &mut Frame) {
-    let read = context.events().iter().flat_map(|event| match &event.kind {
+/// The records that each consumer has read in this step.
+pub(super) fn received(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
+    for id in context.world.consumers.keys().copied() {
+        draw::clear_notes(frame, id);
+        show_received(context.step_events(), "just read", id, frame);
+    }
+}
+
+fn show_received(events: &[Arc<Event>], verb: &str, id: ConsumerIndex, frame: &mut Frame) {
+    let read = events.iter().flat_map(|event| match &event.kind {
         EventKind::RecordsRead { consumer, records, .. } if *consumer == id => records.as_slice(),
         _ => &[],
     });
     let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);
     let found = read.filter_map(|(_, record)| cells().find(|cell| cell.record == Some(*record)));
     let records: Vec<Parcel> = found.map(Parcel::from).collect();
-    let label = format!("has read {}", count(records.len(), "record"));
+    let label = format!("{verb} {}", count(records.len(), "record"));
     frame.picture.spoken.push(frame.names.resolve(format!("Consumer {id} {label}.")));
     frame.picture.add(id, Instrument::Tray { label, records, slots: 1, tone: Tone::Normal });
 }

@@ -7,7 +7,7 @@ mod draw;
 mod records;
 mod replication;
 
-pub use replication::carries_metadata;
+pub use replication::{carries_metadata, fates, loss_account};
 
 use std::sync::Arc;
 
@@ -64,6 +64,7 @@ const GENERAL: &[(&str, Idea)] = &[
     ("without", without),
     ("records-only", basics::records_only),
     ("receipts", basics::receipts),
+    ("received", basics::received),
 ];
 
 /// Sets the frame's subject, then applies each idea in order.
@@ -134,7 +135,7 @@ fn parcels(batch: &StoredBatch) -> impl Iterator<Item = (Offset, Parcel)> {
     })
 }
 
-/// Leaves out processes with their logs and marks, and topics by name.
+/// Leaves out processes with their logs and marks, and topics or partitions by name.
 fn hide(_: &Context<'_>, names: &[&str], frame: &mut Frame) {
     let is_hidden = |node: Endpoint| names.iter().any(|name| parse_node(name) == Some(node));
     frame.actors.retain(|actor| !is_hidden(actor.id));
@@ -142,7 +143,9 @@ fn hide(_: &Context<'_>, names: &[&str], frame: &mut Frame) {
     frame.picture.instruments.retain(|(host, _)| !matches!(host, Host::Node(node) if is_hidden(*node)));
     frame.picture.hidden_logs.extend(frame.tapes.extract_if(.., |tape| match &tape.id {
         TapeId::Broker(id) => is_hidden((*id).into()),
-        TapeId::Partition(partition) => names.contains(&partition.topic.as_str()),
+        TapeId::Partition(partition) => {
+            names.contains(&partition.topic.as_str()) || names.contains(&partition.to_string().as_str())
+        }
         TapeId::File(_) => false,
     }));
     for tape in &mut frame.tapes {

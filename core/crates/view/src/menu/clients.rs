@@ -129,18 +129,29 @@ fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
 pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
     let members: Vec<_> = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(id)).collect();
     let Some(model) = members.last() else { return Vec::new() };
-    let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
-    let settings = ConsumerSettings { member, assigned: false, ..model.settings };
-    let name = member_name(world, &world.names().resolve(id));
-    let add = start_consumer(&name, settings, model.topic());
     let closes: Vec<_> = members.iter().filter(|member| !is_removed(member)).map(|it| remove(world, it.id)).collect();
     let actions = [
-        action(words::ADD_MEMBER, lines([add].into_iter().chain(copy_handler(world, model, &name)))),
+        action(words::ADD_MEMBER, add_member(world, model)),
         action(words::REMOVE_MEMBER, closes.last().cloned().unwrap_or_default()),
         action(words::REMOVE_GROUP, lines(closes)),
     ];
     let rows = [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)];
     rows.into_iter().chain(writes(&members)).chain(rolling_deploys(&members)).collect()
+}
+
+/// The lines that start another member like this one.
+#[must_use]
+pub fn add_member(world: &World, model: &Consumer) -> String {
+    let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
+    let settings = ConsumerSettings { member, assigned: false, ..model.settings };
+    let name = member_name(world, &world.names().resolve(model.group()));
+    let supervise = model.restart_delay_ms().map(|ms| format!("supervise {name} delay.ms={ms}"));
+    lines(
+        [start_consumer(&name, settings, model.topic())]
+            .into_iter()
+            .chain(copy_handler(world, model, &name))
+            .chain(supervise),
+    )
 }
 
 pub(super) fn start_consumer(id: impl Display, settings: ConsumerSettings, topic: TopicName) -> String {
@@ -189,7 +200,8 @@ fn remove(world: &World, id: ConsumerIndex) -> String {
     lines([restore(world, id.into()), format!("close {id}")])
 }
 
-pub(super) fn is_removed(consumer: &Consumer) -> bool {
+#[must_use]
+pub fn is_removed(consumer: &Consumer) -> bool {
     consumer.process() == Process::Down { clean: true }
 }
 

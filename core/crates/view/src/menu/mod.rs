@@ -3,6 +3,7 @@
 mod clients;
 mod deploys;
 mod servers;
+pub mod settings;
 mod topics;
 pub mod words;
 
@@ -10,6 +11,7 @@ use std::fmt::Display;
 
 use kafka_lab_sim::scenario::{Scenario, Statement};
 
+pub use self::clients::{add_member, is_removed};
 pub use self::topics::unused_topic_name;
 use crate::cluster::Entity;
 use crate::ids::{ConsumerIndex, ProducerIndex};

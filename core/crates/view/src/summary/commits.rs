@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kafka_lab_sim::client::ConnectionEventKind;
+use kafka_lab_sim::client::{ConnectionEventKind, Request};
 use litemap::LiteMap;
 
 use super::cluster::Cluster;
@@ -36,6 +36,8 @@ struct Claim {
 pub(super) struct PendingCommits {
     /// The last offset that each consumer's application chose itself.
     explicit: LiteMap<ConsumerIndex, Offset>,
+    /// Whether a group's last external commit came from outside it, as that of `--reset-offsets` does.
+    is_reset: LiteMap<GroupId, bool>,
     claims: Vec<Claim>,
 }
 
@@ -48,7 +50,11 @@ impl Consumers {
             }
             EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, offset, .. }) => {
                 let log = cluster.log(partition);
-                self.group(group).track(partition, log, at, OFFSET_MAX).assume_processed(log, offset, at);
+                let is_reset = self.commits.is_reset.get(&group) == Some(&true);
+                let progress = self.group(group).track(partition, log, at, OFFSET_MAX);
+                if !is_reset || progress.owner.is_none() {
+                    progress.assume_processed(log, offset, at);
+                }
                 (group, Some(offset), Cause::CommitRewound)
             }
             EventKind::OffsetLoaded { group, committed, .. } => {
@@ -80,6 +86,14 @@ impl Consumers {
             }
             EventKind::BatchAppended { batch, .. } if partition_of(event).topic == TopicName::OFFSETS => {
                 self.offsets_written(batch, partition_of(event), event.into());
+            }
+            EventKind::Producer { event: detail, .. }
+                if let ProducerEvent::External(detail) = &**detail
+                    && let ConnectionEventKind::RequestSent { envelope, .. } = &detail.kind
+                    && let Request::OffsetCommit(request) = &*envelope.request
+                    && let Some(group) = event.names.group(&request.member.group_id) =>
+            {
+                self.commits.is_reset.insert(GroupId::Named(group), request.member.generation_or_epoch < 0);
             }
             // The handle now stands for another group.
             EventKind::Producer { event, .. }

@@ -155,6 +155,7 @@ impl Consumers {
                         Arc::new(setback.filter(|reason| reason.at > polled).unwrap_or_else(uncommitted))
                     });
                     delivery.in_progress += 1;
+                    delivery.is_assumed = false;
                     (delivery.passed, delivery.claimed, delivery.is_excused) = (None, None, false);
                     (delivery.first_commit, delivery.auto_commits) = (None, auto_commits);
                     delivery.is_replay = std::mem::take(&mut delivery.expects_replay);

@@ -38,7 +38,7 @@ pub use finding::{Client, Finding, FindingKind};
 
 use crate::command::Acks;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
-use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick};
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, Tick};
 use crate::timeline::{Moment, Run};
 use crate::world::World;
 use finding::Findings;
@@ -173,6 +173,14 @@ impl Summarizer {
     #[must_use]
     pub fn is_stored_at(&self, partition: PartitionId, offset: Offset, record: RecordId) -> bool {
         self.cluster.log(partition).has_stored(&(offset, record)) && !self.is_lost(record)
+    }
+
+    /// How many of the records still in the logs went to a group's external clients instead of its simulated ones.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn taken_externally(&self, group: GroupId) -> usize {
+        let partitions = self.consumers.groups.get(&group).into_iter().flat_map(|it| it.progress.values());
+        partitions.flat_map(|it| it.deliveries.values()).filter(|it| it.is_assumed).count()
     }
 
     pub(crate) fn lost_in(&self, partition: PartitionId) -> usize {

@@ -21,6 +21,8 @@ pub(super) struct Delivery {
     pub polled: Option<(ConsumerIndex, Stamp)>,
     pub in_progress: u32,
     pub processed: Repeats,
+    /// It only counts as processed because an external client committed its offset.
+    pub is_assumed: bool,
     /// By transactions that committed its offset.
     pub committed: Repeats,
     /// A transaction had committed its result before its last poll.
@@ -298,7 +300,10 @@ impl Progress {
         for (id, _) in
             log.entries.range(ids(start..end)).filter(|(id, _)| log.cleanup(id).is_none() && !log.is_aborted(id))
         {
-            self.update(*id, |delivery| delivery.processed.add(true));
+            self.update(*id, |delivery| {
+                delivery.is_assumed |= delivery.processed == Repeats::Never;
+                delivery.processed.add(true);
+            });
             self.advanced = at;
         }
         self.first_position = self.first_position.min(end);

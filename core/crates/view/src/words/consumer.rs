@@ -28,6 +28,9 @@ pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
         ConsumerEvent::WorkTimeSet { ms } => {
             who.say(" now takes ").noun(Noun::Data, duration((*ms).into())).say(" to process each record.")
         }
+        ConsumerEvent::Supervised { delay_ms } => {
+            who.say(" will be restarted ").noun(Noun::Data, duration((*delay_ms).into())).say(" after each crash.")
+        }
         _ => who.say(" changes state."),
     }
 }

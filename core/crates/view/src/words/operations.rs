@@ -8,6 +8,7 @@ use crate::command::{ElectionType, MAX_BROKERS};
 use crate::event::{ClusterEvent, ClusterRefusal};
 use crate::ids::{BrokerId, TopicName};
 
+#[expect(clippy::too_many_lines, reason = "one arm per event")]
 pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
     let about = |id| Sentence::new().span(broker(id));
     Some(match event {
@@ -29,6 +30,13 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
         ClusterEvent::ReplicaStalled { broker } => {
             about(broker).say(" is out of sync, and won't copy this partition until it restarts.")
         }
+        ClusterEvent::AddressConfigured { broker, address } => {
+            about(broker).say(format!(" is configured to advertise {address} when it starts."))
+        }
+        ClusterEvent::AddressUnreachable { client, broker, address } => Sentence::new()
+            .span(endpoint(client))
+            .say(format!(" can't connect to {address}, which broker {broker} advertises.")),
+        ClusterEvent::DiskResized { broker, bytes } => about(broker).say(format!("'s disk holds {bytes} bytes.")),
         ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
         ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
         ClusterEvent::LogDirFailed { broker } => about(broker)

@@ -8,7 +8,8 @@ use kafka_lab::parts::join;
 use kafka_lab::seam::Part;
 use leptos::prelude::*;
 
-use crate::platform::parts::Store;
+use crate::platform::parts::{Standing, Store, is_solution};
+use crate::platform::progress::Progress;
 
 pub(crate) use self::view::MyKafka;
 
@@ -25,6 +26,8 @@ struct CustomPart {
     part: Part,
     source: String,
     status: RwSignal<Status>,
+    /// It is the lab's solution, or was written after seeing that.
+    is_revealed: bool,
 }
 
 /// The parts on the page: the learner's own, or those of a link.
@@ -40,7 +43,7 @@ struct PartSet {
 impl PartSet {
     /// Shared parts are unproven until they are attacked here.
     fn new(shared: Option<Vec<(Part, String)>>) -> Self {
-        let store = Store::new();
+        let (store, progress) = (Store::new(), Progress::use_context());
         let parts = Part::ALL.into_iter().filter_map(|part| {
             let saved = untrack(|| store.read(part));
             let (source, is_passed) = match &shared {
@@ -48,7 +51,8 @@ impl PartSet {
                 None => (saved.code()?, saved.passed.is_some()),
             };
             let status = RwSignal::new(if is_passed { Status::Passed } else { Status::Unproven });
-            Some(CustomPart { part, source: source.clone(), status })
+            let was_shown = shared.is_none() && untrack(|| Standing::of(part, store, progress)) == Standing::Revealed;
+            Some(CustomPart { part, source: source.clone(), status, is_revealed: was_shown || is_solution(source) })
         });
         let parts = StoredValue::new(parts.collect());
         PartSet { parts, is_shared: shared.is_some(), store, calls: RwSignal::new(None) }
@@ -56,6 +60,11 @@ impl PartSet {
 
     fn count(self, status: &Status) -> usize {
         self.parts.read_value().iter().filter(|custom| custom.status.get() == *status).count()
+    }
+
+    fn built(self) -> usize {
+        let parts = self.parts.read_value();
+        parts.iter().filter(|custom| !custom.is_revealed && custom.status.get() == Status::Passed).count()
     }
 
     /// The file that `kafka-lab attack` reads.

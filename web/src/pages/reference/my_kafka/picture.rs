@@ -34,10 +34,12 @@ pub(super) fn picture(set: PartSet) -> AnyView {
 
 fn slot(set: PartSet, part: Part) -> AnyView {
     let status = set.parts.read_value().iter().find(|custom| custom.part == part).map(|custom| custom.status);
+    let is_revealed = set.parts.read_value().iter().any(|custom| custom.part == part && custom.is_revealed);
     let owner = if set.is_shared { words::THEIRS } else { words::YOURS };
+    let (owner, passed) = if is_revealed { (words::REVEALED, "is-revealed") } else { (owner, "is-passed") };
     let look = move || match status.map(|status| status.get()) {
         None => ("", words::KAFKAS.to_owned()),
-        Some(Status::Passed) => ("is-passed", format!("{owner}, {}", words::PASSED)),
+        Some(Status::Passed) => (passed, format!("{owner}, {}", words::PASSED)),
         Some(Status::Unproven) => ("is-unproven", format!("{owner}, {}", words::UNPROVEN)),
         Some(Status::Failed(_)) => ("is-failed", format!("{owner}, {}", words::FAILED)),
     };

@@ -18,8 +18,9 @@ use crate::widgets::code_editor::{CodeBlock, Language};
 use crate::widgets::command::command;
 use crate::widgets::share::{ShareButton, ShareTarget, download};
 
+/// The children come between the parts and the instructions for real clients.
 #[component]
-pub(crate) fn MyKafka(query: Query) -> impl IntoView {
+pub(crate) fn MyKafka(query: Query, children: Children) -> impl IntoView {
     let shared = parts_in_link(&query).transpose();
     let problem = RwSignal::new(shared.as_ref().err().cloned());
     let set = PartSet::new(shared.ok().flatten());
@@ -27,7 +28,7 @@ pub(crate) fn MyKafka(query: Query) -> impl IntoView {
     let summary = move || match set.count(&Status::Passed) {
         passed if set.is_shared => words::shared_passed(passed, size),
         _ if size == 0 => words::EMPTY.to_owned(),
-        passed => words::passed(passed, Part::ALL.len()),
+        _ => words::passed(set.built(), Part::ALL.len()),
     };
     let failure = |custom: &CustomPart| {
         let Status::Failed(reason) = custom.status.get() else { return None };
@@ -70,8 +71,9 @@ pub(crate) fn MyKafka(query: Query) -> impl IntoView {
             {move || shows_code.get().then(|| view! { <CodeBlock code=set.file() language=Language::Rhai/> })}
             {move || is_running.get().then(|| view! { <Late class="my-cluster-late" part=move || cluster(set)/> })}
             {set.is_shared.then(|| adoption(set))}
-            {real_clients(set)}
         </section>
+        {children()}
+        {real_clients(set)}
     }
 }
 
@@ -91,7 +93,7 @@ fn real_clients(set: PartSet) -> AnyView {
     };
     view! {
         <section class="my-clients">
-            <h3>{words::REAL_CLIENTS}</h3>
+            <h2>{words::REAL_CLIENTS}</h2>
             {how}
             <p class="note">{words::CLIENT_PARTS}</p>
             <p><a href=href(&Route::Clients)>{words::PROGRAMS}</a></p>
@@ -103,7 +105,7 @@ fn real_clients(set: PartSet) -> AnyView {
 /// The only way in which a link or a file changes the learner's own parts.
 fn adoption(set: PartSet) -> AnyView {
     let adopt = move |_| {
-        for CustomPart { part, source, status } in set.parts.get_value() {
+        for CustomPart { part, source, status, .. } in set.parts.get_value() {
             set.store.update(part, |saved| {
                 saved.adopt(&source);
                 if status.get_untracked() == Status::Passed {

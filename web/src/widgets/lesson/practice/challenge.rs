@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab::goal::{Goal, Sight};
+use kafka_lab::ideas::loss_account;
 use leptos::prelude::*;
 
 use super::Stage;
 use super::attempt::Attempt;
 use super::proof::{Goals, goal_of};
-use crate::platform::content::{ChallengeText, GoalText};
+use crate::platform::content::{ChallengeText, GoalText, Inline};
 use crate::platform::course::SceneId;
 use crate::platform::exercise::{self, ChallengeResult, ExerciseResult};
 use crate::platform::progress::Progress;
@@ -103,7 +104,7 @@ fn result(
     goal: Goal,
     was_shown: RwSignal<bool>,
 ) -> impl Fn() -> Option<AnyView> + Send + use<> {
-    let (id, par, told) = (challenge.id.clone(), challenge.par, challenge.told.clone());
+    let (id, par) = (challenge.id.clone(), challenge.par);
     let goals: Vec<Goal> = challenge.ways.iter().map(|way| Goal::parse(&way.goal).unwrap_or_default()).collect();
     let aim = goal.clone();
     // Which way was gone, by its place; 0 where there is one. What comes true for a moment only, while an act is shown,
@@ -129,8 +130,7 @@ fn result(
         let others = if count > 0 { ways_found(found, count) } else { String::new() };
         format!("{}{acts} {moves}{}.{fewer} {others}", words::REACHED, words::WAITS).trim_end().to_owned()
     };
-    let ways_told = challenge.ways.iter().map(|way| way.name.clone()).collect::<Vec<_>>();
-    let told = Memo::new(move |_| gone.get().map(|way| ways_told.get(way).unwrap_or(&told).clone()));
+    let told = closing(lab, challenge, gone);
     // Above the picture, from where it is announced. A screen reader that walks the page finds it under the goals.
     let said = Callback::new(move |()| {
         let first = if was_shown.get() { words::WAS_SHOWN.to_owned() } else { solved_in() };
@@ -167,6 +167,17 @@ fn result(
             (false, _) => None,
         }
     }
+}
+
+/// What the solution proves. An author can only say what holds for every solution, so a loss is explained from the run.
+fn closing(lab: Lab, challenge: &ChallengeText, way: Memo<Option<usize>>) -> Memo<Option<Vec<Inline>>> {
+    let ChallengeText { told, ways, goal, .. } = challenge.clone();
+    let is_about_loss = goal.iter().any(|goal| goal.condition.starts_with("lost"));
+    Memo::new(move |_| {
+        let told = ways.get(way.get()?).map_or(&told, |way| &way.name);
+        let loss = is_about_loss.then(|| loss_account(&lab.run(), lab.resting_moment().0)).flatten();
+        Some(loss.map(|loss| Inline::Text(loss + " ")).into_iter().chain(told.iter().cloned()).collect())
+    })
 }
 
 /// Saves and reports each time that the goal is reached. `way` is the index of the way that reached it.

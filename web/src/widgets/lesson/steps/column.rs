@@ -6,15 +6,15 @@ use std::ops::Range;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
+use super::knobs::knobs;
 use super::program::Program;
 use super::{Step, Steps};
 use crate::platform::focus::focus_soon;
 use crate::platform::late::{Late, chunk, prerendered};
-use crate::platform::links::{Frame, href, is_reachable};
-use crate::platform::progress::Progress;
-use crate::platform::route::Route;
+use crate::platform::links::{Frame, href};
 use crate::platform::signals::on_change;
 use crate::platform::words::scene as words;
+use crate::widgets::contents::next_button;
 use crate::widgets::lesson::open_batch::open_batch;
 use crate::widgets::lesson::practice::practice;
 use crate::widgets::lesson::prose::{spans, still};
@@ -78,6 +78,7 @@ fn StepItem(
     };
     view! {
         <li class="beat" class:open=move || open.get() class:done=move || is_done()>
+            {move || steps.mark(step).filter(|_| !open.get())}
             <h2 id=id.map(|id| format!("beat-{id}")) tabindex="-1">
                 <a href=steps.route_of(step).map(|route| href(&route))
                     aria-current=move || open.get().then_some("step")>{title}</a>
@@ -149,6 +150,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             {asked(steps, index, asking)}
             {move || after()}
             <BeatControls steps index asking/>
+            {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
             {(index == 0).then(|| {
                 let is_read = move || steps.reading(index) + 1 >= before || steps.is_behind_button(index, before);
                 view! { <p class="note" hidden=is_read>{words::BY_PARAGRAPH}</p> }
@@ -195,6 +197,8 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     on_change(move || is_there.get(), move |_| _ = is_led().then(|| focus_soon("#ask-text")));
     // One answer replaces another when a presentation ends.
     let saved = Memo::new(move |_| steps.answer(index));
+    // The question is about the lesson's run, so it can't be answered on a rerun.
+    let has_controls = Memo::new(move |_| is_there.get() && !(asking.get() && steps.shows_rerun()));
     let answer = move || match saved.get().is_none() {
         true => view! { <Late class="answer-place" part=move || answer_to(steps, index)/> }.into_any(),
         false => view! { <Late class="verdict-place" part=move || verdict_of(steps, index)/> }.into_any(),
@@ -204,7 +208,7 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
             <div class="ask" class:piece=is_to_come class:to-come=is_to_come hidden=is_to_come role="group"
                 aria-labelledby="ask-text">
                 <p id="ask-text" tabindex="-1">{question}</p>
-                {move || is_there.get().then(&answer)}
+                {move || has_controls.get().then(&answer)}
             </div>
         }
         .into_any(),
@@ -229,27 +233,20 @@ fn verdict_of(steps: Steps, index: usize) -> AnyView {
 }
 }
 
-/// The way to the next scene. None after the last.
+/// A teacher's lesson leads nowhere.
 fn next_scene(steps: Steps) -> Option<AnyView> {
-    let next = steps.scene.next().filter(|next| is_reachable(&Route::scene(*next)))?;
-    Some(
-        view! {
-            <a class="button primary" href=href(&Route::scene(next))>{words::NEXT_SCENE} {next.entry().title}</a>
-        }
-        .into_any(),
-    )
+    steps.scene.next().and_then(|_| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))
 }
 
 const BEING_READ: &str = ".beat.open .piece.being-read";
 
 #[component]
 fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
-    let progress = Progress::use_context();
     if index + 1 == steps.main_count() {
         Effect::new(move |_| {
             let is_read = move || steps.asks(index) || steps.lab.playback.moment.get() >= steps.border(index + 1);
             if !asking.get() && is_read() {
-                progress.finish(steps.scene);
+                steps.reach_end();
             }
         });
     }

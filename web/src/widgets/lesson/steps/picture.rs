@@ -21,12 +21,21 @@ impl Steps {
             Step::Part(_) if root == Timeline::TRUNK => self.summary_in_lesson().or_else(|| self.lesson_picture())?,
             Step::Part(_) if Some(root) == self.summary_branch.get() => self.summary()?,
             Step::Part(part) => self.exercise_picture(part)?,
+            Step::Beat(beat) if self.shows_rerun() => self.rerun_picture(beat)?,
             Step::Hook | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
         };
         if self.lab.branch() != root {
             picture.caption = None;
         }
         Some(picture)
+    }
+
+    /// The step's last picture, without what is only true of the lesson's run.
+    fn rerun_picture(self, beat: usize) -> Option<PictureText> {
+        let run = self.lab.run_of(self.lab.root());
+        let (picture, step_start) =
+            self.beat(beat, |it| it.pictures.last().cloned().zip(run.moment_of_mark(&it.id)))??;
+        Some(PictureText { step_start, moments: step_start..run.len(), caption: None, ..picture })
     }
 
     fn lesson_picture(self) -> Option<PictureText> {

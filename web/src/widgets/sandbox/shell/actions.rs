@@ -1,6 +1,6 @@
 //! What typing into the terminal does to the sandbox.
 
-use kafka_lab_shell::player::Action;
+use kafka_lab_shell::player::{Action, TABS_MAX};
 use kafka_lab_shell::{Input, Status};
 use kafka_lab_sim::scenario::{HELP, Scenario};
 use leptos::prelude::*;
@@ -40,6 +40,20 @@ impl Sandbox {
         is_accepted
     }
 
+    pub(in crate::widgets::sandbox) fn run_in_free_tab(self, command: &str) {
+        let status = |tab| self.session.read_untracked().status(tab);
+        let mut tabs = [self.shell.tab.get_untracked()].into_iter().chain(0..TABS_MAX);
+        // In a busy tab, the command would be taken for a running one's input.
+        let Some(tab) = tabs.find(|tab| matches!(status(*tab), Status::Prompt | Status::Exited)) else {
+            return self.status.set(words::ALL_BUSY.to_owned());
+        };
+        self.shell.tab.set(tab);
+        self.shell.pane.set(None);
+        if self.submit(command) && status(tab) == Status::Reading {
+            self.shell.open();
+        }
+    }
+
     /// Ctrl-C or Ctrl-D, which only mean something to a command.
     pub(super) fn signal(self, input: Input) {
         let tab = self.shell.tab.get_untracked();
@@ -69,7 +83,7 @@ fn is_read_only(command: &str, is_valid_statement: bool) -> bool {
         ["--describe", "--list", "--help", "--generate", "--dry-run", "describe", "find-hanging"];
     let mut words = command.split_whitespace().skip_while(|word| *word == "$");
     match words.next() {
-        None | Some("help" | "clear" | "wait" | "cat" | "ls") => true,
+        None | Some("help" | "clear" | "wait" | "cat" | "ls" | "settings") => true,
         Some(tool) if tool.contains("kafka-get-offsets") || tool.contains("kafka-dump-log") => true,
         Some(tool) if tool.contains("kafka-") => words.any(|word| QUERIES.contains(&word)),
         // The shell may still make a statement of a line with variables or its own quotes.

@@ -2,8 +2,8 @@
 
 mod actions;
 mod output;
-mod panel;
-mod player;
+pub(super) mod panel;
+pub(super) mod player;
 mod practice;
 mod prompt;
 #[cfg(test)]
@@ -35,6 +35,8 @@ pub(super) struct ShellState {
     /// The reader opened the panel, so it takes the focus once it has loaded.
     wants_focus: StoredValue<bool>,
     pub tab: RwSignal<u8>,
+    /// The label of the pane that is shown instead of a terminal.
+    pub pane: RwSignal<Option<&'static str>>,
     /// The subject of the row under the pointer.
     pub pointed: RwSignal<Option<Entity>>,
     pub awaited: RwSignal<Option<Awaited>>,
@@ -49,6 +51,7 @@ impl ShellState {
     pub(super) fn open(self) {
         self.wants_focus.set_value(!self.is_open.get_untracked());
         self.is_open.set(true);
+        self.pane.set(None);
         focus_soon(INPUT);
     }
 

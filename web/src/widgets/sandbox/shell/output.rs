@@ -58,7 +58,7 @@ pub(super) fn Output(sandbox: Sandbox, tab: u8, column: RwSignal<Option<Column>>
     });
     let columns = Memo::new(move |_| last_columns(&screen.read().0));
     view! {
-        <Show when=move || revision.get() == 0>{welcome(editor)}</Show>
+        <Show when=move || revision.get() == 0>{welcome(sandbox, editor)}</Show>
         <Show when=move || screen.read().1><p class="shell-note">{words::DROPPED}</p></Show>
         <div class="shell-log" role="log" aria-label=words::OUTPUT tabindex=move || (revision.get() != 0).then_some("0")
             class:has-subject=move || sandbox.shell.pointed.get().is_some()
@@ -134,11 +134,14 @@ fn legend(columns: Vec<Column>) -> Option<AnyView> {
     (!columns.is_empty()).then(|| legend.into_any())
 }
 
-fn welcome(editor: Editor) -> AnyView {
-    let examples = words::EXAMPLES.map(|line| {
+fn welcome(sandbox: Sandbox, editor: Editor) -> AnyView {
+    let is_drill = sandbox.on_call.read_untracked().is_some();
+    let (greeting, examples) =
+        if is_drill { (words::DRILL_WELCOME, words::DRILL_EXAMPLES) } else { (words::WELCOME, words::EXAMPLES) };
+    let examples = examples.map(|line| {
         view! { <button class="shell-choice" type="button" on:click=move |_| editor.set(line)>{line}</button> }
     });
-    view! { <div class="shell-note"><p>{words::WELCOME}</p>{examples.collect_view()}</div> }.into_any()
+    view! { <div class="shell-note"><p>{greeting}</p>{examples.collect_view()}</div> }.into_any()
 }
 
 /// Scrolls the picture, but never the page.

@@ -8,11 +8,19 @@ use super::output::Output;
 use super::prompt::{Editor, Keys, Prompt};
 use super::{INPUT, words};
 use crate::platform::focus::{focus, focus_soon};
-use crate::widgets::controls::guarded_button;
+use crate::widgets::controls::{choice_button, guarded_button};
 use crate::widgets::sandbox::state::Sandbox;
 
+/// A tab that isn't a terminal.
+#[derive(Clone)]
+pub(in crate::widgets::sandbox) struct Pane {
+    pub label: &'static str,
+    pub is_offered: Signal<bool>,
+    pub view: ViewFn,
+}
+
 #[component]
-pub(super) fn Panel(sandbox: Sandbox) -> impl IntoView {
+pub(in crate::widgets::sandbox) fn Panel(sandbox: Sandbox, #[prop(optional)] panes: Vec<Pane>) -> impl IntoView {
     let shell = sandbox.shell;
     if std::mem::take(&mut *shell.wants_focus.write_value()) {
         focus_soon(INPUT);
@@ -32,18 +40,21 @@ pub(super) fn Panel(sandbox: Sandbox) -> impl IntoView {
         (_, Status::Reading) => words::READING.to_owned(),
         _ => words::KEYS.to_owned(),
     };
+    let pane = Memo::new(move |_| shell.pane.get());
+    let has_pane = move || pane.get().is_some();
     view! {
         <section class="shell" aria-label=words::TERMINAL>
-            <Tabs sandbox/>
-            <div class="shell-screen"><div>{move || output()}<Prompt editor status/></div></div>
-            <div class="shell-footer"><p id="shell-hint">{move || hint()}</p><Keys editor/></div>
+            <Tabs sandbox panes=panes.clone()/>
+            <div class="shell-screen" hidden=has_pane><div>{move || output()}<Prompt editor status/></div></div>
+            <div class="shell-footer" hidden=has_pane><p id="shell-hint">{move || hint()}</p><Keys editor/></div>
+            {move || panes.iter().find(|it| Some(it.label) == pane.get()).map(|it| untrack(|| it.view.run()))}
         </section>
     }
 }
 
 #[component]
-fn Tabs(sandbox: Sandbox) -> impl IntoView {
-    let current = sandbox.shell.tab;
+fn Tabs(sandbox: Sandbox, panes: Vec<Pane>) -> impl IntoView {
+    let (current, pane) = (sandbox.shell.tab, sandbox.shell.pane);
     let added = RwSignal::new(vec![current.get_untracked()]);
     let is_used = move |tab| {
         let session = sandbox.session.read();
@@ -56,7 +67,11 @@ fn Tabs(sandbox: Sandbox) -> impl IntoView {
     });
     let select = move |tab| {
         current.set(tab);
-        focus(INPUT);
+        if pane.write().take().is_some() {
+            focus_soon(INPUT);
+        } else {
+            focus(INPUT);
+        }
     };
     let unused = move || (0..TABS_MAX).find(|tab| !tabs.read().contains(tab));
     let add = move || {
@@ -77,14 +92,19 @@ fn Tabs(sandbox: Sandbox) -> impl IntoView {
         view! {
             <button class="button-plain shell-tab" type="button" class:is-busy=move || is_busy.get()
                 aria-label=format!("{} {}", words::TERMINAL, tab + 1)
-                aria-pressed=move || (current.get() == tab).to_string() on:click=move |_| select(tab)>
+                aria-pressed=move || (current.get() == tab && pane.get().is_none()).to_string()
+                on:click=move |_| select(tab)>
                 <span>{words::TERMINAL}" "</span>{(tab + 1).to_string()}
             </button>
         }
     };
+    let pane_button = move |Pane { label, is_offered, .. }| {
+        move || is_offered.get().then(|| choice_button("button-plain shell-tab", label, pane, Some(label)))
+    };
     view! {
         <div class="shell-tabs">
             <For each=move || tabs.get() key=|tab| *tab children=button/>
+            {panes.into_iter().map(pane_button).collect_view()}
             {guarded_button("button-plain shell-add", words::NEW_TAB, move || unused().is_some(), add)}
             {guarded_button("button-plain", words::CLOSE_TAB, move || tabs.read().len() != 1, close)}
         </div>

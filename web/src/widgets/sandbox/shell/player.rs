@@ -5,6 +5,7 @@ use std::hint::black_box;
 use kafka_lab::cluster::{ClusterFrame, LiveCluster};
 use kafka_lab::ids::Tick;
 use kafka_lab::seam::SharedRules;
+use kafka_lab_shell::Policy;
 use kafka_lab_shell::player::{Action, Journal, Player};
 use send_wrapper::SendWrapper;
 
@@ -17,11 +18,11 @@ fn erase(player: Player) -> Box<dyn Terminals> {
     black_box::<Box<dyn Terminals>>(Box::new(Loaded(SendWrapper::new(player))))
 }
 
-pub(super) fn attach(live: &mut LiveCluster) -> Box<dyn Terminals> {
+pub(in crate::widgets::sandbox) fn attach(live: &mut LiveCluster) -> Box<dyn Terminals> {
     erase(Player::attach(live))
 }
 
-pub(super) fn open_journal(document: &str, rules: Option<SharedRules>) -> Option<Simulation> {
+pub(in crate::widgets::sandbox) fn open_journal(document: &str, rules: Option<SharedRules>) -> Option<Simulation> {
     Player::open(document, rules).map(|(player, live)| Simulation { live, terminals: Some(erase(player)) })
 }
 
@@ -32,6 +33,10 @@ impl Terminals for Loaded {
 
     fn document(&self) -> String {
         self.0.journal().to_string()
+    }
+
+    fn restrict(&mut self, policy: Policy) {
+        self.0.restrict(policy);
     }
 
     fn add_consoles(&self, frame: &mut ClusterFrame) {

@@ -1,7 +1,5 @@
 //! A cluster that isn't saved, on which a scene's commands run.
 
-use kafka_lab_shell::Status;
-use kafka_lab_shell::player::TABS_MAX;
 use leptos::prelude::*;
 
 use crate::widgets::sandbox::page::LiveSandbox;
@@ -13,19 +11,7 @@ pub(super) fn PracticeCluster(script: String, queue: RwSignal<Vec<String>>) -> i
     let sandbox = Sandbox::new();
     sandbox.start(&script);
     sandbox.shell.is_open.set(true);
-    let status = move |tab| sandbox.session.read().status(tab);
-    let run = move |command: String| {
-        let current = sandbox.shell.tab.get();
-        let mut tabs = [current].into_iter().chain(0..TABS_MAX);
-        let tab = tabs.find(|tab| matches!(status(*tab), Status::Prompt | Status::Exited)).unwrap_or(current);
-        sandbox.shell.tab.set(tab);
-        // With every tab busy, the command would be taken for a running one's input.
-        if !matches!(status(tab), Status::Prompt | Status::Exited) {
-            sandbox.status.set(super::words::ALL_BUSY.to_owned());
-        } else if sandbox.submit(&command) && status(tab) == Status::Reading {
-            sandbox.shell.open();
-        }
-    };
+    let run = move |command: String| sandbox.run_in_free_tab(&command);
     Effect::new(move |_| {
         queue.track();
         untrack(|| queue.try_update_untracked(std::mem::take).into_iter().flatten().for_each(run));

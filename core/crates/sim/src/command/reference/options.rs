@@ -51,6 +51,10 @@ pub(crate) const WAIT: OptionSet = untitled(&[option(
 
 pub(crate) const SLOW_DISK: OptionSet = untitled(&[option("ms", Required, "Delay per write; 0 restores the disk.")]);
 
+pub(crate) const RESIZE_DISK: OptionSet = untitled(&[option("bytes", Required, "Room for log segments.")]);
+
+pub(crate) const SUPERVISE: OptionSet = untitled(&[option("delay.ms", Required, "The pause before each restart.")]);
+
 pub(crate) const CLOCK: OptionSet =
     untitled(&[option("ahead.ms", Required, "Difference from the simulation's clock.")]);
 

@@ -15,6 +15,7 @@ use crate::application::Handler;
 use crate::command::{ConsumerSettings, Polls};
 use crate::fingerprint::HashedIfSet;
 use crate::groups::member::Member;
+use crate::host::Supervisor;
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, MessageId, Names, Offset, PartitionId, Tick, TopicName};
 use litemap::LiteMap;
 use std::sync::Arc;
@@ -52,6 +53,7 @@ pub struct Consumer {
     /// While it is frozen: how much processing it has left.
     paused_work_ms: i64,
     pub(crate) handler: HashedIfSet<Option<Arc<Handler>>>,
+    pub(crate) supervisor: HashedIfSet<Option<Supervisor>>,
 }
 
 /// A consumer's membership of a group.
@@ -122,6 +124,7 @@ impl Consumer {
             is_closing: false,
             paused_work_ms: 0,
             handler: HashedIfSet(None),
+            supervisor: HashedIfSet(None),
         }
     }
 
@@ -161,9 +164,27 @@ impl Consumer {
         }
         self.paused_work_ms = if process == Process::Frozen { (self.busy_until.0 - now.0).max(0) } else { 0 };
         self.process = process;
+        self.supervise(self.restart_delay_ms(), now);
         if let Some(membership) = &mut self.membership {
             Arc::make_mut(membership).process = process;
         }
+    }
+
+    pub(crate) fn supervise(&mut self, delay_ms: Option<u32>, now: Tick) {
+        let has_crashed = self.process == Process::Down { clean: false };
+        self.supervisor.0 = delay_ms
+            .map(|delay_ms| Supervisor { delay_ms, restart_at: has_crashed.then(|| now.plus_ms(delay_ms.into())) });
+    }
+
+    /// How long after a crash it is restarted, if it is supervised.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn restart_delay_ms(&self) -> Option<u32> {
+        self.supervisor.0.map(|it| it.delay_ms)
+    }
+
+    pub(crate) fn restart_at(&self) -> Option<Tick> {
+        self.supervisor.0?.restart_at
     }
 
     /// What its application does with each record, if `process` has said.

@@ -1,7 +1,8 @@
 //! Applies the events of cluster operations.
 
 use crate::event::ClusterEvent;
-use crate::ids::{BrokerId, ControllerId, GroupId, Offset, PartitionId, Rack, RecordId, TopicName};
+use crate::host::Address;
+use crate::ids::{BrokerId, ControllerId, GroupId, Offset, PartitionId, Rack, RecordId, Tick, TopicName};
 use crate::state::{Asking, Broker, DiskSpace, Image, Known, Process, Replica, Role, TopicId};
 use crate::world::{Premise, World};
 use std::sync::Arc;
@@ -24,7 +25,11 @@ impl World {
             ClusterEvent::DiskFilled { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Full),
             ClusterEvent::DiskFreed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Available),
             ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
-            ClusterEvent::StartFailed { .. } => {}
+            ClusterEvent::DiskResized { broker, bytes } => self.at_broker(broker, |at| {
+                (at.host.0.capacity_bytes, at.disk_space) = (Some(bytes), DiskSpace::Available)
+            }),
+            ClusterEvent::AddressConfigured { broker, address } => self.configure_address(broker, address),
+            ClusterEvent::StartFailed { .. } | ClusterEvent::AddressUnreachable { .. } => {}
             ClusterEvent::TopicDeleted { controller, topic, next_id } => {
                 Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(id, _)| id.topic != topic);
                 self.retire_topic(controller, topic, next_id);
@@ -74,6 +79,17 @@ impl World {
         if let Some(time) = time {
             state.committed_at.insert(group, time);
         }
+    }
+
+    /// The brokers start at time 0, so until then this is their initial configuration.
+    fn configure_address(&mut self, id: BrokerId, address: Address) {
+        let is_initial = self.tick == Tick::ZERO;
+        self.at_broker(id, |broker| {
+            broker.host.0.configured = Some(address);
+            if is_initial {
+                broker.host.0.advertised = Some(address);
+            }
+        });
     }
 
     fn insert_broker(&mut self, id: BrokerId, rack: Option<Rack>, starts: u32) {

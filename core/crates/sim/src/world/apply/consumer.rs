@@ -147,6 +147,10 @@ impl World {
             ConsumerEvent::CommitAbandoned(index) => self.at_consumer(id, |at| _ = at.commits.pending.remove(*index)),
             ConsumerEvent::Closing => self.at_consumer(id, |consumer| consumer.is_closing = true),
             ConsumerEvent::Closed => self.end_consumer(id, Process::Down { clean: true }),
+            ConsumerEvent::Supervised { delay_ms } => {
+                let now = self.tick;
+                self.at_consumer(id, |consumer| consumer.supervise(Some(*delay_ms), now));
+            }
             ConsumerEvent::WorkTimeSet { ms } => self.at_consumer(id, |consumer| consumer.settings.work_ms = *ms),
         }
     }
@@ -182,6 +186,7 @@ impl World {
             let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
             if let Some(ended) = self.consumers.get(&id) {
                 (consumer.read, consumer.handler) = (ended.read, ended.handler.clone());
+                consumer.supervise(ended.restart_delay_ms(), self.tick);
                 if let Some((new, old)) = consumer.membership.as_mut().zip(ended.member()) {
                     Arc::make_mut(new).member.succeed(old, self.tick);
                 }

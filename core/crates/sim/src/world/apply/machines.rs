@@ -117,6 +117,7 @@ impl World {
             Endpoint::Broker(id) => {
                 self.network.unanswered.retain(|request, state| request.to != at || !state.is_read);
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
+                self.at_broker(id, |at| at.host.0.advertised = at.host.0.configured);
                 Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(_, broker)| *broker != id);
                 let expiration_ms = self.producer_id_expiration_ms();
                 self.for_each_partition(|world, partition| {
@@ -325,6 +326,7 @@ impl Broker {
             groups: LiteMap::new(),
             transactions: LiteMap::new(),
             disk_space: DiskSpace::Available,
+            host: Default::default(),
         }
     }
 

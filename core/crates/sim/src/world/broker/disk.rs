@@ -1,6 +1,7 @@
 //! Full disks. A broker has one log directory, and halts when a write to it fails (`LogManager.handleLogDirFailure`).
 
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal, Subject};
+use crate::host::DiskUsage;
 use crate::ids::BrokerId;
 use crate::state::DiskSpace;
 use crate::world::{Acting, Broker, ErrorCode, Process, World};
@@ -9,6 +10,17 @@ impl World {
     #[must_use]
     pub fn is_disk_full(&self, id: BrokerId) -> bool {
         self.brokers.get(&id).is_some_and(|broker| broker.disk_space != DiskSpace::Available)
+            || self.disk_usage(id).is_some_and(|usage| usage.percent() == 100)
+    }
+
+    /// `None` unless `resize-disk` has given the disk a capacity. Only log segments count.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn disk_usage(&self, id: BrokerId) -> Option<DiskUsage> {
+        let capacity_bytes = self.brokers.get(&id)?.host.0.capacity_bytes?;
+        let replicas = self.partition_views().filter_map(|view| view.state.replicas.get(&id));
+        let used_bytes = replicas.flat_map(|it| it.log.segments.iter()).map(|segment| segment.size_bytes).sum();
+        Some(DiskUsage { used_bytes, capacity_bytes })
     }
 }
 
@@ -31,12 +43,19 @@ impl Acting<'_> {
         Ok(())
     }
 
+    pub(in crate::world) fn resize_disk(&mut self, broker: BrokerId, bytes: u64) -> Result<(), Refusal> {
+        self.world.machine(broker.into())?;
+        self.emit(ClusterEvent::DiskResized { broker, bytes }.into());
+        Ok(())
+    }
+
     /// Must precede every append.
     pub(super) fn check_disk_space(&mut self, broker: BrokerId) -> Result<(), ErrorCode> {
-        match self.world.brokers.get(&broker).map(|broker| broker.disk_space) {
-            Some(DiskSpace::Available) | None => return Ok(()),
-            Some(DiskSpace::Full) => self.emit_then(ClusterEvent::LogDirFailed { broker }.into()),
-            Some(DiskSpace::Failed) => {}
+        if !self.world.is_disk_full(broker) {
+            return Ok(());
+        }
+        if self.world.brokers.get(&broker).is_some_and(|it| it.disk_space != DiskSpace::Failed) {
+            self.emit_then(ClusterEvent::LogDirFailed { broker }.into());
         }
         Err(ErrorCode::KafkaStorageError)
     }

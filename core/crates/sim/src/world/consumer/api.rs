@@ -108,6 +108,12 @@ impl Acting<'_> {
         Ok(())
     }
 
+    pub(in crate::world) fn supervise(&mut self, id: ConsumerIndex, delay_ms: u32) -> Result<(), Refusal> {
+        self.world.consumer(id)?;
+        self.emit(EventKind::Consumer(id, ConsumerEvent::Supervised { delay_ms }));
+        Ok(())
+    }
+
     pub(in crate::world) fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
         self.for_partitions(self.world.required_assignment(id)?, |acting| {
             let to = acting.view().leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start);
@@ -132,6 +138,10 @@ impl Acting<'_> {
 
     /// Auto-commits, leaves the group and ends the process. It only waits for commits that can't be sent yet.
     pub(in crate::world) fn close(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
+        if self.world.consumer(id)?.restart_at().is_some() {
+            self.emit(EventKind::Consumer(id, ConsumerEvent::Closed));
+            return Ok(());
+        }
         self.world.running(id.into())?;
         if self.defer_close(id) {
             return Ok(());

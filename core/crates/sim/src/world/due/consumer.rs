@@ -7,7 +7,7 @@ use crate::world::World;
 impl World {
     pub(super) fn due_at_consumer(&self, consumer: &Consumer, soonest: &mut Soonest) {
         if consumer.process() != Process::Up {
-            return;
+            return soonest.offer_if(consumer.restart_at(), Due::Restart(consumer.id));
         }
         let id = consumer.id;
         self.due_metadata(id.into(), soonest);

@@ -126,6 +126,8 @@ pub(super) enum Due {
     TimeOut(MessageId),
     /// A message arrives on an external connection, or it closes.
     Connection(ProducerIndex, ConnectionId),
+    /// A supervisor restarts a crashed consumer.
+    Restart(ConsumerIndex),
 }
 
 /// The soonest of what was offered; of what is due at one tick, the least.
@@ -409,6 +411,7 @@ impl Acting<'_> {
                     (handler.poll)(self, id);
                 }
             }
+            Due::Restart(consumer) => _ = self.start(consumer.into()),
             Due::TimeOut(request) => self.time_out(request),
         }
     }
@@ -463,6 +466,7 @@ impl PartitionView<'_> {
             | Due::InitProducerId(producer) => Subject::Producer(producer),
             Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),
             Due::OffsetStable(consumer) => Subject::Position(consumer),
+            Due::Restart(consumer) => Subject::Process(consumer.into()),
             Due::AskIsr(_) => Subject::Isr,
             Due::SessionOver { broker, .. } => Subject::Session(broker),
             Due::Elect(_) => Subject::Partition,

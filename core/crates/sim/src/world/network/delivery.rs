@@ -4,7 +4,7 @@ use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, ProducerIndex};
 use crate::state::RequestContext;
 use crate::world::network::who_leads::LeaderTold;
-use crate::world::{Acting, Body, ErrorCode, Message, Part, Process};
+use crate::world::{Acting, Body, ErrorCode, Message, Part};
 use std::sync::Arc;
 
 impl Acting<'_> {
@@ -23,7 +23,8 @@ impl Acting<'_> {
             self.emit(EventKind::MessageDropped { message });
             return;
         }
-        if let Process::Down { .. } = self.world.process(id.to) {
+        // Metadata can always be had from the bootstrap address.
+        if self.world.is_down(id.to) || id.kind != MessageKind::Metadata && !self.try_address(id.from, id.to) {
             self.emit_then(EventKind::MessageDropped { message });
             self.connection_lost(id);
             return;

@@ -2,6 +2,7 @@
 
 mod connections;
 mod delivery;
+mod listeners;
 mod request_context;
 mod requests;
 mod sending;

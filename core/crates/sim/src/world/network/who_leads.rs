@@ -29,7 +29,7 @@ impl Acting<'_> {
     /// it, no attempt is spent, and it asks who leads (Kafka: `Sender.sendProducerData`, `NetworkClient.ready`).
     pub(in crate::world) fn connected_leader(&mut self, client: Endpoint) -> Option<BrokerId> {
         match self.view().leader_known(client)?.usable() {
-            Some(leader) if self.world.accepts_connections(leader) => return Some(leader),
+            Some(leader) if self.try_connect(client, leader) => return Some(leader),
             Some(_) => self.doubt_leader(client),
             None => self.ask_who_leads(client),
         }
@@ -82,7 +82,7 @@ impl Acting<'_> {
     fn leader_told(&mut self, client: Endpoint, leader: Option<BrokerId>, epoch: LeaderEpoch) -> bool {
         let Some(known) = self.view().leader_known(client) else { return false };
         let (is_news, is_new) = ((leader, epoch) != (known.leader, known.epoch), known.epoch.0 < 0);
-        let helps = is_news || known.stale && leader.is_some_and(|leader| self.world.accepts_connections(leader));
+        let helps = is_news || known.stale && leader.is_some_and(|leader| self.try_connect(client, leader));
         let learns = leader.is_some() && epoch >= known.epoch && helps;
         if learns {
             self.emit_then(EventKind::LeaderLearnt { client, leader, epoch });

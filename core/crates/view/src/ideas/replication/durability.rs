@@ -1,12 +1,13 @@
 //! The settings that protect a record, where its copies are, and whether it was lost.
 
+use super::fate::{appended, holders, missing};
 use super::truncation::ghost;
-use super::{Context, broker_list, draw, holds, is_selected, parcels};
+use super::{Context, broker_list, draw, is_selected};
 use crate::event::EventKind;
-use crate::frame::picture::{Annotation, Host, Parcel, ParcelState, Tone, Verdict};
+use crate::frame::picture::{Annotation, Counter, Host, Instrument, Knob, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, TapeId};
-use crate::ids::{BrokerId, Offset, RecordId};
-use crate::world::{BrokerView, PartitionView};
+use crate::ids::{Offset, RecordId};
+use crate::world::BrokerView;
 
 /// The four durability settings. The arguments (`acks`, `min`, `replicas`, `unclean`) are those to emphasise.
 pub(super) fn knobs(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
@@ -22,14 +23,17 @@ pub(super) fn knobs(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
         }
     }
     let (replicas, in_sync) = (known.partition.replicas.len(), known.partition.isr.len());
-    for (name, label, value) in [
-        ("acks", "acks", acks.join("/")),
-        ("min", "min in sync", known.topic.min_in_sync.to_string()),
-        ("replicas", "replicas", replicas.to_string()),
-        ("unclean", "unclean", if known.topic.unclean_elections { "on" } else { "off" }.to_owned()),
+    for (name, knob, value) in [
+        ("acks", Knob::Acks, acks.join("/")),
+        ("min", Knob::MinInSync, known.topic.min_in_sync.to_string()),
+        ("replicas", Knob::Replicas, replicas.to_string()),
+        ("unclean", Knob::Unclean, if known.topic.unclean_elections { "on" } else { "off" }.to_owned()),
     ] {
         let tone = if args.contains(&name) { Tone::Accent } else { Tone::Quiet };
-        draw::counter(frame, Host::Top, label, Some(value).filter(|value| !value.is_empty()), tone);
+        if !value.is_empty() {
+            draw::speak(frame, &Host::Top, &format!("{} {value}", knob.label()));
+            frame.picture.add(Host::Top, Instrument::Knob(knob, Counter::new(knob.label(), value, tone)));
+        }
     }
     draw::caption(frame, format!("Replicas in sync: {in_sync} of {replicas}. The minimum is {}.", known.min_in_sync()));
 }
@@ -64,35 +68,18 @@ fn durable_end(context: &Context<'_>, broker: BrokerView<'_>) -> Offset {
     survived.max(broker.disk.flushed)
 }
 
-fn holders(view: PartitionView<'_>, record: RecordId) -> Vec<BrokerId> {
-    view.brokers().filter(|broker| holds(&broker.log, record)).map(|broker| broker.id).collect()
-}
-
 /// An acknowledged record that the leader lacks, unless every copy was gone before the step. Replaces other verdicts.
 pub(super) fn loss(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let Some((leader, _)) = context.partition().leader() else { return };
-    let ledger = &context.partition().state.ledger;
-    let is_missing = |id: &RecordId, offset: Offset| {
-        let found = leader.log.batches_from(offset).next().and_then(|batch| batch.name_at(offset));
-        let was_removed = ledger.cleaned.contains_key(id) || ledger.deleted.contains_key(id);
-        offset >= leader.log.log_start && found != Some(*id) && !was_removed
-    };
     let start = std::cell::LazyCell::new(|| context.run.world_at(context.step_start));
     let is_news = |id: &RecordId| {
         !start.default_partition().state.ledger.acknowledged.contains_key(id)
             || !holders(start.default_partition(), *id).is_empty()
     };
-    let lost = ledger.acknowledged.iter().find(|(id, offset)| is_missing(id, **offset) && is_news(id));
-    let Some((id, offset)) = lost else { return };
-    let record = context.events().iter().rev().find_map(|event| match &event.kind {
-        EventKind::BatchAppended { batch, .. } if batch.names.contains(id) => {
-            parcels(batch).map(|(_, parcel)| parcel).find(|parcel| parcel.record == Some(*id))
-        }
-        _ => None,
-    });
-    let Some(record) = record else { return };
-    ghost(frame, leader.id, *offset, record.clone());
-    let (headline, detail) = match holders(context.partition(), *id).as_slice() {
+    let Some((id, offset)) = missing(context.partition()).into_iter().find(|(id, _)| is_news(id)) else { return };
+    let Some(record) = appended(context.run, id) else { return };
+    ghost(frame, leader.id, offset, record.clone());
+    let (headline, detail) = match holders(context.partition(), id).as_slice() {
         [] => ("acknowledged, then lost", "no broker has it any more".into()),
         others => ("the new leader lacks it", format!("acknowledged; only on {}", broker_list(others))),
     };

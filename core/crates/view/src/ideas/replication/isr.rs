@@ -3,7 +3,7 @@
 use super::{Context, broker_list, draw, is_selected, parcels, recent};
 use crate::event::EventKind;
 use crate::frame::picture::{Tone, Verdict};
-use crate::frame::{Frame, TapeId, Term};
+use crate::frame::{Frame, ReplicaRole, TapeId, Term};
 use crate::ids::{BrokerId, Endpoint};
 use crate::words::{self, duration};
 use crate::world::{Body, PartitionView, Process};
@@ -46,6 +46,13 @@ pub(super) fn log_ends(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         };
         let reported = follower.log_end.map_or_else(|| "nothing".into(), |end| end.to_string());
         draw::note(frame, *id, format!("reported {reported}"), tone);
+    }
+}
+
+/// Leaves out the followers' high watermarks.
+pub(super) fn leader_watermark(_: &Context<'_>, _: &[&str], frame: &mut Frame) {
+    for tape in frame.tapes.iter_mut().filter(|tape| tape.role == ReplicaRole::Follower) {
+        tape.terms = tape.terms.without(Term::HighWatermark);
     }
 }
 

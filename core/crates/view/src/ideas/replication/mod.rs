@@ -3,6 +3,7 @@
 mod controller;
 mod counters;
 mod durability;
+mod fate;
 mod isr;
 #[cfg(test)]
 mod tests;
@@ -11,6 +12,7 @@ mod truncation;
 mod writes;
 
 pub use controller::carries_metadata;
+pub use fate::{fates, loss_account};
 
 use super::{Context, Idea, draw, is_selected, parcels, parse_node};
 use crate::event::EventKind;
@@ -23,6 +25,7 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("reply", writes::reply),
     ("last-fetch", isr::last_fetch),
     ("log-ends", isr::log_ends),
+    ("leader-watermark", isr::leader_watermark),
     ("uncommitted", isr::uncommitted),
     ("late-watermark", isr::late_watermark),
     ("lag-timer", isr::lag_timer),
@@ -46,6 +49,7 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("epoch-check", counters::epoch_check),
     ("generations", counters::generations),
     ("transactions", transactions::transactions),
+    ("transaction-log", transactions::transaction_log),
     ("isolation", transactions::isolation),
     ("pending-offset", transactions::pending_offset),
 ];

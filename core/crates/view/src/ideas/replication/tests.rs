@@ -1,4 +1,4 @@
-use super::IDEAS;
+use super::{IDEAS, loss_account};
 use crate::command::Script;
 use crate::frame::{Frame, Terms, on_stage};
 use crate::ideas::{Context, illustrate};
@@ -93,6 +93,22 @@ fn a_power_cut_loses_what_was_only_in_memory() {
     check(&restart("crash 1 keep=1"), &["cuts", "loss"], &facts);
     check(&restart("crash 1"), &["cuts", "loss"], &[]);
     check(&restart("crash 1 keep=2"), &["disk"], &["1's log: offsets 0 to 1, on disk"]);
+}
+
+#[test]
+fn a_loss_is_explained_by_what_happened_to_each_copy() {
+    let alone = "freeze 2; freeze 3; wait 12000; send p1 key=bo value=+20; wait 100";
+    let everywhere = "send p1 key=bo value=+20; wait 600; crash 1 keep=1; crash 2 keep=1; crash 3 keep=1; wait 11000";
+    for (before, after, expected) in [
+        (alone, "crash 1 keep=1; wait 11000; start 1", "1 copy. Broker 1 lost power before it was on disk. No replica"),
+        (alone, "crash 1; thaw 2; wait 11000; elect unclean", "still on broker 1, but broker 2 leads. Broker 2 took"),
+        (everywhere, "start 1; start 2; start 3", "wouldn't have added any. Brokers 1, 2 and 3 lost power"),
+    ] {
+        let run = play(REPLICATED, &format!("{before}; {after}; wait 20000"));
+        let account = loss_account(&run, run.len()).expect(expected);
+        assert!(account.contains(expected), "{account}");
+        assert_eq!(loss_account(&run, run.moment_of_mark("step").expect("the mark")), None);
+    }
 }
 
 #[test]

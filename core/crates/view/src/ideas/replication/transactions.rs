@@ -4,7 +4,7 @@ use super::counters::leader_logs;
 use super::{Context, draw, is_selected, parcels};
 use crate::event::EventKind;
 use crate::frame::picture::{Instrument, Parcel, ParcelState, Tone};
-use crate::frame::{Frame, TapeId, is_abort_marker};
+use crate::frame::{Frame, TapeId, Window, is_abort_marker, lane};
 use crate::ids::{Offset, ProducerId, TopicName};
 use crate::world::Body;
 
@@ -34,10 +34,21 @@ pub(super) fn transactions(context: &Context<'_>, topics: &[&str], frame: &mut F
     }
 }
 
+/// The coordinators' logs, which a frame with several partitions leaves out. It has to come before `without`.
+pub(super) fn transaction_log(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
+    let partitions = context.world.partitions().into_iter().filter(|id| id.topic == TopicName::TRANSACTIONS);
+    for log in partitions.filter_map(|id| lane(context.world.partition(id), Window::ALL)) {
+        if !log.cells.is_empty() && frame.tapes.iter().all(|tape| tape.id != log.id) {
+            frame.tapes.push(log);
+        }
+    }
+}
+
 /// Each consumer's isolation level, and the transactional records that it has read.
 pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let Some((_, replica)) = context.world.leader_of(context.partition().id) else { return };
-    let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
+    let (world, topic) = (context.world, context.partition().id.topic);
+    let partitions = world.partitions().into_iter().filter(|partition| partition.topic == topic);
+    let replicas: Vec<_> = partitions.filter_map(|partition| Some(world.leader_of(partition)?.1)).collect();
     for consumer in context.world.consumers.values().filter(|consumer| is_selected(args, consumer.id)) {
         let mut read = Vec::new();
         for event in context.events() {
@@ -48,13 +59,18 @@ pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame)
             }
         }
         let mut records = Vec::new();
-        for batch in replica.log.batches().filter(|batch| batch.batch.attributes.is_transactional()) {
-            let state = if batch.is_for_reader(&aborted) { ParcelState::Normal } else { ParcelState::Refused };
-            let received = parcels(batch).filter(|(_, parcel)| read.contains(&parcel.record));
-            records.extend(received.map(|(_, parcel)| Parcel { state, ..parcel }));
+        for replica in &replicas {
+            let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
+            for batch in replica.log.batches().filter(|batch| batch.batch.attributes.is_transactional()) {
+                let state = if batch.is_for_reader(&aborted) { ParcelState::Normal } else { ParcelState::Refused };
+                let received = parcels(batch).filter(|(_, parcel)| read.contains(&parcel.record));
+                records.extend(received.map(|(_, parcel)| Parcel { state, ..parcel }));
+            }
         }
+        records.sort_by_key(|parcel| parcel.record);
         let level = if consumer.settings.reads_committed { "read_committed" } else { "read_uncommitted" };
-        let is_held_back = consumer.settings.reads_committed && replica.last_stable_offset() < replica.high_watermark;
+        let is_held_back = consumer.settings.reads_committed
+            && replicas.iter().any(|log| log.last_stable_offset() < log.high_watermark);
         let (label, tone) = match records.is_empty() && is_held_back && !context.asking {
             true => ("has to wait", Tone::Warning),
             false => ("got from transactions", Tone::Normal),

@@ -1,6 +1,7 @@
 //! "Build it": the learner writes one of Kafka's rules, the stage runs on it, and the lab attacks it.
 
 mod calls;
+mod choosing;
 mod state;
 mod verdict;
 #[path = "../../../../../content/workshop.rs"]
@@ -12,17 +13,22 @@ use kafka_lab::seam::{CodeError, Part};
 use leptos::prelude::*;
 
 use self::calls::Calls;
+use self::choosing::{ModeSwitch, choices};
 use self::state::Workshop;
 use crate::drawing::sentence::{unbroken, with_code};
 use crate::platform::content::BuildText;
 use crate::platform::course::SceneId;
+use crate::platform::focus::focus;
 use crate::platform::late::chunk;
+use crate::platform::parts::is_solution;
 use crate::platform::route::Route;
 use crate::playback::run::lab::Lab;
 use crate::widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
 use crate::widgets::lesson::prose::{spans, still};
 use crate::widgets::scroll::{make_room, track_two_columns};
 use crate::widgets::shortcut::Shortcuts;
+
+const CHOICES: &str = ".workshop .choices, .workshop-lines";
 
 chunk! { workshop:
 pub(super) fn build(lab: Lab, scene: SceneId, route: Signal<Route>, text: BuildText) -> AnyView {
@@ -55,16 +61,23 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
         let warnings = shop.code.get().map(|code| code.warnings()).unwrap_or_default();
         warnings.into_iter().chain(shop.error()).map(diagnostic).collect::<Vec<_>>()
     });
-    view! {
-        <div class="beat-body workshop" class:is-editing=move || shop.is_editing.get()>
-            {introduction}
-            <Promises shop/>
+    let editor = move || {
+        view! {
             <Versions shop/>
             <div on:focusin=move |_| shop.is_editing.set(true)>
                 <CodeEditor text=shop.source label=words::YOUR_CODE language=Language::Rhai diagnostics
                     on_input=Callback::new(move |source| shop.edit(source))
                     on_submit=Callback::new(move |()| shop.attack())/>
             </div>
+        }
+        .into_any()
+    };
+    view! {
+        <div class="beat-body workshop" class:is-editing=move || shop.is_editing.get()>
+            {introduction}
+            <Promises shop/>
+            <ModeSwitch shop/>
+            {move || if shop.is_choosing.get() { choices(shop) } else { editor() }}
             <Actions shop/>
             {move || verdict::under_editor(shop, is_wide.get())}
             <Calls shop/>
@@ -73,7 +86,7 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
                 <p class="note">{words::LANGUAGE_LEAD}</p>
                 <CodeBlock code=words::LANGUAGE_EXAMPLES language=Language::Rhai/>
             </details>
-            <Shortcuts to=&[(words::TO_CHOICES, ".workshop .choices"), (words::TO_ATTACK, ".workshop-actions")]/>
+            <Shortcuts to=&[(words::TO_CHOICES, CHOICES), (words::TO_ATTACK, ".workshop-actions")]/>
         </div>
     }
 }
@@ -120,8 +133,8 @@ fn Versions(shop: Workshop) -> impl IntoView {
         versions.chain(passed.map(|code| (words::LAST_PASSED.to_owned(), code))).collect::<Vec<_>>()
     });
     view! {
-        <p class="kicker" aria-hidden="true">{words::START_FROM}</p>
         <div class="choices" role="group" aria-label=words::START_FROM>
+            <span class="kicker" aria-hidden="true">{words::START_FROM}</span>
             {starts}
             {move || own.get().into_iter().map(|(name, code)| button(&name, code, true)).collect_view()}
         </div>
@@ -147,6 +160,9 @@ fn Actions(shop: Workshop) -> impl IntoView {
         let text = shop.text.read_value();
         text.hints.iter().take(given.get()).map(|hint| view! { <li>{spans(hint)}</li> }).collect_view()
     };
+    let is_asking = RwSignal::new(false);
+    let reveal =
+        move |_| if untrack(|| shop.is_at_stake()) { is_asking.update(|it| *it = !*it) } else { shop.reveal() };
     let is_out_of_hints = move || (given.get() >= all).to_string();
     view! {
         <div class="workshop-actions">
@@ -158,8 +174,30 @@ fn Actions(shop: Workshop) -> impl IntoView {
                 on:click=move |_| given.update(|given| *given += 1)>
                 {move || if given.get() == 0 { words::HINT } else { words::NEXT_HINT }}
             </button>
+            <button class="button-plain" type="button" hidden=move || is_attacking.get() on:click=reveal
+                aria-expanded=move || is_asking.get().to_string()>{words::REVEAL}</button>
             <span class="note" role="status">{move || shop.is_cancelled.get().then_some(words::CANCELLED)}</span>
         </div>
+        <div class="workshop-reveal" role="status">{move || solution_note(shop, is_asking)}</div>
         <ol class="workshop-hints" aria-live="polite">{move || hints()}</ol>
     }
+}
+
+/// What the solution costs, before and after it is shown.
+fn solution_note(shop: Workshop, is_asking: RwSignal<bool>) -> Option<AnyView> {
+    if is_asking.get() && shop.is_at_stake() {
+        let confirm = move |_| {
+            focus(".workshop-actions .primary");
+            is_asking.set(false);
+            shop.reveal();
+        };
+        let button = view! { <button class="button" type="button" on:click=confirm>{words::REVEAL_ANYWAY}</button> };
+        return Some(view! { <p class="workshop-why">{words::REVEAL_COST}</p> {button} }.into_any());
+    }
+    let note = if shop.was_revealed() {
+        words::REVEALED
+    } else {
+        is_solution(&shop.source.read()).then_some(words::IS_SOLUTION)?
+    };
+    Some(view! { <p class="workshop-why">{note}</p> }.into_any())
 }

@@ -14,9 +14,10 @@ use leptos::prelude::*;
 use crate::platform::animation::wants_motion;
 use crate::platform::content::{BuildText, PracticeText};
 use crate::platform::course::SceneId;
+use crate::platform::dom::matches_media;
 use crate::platform::exercise::{self, ExerciseResult};
-use crate::platform::parts::{BUILD_STEP, Store};
-use crate::platform::progress::Progress;
+use crate::platform::parts::{BUILD_STEP, SOLUTION_MARK, Standing, Store, is_solution};
+use crate::platform::progress::{Answer, Progress};
 use crate::platform::slices::Slices;
 use crate::playback::player::Moment;
 use crate::playback::run::lab::Lab;
@@ -26,6 +27,8 @@ use crate::widgets::scroll::{look_at, look_at_stage};
 const TYPING_PAUSE_MS: u32 = 600;
 /// A bad rule can keep a cluster busy forever, and the demonstration is played in one go.
 const DEMO_EVENTS_MAX: usize = 10_000;
+/// A counterexample's picture would leave no room for the code here, so it starts folded.
+const PHONE: &str = "(max-width: 40rem)";
 
 #[derive(Clone, Copy)]
 pub(super) struct Workshop {
@@ -42,6 +45,8 @@ pub(super) struct Workshop {
     pub verdict: RwSignal<Option<Arc<Verdict>>>,
     /// On a narrow screen, the stage then gives its room to the editor.
     pub is_editing: RwSignal<bool>,
+    /// The learner chooses between lines instead of typing.
+    pub is_choosing: RwSignal<bool>,
     /// Every call of the part in the run on the stage.
     pub calls: Memo<Vec<Arc<Decision>>>,
     /// Chooses between calls at the same moment.
@@ -49,13 +54,14 @@ pub(super) struct Workshop {
     /// The last run that was put on the stage, and the source that it uses.
     shown: RwSignal<Option<(BranchId, String)>>,
     scene: SceneId,
-    progress: Progress,
+    pub progress: Progress,
     slices: Slices,
     typing_pause: StoredValue<Option<Timeout>, LocalStorage>,
 }
 
 impl Workshop {
-    pub(super) fn new(lab: Lab, scene: SceneId, part: Part, text: BuildText) -> Self {
+    pub(super) fn new(lab: Lab, scene: SceneId, part: Part, mut text: BuildText) -> Self {
+        text.solution.code = format!("{SOLUTION_MARK}\n{}", text.solution.code);
         let store = Store::new();
         let naive = || text.starts.first().map(|start| start.code.clone());
         let source = untrack(|| store.read(part)).open.or_else(naive).unwrap_or_default();
@@ -64,6 +70,7 @@ impl Workshop {
             lab,
             part,
             store,
+            is_choosing: RwSignal::new(text.lines.picks(&source).is_some()),
             text: StoredValue::new(text),
             code: RwSignal::new(Code::compile_part(part, &source)),
             source: RwSignal::new(source),
@@ -81,8 +88,47 @@ impl Workshop {
         }
     }
 
+    /// Whether the lab supplied this code.
     pub(super) fn is_start(self, source: &str) -> bool {
-        self.text.read_value().starts.iter().any(|start| start.code == source)
+        let text = self.text.read_value();
+        text.starts.iter().chain([&text.solution]).any(|start| start.code == source) || text.lines.code(&[]) == source
+    }
+
+    /// Switches to choosing, and brings back the last choices if the editor has other code.
+    pub(super) fn start_choosing(self) {
+        let lines = self.text.read_value().lines.clone();
+        if lines.picks(&self.source.read_untracked()).is_none() {
+            let versions = untrack(|| self.store.read(self.part)).versions;
+            self.open(
+                versions.into_iter().rfind(|code| lines.picks(code).is_some()).unwrap_or_else(|| lines.code(&[])),
+            );
+        }
+        self.is_choosing.set(true);
+    }
+
+    pub(super) fn was_revealed(self) -> bool {
+        self.progress.answer(self.scene, BUILD_STEP).is_some()
+    }
+
+    /// Whether seeing the solution would cost the learner the credit for this part.
+    pub(super) fn is_at_stake(self) -> bool {
+        let is_built = Standing::of(self.part, self.store, self.progress) == Standing::Built;
+        !(is_built || self.was_revealed() || self.progress.is_solved(self.scene, BUILD_STEP))
+    }
+
+    /// Whether a pass of the code in the editor would be the learner's own.
+    pub(super) fn counts(self) -> bool {
+        !self.was_revealed() && !is_solution(&self.source.read())
+    }
+
+    pub(super) fn reveal(self) {
+        if untrack(|| self.is_at_stake()) {
+            self.progress.set_answer(self.scene, BUILD_STEP.to_owned(), Answer::Shown);
+        }
+        let code = self.text.read_value().solution.code.clone();
+        self.store.update(self.part, |saved| saved.pass(code.clone()));
+        self.is_choosing.set(false);
+        self.open(code);
     }
 
     /// Saves an edit at once, and runs it when the typing pauses.
@@ -188,14 +234,16 @@ impl Workshop {
     fn conclude(self, mut verdict: Verdict) {
         match &mut verdict {
             Verdict::Refuted(refutation) => {
-                self.is_editing.set(false);
+                self.is_editing.set(matches_media(PHONE));
                 self.replay(refutation);
                 look_at(".workshop-actions", ".workshop-actions");
             }
             Verdict::Passed(_) => {
-                self.store.update(self.part, |saved| saved.pass(self.source.get_untracked(), |it| self.is_start(it)));
-                self.progress.solve(self.scene, BUILD_STEP);
-                exercise::report(ExerciseResult::Part { function: self.part.name().to_owned() });
+                self.store.update(self.part, |saved| saved.pass(self.source.get_untracked()));
+                if untrack(|| self.counts()) {
+                    self.progress.solve(self.scene, BUILD_STEP);
+                    exercise::report(ExerciseResult::Part { function: self.part.name().to_owned() });
+                }
                 self.show_demo(false);
                 look_at(".workshop-actions", ".workshop .workshop-pass");
             }

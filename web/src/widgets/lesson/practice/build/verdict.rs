@@ -13,18 +13,19 @@ use super::state::Workshop;
 use super::words;
 use crate::drawing::sentence::with_code;
 use crate::platform::links::{Frame, href};
-use crate::platform::parts;
+use crate::platform::parts::{self, Standing, is_solution};
 use crate::platform::route::Route;
 use crate::playback::player::Moment;
 use crate::widgets::code_editor::{CodeBlock, Language};
 use crate::widgets::lesson::prose::spans;
+use crate::widgets::scroll::look_at;
 
 /// Its paragraphs are announced whenever the run stops.
 pub(super) fn above_stage(shop: Workshop, is_wide: bool) -> Option<AnyView> {
     let body = match shop.verdict.get().as_deref() {
         Some(Verdict::Refuted(refutation)) if shop.is_on_stage() => counterexample(shop, refutation),
         Some(Verdict::Passed(pass)) if is_wide => report(shop, pass),
-        Some(Verdict::Passed(pass)) => view! { <p class="unseen">{headline(pass)}</p> }.into_any(),
+        Some(Verdict::Passed(pass)) => view! { <p class="unseen">{headline(shop, pass)}</p> }.into_any(),
         Some(Verdict::CannotRun(failure)) => view! {
             <p class="outcome-first broken">{words::CANNOT_RUN}</p>
             <p class="outcome-more">{with_code(&failure.error.message)}</p>
@@ -40,7 +41,8 @@ pub(super) fn above_stage(shop: Workshop, is_wide: bool) -> Option<AnyView> {
 pub(super) fn under_editor(shop: Workshop, is_wide: bool) -> Option<AnyView> {
     let verdict = shop.verdict.get()?;
     let text = shop.text.read_value();
-    let start = text.starts.iter().find(|start| start.code == *shop.source.read() && !start.why.is_empty());
+    let mut starts = text.starts.iter().chain([&text.solution]);
+    let start = starts.find(|start| start.code == *shop.source.read() && !start.why.is_empty());
     let why =
         start.filter(|_| shop.is_current()).map(|start| view! { <p class="workshop-why">{spans(&start.why)}</p> });
     let report = match &*verdict {
@@ -70,7 +72,8 @@ fn latest_call(shop: Workshop) -> AnyView {
                 </div>
             }
         });
-        Some(view! { <div>{if shop.is_current() { words::RUNNING } else { words::RUNNING_EARLIER }}</div> {card} })
+        let running = if is_solution(&shop.source.read()) { words::RUNNING_SOLUTION } else { words::RUNNING };
+        Some(view! { <div>{if shop.is_current() { running } else { words::RUNNING_EARLIER }}</div> {card} })
     };
     view! { {move || shown()} }.into_any()
 }
@@ -107,6 +110,13 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
         Ordering::Equal => words::at_decision(wait_ms),
         Ordering::Greater => words::AFTERWARDS.to_owned(),
     };
+    let fold = move |_| {
+        if shop.is_editing.get_untracked() {
+            shop.play(start, stop);
+        }
+        shop.is_editing.update(|is_editing| *is_editing = !*is_editing);
+        look_at(".workshop-actions", ".workshop-actions");
+    };
     view! {
         <p class="outcome-first broken">
             <span class="workshop-ending">{words::ENDING}</span> {with_code(&refutation.harm)}
@@ -115,6 +125,9 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
         <div class="workshop-steps">
             {button}
             <button class="button-plain" type="button" on:click=replay>{words::REPLAY}</button>
+            <button class="button workshop-fold" type="button" on:click=fold>
+                {move || if shop.is_editing.try_get() == Some(true) { words::UNFOLD } else { words::FOLD }}
+            </button>
             <p class="note">{move || note()}</p>
         </div>
     }
@@ -137,8 +150,12 @@ fn comparison(shop: Workshop, call: &Decision) -> AnyView {
     .into_any()
 }
 
-fn headline(pass: &Pass) -> &'static str {
-    if pass.warnings.is_empty() { words::PASSED } else { words::PASSED_WITH_WARNING }
+fn headline(shop: Workshop, pass: &Pass) -> &'static str {
+    match (untrack(|| shop.counts()), pass.warnings.is_empty()) {
+        (false, _) => words::SOLUTION_PASSED,
+        (true, true) => words::PASSED,
+        (true, false) => words::PASSED_WITH_WARNING,
+    }
 }
 
 fn report(shop: Workshop, pass: &Pass) -> AnyView {
@@ -155,15 +172,17 @@ fn report(shop: Workshop, pass: &Pass) -> AnyView {
     let listing = |caption: &'static str, code: String| {
         view! { <figure><figcaption>{caption}</figcaption><CodeBlock code language=Language::Rhai/></figure> }
     };
+    let source = shop.source.get_untracked();
+    let caption = if is_solution(&source) { words::SOLUTION } else { words::YOUR_CODE };
     let tried = pass.tried.iter().map(|sentence| view! { <li><span>{with_code(sentence)}</span></li> }).collect_view();
     let warning = |text: &String| view! { <p class="workshop-why"><b>{words::WARNING}</b> {with_code(text)}</p> };
     view! {
         <div class="workshop-pass">
-            <p class="outcome-first kept">{headline(pass)}</p>
+            <p class="outcome-first kept">{headline(shop, pass)}</p>
             {pass.warnings.iter().map(warning).collect_view()}
             {use_context::<Frame>().is_none().then(|| collection(shop))}
             <div class="workshop-listings">
-                {listing(words::YOUR_CODE, shop.source.get_untracked())}
+                {listing(caption, source)}
                 {listing(words::KAFKAS_RULE, description.reference.to_owned())}
             </div>
             {difference}
@@ -177,10 +196,16 @@ fn report(shop: Workshop, pass: &Pass) -> AnyView {
 
 /// The ten parts as a log, to which this one has just been added.
 fn collection(shop: Workshop) -> AnyView {
-    let parts = Part::ALL.map(|part| (part, shop.store.read(part).passed.is_some()));
-    let count = parts.iter().filter(|(_, is_passed)| *is_passed).count();
-    let cells = parts.map(|(part, is_passed)| {
-        view! { <span class:is-passed=is_passed class:is-new={part == shop.part}>{part.scene()}</span> }
+    let parts = Part::ALL.map(|part| (part, Standing::of(part, shop.store, shop.progress)));
+    let count = parts.iter().filter(|(_, standing)| *standing == Standing::Built).count();
+    let cells = parts.map(|(part, standing)| {
+        let class = match standing {
+            Standing::Built if part == shop.part => "is-passed is-new",
+            Standing::Built => "is-passed",
+            Standing::Revealed => "is-revealed",
+            Standing::ToBuild => "",
+        };
+        view! { <span class=class>{part.scene()}</span> }
     });
     view! {
         <div class="workshop-collection">

@@ -155,6 +155,10 @@ impl World {
                 let rack = self.brokers.get(&broker).and_then(|it| Some(("broker.rack".into(), it.rack?.to_string())));
                 configs.static_broker.extend(["node.id", "broker.id"].map(|name| (name.into(), node.to_string())));
                 configs.static_broker.extend(rack);
+                let advertised = self.brokers.get(&broker).and_then(|it| it.host.0.advertised);
+                configs
+                    .static_broker
+                    .extend(advertised.map(|it| ("advertised.listeners".into(), format!("PLAINTEXT://{it}"))));
                 let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).collect();
                 let dynamic = configs.brokers.get(&broker).into_iter().flatten().chain(&configs.broker_defaults);
                 all.extend(dynamic.map(|(name, _)| (name.as_str(), None)));

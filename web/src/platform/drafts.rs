@@ -8,7 +8,7 @@ const COUNT: &str = "lesson-drafts";
 const CURRENT: &str = "lesson-draft";
 
 #[derive(Clone, Copy)]
-pub(super) struct Drafts(pub Keep);
+pub(crate) struct Drafts(pub Keep);
 
 fn key(number: usize) -> String {
     format!("{CURRENT}.{number}")
@@ -16,21 +16,21 @@ fn key(number: usize) -> String {
 
 impl Drafts {
     /// Oldest first.
-    pub(super) fn all(self) -> Vec<(usize, Document)> {
+    pub(crate) fn all(self) -> Vec<(usize, Document)> {
         (1..=self.number(COUNT)).filter_map(|number| Some((number, self.get(number)?))).collect()
     }
 
-    pub(super) fn get(self, number: usize) -> Option<Document> {
+    pub(crate) fn get(self, number: usize) -> Option<Document> {
         self.0.read(&key(number)).filter(|text| !text.is_empty()).map(Document)
     }
 
     /// The draft that was edited last, preferably in this tab.
-    pub(super) fn current(self) -> Option<Document> {
+    pub(crate) fn current(self) -> Option<Document> {
         self.get(self.number(CURRENT)).or_else(|| Some(self.all().pop()?.1))
     }
 
     /// The number of an identical draft, or else an unused one.
-    pub(super) fn number_for(self, document: &Document) -> usize {
+    pub(crate) fn number_for(self, document: &Document) -> usize {
         let same = self.all().into_iter().find(|(_, other)| other.0.trim_end() == document.0.trim_end());
         let number = same.map_or(self.number(COUNT) + 1, |(number, _)| number);
         self.0.write(COUNT, &number.max(self.number(COUNT)).to_string());
@@ -38,7 +38,7 @@ impl Drafts {
     }
 
     /// An empty document deletes the draft.
-    pub(super) fn save(self, number: usize, document: &Document) {
+    pub(crate) fn save(self, number: usize, document: &Document) {
         self.0.write(&key(number), &document.0);
         self.0.write_own(CURRENT, &number.to_string());
     }

@@ -1,0 +1,93 @@
+// A drill from the alert to the debrief. The Rust tests play every drill's fixes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { button } from "../support/canvas.mjs";
+import { check, groupOf, solveDrill } from "../support/drills.mjs";
+import { call, labFrame, lastMessage, openEmbed, validStatements } from "../support/embed.mjs";
+import { enter, settled } from "../support/terminal.mjs";
+
+const lab = await useLab();
+const PAUSED = { reducedMotion: true, clock: "real" };
+
+for (const look of LOOKS) {
+  test(`a bad record is found in the logs and set aside with a setting at ${look.width}`, async () => {
+    const page = await lab.open("#/drills", { ...PAUSED, ...look });
+    await page.getByRole("link", { name: "Some invoices are late" }).click();
+    const group = await groupOf(page);
+    assert.doesNotMatch(await page.locator(".drill").textContent(), /bad record|record failed|dead.letter|NaN/i);
+
+    await button(page, "Logs").click();
+    await page.getByLabel("Filter").fill("EXCEPTION");
+    const lines = await page.locator(".drill-log > div").allInnerTexts();
+    assert.ok(lines.length > 3 && lines.every((line) => /ERROR .* at offset \d+; exiting$/.test(line)), `${lines}`);
+    await axeFindsNothing(page, "the logs");
+
+    await page.locator(`.cluster-button[data-entity="group ${group}"][tabindex="0"]`).press("Enter");
+    await page.getByLabel("dead.letter.topic").fill("rejected");
+    await button(page, "Restart with these settings").click();
+    await settled(page);
+    assert.match(await check(page), /^It is fixed\.[^]*What happened[^]*redeploy \w+ dead\.letter\.topic=rejected/);
+    await axeFindsNothing(page, "the debrief");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), look.width);
+
+    await page.getByRole("button", { name: "The lead-up begins." }).click();
+    await settled(page);
+    assert.equal(await page.locator(".drill-timeline .is-past").count(), 1);
+    await page.getByRole("link", { name: "All drills" }).click();
+    assert.match(await page.locator(".drills li:has(b)").innerText(), /^Some invoices are late\s*solved/);
+    await closeClean(page);
+  });
+}
+
+test("a shortcut is shown its cost, and neither the past nor the traffic can be changed", async () => {
+  const page = await lab.open("#/drills/late-invoices?seed=ada", PAUSED);
+  const group = await groupOf(page);
+  assert.match(await enter(page, `work ${group}-1 ms=0`), /can't change how long/);
+  const topic = await page.locator(".drill-alert code").last().innerText();
+  await enter(page, `kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic ${topic}`);
+  await page.reload();
+  await settled(page);
+  assert.match(await page.locator(".shell-log").innerText(), /can't change how long[^]*--delete/);
+  assert.match(await check(page), /^Not yet\.[^]*What it cost[^]*\d+ /);
+
+  await button(page, "Undo").click();
+  await page.locator(".track").press("Home");
+  await settled(page);
+  await enter(page, `scale ${group} 0`);
+  assert.match(await page.locator(".live-status").innerText(), /before the call/);
+  await page.locator(".track").press("End");
+  assert.match(await solveDrill(page), /^It is fixed\./);
+  await closeClean(page);
+});
+
+test("an embedded drill reports like a challenge, and a revealed answer doesn't count", async (t) => {
+  const html = '<kafka-lab scene="drills" beat="late-invoices" params="seed=3" only attempt></kafka-lab>';
+  const { page, frame } = await openEmbed(t, lab, html);
+  assert.equal((await lastMessage(page, "ready")).beats.length, 10);
+  await settled(frame);
+  for (let shown = 1; await button(frame, "Hint").isEnabled(); shown++) {
+    await button(frame, "Hint").click();
+    assert.equal(await frame.locator(".drill-hints details").count(), shown);
+  }
+  await button(frame, "Show the answer").click();
+  await lastMessage(page, "challenge", { shown: true, solved: false });
+  await button(frame, "Terminal 1").click();
+  assert.match(await solveDrill(frame), /doesn't count as solved/);
+  await lastMessage(page, "attempt", { score: 0, max: 1, complete: false });
+  assert.equal(await frame.getByRole("link", { name: "All drills" }).count(), 0);
+
+  await button(frame, "Take another call like this").click();
+  await solveDrill(frame);
+  await lastMessage(page, "challenge", { scene: "drills", beat: "late-invoices", solved: true, moves: 1 });
+  const { attempt } = await lastMessage(page, "attempt", { score: 1, passed: true });
+  await lastMessage(page, "completed", { restored: false });
+  assert.deepEqual(await validStatements(page),
+    ["passed", "completed"].map((verb) => `${verb} urn:kafka-lab:drills/challenge/late-invoices 1/1`));
+  await call(page, "restore", attempt);
+  await settled(await labFrame(page));
+  await lastMessage(page, "completed", { restored: true });
+  await closeClean(page);
+});

@@ -1,0 +1,66 @@
+//! The text around the drills. Each drill's own text is in its incident's file.
+
+pub(crate) const HEADING: &str = "Take the call";
+pub(crate) const LEAD: &str = "You get an alert, a running cluster and a terminal. Find out what is wrong, and fix it \
+    without losing data. Any fix that works will pass.";
+pub(crate) const SOLVED: &str = "solved";
+pub(crate) const INCIDENTS: &str = "To see a cause and its fix explained instead, browse the incidents.";
+
+pub(super) const ALERT: &str = "Alert";
+pub(super) const HINT: &str = "Hint";
+pub(super) const GIVE_UP: &str = "Show the answer";
+pub(super) const LAST_HINT: &str =
+    "That was the last hint. If you look at the answer, this call won't count as solved.";
+pub(super) const CHECK: &str = "It is fixed";
+pub(super) const RESTART: &str = "Start again";
+pub(super) const SHARE: &str = "This drill";
+pub(super) const CAPTION: &str = "Select a client to see its settings, or a broker to stop or start it.";
+pub(super) const BEFORE_THE_CALL: &str = "You are looking at the time before the call. Move the clock forward to act.";
+pub(super) const RESTORED: &str = "You are back where you left this call.";
+pub(super) const RESTARTED: &str = "The cluster is as it was when the call came.";
+
+pub(super) const LOGS: &str = "Logs";
+pub(super) const SOURCE: &str = "Process";
+pub(super) const EVERY_SOURCE: &str = "all processes";
+pub(super) const FILTER: &str = "Filter";
+pub(super) const ONLY_WARNINGS: &str = "warnings and errors";
+pub(super) const NO_LINES: &str = "No line matches.";
+pub(super) const ABRIDGED: &str = "The last 200 lines, abridged from Kafka's. Repeats within 10 s are left out.";
+
+pub(super) const APPLICATION: &str = "app: ";
+pub(super) const REDEPLOY: &str = "Restart with these settings";
+
+pub(super) const RESULT: &str = "Result";
+pub(super) const CANCEL: &str = "Cancel";
+pub(super) const PASSED: &str = "It is fixed.";
+pub(super) const FAILED: &str = "Not yet.";
+pub(super) const CARRY_ON: &str =
+    "The check ran on a copy of the cluster, so you can carry on. Undo takes back your last change.";
+pub(super) const NOT_COUNTED: &str =
+    "You have seen this call's answer, so it doesn't count as solved. Another call will.";
+pub(super) const COST: &str = "What it cost";
+pub(super) const CAUSE: &str = "What happened";
+pub(super) const REPLAY: &str = "Replay it";
+pub(super) const ONSET: &str = "The lead-up begins.";
+pub(super) const CALL: &str = "You get the call.";
+pub(super) const CONFIRMED: &str = "The check finds the cluster healthy.";
+pub(super) const FIXES: &str = "Ways to fix it";
+pub(super) const ANOTHER: &str = "Take another call like this";
+pub(super) const INCIDENT: &str = "The incident behind it";
+pub(super) const ALL: &str = "All drills";
+
+pub(super) fn check_status(is_passed: bool) -> &'static str {
+    if is_passed { "yes" } else { "no" }
+}
+
+pub(super) fn hint_number(number: usize, total: usize) -> String {
+    format!("Hint {number} of {total}")
+}
+
+pub(super) fn watching(ms: i64) -> String {
+    format!("Watching a copy of the cluster to see whether it recovers: {} s so far.", ms / 1_000)
+}
+
+pub(super) fn harm([lost, failed, duplicated]: [usize; 3]) -> String {
+    format!("so far: {lost} lost, {failed} failed, {duplicated} duplicated")
+}
