@@ -72,7 +72,8 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
         (it.partition, fetch)
     })?;
     let (names, isolation_level) = (keys(&partitions), isolation_level(request.isolation_level)?);
-    let request = api::FetchRequest { isolation_level, max_wait_ms, min_bytes, max_bytes, partitions };
+    let rack_id = Some(string(request.rack_id)).filter(|rack| !rack.is_empty());
+    let request = api::FetchRequest { isolation_level, rack_id, max_wait_ms, min_bytes, max_bytes, partitions };
     call(request, variant!(Fetch), move |results, _| {
         let topics = nest(zip(names, results), |partition_index, result| {
             let Ok(fetched) = result else {

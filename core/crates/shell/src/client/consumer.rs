@@ -258,6 +258,7 @@ impl<'a> Consumer<'a> {
         };
         FetchRequest {
             isolation_level: self.isolation_level(),
+            rack_id: None,
             max_wait_ms: config.int("fetch.max.wait.ms"),
             min_bytes: config.int("fetch.min.bytes"),
             max_bytes: config.int("fetch.max.bytes"),

@@ -4,6 +4,7 @@ mod config_def;
 mod filters;
 mod request;
 mod response;
+mod share;
 mod state;
 
 pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, is_dynamic, parse_config};
@@ -11,6 +12,7 @@ pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults};
 pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;
+pub use share::*;
 pub(crate) use state::{Awaited, ConfigMap, DynamicConfigs};
 pub use state::{ConfigUpdate, DelayedRequest};
 
@@ -134,6 +136,13 @@ admin_apis! {
     OffsetDelete(OffsetDeleteRequest) -> Vec<AdminResult<()>>;
     UpdateFeatures(UpdateFeaturesRequest) -> ();
     WriteTxnMarkers(WriteTxnMarkersRequest) -> ();
+    ShareGroupHeartbeat(ShareGroupHeartbeatRequest) -> super::MemberUpdate;
+    ShareGroupDescribe(ShareGroupDescribeRequest) -> Vec<AdminResult<GroupDescription>>;
+    ShareFetch(ShareFetchRequest) -> ShareResponse;
+    ShareAcknowledge(ShareAcknowledgeRequest) -> ShareResponse;
+    DescribeShareGroupOffsets(DescribeShareGroupOffsetsRequest) -> Vec<AdminResult<Vec<ShareOffset>>>;
+    AlterShareGroupOffsets(AlterShareGroupOffsetsRequest) -> Vec<AdminResult<super::Uuid>>;
+    DeleteShareGroupOffsets(DeleteShareGroupOffsetsRequest) -> Vec<AdminResult<super::Uuid>>;
 }
 
 impl AdminResponse {
@@ -149,7 +158,14 @@ impl AdminResponse {
             | Self::DeleteTopics(results)
             | Self::IncrementalAlterConfigs(results)
             | Self::OffsetDelete(results) => first(results),
-            Self::ConsumerGroupDescribe(results) | Self::DescribeGroups(results) => first(results),
+            Self::ConsumerGroupDescribe(results)
+            | Self::DescribeGroups(results)
+            | Self::ShareGroupDescribe(results) => first(results),
+            Self::AlterShareGroupOffsets(results) | Self::DeleteShareGroupOffsets(results) => first(results),
+            Self::DescribeShareGroupOffsets(results) => first(results),
+            Self::ShareFetch(it) | Self::ShareAcknowledge(it) => {
+                first(it.partitions.iter().flat_map(|it| [&it.acknowledge_result, &it.fetch_result]))
+            }
             Self::CreateTopics(results) => first(results),
             Self::DeleteRecords(results) => first(results),
             Self::DescribeConfigs(results) => first(results),

@@ -7,6 +7,8 @@ mod configs;
 mod groups;
 mod logs;
 mod partitions;
+mod share_groups;
+mod share_sessions;
 mod throttle;
 mod topic_config;
 mod topics;
@@ -106,7 +108,7 @@ impl World {
     fn read_at_broker(&self, broker: BrokerId, request: &AdminRequest) -> Option<AdminResponse> {
         use {AdminRequest as In, AdminResponse as Out};
         Some(match request {
-            In::ApiVersions(_) => Out::ApiVersions(self.features(broker)),
+            In::ApiVersions(_) => Out::ApiVersions(self.feature_levels(broker)),
             In::ConsumerGroupDescribe(it) => {
                 Out::ConsumerGroupDescribe(each(&it.groups, |name| self.describe_group(broker, name, false)))
             }
