@@ -132,7 +132,7 @@ pub enum FeatureRefusal {
 #[derive(Debug, PartialEq, Eq)]
 pub struct FeatureUpdate {
     pub event: Erased<FeatureEvent>,
-    pub(crate) state: Erased<FeatureState>,
+    pub state: Erased<FeatureState>,
     pub(crate) subjects: Vec<Subject>,
     pub(crate) is_bookkeeping: bool,
 }

@@ -270,6 +270,13 @@ pub struct ClientOptions {
 }
 
 impl ClientOptions {
+    /// How long a record with this key and value takes, if it is a slow one.
+    #[must_use]
+    pub fn slow_ms(&self, texts: [Option<&[u8]>; 2]) -> Option<u32> {
+        let (text, ms) = self.slow.as_ref()?;
+        texts.into_iter().flatten().any(|it| String::from_utf8_lossy(it).contains(text)).then_some(*ms)
+    }
+
     pub(crate) fn of(settings: &Settings) -> Self {
         let [rack, zone] = ["client.rack", "zone"].map(|name| settings.get(name).and_then(Rack::read));
         ClientOptions {

@@ -107,6 +107,10 @@ impl Activity {
         self.transfers.gap_ms = gap_ms;
     }
 
+    pub(crate) fn transfers(&self, now: Tick) -> Vec<super::Transfer> {
+        self.transfers.unfinished(now)
+    }
+
     pub(crate) fn trend(&self, client: Entity) -> Vec<i64> {
         self.trends.iter().find(|(entity, _)| *entity == client).map(|(_, trend)| trend.clone()).unwrap_or_default()
     }

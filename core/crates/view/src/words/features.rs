@@ -15,6 +15,7 @@ static INSTALLED: OnceLock<fn(&FeatureEvent) -> Sentence> = OnceLock::new();
 /// Links in the three features' handlers and sentences. A page calls it from code that is loaded late.
 #[doc(hidden)]
 pub fn install_features() {
+    crate::features::install();
     kafka_lab_sim::features::install();
     INSTALLED.get_or_init(|| sentence);
 }

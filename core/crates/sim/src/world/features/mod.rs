@@ -76,10 +76,7 @@ pub fn install() {
         commit: |acting, id| acting.commit_acknowledgements(id),
         close: |acting, id| acting.close_share_consumer(id),
         release_task: |acting, id| acting.release_task(id),
-        slow_ms: |world, id, texts| {
-            let (text, ms) = world.client_options(id.into())?.slow.as_ref()?;
-            texts.into_iter().flatten().any(|it| String::from_utf8_lossy(it).contains(text)).then_some(*ms)
-        },
+        slow_ms: |world, id, texts| world.client_options(id.into())?.slow_ms(texts),
     });
 }
 
