@@ -35,3 +35,4 @@ pub(crate) mod stage;
 pub(crate) mod stage_column;
 pub(crate) mod terminal;
 pub(crate) mod transport;
+pub(crate) mod lesson_close_up;

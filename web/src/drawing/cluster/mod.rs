@@ -13,6 +13,7 @@ mod turns;
 mod view;
 
 pub use kafka_lab::cluster::Entity;
+pub(crate) use layout::tone_class;
 pub use surface::Selection;
 pub(crate) use turns::{Turn, Turns};
 pub use view::ClusterView;
