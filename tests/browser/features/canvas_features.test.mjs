@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { assertLegible, attack, box, button, configure, openCanvas, readSetting, select, setting } from "../support/canvas.mjs";
+import {
+  assertLegible, attack, box, button, configure, openCanvas, readSetting, select, setting,
+} from "../support/canvas.mjs";
 
 const lab = await useLab();
 
