@@ -12,7 +12,7 @@ test("each starting point opens on its close-up, whose menus change the cluster"
   const page = await lab.open("#/sandbox?start=share-group", { reducedMotion: true, clock: "real" });
   const shows = (hasText) => page.locator(".close-up .stage-words", { hasText }).waitFor({ state: "attached" });
   async function choose(opener, item) {
-    await button(page, opener).press("Enter");
+    await button(page, opener).click();
     await button(page.locator(".live-popup[open]"), item).click();
   }
   async function skip() {

@@ -37,7 +37,8 @@ fn the_starting_points_stay_legible_from_an_empty_cluster_through_a_failover() {
         (Kind::Tiers, include_str!("../../../content/sandbox-tiered-storage.lab")),
         (Kind::Zones, include_str!("../../../content/sandbox-follower-reads.lab")),
     ] {
-        let script = script.replace("cluster", "cluster offsets.topic.num.partitions=1");
+        let script =
+            script.replace("cluster", "cluster offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1");
         let scenario = Scenario::parse(&format!("{script}wait 5s\ncrash 1\nwait 12s")).scenario;
         let mut live = LiveCluster::start(&scenario, None);
         for ms in (0..scenario.duration_ms()).step_by(1_300) {

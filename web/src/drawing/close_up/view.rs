@@ -12,7 +12,7 @@ use web_sys::{HtmlElement, MouseEvent};
 use super::drawing::Button;
 use super::fit;
 use super::surface::Surface;
-use crate::drawing::stage::element::number;
+use crate::drawing::cluster::place_button;
 use crate::drawing::stage::shape::{Bounds, Plane, rect};
 use crate::drawing::stage::svg_text;
 use crate::platform::animation::{use_animation_frames, wants_motion};
@@ -89,9 +89,12 @@ fn button(
     selected: Signal<Option<Target>>,
     on_select: Callback<(Target, Bounds)>,
 ) -> AnyView {
-    let px = move |side: fn(Bounds) -> f64| {
-        move || number(all.read().iter().find(|it| it.target == target).map_or(0.0, |it| side(it.bounds))) + "px"
-    };
+    let node = NodeRef::<leptos::html::Button>::new();
+    Effect::new(move |_| {
+        let bounds = all.read().iter().find(|it| it.target == target)?.bounds;
+        let element: HtmlElement = node.get()?.into();
+        place_button(&element, bounds).ok()
+    });
     let press = move |event: MouseEvent| {
         let element = event_target::<HtmlElement>(&event);
         let at = element.get_bounding_client_rect();
@@ -101,8 +104,7 @@ fn button(
     };
     view! {
         <button class="cluster-button" class:is-selected=move || selected.get() == Some(target) type="button"
-            aria-label=name on:click=press style:left=px(|it| it.x) style:top=px(|it| it.y)
-            style:width=px(|it| it.width) style:height=px(|it| it.height)></button>
+            aria-label=name on:click=press node_ref=node></button>
     }
     .into_any()
 }

@@ -1,6 +1,6 @@
 //! Draws zones as columns, with the routes between their machines and meters of what crosses a border.
 
-use kafka_lab::cluster::{HOP_MS, abbreviate};
+use kafka_lab::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
 use kafka_lab::ids::{Endpoint, Tick};
 use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
@@ -144,7 +144,12 @@ fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {
     let longest = meters.iter().map(|(_, bytes)| *bytes).fold(2 * zones.crossed.replication, u64::max);
     let max = (longest + 1_000) as i64;
     let title = label(0.0, 0.0, Zones::METERS_LABEL.into(), "").styled(TextStyle::SmallBold);
-    drawing.add(Shape::new("meters".into(), point(MARGIN + GAP, top), "").text(title));
+    let note = if width >= 540.0 { REPLAY_NOTE } else { "" };
+    drawing.add(
+        Shape::new("meters".into(), point(MARGIN + GAP, top), "")
+            .text(title)
+            .text(label(width, 0.0, note.into(), "quiet").right_aligned()),
+    );
     for (index, (name, bytes)) in meters.into_iter().enumerate() {
         let (class, style, height) = match (index, bytes) {
             (0, 0) => ("tone-good loud", TextStyle::Medium, 14.0),

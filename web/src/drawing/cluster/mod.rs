@@ -15,6 +15,7 @@ mod view;
 pub use kafka_lab::cluster::Entity;
 pub(crate) use layout::tone_class;
 pub use surface::Selection;
+pub(crate) use surface::place_button;
 pub(crate) use turns::{Turn, Turns};
 pub use view::ClusterView;
 

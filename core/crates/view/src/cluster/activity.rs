@@ -86,7 +86,8 @@ impl Activity {
         let source =
             Source { world, activity: self, records: summarizer, now, partitions: &world.partitions_of_users() };
         let mut clients = source.producers();
-        source.groups().iter_mut().for_each(|group| clients.append(&mut group.members));
+        let mut groups = if world.features().is_some() { source.state().groups } else { source.groups() };
+        groups.iter_mut().for_each(|group| clients.append(&mut group.members));
         self.extend_trends(clients);
     }
 

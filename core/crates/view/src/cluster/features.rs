@@ -121,8 +121,8 @@ fn annotate_share_member(world: &World, share: &ShareConsumer, member: &mut Clie
     }
     let held = || share.held.iter().filter(|(_, answer)| answer.is_none()).map(|(it, _)| it).chain(&share.buffer);
     let records = held().filter_map(|it| it.batch.batch.records.iter().find(|record| record.offset == it.offset));
-    let keys = records.take(RECORDS_MAX.into()).map(KeyHash::of).collect();
-    member.backlog = Backlog { records: held().count() as i64, keys, ..Backlog::default() };
+    member.backlog.keys = records.take(RECORDS_MAX.into()).map(KeyHash::of).collect();
+    member.backlog.records = held().count() as i64;
 }
 
 fn share_group(world: &World, id: GroupIndex, members: Vec<Client>) -> Group {

@@ -1,23 +1,17 @@
 //! What the close-ups, the cluster's picture and the menus make of share groups, tiered storage and follower reads.
 
-use std::sync::Arc;
-
 use expect_test::expect;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::close_up::{CloseUp, Kind};
 use kafka_lab_view::cluster::ClusterFrame;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::menu::{Target, menu, parse_lines};
 
-const QUEUE: &str = include_str!("../../../../../web/content/sandbox-share-group.lab");
-const TIERS: &str = include_str!("../../../../../web/content/sandbox-tiered-storage.lab");
-const ZONES: &str = include_str!("../../../../../web/content/sandbox-follower-reads.lab");
+use super::play;
 
-/// A small offsets topic makes it quicker.
-fn play(script: &str) -> Arc<Run> {
-    super::play(&script.replace("cluster", "cluster offsets.topic.num.partitions=1"))
-}
+const QUEUE: &str = include_str!("scripts/summary/steady-share-group.lab");
+const TIERS: &str = include_str!("scripts/summary/steady-tiered-storage.lab");
+const ZONES: &str = include_str!("scripts/summary/steady-follower-reads.lab");
 
 fn close_up(kind: Kind, script: &str) -> String {
     let run = play(script);
@@ -65,7 +59,8 @@ fn a_slow_job_stays_in_view_while_a_share_group_moves_on() {
 
 #[test]
 fn a_slow_job_holds_up_a_consumer_group() {
-    let script = "version 4\ncluster brokers=3\ntopic jobs\nwait 200\nproducer p1\n\
+    let script = "version 4\ncluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1\n\
+        topic jobs\nwait 200\nproducer p1\n\
         consumer c1 group.id=g1 work.ms=100 slow.on=slow slow.ms=20s\n\
         consumer c2 group.id=g1 slow.on=slow slow.ms=20s\n\
         wait 8s\nsend p1 value=a\nsend p1 value=slow\nsend p1 value=b\nwait 5s";
