@@ -119,6 +119,7 @@ impl Sweep {
             it.with_group_id(Some(group()))
                 .with_member_id(Some(member()))
                 .with_max_records(1)
+                .with_max_wait_ms(5_000)
                 .with_topics(topics.clone())
         });
         let accept = one(|it: AcknowledgementBatch| it.with_acknowledge_types(vec![1]));

@@ -1,6 +1,6 @@
 //! The requests of a share group's members.
 //!
-//! Responses never name a new leader, which would need its address and rack too. A client asks for metadata instead.
+//! Responses never name a new leader, so a client asks for metadata.
 
 use super::fields::{code, id_of, reason, string, text};
 use super::lists::{flatten, flatten_indexes, map, nest, nest_indexes};

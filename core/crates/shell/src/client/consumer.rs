@@ -236,6 +236,14 @@ impl<'a> Consumer<'a> {
                     Ok(fetched) if !self.deliver(name, fetched, handler).await => return Ok(()),
                     Ok(_) => {}
                     Err(it) if it.error == Errors::OffsetOutOfRange => self.seek(name, Position::UNKNOWN),
+                    // The remote store is down or too slow.
+                    Err(it) if it.error == Errors::UnknownServerError && failed_attempts == 0 => {
+                        let offset = from.offset.unwrap_or(Offset::ZERO);
+                        let message =
+                            format!("Unknown server error while fetching offset {offset} for topic-partition {name}");
+                        self.client.log("WARN", "clients.consumer.internals.FetchCollector", &message);
+                        has_failed = true;
+                    }
                     Err(_) => has_failed = true,
                 }
             }

@@ -129,6 +129,7 @@ requests! {
     DescribeTransactions = 65, 0..=0;
     ListTransactions = 66, 0..=2;
     ConsumerGroupDescribe = 69, 0..=1;
+    ListConfigResources = 74, 1..=1;
     DescribeTopicPartitions = 75, 0..=0;
     ShareGroupHeartbeat = 76, 1..=1;
     ShareGroupDescribe = 77, 1..=1;

@@ -7,8 +7,10 @@ mod response;
 mod share;
 mod state;
 
-pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, is_dynamic, parse_config};
-pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults};
+pub use config_def::{
+    FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, group_config_names, is_dynamic, parse_config,
+};
+pub(crate) use config_def::{GROUP_CONFIGS, TOPIC_DEFAULTS, config_defaults, parse_value};
 pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;
@@ -130,6 +132,7 @@ admin_apis! {
     DescribeTransactions(DescribeTransactionsRequest) -> Vec<AdminResult<TransactionDescription>>;
     ElectLeaders(ElectLeadersRequest) -> Vec<(PartitionName, AdminResult<()>)>;
     IncrementalAlterConfigs(IncrementalAlterConfigsRequest) -> Vec<AdminResult<()>>;
+    ListConfigResources(ListConfigResourcesRequest) -> Vec<ConfigResource>;
     ListGroups(ListGroupsRequest) -> Vec<GroupListing>;
     ListPartitionReassignments(ListPartitionReassignmentsRequest) -> Vec<(PartitionName, Reassignment)>;
     ListTransactions(ListTransactionsRequest) -> Vec<TransactionDescription>;

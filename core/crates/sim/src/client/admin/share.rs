@@ -1,7 +1,7 @@
 //! The requests of share groups (KIP-932). Members send theirs like admin requests, and name topics by id.
 
 use super::{AdminResult, PartitionName};
-use crate::client::{Batch, NodeId, TopicPartition, Uuid};
+use crate::client::{Batch, TopicPartition, Uuid};
 use crate::features::AcquireMode;
 use crate::ids::{LeaderEpoch, Offset};
 
@@ -58,8 +58,6 @@ pub struct SharePartitionData {
     pub partition: TopicPartition,
     pub fetch_result: AdminResult<()>,
     pub acknowledge_result: AdminResult<()>,
-    /// Set if another broker leads.
-    pub current_leader: Option<(NodeId, LeaderEpoch)>,
     pub batches: Vec<Batch>,
     pub acquired: Vec<AcquiredRecords>,
 }

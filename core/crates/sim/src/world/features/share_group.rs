@@ -42,7 +42,7 @@ impl World {
     /// The group in its next epoch, with a new target for each member.
     fn rebalanced(&self, mut group: ShareGroup) -> ShareGroup {
         let subscriptions: Vec<_> = group.members.iter().map(|member| member.topics.clone()).collect();
-        group.epoch += 1;
+        let initialized = group.partitions.len();
         group.topic_sizes.clear();
         for (index, member) in group.members.iter_mut().enumerate() {
             member.target.clear();
@@ -59,6 +59,8 @@ impl World {
         }
         group.partitions.sort_unstable();
         group.partitions.dedup();
+        // Kafka starts at 1, and takes another epoch to assign partitions whose state it first has to create.
+        group.epoch = group.epoch.max(1) + 1 + i32::from(group.partitions.len() > initialized);
         group
     }
 

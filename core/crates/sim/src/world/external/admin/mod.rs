@@ -4,6 +4,7 @@
 mod alter_configs;
 mod cluster;
 mod configs;
+mod group_config;
 mod groups;
 mod logs;
 mod partitions;
@@ -127,6 +128,7 @@ impl World {
             In::DescribeTransactions(it) => {
                 Out::DescribeTransactions(each(&it.transactional_ids, |id| self.describe_transaction(broker, id)))
             }
+            In::ListConfigResources(_) => Out::ListConfigResources(self.list_config_resources(broker)),
             In::ListGroups(_) => Out::ListGroups(self.list_groups(broker)),
             In::ListTransactions(_) => Out::ListTransactions(self.list_transactions(broker)),
             _ => return None,

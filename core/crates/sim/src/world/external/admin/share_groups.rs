@@ -65,7 +65,7 @@ impl World {
             subscribed_topics: member.topics.clone(),
             ..MemberDescription::default()
         });
-        let topics = group.partitions.iter().filter(|id| id.index == 0);
+        let topics = group.partitions.chunk_by(|one, next| one.topic == next.topic).map(|all| &all[0]);
         Ok(GroupDescription {
             listing: listing(name, group),
             assignor: "simple".into(),

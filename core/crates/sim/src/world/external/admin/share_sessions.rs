@@ -42,7 +42,6 @@ fn entry<'a>(results: &'a mut Vec<SharePartitionData>, name: &TopicPartition) ->
             partition: name.clone(),
             fetch_result: Ok(()),
             acknowledge_result: Ok(()),
-            current_leader: None,
             batches: Vec::new(),
             acquired: Vec::new(),
         });
@@ -82,12 +81,7 @@ impl World {
         Ok(self.can_share(key, id).map(|()| id)?)
     }
 
-    fn share_response(&self, key: &SessionKey, mut partitions: Vec<SharePartitionData>) -> ShareResponse {
-        for data in &mut partitions {
-            let Ok((_, known)) = self.metadata_cache(key.broker).partition(&data.partition) else { continue };
-            let leader = known.partition.leader.filter(|leader| *leader != key.broker);
-            data.current_leader = leader.map(|leader| (self.node_id(leader), known.partition.leader_epoch));
-        }
+    fn share_response(&self, key: &SessionKey, partitions: Vec<SharePartitionData>) -> ShareResponse {
         let acquisition_lock_timeout_ms = self.share_config(&key.group).limits.lock_duration_ms.cast_signed();
         ShareResponse { acquisition_lock_timeout_ms, partitions }
     }
