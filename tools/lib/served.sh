@@ -45,8 +45,10 @@ served_streams() {
 }
 
 served_transcripts() {
+  # share-options needs a record limit, which the served version of ShareFetch lacks.
+  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v share-options)
   record_transcripts "$program"
   LAB_SERVED=1 compare_transcripts
-  save_result "Kafka 4.3.1's command-line tools" "$(cat "$work"/*.txt | grep -c '^\$ .*kafka-') commands printed the \
+  save_result "Kafka 4.3.1's command-line tools" "$(cat "${more[@]}" | grep -c '^\$ .*kafka-') commands printed the \
 same as on a real cluster, apart from ids, times, addresses, a share group's lag and the level of streams.version."
 }

@@ -3,6 +3,7 @@
 use super::{Console, fixture};
 use kafka_lab_shell::DEFAULT_CLUSTER;
 use regex_lite::{Captures, Regex};
+use std::sync::LazyLock;
 
 /// What differs between two runs of Kafka itself, the help, and the differences that `docs/shell.md` lists.
 const MASKS: &[(&str, &str)] = &[
@@ -26,16 +27,19 @@ const MASKS: &[(&str, &str)] = &[
     (r"(streams.version .*FinalizedVersionLevel:) \d", "$1"),
 ];
 
-/// The version of `DescribeShareGroupOffsets` that is served over TCP has no lag.
-const SHARE_LAG: (&str, &str) = (r"(?m) \d+$", " -");
+fn regex(pattern: &str) -> Regex {
+    Regex::new(pattern).expect("a pattern")
+}
 
 fn normalize(output: &str) -> String {
-    let regex = |pattern| Regex::new(pattern).expect("a pattern");
-    let has_no_lag = std::env::var_os("LAB_SERVED").is_some() && output.contains("START-OFFSET");
-    let masked = MASKS
-        .iter()
-        .chain(has_no_lag.then_some(&SHARE_LAG))
-        .fold(output.to_owned(), |text, (pattern, mask)| regex(pattern).replace_all(&text, *mask).into_owned());
+    static COMPILED: LazyLock<Vec<(Regex, &str)>> =
+        LazyLock::new(|| MASKS.iter().map(|(pattern, mask)| (regex(pattern), *mask)).collect());
+    let mut masked =
+        COMPILED.iter().fold(output.to_owned(), |text, (pattern, mask)| pattern.replace_all(&text, *mask).into_owned());
+    // The version of `DescribeShareGroupOffsets` that is served over TCP has no lag.
+    if std::env::var_os("LAB_SERVED").is_some() && output.contains("START-OFFSET") {
+        masked = regex(r"(?m) \d+$").replace_all(&masked, " -").into_owned();
+    }
     let sorted = regex(r"Isr: ([\d,]+)").replace_all(&masked, |found: &Captures| {
         format!("Isr: {:?}", std::collections::BTreeSet::from_iter(found[1].split(',')))
     });
@@ -83,7 +87,7 @@ macro_rules! transcripts {
 
 transcripts! {
     cluster_tools console_options consumer_groups failover_and_reassignment live_groups mistakes produce_and_consume
-    share_groups tiered_storage topic_options topics_and_configs
+    share_groups share_options tiered_storage topic_options topics_and_configs
 }
 
 #[test]

@@ -121,7 +121,11 @@ record ServedClients(LabServer lab) {
             worker.subscribe(List.of(ORDERS.topic()));
             expect(Map.of(0, 1, 1, 1, 2, 1), deliveryCounts(worker));
             expect(Map.of(1, 2), deliveryCounts(worker));
-            stop(1);
+            lab.command("reassign 2,3 partition=" + ORDERS);
+            Await.until(() -> {
+                var topic = admin.describeTopics(List.of(ORDERS.topic())).allTopicNames().get().get(ORDERS.topic());
+                Await.require(topic.partitions().get(0).leader().id() == 2, "broker 2 leads");
+            });
             expect(Map.of(1, 3), deliveryCounts(worker));
         }
     }

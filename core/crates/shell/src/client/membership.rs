@@ -48,12 +48,29 @@ impl Consumer<'_> {
                     Errors::GroupIdNotFound if self.identity().generation_or_epoch > 0 => {
                         self.lose_partitions(error.error)
                     }
-                    _ => return Err(Exception::of(error)),
+                    _ => return Err(self.fail(error)),
                 }
                 self.client.host.sleep(1).await;
             }
         };
         race(membership, auto_commit).await
+    }
+
+    fn fail(&self, error: ApiError) -> Exception {
+        let MemberIdentity { group_id, member_id, generation_or_epoch: epoch, .. } = self.identity();
+        match (error.error, self.is_classic()) {
+            (Errors::InconsistentGroupProtocol | Errors::InvalidSessionTimeout | Errors::InvalidGroupId, true) => {
+                let message = format!("JoinGroup failed due to fatal error: {}", Exception::of(error.error).message);
+                self.client.log("ERROR", "clients.consumer.internals.ConsumerCoordinator", &message);
+                Exception::of(error)
+            }
+            // The engine's message can't name the group.
+            (Errors::GroupIdNotFound, false) => {
+                let error = error.error.because(format!("Group {group_id} is not a consumer group."));
+                self.client.fail_heartbeat("Consumer", &member_id, epoch, error)
+            }
+            _ => Exception::of(error),
+        }
     }
 
     fn lose_partitions(&self, error: Errors) {

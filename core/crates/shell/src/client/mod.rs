@@ -14,6 +14,7 @@ use crate::host::Host;
 use crate::process::Process;
 use config::Config;
 use kafka_lab_model::files::Uuid;
+use kafka_lab_sim::client::admin::AdminError;
 use kafka_lab_sim::client::{
     ApiResult, ConnectionError, ConnectionId, CoordinatorType, Errors, FindCoordinatorRequest, MetadataRequest, NodeId,
     Output, Request, RequestHeader, Response, TopicMetadata, TopicRef,
@@ -274,6 +275,21 @@ impl<'a> Client<'a> {
             self.back_off(failed_attempts).await;
             failed_attempts += 1;
         }
+    }
+
+    /// Logs an error that ends a membership. `kind` is `Consumer` or `Share`.
+    fn fail_heartbeat(&self, kind: &str, member_id: &str, epoch: i32, error: AdminError) -> Exception {
+        use Errors::*;
+        let is_expected = matches!(error.error, InvalidRequest | GroupMaxSizeReached | UnsupportedAssignor);
+        let cause = format!("{}{}", if is_expected { "" } else { "unexpected error " }, error.error.name());
+        let exception = Exception::of(error);
+        for (manager, message) in [
+            ("HeartbeatRequest", format!("{kind}GroupHeartbeatRequest failed due to {cause}: {}", exception.message)),
+            ("Membership", format!("Member {member_id} with epoch {epoch} transitioned to fatal state")),
+        ] {
+            self.log("ERROR", &format!("clients.consumer.internals.{kind}{manager}Manager"), &message);
+        }
+        exception
     }
 
     fn new_member_id(&self) -> String {

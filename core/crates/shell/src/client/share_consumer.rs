@@ -178,22 +178,11 @@ impl<'a> ShareConsumer<'a> {
                     self.assignment.take();
                     self.client.back_off(0).await;
                 }
-                Err(error) => return Err(self.fail(error)),
+                Err(error) => {
+                    return Err(self.client.fail_heartbeat("Share", &self.member_id, self.member_epoch.get(), error));
+                }
             }
         }
-    }
-
-    fn fail(&self, error: AdminError) -> Exception {
-        let is_expected = matches!(error.error, Errors::InvalidRequest | Errors::GroupMaxSizeReached);
-        let cause = format!("{}{}", if is_expected { "" } else { "unexpected error " }, error.error.name());
-        let (exception, epoch) = (Exception::of(error), self.member_epoch.take());
-        for (manager, message) in [
-            ("HeartbeatRequest", format!("ShareGroupHeartbeatRequest failed due to {cause}: {}", exception.message)),
-            ("Membership", format!("Member {} with epoch {epoch} transitioned to fatal state", self.member_id)),
-        ] {
-            self.client.log("ERROR", &format!("clients.consumer.internals.Share{manager}Manager"), &message);
-        }
-        exception
     }
 
     fn partitions_on(&self, node: NodeId) -> Vec<TopicPartition> {

@@ -13,6 +13,8 @@ pub type GroupName = Arc<str>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ShareGroup {
     pub epoch: i32,
+    /// Its epoch at the last heartbeat, which is when Kafka computes an assignment.
+    pub(crate) assignment_epoch: i32,
     /// In the order in which they joined.
     pub members: Vec<ShareMember>,
     /// Every partition that was ever assigned, unless its offsets have been deleted.
@@ -86,6 +88,8 @@ pub(crate) struct WaitingShareFetch {
     pub since: Tick,
     pub until: Tick,
     pub size: FetchSize,
+    /// What this request has released. Its first attempt passes over them.
+    pub released: Vec<(PartitionId, Vec<Offset>)>,
     pub partitions: Vec<(crate::client::TopicPartition, PartitionId)>,
     /// The acknowledgements' results, and the partitions that failed at once.
     pub results: Vec<crate::client::admin::SharePartitionData>,

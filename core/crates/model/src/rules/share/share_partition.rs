@@ -109,6 +109,8 @@ pub struct Acquisition<'a> {
     pub batches: &'a [Range<Offset>],
     /// The offsets in them that an application would see, in ascending order.
     pub visible: &'a [Offset],
+    /// What the same request has released, in ascending order. It can't be acquired until that is saved.
+    pub unsaved: &'a [Offset],
     pub now: Tick,
 }
 
@@ -224,6 +226,7 @@ impl SharePartition {
             let batch = known.unwrap_or_else(|| self.admit(next..end, remaining, fetch.batches));
             let available = self.records.range(next..batch.end.min(end));
             let available = available.filter(|(_, record)| record.state == RecordState::Available);
+            let available = available.filter(|(offset, _)| fetch.unsaved.binary_search(offset).is_err());
             let (offsets, counts): (Vec<Offset>, Vec<u16>) = available.map(|(at, it)| (*at, it.delivery_count)).unzip();
             let throttled = throttle(&counts, each(batch.clone()).count(), limits.delivery_count_limit);
             if throttled.is_none() || chosen.is_empty() {

@@ -53,6 +53,12 @@ pub(super) async fn check_online(admin: &Admin<'_>, partitions: &[PartitionName]
     Ok(())
 }
 
+pub(super) fn check_altered<'a>(failures: impl Iterator<Item = (&'a PartitionName, Errors)>) -> Outcome {
+    let (names, errors): (Vec<_>, Vec<_>) = failures.unzip();
+    let message = format!("Failed altering group offsets for the following partitions: [{}]", join(names, ", "));
+    errors.first().map_or(Ok(()), |error| Err(Exception::with_message(*error, message).into()))
+}
+
 pub(super) fn parse_datetime(text: &str) -> Outcome<i64> {
     let problem = match datetime::parse(text) {
         Some(time) => return Ok(time.0),

@@ -155,6 +155,9 @@ impl Acting<'_> {
             FeatureEvent::Share(group.clone(), ShareEvent::Assigned { member, partitions })
         };
         self.emit_feature(event, |state| {
+            if let Some(group) = state.share_groups.get_mut(group) {
+                group.assignment_epoch = epoch;
+            }
             state.at_member(group, id, |member| {
                 if member.epoch != epoch {
                     (member.previous_epoch, member.epoch) = (member.epoch, epoch);

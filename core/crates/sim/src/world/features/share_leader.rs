@@ -261,7 +261,11 @@ impl Acting<'_> {
             let event = TierEvent::RemoteRead { broker, client: member.client, from, to, took_ms };
             self.emit_feature(FeatureEvent::Tier(event), |_| {});
         }
-        let fetch = Acquisition { member, mode: size.mode, max_records: size.max_records, batches, visible, now };
+        let waiting = self.world.feature_state().share_sessions.get(key).and_then(|it| it.waiting.as_ref());
+        let released = waiting.and_then(|it| it.released.iter().find(|(id, _)| *id == partition));
+        let unsaved = &released.map(|(_, offsets)| offsets.clone()).unwrap_or_default();
+        let fetch =
+            Acquisition { member, mode: size.mode, max_records: size.max_records, batches, visible, unsaved, now };
         let changes =
             self.change_window(group, ShareCause::Acquired(member.clone()), |it| it.acquire(fetch, config.limits));
         let records = changes.into_iter().filter(|(_, it)| it.lock().is_some()).filter_map(|(offset, it)| {

@@ -5,11 +5,13 @@ use crate::client::admin::{Admin, EARLIEST, LATEST, Route, non_member};
 use crate::failure::{Exception, Outcome, usage};
 use crate::process::Process;
 use crate::tools::Args;
-use crate::tools::groups::offsets::{check_online, named_partitions, parse_datetime, print_new_offsets, warn_empty};
+use crate::tools::groups::offsets::{
+    check_altered, check_online, named_partitions, parse_datetime, print_new_offsets, warn_empty,
+};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_model::settings::value::duration_ms;
 use kafka_lab_sim::client::admin::PartitionName;
-use kafka_lab_sim::client::{Errors, OffsetAndMetadata, OffsetCommitRequest};
+use kafka_lab_sim::client::{Errors, OffsetAndMetadata, OffsetCommitRequest, Response};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const SCENARIOS: [&str; 8] =
@@ -46,7 +48,10 @@ pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, group
             let commit =
                 |offset| OffsetAndMetadata { offset: Offset(offset), leader_epoch: None, metadata: String::new() };
             let offsets = plan.iter().map(|(name, offset)| (name.into(), commit(*offset))).collect();
-            admin.succeed(Route::Group(group), OffsetCommitRequest { member: non_member(group), offsets }).await?;
+            let request = OffsetCommitRequest { member: non_member(group), offsets };
+            if let (_, Response::OffsetCommit(results)) = admin.send(Route::Group(group), request).await? {
+                check_altered(plan.keys().zip(results).filter_map(|(name, it)| Some((name, it.err()?.error))))?;
+            }
         }
         rows.extend(plan.into_iter().map(|(name, offset)| (group.as_str(), name, offset)));
     }

@@ -2,13 +2,13 @@
 
 mod describe;
 
-use super::offsets::{check_online, named_partitions, parse_datetime, print_new_offsets, warn_empty};
+use super::offsets::{check_altered, check_online, named_partitions, parse_datetime, print_new_offsets, warn_empty};
 use super::{accepted, check_available, connect, delete_group, describe_problem, print_deletions};
 use crate::client::admin::{Admin, EARLIEST, LATEST, Route, only};
 use crate::failure::{Exception, Outcome, terse, usage};
 use crate::process::Process;
+use crate::tools::text::Table;
 use crate::tools::text::Width::{AtLeast, Fixed};
-use crate::tools::text::{Table, join};
 use crate::tools::{Args, Tool};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client::admin::*;
@@ -199,12 +199,7 @@ async fn reset(process: &Process, args: &Args, admin: &Admin<'_>) -> Outcome {
         let request = AlterShareGroupOffsetsRequest { group_id: group.to_owned(), offsets };
         let (_, response) = admin.send(Route::Group(group), request).await.map_err(Exception::of)?;
         let results = AlterShareGroupOffsetsRequest::read(&response).unwrap_or_else(|it| vec![Err(it); plan.len()]);
-        let failed: Vec<_> = plan.keys().zip(results).filter_map(|(name, it)| Some((name, it.err()?.error))).collect();
-        if let Some((_, error)) = failed.first() {
-            let names = join(failed.iter().map(|(name, _)| name), ", ");
-            let message = format!("Failed altering group offsets for the following partitions: [{names}]");
-            return Err(Exception::with_message(*error, message).into());
-        }
+        check_altered(plan.keys().zip(results).filter_map(|(name, it)| Some((name, it.err()?.error))))?;
     }
     process.print("\n");
     print_new_offsets(process, &Vec::from_iter(plan.into_iter().map(|(name, offset)| (group, name, offset))));

@@ -69,7 +69,7 @@ impl World {
         Ok(GroupDescription {
             listing: listing(name, group),
             assignor: "simple".into(),
-            epochs: Some((group.epoch, group.epoch)),
+            epochs: Some((group.epoch.max(1), group.assignment_epoch.max(1))),
             members,
             topic_ids: topics.map(|id| (self.names.resolve(id.topic), self.current_topic_id(*id))).collect(),
         })

@@ -81,6 +81,20 @@ impl World {
         Ok(self.can_share(key, id).map(|()| id)?)
     }
 
+    /// `None` if these acknowledgements release nothing.
+    fn released(
+        &self,
+        key: &SessionKey,
+        name: &TopicPartition,
+        batches: &[AcknowledgementBatch],
+    ) -> Option<(PartitionId, Vec<Offset>)> {
+        let id = self.shared_partition(key, name).ok()?;
+        let window = &self.share_progress(&key.group, id)?.window;
+        let all = by_offset(batches, window.start_offset()..window.end_offset())?.into_iter();
+        let offsets: Vec<_> = all.filter(|(_, kind)| *kind == AcknowledgeType::Release).map(|it| it.0).collect();
+        (!offsets.is_empty()).then_some((id, offsets))
+    }
+
     fn share_response(&self, key: &SessionKey, partitions: Vec<SharePartitionData>) -> ShareResponse {
         let acquisition_lock_timeout_ms = self.share_config(&key.group).limits.lock_duration_ms.cast_signed();
         ShareResponse { acquisition_lock_timeout_ms, partitions }
@@ -174,7 +188,9 @@ impl Acting<'_> {
         let waits = size.max_records > 0 && size.max_bytes > 0 && !partitions.is_empty();
         let since = self.world.tick;
         let until = since.plus_ms(if waits { request.max_wait_ms.into() } else { 0 });
-        session.waiting = Some(WaitingShareFetch { request: id, since, until, size, partitions, results });
+        let released =
+            request.session.partitions.iter().filter_map(|it| self.world.released(&key, &it.0, &it.1)).collect();
+        session.waiting = Some(WaitingShareFetch { request: id, since, until, size, released, partitions, results });
         self.store_share_session(&key, session);
         Ok(None)
     }
@@ -191,6 +207,10 @@ impl Acting<'_> {
             }
         }
         let all = self.share_fetch(key, &led, fetch.size, fetch.since);
+        if all.is_empty() && !fetch.released.is_empty() {
+            session.waiting = Some(WaitingShareFetch { released: Vec::new(), ..fetch });
+            return self.store_share_session(key, session);
+        }
         if all.is_empty() && led.len() == fetch.partitions.len() && self.world.tick < fetch.until {
             return;
         }
