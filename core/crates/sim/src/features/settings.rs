@@ -187,20 +187,6 @@ impl ShareConfig {
             session_timeout_ms: number("share.session.timeout.ms", 45_000),
         }
     }
-
-    /// In the order of [`GROUP_SETTINGS`].
-    pub(crate) fn values(self) -> [String; GROUP_SETTINGS.len()] {
-        [
-            self.offset_reset.to_string(),
-            self.limits.delivery_count_limit.to_string(),
-            self.heartbeat_interval_ms.to_string(),
-            if self.reads_committed { "read_committed" } else { "read_uncommitted" }.into(),
-            self.limits.max_record_locks.to_string(),
-            self.limits.lock_duration_ms.to_string(),
-            self.limits.allows_renewal.to_string(),
-            self.session_timeout_ms.to_string(),
-        ]
-    }
 }
 
 /// A tiered topic's settings. A limit of −2 is the same as the total one.

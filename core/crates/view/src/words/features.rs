@@ -135,7 +135,12 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
         }
         ShareEvent::AcknowledgementFailed { consumer: id, offsets, error } => consumer(*id)
             .say(format!(" fails to acknowledge {} ({})", offset_list(offsets), error.name()))
-            .say(if *error == Errors::NotLeaderOrFollower { ", because that broker no longer leads." } else { "." }),
+            .say(match error {
+                Errors::NotLeaderOrFollower | Errors::UnknownTopicOrPartition => {
+                    ", because the delivering broker has lost the partition."
+                }
+                _ => ".",
+            }),
         ShareEvent::OffsetAltered { to: Some(to) } => {
             plain(format!("an operator moves share group {group} to offset ")).span(offset(*to)).say(".")
         }

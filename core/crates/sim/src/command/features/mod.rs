@@ -12,6 +12,17 @@ use crate::features::{
 use crate::ids::{Offset, Rack};
 use std::fmt;
 
+const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
+
+/// A value that Kafka accepts but the lab can't act on. It is skipped like a setting that isn't simulated.
+pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
+    match name {
+        "client.rack" => Rack::read(value).is_none(),
+        BrokerFeatures::SELECTOR => value != BrokerFeatures::RACK_AWARE && !SELECTORS.contains(&value),
+        _ => false,
+    }
+}
+
 /// Returns `None` if the line belongs to another subject.
 pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<FeatureStatement>> {
     Ok(Some(match word {
@@ -21,10 +32,9 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
             topic: topic_of(rest)?,
             settings: settings(rest, SHARE_CONSUMER_SETTINGS)?,
         },
-        "share-group" => match (group_name(rest)?, settings(rest, GROUP_SETTINGS)?) {
-            (_, settings) if settings.is_empty() => return Err(rest.lacks("share.auto.offset.reset")),
-            (group, settings) => FeatureStatement::ShareGroup { group, settings },
-        },
+        "share-group" => {
+            FeatureStatement::ShareGroup { group: group_name(rest)?, settings: settings(rest, GROUP_SETTINGS)? }
+        }
         "acknowledge" => FeatureStatement::Acknowledge(Acknowledge {
             consumer: consumer(rest)?,
             kind: rest.word(&["accept", "release", "reject", "renew"], |word| {
@@ -86,11 +96,9 @@ impl Values {
 
 impl BrokerFeatures {
     pub(super) fn parse(rest: &mut Arguments) -> Read<Self> {
-        const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
-        let is_known = |class: &str| (class == Self::RACK_AWARE || SELECTORS.contains(&class)).then_some(());
         let mut features = BrokerFeatures {
             has_remote_storage: yes_or_no(rest, Self::REMOTE_STORAGE)? == Some(true),
-            is_rack_aware: rest.option(Self::SELECTOR, SELECTORS, is_known)?.is_some(),
+            is_rack_aware: rest.option(Self::SELECTOR, SELECTORS, |_| Some(()))?.is_some(),
             ..Self::default()
         };
         for (name, least, most, value) in features.numbers() {

@@ -81,6 +81,7 @@ impl World {
                 let name = self.names.resolve(id);
                 self.at_features(|state| state.at_consumer(id, |consumer| consumer.end_process(&name)));
             }
+            EventKind::Started { at: Endpoint::Consumer(id) } => self.at_features(|state| state.create_group_of(id)),
             EventKind::ConsumerAdded { consumer: id, .. } | EventKind::Consumer(id, ConsumerEvent::Created(_))
                 if self.share_consumer(id).is_some() =>
             {
@@ -103,8 +104,14 @@ impl World {
             FeatureEvent::Share(_, ShareEvent::ConsumerStarted { consumer, ref settings }) => {
                 self.create_consumer(partition, consumer, **settings);
                 self.client_metadata.remove(&consumer.into());
-                self.at_consumer(consumer, |it| it.handler.0 = None);
-                if settings.polls == Polls::InALoop {
+                // Only a share consumer's handler carries over, and not the one that merely ran its loop.
+                let is_successor = self.share_consumer(consumer).is_some_and(|it| it.starts > 1);
+                self.at_consumer(consumer, |it| {
+                    _ = it.handler.0.take_if(|it| !is_successor || it.settings == Arc::default())
+                });
+                if settings.polls == Polls::InALoop
+                    && self.consumers.get(&consumer).is_some_and(|it| it.handler().is_none())
+                {
                     self.configure_handler(consumer, &Arc::default());
                 }
             }

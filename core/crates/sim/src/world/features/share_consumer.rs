@@ -22,6 +22,13 @@ use std::sync::Arc;
 const NEEDS_EXPLICIT: &str = "needs `share.acknowledgement.mode=explicit` for that";
 
 impl FeatureState {
+    /// It may be new, or have been deleted while the consumer was down.
+    pub(super) fn create_group_of(&mut self, id: ConsumerIndex) {
+        if let Some(consumer) = self.share_consumers.get(&id).filter(|it| !self.share_groups.contains_key(&it.group)) {
+            self.share_groups.insert_mut(consumer.group.clone(), ShareGroup::default());
+        }
+    }
+
     pub(super) fn at_consumer(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut ShareConsumer)) {
         if let Some(consumer) = self.share_consumers.get_mut(&id) {
             change(consumer);
@@ -185,11 +192,10 @@ impl Acting<'_> {
         self.on(PartitionId { topic, index: 0 }, |acting| {
             acting.emit_share(&group, event, |state| {
                 state.share_consumers.insert_mut(id, consumer);
-                if !state.share_groups.contains_key(&group) {
-                    state.share_groups.insert_mut(group.clone(), ShareGroup::default());
-                }
+                state.create_group_of(id);
             });
         });
+        self.start_handler_producer(id);
         Ok(())
     }
 

@@ -281,9 +281,13 @@ impl Acting<'_> {
         key: &SessionKey,
         acknowledgements: &[(Offset, AcknowledgeType)],
     ) -> ApiResult<()> {
-        self.world.can_share(key, self.partition)?;
+        // Even a former leader only knows that it doesn't have the partition in memory.
+        self.view()
+            .loaded(&key.group)
+            .filter(|(leader, _)| *leader == key.broker)
+            .ok_or(Errors::UnknownTopicOrPartition)?;
         self.world.feature_state().share_sessions.get(key).ok_or(Errors::ShareSessionNotFound)?;
-        self.view().loaded(&key.group).ok_or(Errors::UnknownTopicOrPartition)?;
+
         let (limits, now, mut result) = (self.world.share_config(&key.group).limits, self.world.tick, Ok(()));
         self.change_window(&key.group, ShareCause::Acknowledged(key.member.clone()), |window| {
             let changes = window.acknowledge(&key.member, acknowledgements, limits, now);

@@ -114,7 +114,8 @@ impl Acting<'_> {
         for (name, batches) in &request.partitions {
             let data = entry(&mut results, name);
             if !batches.is_empty() {
-                let result = self.world.shared_partition(key, name).and_then(|id| {
+                let id = self.world.metadata_cache(key.broker).partition(name).map(|(id, _)| id);
+                let result = id.and_then(|id| {
                     let window = self.world.share_progress(&key.group, id).map(|it| &it.window);
                     let window = window.map(|it| it.start_offset()..it.end_offset()).unwrap_or_default();
                     let offsets = by_offset(batches, window).ok_or(Errors::InvalidRequest)?;
