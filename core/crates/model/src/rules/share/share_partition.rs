@@ -128,8 +128,8 @@ pub struct SharePartition {
     /// Invariant: consecutive offsets from `start_offset`.
     records: RedBlackTreeMapSync<Offset, InFlightRecord>,
     checkpoint: Option<Checkpoint>,
-    /// After a load that left gaps, the loaded offsets that no fetch has reached yet. The start offset stays out of them
-    /// until the window grows, even if they are finished.
+    /// After a load that left gaps, the loaded offsets that no fetch has reached yet. The start offset stays out of
+    /// them until the window grows, even if they are finished.
     unvisited: Option<Range<Offset>>,
     next_fetch_offset: Offset,
     next_expiry: Option<Tick>,

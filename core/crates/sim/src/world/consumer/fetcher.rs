@@ -37,7 +37,7 @@ impl World {
 }
 
 impl Acting<'_> {
-    /// Sends this partition's leader or read replica one request for all that it serves, unless one is already in flight.
+    /// Sends this partition's leader or read replica one request for all that it serves, unless one is in flight.
     pub(in crate::world) fn send_to_leader(&mut self, id: ConsumerIndex) {
         let target = match self.world.hooks() {
             Some(hooks) => (hooks.fetch_target)(self, id),

@@ -144,6 +144,9 @@ impl Acting<'_> {
         let view = self.world.partition(PartitionId { topic, index: 0 });
         let known = view.active_controller().map(|it| it.known).or(view.state.known.values().next());
         let known = known.filter(|it| it.partition.is_known());
+        if known.is_some() && matches!(command, Command::Topic { .. }) {
+            return self.carry_out(command);
+        }
         let log = change.of(known.map_or(self.world.topic.config.log_defaults, |it| it.log));
         let all = settings.over(self.world.feature_state().topic_settings.get(&topic));
         self.world.validate_tiering(topic, &all, log.unwrap_or_default())?;
