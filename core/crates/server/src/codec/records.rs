@@ -90,6 +90,7 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
                 log_start_offset: fetched.log_start_offset.0,
                 diverging_epoch: message!(EpochEndOffset { epoch, end_offset }),
                 aborted_transactions: (isolation_level == api::IsolationLevel::ReadCommitted).then_some(aborted),
+                preferred_read_replica: fetched.preferred_read_replica.unwrap_or(-1).into(),
                 records: Some(map(&fetched.batches, api::Batch::encode).concat().into()),
             })
         });

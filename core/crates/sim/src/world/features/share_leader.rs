@@ -261,7 +261,11 @@ impl Acting<'_> {
             let event = TierEvent::RemoteRead { broker, client: member.client, from, to, took_ms };
             self.emit_feature(FeatureEvent::Tier(event), |_| {});
         }
-        let fetch = Acquisition { member, mode: size.mode, max_records: size.max_records, batches, visible, now };
+        let waiting = self.world.feature_state().share_sessions.get(key).and_then(|it| it.waiting.as_ref());
+        let released = waiting.and_then(|it| it.released.iter().find(|(id, _)| *id == partition));
+        let unsaved = &released.map(|(_, offsets)| offsets.clone()).unwrap_or_default();
+        let fetch =
+            Acquisition { member, mode: size.mode, max_records: size.max_records, batches, visible, unsaved, now };
         let changes =
             self.change_window(group, ShareCause::Acquired(member.clone()), |it| it.acquire(fetch, config.limits));
         let records = changes.into_iter().filter(|(_, it)| it.lock().is_some()).filter_map(|(offset, it)| {
@@ -281,9 +285,13 @@ impl Acting<'_> {
         key: &SessionKey,
         acknowledgements: &[(Offset, AcknowledgeType)],
     ) -> ApiResult<()> {
-        self.world.can_share(key, self.partition)?;
+        // Even a former leader only knows that it doesn't have the partition in memory.
+        self.view()
+            .loaded(&key.group)
+            .filter(|(leader, _)| *leader == key.broker)
+            .ok_or(Errors::UnknownTopicOrPartition)?;
         self.world.feature_state().share_sessions.get(key).ok_or(Errors::ShareSessionNotFound)?;
-        self.view().loaded(&key.group).ok_or(Errors::UnknownTopicOrPartition)?;
+
         let (limits, now, mut result) = (self.world.share_config(&key.group).limits, self.world.tick, Ok(()));
         self.change_window(&key.group, ShareCause::Acknowledged(key.member.clone()), |window| {
             let changes = window.acknowledge(&key.member, acknowledgements, limits, now);

@@ -65,11 +65,11 @@ impl World {
             subscribed_topics: member.topics.clone(),
             ..MemberDescription::default()
         });
-        let topics = group.partitions.iter().filter(|id| id.index == 0);
+        let topics = group.partitions.chunk_by(|one, next| one.topic == next.topic).map(|all| &all[0]);
         Ok(GroupDescription {
             listing: listing(name, group),
             assignor: "simple".into(),
-            epochs: Some((group.epoch, group.epoch)),
+            epochs: Some((group.epoch.max(1), group.assignment_epoch.max(1))),
             members,
             topic_ids: topics.map(|id| (self.names.resolve(id.topic), self.current_topic_id(*id))).collect(),
         })

@@ -42,7 +42,6 @@ fn entry<'a>(results: &'a mut Vec<SharePartitionData>, name: &TopicPartition) ->
             partition: name.clone(),
             fetch_result: Ok(()),
             acknowledge_result: Ok(()),
-            current_leader: None,
             batches: Vec::new(),
             acquired: Vec::new(),
         });
@@ -82,12 +81,21 @@ impl World {
         Ok(self.can_share(key, id).map(|()| id)?)
     }
 
-    fn share_response(&self, key: &SessionKey, mut partitions: Vec<SharePartitionData>) -> ShareResponse {
-        for data in &mut partitions {
-            let Ok((_, known)) = self.metadata_cache(key.broker).partition(&data.partition) else { continue };
-            let leader = known.partition.leader.filter(|leader| *leader != key.broker);
-            data.current_leader = leader.map(|leader| (self.node_id(leader), known.partition.leader_epoch));
-        }
+    /// `None` if these acknowledgements release nothing.
+    fn released(
+        &self,
+        key: &SessionKey,
+        name: &TopicPartition,
+        batches: &[AcknowledgementBatch],
+    ) -> Option<(PartitionId, Vec<Offset>)> {
+        let id = self.shared_partition(key, name).ok()?;
+        let window = &self.share_progress(&key.group, id)?.window;
+        let all = by_offset(batches, window.start_offset()..window.end_offset())?.into_iter();
+        let offsets: Vec<_> = all.filter(|(_, kind)| *kind == AcknowledgeType::Release).map(|it| it.0).collect();
+        (!offsets.is_empty()).then_some((id, offsets))
+    }
+
+    fn share_response(&self, key: &SessionKey, partitions: Vec<SharePartitionData>) -> ShareResponse {
         let acquisition_lock_timeout_ms = self.share_config(&key.group).limits.lock_duration_ms.cast_signed();
         ShareResponse { acquisition_lock_timeout_ms, partitions }
     }
@@ -114,7 +122,8 @@ impl Acting<'_> {
         for (name, batches) in &request.partitions {
             let data = entry(&mut results, name);
             if !batches.is_empty() {
-                let result = self.world.shared_partition(key, name).and_then(|id| {
+                let id = self.world.metadata_cache(key.broker).partition(name).map(|(id, _)| id);
+                let result = id.and_then(|id| {
                     let window = self.world.share_progress(&key.group, id).map(|it| &it.window);
                     let window = window.map(|it| it.start_offset()..it.end_offset()).unwrap_or_default();
                     let offsets = by_offset(batches, window).ok_or(Errors::InvalidRequest)?;
@@ -180,7 +189,9 @@ impl Acting<'_> {
         let waits = size.max_records > 0 && size.max_bytes > 0 && !partitions.is_empty();
         let since = self.world.tick;
         let until = since.plus_ms(if waits { request.max_wait_ms.into() } else { 0 });
-        session.waiting = Some(WaitingShareFetch { request: id, since, until, size, partitions, results });
+        let released =
+            request.session.partitions.iter().filter_map(|it| self.world.released(&key, &it.0, &it.1)).collect();
+        session.waiting = Some(WaitingShareFetch { request: id, since, until, size, released, partitions, results });
         self.store_share_session(&key, session);
         Ok(None)
     }
@@ -197,6 +208,10 @@ impl Acting<'_> {
             }
         }
         let all = self.share_fetch(key, &led, fetch.size, fetch.since);
+        if all.is_empty() && !fetch.released.is_empty() {
+            session.waiting = Some(WaitingShareFetch { released: Vec::new(), ..fetch });
+            return self.store_share_session(key, session);
+        }
         if all.is_empty() && led.len() == fetch.partitions.len() && self.world.tick < fetch.until {
             return;
         }
