@@ -23,6 +23,9 @@ try {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, bytes);
   console.log(`· wrote ${path} (${(bytes.length / 1e6).toFixed(1)} MB)`);
+  if (kind === "scorm" && !options.separate) {
+    console.log("· it reports one score. To update a package that has one per scene, add --separate");
+  }
 } catch (error) {
   if (!(error instanceof UsageError || (error instanceof Error && "syscall" in error))) throw error;
   console.error(`lab: ${error.message}`);
