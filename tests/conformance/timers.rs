@@ -87,6 +87,7 @@ const DUE: &[(&str, &str)] = &[
     ("DeliveryOver", "RecordAccumulator"),
     ("ProducerCall", "KafkaProducer"),
     ("Handler", "the application"),
+    ("Restart", "the application"),
     ("Relay", "the application"),
     ("MaxBlock", "KafkaProducer"),
     ("InitProducerId", "TransactionManager"),
