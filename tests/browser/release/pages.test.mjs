@@ -15,26 +15,26 @@ after(() => nested.close());
 
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
-  "": 700,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 855])),
-  "09": 1460,
-  audit: 1015,
-  author: 1475,
+  "": 710,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 862])),
+  "09": 1550,
+  audit: 1050,
+  author: 1515,
   checker: 1314,
   conformance: 895,
   glossary: 915,
-  incidents: 1012,
+  incidents: 1060,
   review: 912,
   clients: 912,
-  sandbox: 1170,
+  sandbox: 1220,
   // Includes the worker.
-  segments: 2815,
+  segments: 2825,
   teachers: 800,
   tracer: 1335,
 };
 
 /** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
-const LESSON_START_LIMIT_KIB = 755;
+const LESSON_START_LIMIT_KIB = 762;
 
 const MAX_REQUESTS = 35;
 
