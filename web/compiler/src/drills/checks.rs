@@ -159,8 +159,15 @@ impl Evidence<'_> {
             let Cause::AbortedRecordKept { consumer, .. } = finding.cause else { return None };
             Some(format!("{} has saved a record whose transaction was aborted.", self.now.name(consumer)))
         });
-        let problem = of_topics.or(of_producers).or(of_groups).or(invalid);
+        let problem = of_topics.or(of_producers).or(of_groups).or(invalid).or_else(|| self.unreachable_replica());
         check("The guarantees still hold", problem, "No topic or client was left with an unsafe setting.")
+    }
+
+    /// Moving leadership away from a broker that clients can't reach only helps until the next election.
+    fn unreachable_replica(self) -> Option<String> {
+        let mut replicas = self.now.partitions().flat_map(|(_, known)| known.partition.replicas.iter());
+        let is_at_risk = replicas.any(|it| self.now.world.unreachable_address(*it).is_some());
+        is_at_risk.then(|| "At least one replica can't serve clients when it is the leader.".to_owned())
     }
 
     fn retired(self, broker: &str) -> Check {
