@@ -60,15 +60,19 @@ const DISABLED_FEATURES = [
   "NetworkTimeServiceQuerying", "OptimizationHints", "PreconnectToSearch",
 ];
 
-/** A headless Chromium that asks nothing of the network by itself. */
-export function launch(options = {}) {
-  const executablePath = findProgram("chromium", "chromium-browser", "google-chrome",
-    ...macPaths("Google Chrome"), ...macPaths("Chromium"));
+/**
+ * A headless Chromium that asks nothing of the network by itself. With `headlessShell`, it prefers the build without
+ * the browser's own interface, which opens a page with a quarter less CPU time.
+ */
+export function launch({ headlessShell = false, ...options } = {}) {
+  const executablePath = findProgram(...headlessShell ? ["chromium-headless-shell"] : [],
+    "chromium", "chromium-browser", "google-chrome", ...macPaths("Google Chrome"), ...macPaths("Chromium"));
   if (!executablePath) throw new Error("the browser tests need Chromium or Google Chrome");
   return chromium.launch({
     executablePath,
     args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-      "--disable-component-update", "--disable-sync", `--disable-features=${DISABLED_FEATURES}`],
+      "--disable-component-update", "--disable-sync", "--font-render-hinting=slight",
+      `--disable-features=${DISABLED_FEATURES}`],
     ...options,
   });
 }
@@ -79,7 +83,7 @@ export function launch(options = {}) {
  */
 export async function useLab() {
   const site = await startSite();
-  const browser = await launch().catch(async (error) => {
+  const browser = await launch({ headlessShell: true }).catch(async (error) => {
     await site.close();
     throw error;
   });

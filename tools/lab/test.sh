@@ -2,14 +2,14 @@
 # usage: ./lab test [PART…]
 #
 # Without a part, the everyday checks:
-#   lint       rustfmt, Clippy (native and wasm), ESLint, tsc, ShellCheck and Ruff
 #   rust       every Rust test
 #   scenes     every scene in Chromium, and live reload, on the development build
+#   lint       rustfmt, Clippy (native and wasm), ESLint, tsc, ShellCheck and Ruff
 # 'release' stands for:
+#   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
+#   trunk      the lab as a stock Trunk builds it, in Chromium
 #   site       builds dist/ and prints the sizes of its parts
 #   browser    the hosted site in Chromium, Firefox and WebKit
-#   trunk      the lab as a stock Trunk builds it, in Chromium
-#   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 # Also:
 #   all        the everyday checks, then 'release'
 #   native     lint and rust
@@ -25,13 +25,13 @@ source tools/lib/build.sh
 source tools/lib/report.sh
 
 asked_for_help "$@" && { usage; exit; }
-everyday=(lint rust scenes) release=(site browser trunk interop) parts=()
+everyday=(rust scenes lint) release=(interop trunk site browser) parts=()
 (($#)) || set -- "${everyday[@]}"
 for word in "$@"; do
   case $word in
     all) parts+=("${everyday[@]}" "${release[@]}") ;;
     release) parts+=("${release[@]}") ;;
-    native) parts+=(lint rust) ;;
+    native) parts+=(rust lint) ;;
     lint | rust | scenes | features | site | browser | trunk | interop | fuzz) parts+=("$word") ;;
     *.test.mjs)
       [[ $word == /* ]] || word=$came_from/$word
@@ -47,9 +47,8 @@ test_lint() {
   need_shellcheck
   need_ruff
   check "rustfmt" cargo fmt --all --check
-  check "Clippy" cargo clippy --quiet --locked --workspace --all-targets -- -D warnings
-  check "Clippy, as the browser gets the app" cargo clippy --quiet --locked --package kafka-lab-web \
-    --features csr,split --target wasm32-unknown-unknown -- -D warnings
+  check "Clippy" clippy_native
+  check "Clippy, as the browser gets the app" clippy_wasm
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
@@ -80,6 +79,7 @@ on_dev_build() {
   need_dev_tools
   need_browser_packages
   need_chromium
+  want_headless_shell
   [[ $2 != */embed_hosts.test.mjs ]] || need_mkdocs
   [[ $* != */attached.test.mjs* ]] || need_served_cluster
   check "the development build" build_dev_site
@@ -96,6 +96,7 @@ test_browser() {
   need_build_tools
   need_browser_packages
   need_chromium
+  want_headless_shell
   need_firefox
   need_mkdocs
   want_webkit
@@ -123,6 +124,23 @@ test_interop() {
 
 test_fuzz() { check "fuzzing" bash tools/lab/fuzz.sh --seconds 60; }
 
+# Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds start now, at
+# the lowest priority. Each part still runs its own build, which finds the work done or reports its errors.
+precompile() {
+  local later=" ${parts[*]:1} " builds=()
+  [[ $later != *" lint "* ]] || builds+=(clippy_native clippy_wasm)
+  [[ $later != *" site "* ]] || site_is_cached || builds+=(compile_app compile_worker)
+  ((${#builds[@]})) || return 0
+  need_dev_tools
+  need_crates
+  set -m
+  # shellcheck disable=SC2016 # the inner shell expands it
+  nice -n 19 bash -c 'source tools/lib/common.sh; source tools/lib/build.sh; for build; do "$build" || true; done' \
+    precompile "${builds[@]}" </dev/null >/dev/null 2>&1 &
+  set +m
+}
+
+precompile
 for part in "${parts[@]}"; do
   if [[ $part == /* ]]; then on_dev_build "${part##*/}" "$part"; else "test_$part"; fi
 done

@@ -26,12 +26,14 @@ sources_stamp() {
 # The stamp names the clone too, because clones may share a folder for what they compile.
 site_is_fresh() { [[ -f dist/index.html && $(cat "$target/lab-dist.stamp" 2>/dev/null) == "$(sources_stamp) $PWD" ]]; }
 
+site_is_cached() { [[ -d $target/lab-site && $(cat "$target/lab-site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }
+
 # The same sources give the same bytes in any clone, so the last build is kept and copied to dist/.
 build_site() {
   local stamp
   stamp=$(sources_stamp)
   rm -f "$target/lab-dist.stamp"
-  if [[ -d $target/lab-site && $(cat "$target/lab-site.stamp" 2>/dev/null) == "$stamp" ]]; then
+  if site_is_cached; then
     say "reusing the site that was built from the same sources"
   else
     rm -rf "$target/lab-site.stamp" "$target/lab-site"
@@ -61,7 +63,7 @@ make_site() {
   export WASM_OPT_CACHE=$target/lab-wasm-opt-$binaryen_version
   need_esbuild
   step "compiling what makes the site of it, beside it" compile_site_program
-  step "compiling the worker, too" cargo_wasm worker --package kafka-lab-worker
+  step "compiling the worker, too" compile_worker
   step "bundling the worker" gather_late
   trap - EXIT
   if ! wait $compiling; then
@@ -90,6 +92,13 @@ write_downloads() { write_package scorm "$1" "$1/downloads/" && write_package of
 
 # Without the worker: together with it the app would get the codecs that the worker is for.
 compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web --features csr,split; }
+
+compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
+
+# Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
+clippy() { cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- -D warnings; }
+clippy_native() { clippy --workspace --all-targets --keep-going; }
+clippy_wasm() { clippy --package kafka-lab-web --features csr,split --target wasm32-unknown-unknown; }
 
 # What is loaded late besides the app's own files: the worker that reads log files and searches.
 gather_late() {

@@ -3,7 +3,14 @@
 
 passed=0 failed=0 skipped=0 summary="" last_status=0
 check_log=$(mktemp)
-trap 'rm -f "$check_log"' EXIT
+
+# Each background job leads a process group, which Ctrl-C doesn't reach.
+clean_up() {
+  local job
+  rm -f "$check_log"
+  for job in $(jobs -pr); do kill -- "-$job" 2>/dev/null || true; done
+}
+trap clean_up EXIT
 
 # check WHAT COMMAND… — runs a linter, a build or a test runner, and counts the tests that it reports.
 check() {

@@ -154,6 +154,12 @@ need_chromium() {
   apt_install Chromium chromium
 }
 
+want_headless_shell() {
+  command -v chromium-headless-shell >/dev/null ||
+    (apt_install "Chromium's headless shell" chromium-headless-shell 2>/dev/null) ||
+    say "the browser tests run faster with chromium-headless-shell installed"
+}
+
 need_firefox() { command -v firefox-esr >/dev/null || apt_install "Firefox ESR" firefox-esr; }
 
 # Not every system has WebKit's driver to install; its tests skip themselves without it.
