@@ -11,7 +11,6 @@ mod compare;
 mod data_folder;
 mod designs;
 mod facts;
-mod features;
 mod keys;
 mod lines;
 mod members;

@@ -15,7 +15,6 @@ mod compressed;
 mod design;
 mod differences;
 mod durability;
-mod features;
 mod folders;
 mod group_records;
 mod groups;

@@ -8,7 +8,6 @@ pub(crate) mod drafts;
 pub(crate) mod dropped;
 pub(crate) mod events;
 pub(crate) mod exercise;
-pub(crate) mod features;
 pub(crate) mod fetch;
 pub(crate) mod focus;
 pub(crate) mod history;

@@ -11,7 +11,6 @@ mod log;
 mod producer;
 mod quorum;
 mod replication;
-mod share;
 #[cfg(test)]
 mod testing;
 
@@ -21,4 +20,3 @@ pub use log::*;
 pub use producer::*;
 pub use quorum::*;
 pub use replication::*;
-pub use share::*;

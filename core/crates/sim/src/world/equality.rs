@@ -40,12 +40,11 @@ impl World {
             partitions,
             client_metadata,
             stores,
-            features,
             copies: _,
             due_queue: _,
             history: _,
         } = self;
-        let nodes = (brokers, controllers, producers, consumers, names, stores, features);
+        let nodes = (brokers, controllers, producers, consumers, names, stores);
         let schedule = (schedule, HashedIfSet(*infers_topics));
         (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
     }

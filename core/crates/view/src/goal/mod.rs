@@ -5,7 +5,6 @@
 
 mod cluster;
 mod condition;
-mod features;
 mod groups;
 mod partitions;
 mod quantity;
@@ -18,8 +17,6 @@ pub(crate) mod transactions;
 pub(crate) mod work;
 
 pub use condition::{Comparison, Condition, Goal, GoalProblem, Outcome, Right};
-#[doc(hidden)]
-pub use features::OfFeature;
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
 

@@ -11,7 +11,6 @@
 
 mod account;
 mod blame;
-mod close_ups;
 mod cluster;
 mod idle;
 mod language;

@@ -1,7 +1,6 @@
 //! What a learner takes away: each box's configuration, the trade-offs, and the decision record.
 
 mod configuration;
-mod features;
 mod record;
 mod trade_offs;
 

@@ -18,7 +18,6 @@ pub struct CreatedTopic {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigSource {
     DynamicTopic,
-    DynamicGroup,
     DynamicBroker,
     DynamicDefaultBroker,
     StaticBroker,

@@ -2,7 +2,6 @@
 
 use super::{Arguments, Expected, Problem, aliases};
 use crate::command::BrokerConfig;
-use crate::command::features::is_unsupported;
 use crate::command::reference::{has_option, option_names};
 use crate::command::words::WORDS;
 use crate::scenario::VERSION_WITHOUT_DEFAULT_TOPIC;
@@ -17,7 +16,7 @@ fn kafka_settings(verb: &str) -> impl Iterator<Item = &'static str> {
         "cluster" => &['b', 't'],
         "topic" | "config" => &['t'],
         "producer" => &['p'],
-        "consumer" | "share-consumer" => &['c'],
+        "consumer" => &['c'],
         _ => &[],
     };
     let rows = if wanted.is_empty() { "" } else { KAFKA_SETTINGS }.lines().filter_map(|row| row.split_once(' '));
@@ -30,8 +29,7 @@ fn known_names(verb: &str) -> impl Iterator<Item = &'static str> {
 
 /// The commands that an option belongs on.
 pub(super) fn commands_with(name: &str) -> impl Iterator<Item = &'static str> {
-    let has = move |verb: &str| known_names(verb).any(|known| known == name);
-    WORDS.iter().copied().filter(move |verb| has(verb) && !(*verb == "share-consumer" && has("consumer")))
+    WORDS.iter().copied().filter(move |verb| known_names(verb).any(|known| known == name))
 }
 
 /// Removes the options that the command doesn't take, with a problem for each.
@@ -41,7 +39,7 @@ pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32) -> Vec<Prob
     for token in std::mem::take(&mut rest.tokens) {
         match token.name.as_deref() {
             // The value is left out of the message, because it could be a password.
-            Some(name) if !has_option(verb, name) || is_too_new(name) || is_unsupported(name, &token.text) => {
+            Some(name) if !has_option(verb, name) || is_too_new(name) => {
                 problems.push(Problem { found: name.to_owned(), ..*rest.wrong(&token, diagnose(verb, name)) });
             }
             Some(name) if rest.has(name) => problems.push(*rest.wrong(&token, Expected::SingleValue)),

@@ -181,12 +181,7 @@ impl World {
     }
 
     /// Replaces a consumer whose process has ended, and does nothing if it is running.
-    pub(in crate::world) fn create_consumer(
-        &mut self,
-        partition: PartitionId,
-        id: ConsumerIndex,
-        settings: ConsumerSettings,
-    ) {
+    fn create_consumer(&mut self, partition: PartitionId, id: ConsumerIndex, settings: ConsumerSettings) {
         if self.is_consumer_id_free(id) {
             let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
             if let Some(ended) = self.consumers.get(&id) {
@@ -220,7 +215,6 @@ impl World {
         self.at_place(partition, id, |place| {
             place.seek(position);
             place.position_epoch = position_epoch;
-            place.preferred.0 = None;
             place.transition(state);
             if checks_epochs && position_epoch != Some(place.leader.epoch) {
                 place.request_validation();
@@ -255,9 +249,7 @@ impl World {
         self.set_process(id.into(), process);
         self.reset_requests(id);
         self.at_membership(id, |membership| membership.asked = None);
-        if self.share_consumer(id).is_none() {
-            self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
-        }
+        self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
         if self.membership(id).is_some() {
             for partition in self.assignment(id) {
                 self.at_place(partition, id, |place| *place = Place::new(place.leader));
@@ -271,8 +263,6 @@ impl World {
         self.set_process(id.into(), Process::Up);
         self.reset_application(id);
         self.at_membership(id, |membership| membership.member.start(now));
-        if self.share_consumer(id).is_none() {
-            self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);
-        }
+        self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);
     }
 }
