@@ -3,7 +3,7 @@
 use kafka_lab_design::design::{Brief, Check, Knob, Outcome};
 use kafka_lab_design::topology::{Edit, Finding, NodeId, Setting, System};
 
-use super::{attack, brief, briefs, changed, find};
+use super::{attack, brief, briefs, changed, find, version_1_briefs};
 
 #[test]
 fn committing_before_the_work_only_passes_where_the_story_allows_a_loss() {
@@ -22,15 +22,14 @@ fn committing_before_the_work_only_passes_where_the_story_allows_a_loss() {
         }
     }
     passed.dedup();
-    assert_eq!(passed, ["A clickstream"]);
+    assert_eq!(passed, ["A clickstream", "A clickstream across zones"]);
 }
 
 /// Hosts have stored scores out of these totals, and a full score means that the brief is complete.
 #[test]
 fn the_briefs_keep_their_released_totals() {
     let total = |is_surprised| move |brief: &Brief| brief.promises(is_surprised).iter().map(|it| it.weight).sum::<u8>();
-    let mut briefs = briefs();
-    briefs.retain(|brief| brief.start_topology().as_design().is_some());
+    let briefs = version_1_briefs();
     assert_eq!(briefs.iter().map(total(false)).collect::<Vec<_>>(), [24, 16, 22, 22, 19, 25, 20, 21, 21, 19, 23]);
     assert_eq!(briefs.iter().map(total(true)).collect::<Vec<_>>(), [28, 21, 26, 26, 19, 25, 23, 26, 26, 19, 28]);
 }

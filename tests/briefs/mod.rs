@@ -1,5 +1,6 @@
 //! Every brief of the course is a fair problem, as judged by the engine.
 
+mod features;
 mod hints;
 mod launch;
 mod runs;
@@ -41,11 +42,21 @@ fn changed(brief: &Brief, topology: &Topology, changes: &str, is_surprised: bool
 }
 
 fn briefs() -> Vec<Brief> {
+    static BRIEFS: LazyLock<Vec<Brief>> = LazyLock::new(read_briefs);
+    BRIEFS.clone()
+}
+
+fn read_briefs() -> Vec<Brief> {
     let folder = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content/briefs")).expect("a folder");
     let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
     files.sort();
     let read = |file: &Path| Brief::parse(&fs::read_to_string(file).expect("text"));
     files.iter().map(|file| read(file).unwrap_or_else(|problem| panic!("{}: {problem}", file.display()))).collect()
+}
+
+fn version_1_briefs() -> Vec<Brief> {
+    let is_plain = |brief: &Brief| brief.start_topology().as_design().and(brief.solutions()[0].as_design()).is_some();
+    briefs().into_iter().filter(is_plain).collect()
 }
 
 fn attacked(system: &System, promises: impl IntoIterator<Item = Promise>) -> Vec<(Promise, Verdict)> {
@@ -128,15 +139,13 @@ fn the_gallery_is_in_order_of_difficulty() {
 #[test]
 fn a_one_topic_design_gets_the_released_text_files_and_verdicts() {
     use kafka_lab_design::design::{Attack, Sizing, configuration};
-    for brief in briefs().into_iter().filter(|brief| brief.start_topology().as_design().is_some()) {
+    for brief in version_1_briefs() {
         for design in [brief.start(), brief.design_of(&brief.tempting[0])] {
             let (sizing, context) = (Sizing::new(design.clone(), brief.workload(true)), brief.context(true));
             let system = System::new(Topology::parse(&design.to_string(), &context).unwrap(), context);
             assert_eq!(system.topology.to_string(), design.to_string());
-            assert_eq!(
-                (system.figures(), system.configuration()),
-                (sizing.figures(), configuration(&design, &sizing.workload))
-            );
+            assert!(system.figures().starts_with(&sizing.figures()));
+            assert_eq!(system.configuration(), configuration(&design, &sizing.workload));
             for (promise, verdict) in attacked(&system, brief.promises(true)) {
                 let mut released = Attack::new(&sizing, &promise.check);
                 assert_eq!(

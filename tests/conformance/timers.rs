@@ -116,6 +116,7 @@ const DUE: &[(&str, &str)] = &[
     ("OffsetStable", "ConsumerCoordinator"),
     ("MetadataWaitOver", "KafkaRaftClient"),
     ("SessionOver", "BrokerHeartbeatManager"),
+    ("Feature", "SharePartition, RemoteLogManager and DelayedFetch"),
     ("Elect", "QuorumController"),
     ("QuorumTime", "KafkaRaftClient"),
     ("QuorumFetch", "KafkaRaftClient"),

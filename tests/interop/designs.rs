@@ -51,7 +51,9 @@ fn designs(briefs: &Path) -> Outcome<Vec<System>> {
                     topology.apply(&Edit::Rename(node.id, format!("{}-{}", node.name, designs.len())), &context)?;
                 }
             }
-            designs.extend(Some(reference.with_topology(topology)).filter(|it| it.gap().is_none()));
+            let system = reference.with_topology(topology);
+            // Share groups, tiered storage and follower reads would each multiply the kinds of cluster to start.
+            designs.extend((!system.topology.uses_features() && system.gap().is_none()).then_some(system));
         }
     }
     Ok(designs)

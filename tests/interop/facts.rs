@@ -1,20 +1,20 @@
 //! A moment of a world as facts, a name and a value each: the same that the part with the brokers notes of a real
 //! cluster.
 
-use crate::members;
+use crate::{features, members};
 use kafka_lab::bytes::Bytes;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, MessageKind, PartitionId, ProducerIndex, RecordId};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::transactions::ProducerStep;
-use kafka_lab::world::{Body, BrokerView, ControllerView, ErrorCode, Process, Producer, World};
+use kafka_lab::world::{Body, BrokerView, Consumer, ControllerView, ErrorCode, Process, Producer, World};
 use std::collections::BTreeMap;
 
 pub(crate) type Facts = BTreeMap<String, String>;
 
 /// What a real cluster has no word for at the moment, because nobody is there to be asked.
-const UNKNOWN: &str = "?";
+pub(crate) const UNKNOWN: &str = "?";
 
 const METRICS: [(&str, Metric); 6] = [
     ("UnderReplicatedPartitions", Metric::UnderReplicatedPartitions),
@@ -54,7 +54,9 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
         tell(&format!("log of broker {}", broker.id), records(broker));
     }
     for consumer in world.default_partition().consumers().filter(|consumer| consumer.node.membership.is_none()) {
-        tell(&format!("consumer {} position", consumer.id), consumer.position.to_string());
+        if world.share_consumer(consumer.id).is_none() {
+            tell(&format!("consumer {} position", consumer.id), consumer.position.to_string());
+        }
     }
     for producer in world.producers.values() {
         if let Some(state) = transaction_state(producer) {
@@ -66,9 +68,15 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
         tell(name, readings.iter().map(|reading| reading.value).sum::<i64>().to_string());
     }
     facts.extend(members::facts(run, moment));
+    facts.extend(features::facts(run, moment));
     facts.extend(told_to_clients(run, moment));
     facts.extend(coordinator_replies(run, moment));
     facts
+}
+
+/// Every consumer except the share consumers, which have no positions.
+pub(crate) fn consumers(world: &World) -> impl Iterator<Item = &Consumer> {
+    world.consumers.values().filter(|consumer| world.share_consumer(consumer.id).is_none())
 }
 
 /// The state of a running transactional producer, as Kafka's `TransactionManager` names it.
@@ -112,7 +120,8 @@ fn records(broker: BrokerView<'_>) -> String {
     let text = |bytes: &Option<Bytes>| {
         bytes.as_ref().map_or_else(|| String::from("null"), |bytes| String::from_utf8_lossy(bytes).into_owned())
     };
-    let batches = broker.log.batches().map(|batch| &batch.batch).filter(|batch| !batch.attributes.is_control());
+    let on_disk = broker.log.batches_from(broker.log.local_start()).map(|batch| &batch.batch);
+    let batches = on_disk.filter(|batch| !batch.attributes.is_control());
     let records = batches.flat_map(|batch| batch.records.iter().map(|record| (batch.partition_leader_epoch, record)));
     let told: Vec<String> = records
         .map(|(epoch, record)| format!("{} {}={} e{epoch}", record.offset, text(&record.key), text(&record.value)))
@@ -127,8 +136,8 @@ fn told_to_clients(run: &Run, moment: Moment) -> Facts {
     for producer in run.world_at(moment).producers.keys() {
         sends.insert(*producer, Vec::new());
     }
-    for consumer in run.world_at(moment).consumers.keys() {
-        read.insert(consumer.to_string(), Vec::new());
+    for consumer in consumers(&run.world_at(moment)) {
+        read.insert(consumer.id.to_string(), Vec::new());
     }
     for event in &run.events()[..moment] {
         match &event.kind {

@@ -11,6 +11,7 @@ mod compare;
 mod data_folder;
 mod designs;
 mod facts;
+mod features;
 mod keys;
 mod lines;
 mod members;

@@ -1,6 +1,6 @@
 //! What consumers have committed, and what the members of groups and their coordinators know, as facts.
 
-use crate::facts::Facts;
+use crate::facts::{Facts, consumers};
 use kafka_lab::command::GroupProtocol;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex};
@@ -14,7 +14,7 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
         world.partitions_of_users().into_iter().map(|partition| world.partition(partition)).collect();
     let mut facts = Facts::new();
     let mut groups: BTreeMap<GroupIndex, (Vec<u16>, i32)> = BTreeMap::new();
-    for consumer in world.consumers.values() {
+    for consumer in consumers(&world) {
         let committed =
             |view: &PartitionView<'_>| view.committed(consumer.id).map_or(String::from("-"), |at| at.to_string());
         let committed = partitions.iter().map(committed).collect::<Vec<_>>().join(" ");

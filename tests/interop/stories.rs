@@ -3,11 +3,12 @@
 use crate::Outcome;
 use crate::facts::{Facts, facts};
 use crate::recorded::{self, KnownDifferences};
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::PartitionId;
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::MetadataRecord;
+use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 use std::fs;
@@ -147,11 +148,11 @@ impl Stories {
 fn play(seen: &Seen, known: &KnownDifferences) -> Outcome<Played> {
     let text = fs::read_to_string(script_path(&seen.story))?;
     let says = text.lines().next().and_then(|line| line.strip_prefix("# ")).unwrap_or_default().to_owned();
-    let parsed = Script::parse(&text);
+    let parsed = Scenario::parse(&text);
     if let Some(problem) = parsed.problems.first() {
         return Err(format!("{}: {problem:?}", seen.story).into());
     }
-    let run = Run::play(&parsed.script);
+    let run = parsed.scenario.play();
     let mut marks = Vec::new();
     for at in &seen.marks {
         let moment = run.moment_of_mark(&at.mark).ok_or_else(|| format!("{} has no mark {}", seen.story, at.mark))?;

@@ -14,10 +14,11 @@
 #                `kafka-lab serve`. The Python versions need Python 3 and pip
 #   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
 #   cluster      plays the stories in tests/interop/scripts on three brokers and three controllers, and compares
-#                leaders, replicas, logs and clients at each mark (default: all stories, 20 minutes)
-#   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100, a quarter
-#                of an hour). Logs, reads, positions, committed offsets and errors must match the lab's after every
-#                step. A script that differs is printed with both results
+#                leaders, replicas, logs and clients at each mark (default: all stories, 35 minutes)
+#   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100 and
+#                10000..10025, 20 minutes). Logs, reads, positions, committed offsets and errors must match the lab's
+#                after every step. Seeds from 10000 have a share consumer, and compare record states and delivery
+#                counts. A script that differs is printed with both results
 #   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #
@@ -39,16 +40,17 @@ source tools/lib/served.sh
 source tools/lib/transcripts.sh
 
 asked_for_help "$@" && { usage; exit; }
+# Most of the time is spent starting things, where Java's optimising compiler only costs.
+export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
 more=() patience_s=300 mode=check served="" program=$target/debug/kafka-lab
 case "$*" in
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
-  # Most of its time is spent starting things, where Java's optimising compiler only costs.
-  designs) verb=Designs patience_s=900 && export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+  designs) verb=Designs patience_s=900 ;;
   partitions) verb=Partitions ;;
   programs) verb=Programs ;;
   cluster | cluster\ *)
-    verb=Stories patience_s=2400
+    verb=Stories patience_s=4200
     shift
     [[ ${1:-} == --write ]] && mode='write' && shift
     for story in "$@"; do
@@ -58,12 +60,12 @@ case "$*" in
     ((${#more[@]})) || more=(tests/interop/scripts/*.lab)
     ;;
   random | random\ *)
-    verb=RandomScripts seeds=0..100
+    verb=RandomScripts seeds=0..100 share_seeds=,10000..10025
     shift
     while (($#)); do
       case $1 in
         --write) mode='write' ;;
-        --seeds) seeds=${2:-} && shift ;;
+        --seeds) seeds=${2:-} share_seeds="" && shift ;;
         *) wrong "'interop random' takes --write and --seeds A..B, found '$1'" ;;
       esac
       shift || true
@@ -71,8 +73,7 @@ case "$*" in
     count=0
     [[ $seeds =~ ^([0-9]{1,9})\.\.([0-9]{1,9})$ ]] && count=$((10#${BASH_REMATCH[2]} - 10#${BASH_REMATCH[1]}))
     ((count > 0)) || wrong "--seeds takes a range with at least one seed, such as 0..100, found '$seeds'"
-    more=("$seeds") patience_s=$((900 + 30 * count))
-    export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+    more=("$seeds$share_seeds") patience_s=$((900 + 30 * count))
     ;;
   tools | tools\ *)
     verb=Transcript patience_s=900
@@ -82,7 +83,6 @@ case "$*" in
       more+=("$transcripts/$name.txt")
       [[ -f ${more[-1]} ]] || wrong "there is no transcript '$name' in $transcripts"
     done
-    export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     ;;
   *)
     declare -F "served_${1:-}" >/dev/null || wrong "'interop' has no check called '$*'"
@@ -90,7 +90,6 @@ case "$*" in
     shift
     [[ ${1:-} == --write ]] && mode='write' && shift
     (($# == 0)) || wrong "'interop $served' only takes --write, found '$*'"
-    export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     ;;
 esac
 began=$SECONDS

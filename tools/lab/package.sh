@@ -4,7 +4,7 @@
 #        ./lab package offline [--out PATH] [--site FOLDER]
 #
 #   scorm         a zip that reports one score for its items (default: every scene, every "Build it" and one brief)
-#   ITEM          such as 04, 04/build, 04/challenge-freeze, 09/payments or drills/late-invoices; or all
+#   ITEM          such as 04, 04/build, 04/challenge-freeze, 09/payments, share-groups or drills/late-invoices; or all
 #   --title       the title that students see
 #   --completion  the percentage of a scene's score that is given for finishing it (default: 0)
 #   --seed        the drills' seed (default: 1)

@@ -2,6 +2,7 @@
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #        ./lab soak --summary --seeds A..B
 #        ./lab soak --designs --seeds A..B
+#        ./lab soak --features --seeds A..B
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
 #   --steps N         the length of each run (default: 200)
@@ -9,6 +10,7 @@
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
 #   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
+#   --features        plays runs with share groups, tiered storage and reads from followers instead
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
 # the script and exits with 1.

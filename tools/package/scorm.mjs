@@ -42,7 +42,8 @@ export function scormPackage(site, names, { title, completion = "0", seed = "1",
   const catalogue = JSON.parse(site.text(site.hashed("catalogue.json")));
   const items = names.length > 0
     ? [...new Set(names.flatMap((name) => itemsNamed(catalogue, name)))]
-    : catalogue.filter(({ id, kind }) => kind === "lesson" || id === DEFAULT_BRIEF || (kind === "part" && !separate));
+    : catalogue.filter(({ id, kind, optional }) =>
+      (kind === "lesson" && !optional) || id === DEFAULT_BRIEF || (kind === "part" && !separate));
   title ??= items.length === 1 ? items[0].title : site.title();
   const course = { title, completion: Number(completion), seed: Number(seed), items };
   const courses = separate ? items.map((item) => ({ ...course, title: item.title, items: [item] })) : [course];

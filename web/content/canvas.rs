@@ -2,7 +2,7 @@
 
 use kafka_lab::design::{Basis, Knob, Outcome};
 use kafka_lab::words::count;
-use kafka_lab_design::topology::{Finding, Node, NodeKind, Setting};
+use kafka_lab_design::topology::{Feature, Finding, Node, NodeKind, Setting};
 
 #[cfg(feature = "ssr")]
 pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
@@ -162,6 +162,12 @@ pub(super) fn broker(id: u32) -> String {
     format!("broker {id}")
 }
 
+pub(super) const REMOTE_STORE: &str = "remote store";
+
+pub(super) fn monthly(cost: &str) -> String {
+    format!("{cost} a month")
+}
+
 pub(super) fn percent_used(percent: u64) -> String {
     format!("{percent}% used {CALCULATED}")
 }
@@ -180,15 +186,19 @@ pub(super) fn choice(of: Setting, value: &str) -> String {
 /// A setting and its value, in a few words.
 pub(super) fn setting(setting: Setting, value: &str) -> String {
     let label = setting.label(value);
+    let either = |on: &str, off: &str| if value == "true" { on.to_owned() } else { off.to_owned() };
     let knob = match setting {
         Setting::Knob(knob) => knob,
         Setting::Rekey if label == value => return format!("new key: {label}"),
-        Setting::Rekey | Setting::Isolation => return label,
+        Setting::Rekey | Setting::Isolation | Setting::Feature(Feature::GroupType) => return label,
+        Setting::Feature(Feature::LockDuration) => return format!("locks for {label}"),
+        Setting::Feature(Feature::RemoteStorage) => return either("tiered storage", "no tiered storage"),
+        Setting::Feature(Feature::LocalRetention) => return format!("{label} on the brokers"),
+        Setting::Feature(Feature::FollowerReads) => return either("read from followers", "read from leaders"),
         Setting::Retries => return format!("retries: {label}"),
         Setting::OnError => return format!("on error: {label}"),
         Setting::Write => return format!("write: {label}"),
     };
-    let either = |on: &str, off: &str| if value == "true" { on.to_owned() } else { off.to_owned() };
     let so_many = |thing| count(label.parse().unwrap_or(0_u64), thing);
     match (knob, label.as_str()) {
         (Knob::Key, "none") => "no key".to_owned(),

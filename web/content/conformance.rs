@@ -11,8 +11,10 @@ pub(super) const STORIES: &str = "The same scenarios, on a real cluster";
 pub(super) const PLAYED: [&str; 3] = [
     "Three brokers and three controllers running Apache Kafka ",
     " ran the same scripts as the lab, with real crashes, frozen processes and cut \
-        connections. The most recent run was on ",
-    ". At each marked point, we compared the leader, the in-sync replicas, every log, and the replies to clients.",
+        connections. The oldest of these recordings is from ",
+    ". At each marked point, we compared the leader, the in-sync replicas, every log, and the replies to clients. \
+        Where they apply, we also compared a share group\u{2019}s record states, the segments in the remote store, \
+        and which broker each record was read from.",
 ];
 pub(super) const SAME: &str = "match";
 pub(super) const OPEN: &str = "Open in the lab";
@@ -38,10 +40,11 @@ pub(super) const RANDOM_LIMITS: &str = "Each step finishes before the next one s
     test races or how long anything takes.";
 
 pub(super) fn random_result(random: &RandomScripts) -> String {
-    let RandomScripts { kafka, date, scripts, agreed, observations, .. } = random;
+    let RandomScripts { kafka, date, scripts, share_scripts, agreed, observations, .. } = random;
     format!(
-        "Apache Kafka {kafka} and its Java clients ran {scripts} scripts on {date}. The lab matches {agreed} of them \
-         from start to finish, which covers {observations} answers."
+        "Apache Kafka {kafka} and its Java clients ran {scripts} scripts, starting on {date}. The lab matches \
+         {agreed} of them from start to finish, which covers {observations} answers. In the {share_scripts} scripts \
+         with a share consumer, these include each record\u{2019}s state and delivery count."
     )
 }
 

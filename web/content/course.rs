@@ -1,6 +1,6 @@
 //! The strings of the contents, the glossary and the last page.
 
-use super::Path;
+use super::{Path, SceneId};
 
 pub(crate) const CONTENTS: &str = "The course";
 pub(crate) const CHOOSE_PATH: &str = "Choose a route";
@@ -63,6 +63,9 @@ pub(crate) const CHAPTERS: [(&str, usize); 5] = [
     ("Groups and transactions", 2),
     ("Your own system", 1),
 ];
+pub(crate) const OPTIONAL: &str = "Optional lessons";
+/// In place of a scene's number.
+pub(crate) const OPTIONAL_SIGN: &str = "+";
 pub(crate) const START: &str = "Start: ";
 pub(crate) const CONTINUE: &str = "Continue: ";
 pub(crate) const FINISH: &str = "Review the course";
@@ -83,7 +86,10 @@ pub(crate) const DEFINITION: &str = "Definition";
 pub(crate) const CLOSE: &str = "Close";
 
 pub(crate) fn step(scene: &str, title: &str) -> String {
-    format!("Scene {scene}: {title}")
+    match SceneId::from_slug(scene).filter(|scene| scene.is_optional()) {
+        Some(lesson) => format!("{}: {title}", lesson.entry().title.split(':').next().unwrap_or(scene)),
+        None => format!("Scene {scene}: {title}"),
+    }
 }
 
 pub(crate) fn other_meanings(word: &str) -> String {
@@ -126,5 +132,11 @@ pub(crate) const SUGGESTIONS: [(&str, &str, &str); 6] = [
     ("#/segments", "Open a real log file", "Find the batches, offsets and epochs in a broker's files."),
     ("#/clients", CLIENTS, "Run complete programs in Python or Java against the lab's brokers."),
 ];
-pub(crate) const NOT_COVERED: &str = "The course doesn't cover security, quotas, schemas, Kafka Connect or Kafka \
-    Streams, and only mentions share groups and tiered storage.";
+/// A sentence about each optional lesson, in their order.
+pub(crate) const ABOUT_OPTIONAL: [&str; 3] = [
+    "Let many workers share one partition, and give up its order.",
+    "Keep more history than fits on your brokers.",
+    "Cut the cost of traffic between zones.",
+];
+pub(crate) const NOT_COVERED: &str =
+    "The course doesn't cover security, quotas, schemas, Kafka Connect or Kafka Streams.";

@@ -5,6 +5,7 @@ pub(super) const PARTS: &str = "Build it";
 pub(super) const CHALLENGES: &str = "Challenges";
 pub(super) const BRIEFS: &str = "Design briefs";
 pub(super) const DRILLS: &str = "Drills";
+pub(super) const OPTIONAL: &str = "Optional lessons";
 pub(super) const OWN: &str = "Your own lessons";
 pub(super) const OWN_NOTE: &str = "Your own lessons are listed once you have written or opened them in the ";
 pub(super) const EDITOR: &str = "lesson editor";

@@ -1,46 +1,85 @@
 //! The running sandbox's text and starting points.
 
 use kafka_lab::ids::Tick;
+use kafka_lab_view::close_up::Kind;
 
+#[derive(Clone, Copy)]
 pub(crate) struct Start {
+    /// Its name in an address.
+    pub id: &'static str,
     pub name: &'static str,
     /// Names every setting that isn't Kafka's default.
     pub note: &'static str,
     pub script: &'static str,
+    pub close_up: Option<Kind>,
 }
 
 /// The sandbox opens at the end of the first one's script.
-pub(crate) const STARTS: [Start; 6] = [
+pub(crate) const STARTS: [Start; 9] = [
     Start {
+        id: "shop",
         name: "An online shop",
         note: "Kafka's defaults, and a topic with four partitions and three replicas.",
         script: include_str!("sandbox-shop.lab"),
+        close_up: None,
     },
     Start {
+        id: "single",
         name: "A single broker",
         note: "Nothing is replicated, so it needs offsets.topic.replication.factor=1.",
         script: include_str!("sandbox-single.lab"),
+        close_up: None,
     },
     Start {
+        id: "zones",
         name: "Six brokers in three zones",
         note: "Three controllers, and two topics with min.insync.replicas=2.",
         script: include_str!("sandbox-zones.lab"),
+        close_up: None,
     },
     Start {
+        id: "hot-key",
         name: "A hot key and slow consumers",
         note: "The shop, but nine in ten records have the same key.",
         script: include_str!("sandbox-hot-key.lab"),
+        close_up: None,
     },
     Start {
+        id: "unsafe",
         name: "Settings that can lose records",
         note: "The shop, with acks=1 and unclean leader elections.",
         script: include_str!("sandbox-unsafe.lab"),
+        close_up: None,
     },
     Start {
+        id: "pipeline",
         name: "A pipeline with a transaction",
         note: "A processor checks each order in a transaction, and a read_committed consumer inserts it into a \
                database. Both commit their own offsets.",
         script: include_str!("sandbox-pipeline.lab"),
+        close_up: None,
+    },
+    Start {
+        id: "share-group",
+        name: "A job queue with a share group",
+        note: "Three workers share one partition. Each takes one record at a time, and acknowledges it explicitly.",
+        script: include_str!("sandbox-share-group.lab"),
+        close_up: Some(Kind::Queue),
+    },
+    Start {
+        id: "tiered-storage",
+        name: "Tiered storage",
+        note: "Segments close every 5 s, stay on disk for 5 s and in the store for a minute. Brokers check them every \
+               second, and the consumer starts at the earliest offset.",
+        script: include_str!("sandbox-tiered-storage.lab"),
+        close_up: Some(Kind::Tiers),
+    },
+    Start {
+        id: "follower-reads",
+        name: "Reading from followers",
+        note: "The brokers use the rack-aware replica selector, but only one consumer has set client.rack.",
+        script: include_str!("sandbox-follower-reads.lab"),
+        close_up: Some(Kind::Zones),
     },
 ];
 
@@ -107,6 +146,27 @@ pub(super) fn echo(lines: &str) -> String {
     }
 }
 
+pub(super) mod views {
+    use kafka_lab_view::close_up::{Focus, Kind};
+
+    pub(crate) const LABEL: &str = "View";
+    pub(crate) const SUBJECT: &str = "Partition to show";
+
+    pub(crate) fn name(kind: Option<Kind>) -> &'static str {
+        match kind {
+            None => "Overview",
+            Some(Kind::Queue) => "Queue",
+            Some(Kind::Tiers) => "Storage",
+            Some(Kind::Zones) => "Zones",
+        }
+    }
+
+    pub(crate) fn subject(focus: Focus) -> String {
+        let group = focus.group.map(|id| format!("{id} in "));
+        group.into_iter().chain(focus.partition.map(|id| id.to_string())).collect()
+    }
+}
+
 pub(super) mod counters {
     pub(crate) const ACKNOWLEDGED: [&str; 2] = [
         "acknowledged",
@@ -150,7 +210,7 @@ pub(super) mod graphs {
                 short_name: "lag",
                 definition: "How far all groups' committed offsets are behind. It drops with each commit, so a healthy \
                     group draws a sawtooth. A partition without a commit doesn't count. A consumer's “to do” is \
-                    different: the records that it hasn't processed yet.",
+                    different: the records that it hasn't processed yet. A share group adds its unfinished records.",
                 in_kafka: "kafka-consumer-groups.sh --describe",
             },
             Series::UnderReplicated => Metric {
@@ -189,7 +249,12 @@ pub(super) mod details {
     use kafka_lab::words::count;
 
     pub(crate) const OFFSET_COLUMNS: [&str; 4] = ["Partition", "Committed", "Log end", "Lag"];
+    pub(crate) const SHARE_COLUMNS: [&str; 4] = ["Partition", "Start offset", "Locked", "Lag"];
     pub(crate) const PARTITIONS: &str = "Its partitions";
+
+    pub(crate) fn local_start(offset: Offset) -> String {
+        format!(" On disk, it starts at offset {offset}.")
+    }
 
     pub(crate) fn offsets_of(group: &str, at: Tick) -> String {
         format!("Offsets of {group} at {}", super::time(at))

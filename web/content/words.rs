@@ -71,6 +71,7 @@ pub(crate) mod scene {
     pub(crate) const BACK: &str = "Previous step";
     pub(crate) const TO_DO: &str = "to do";
     pub(crate) const ANSWERED: &str = "done";
+    pub(crate) const OPTIONAL: &str = "optional lesson";
     pub(crate) const NEXT_SCENE: &str = "Next scene: ";
     pub(crate) const REPLAY: &str = "Replay";
     pub(crate) const COMMIT: &str = "Check answer";

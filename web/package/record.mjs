@@ -8,6 +8,7 @@ import { marksOf, pack, unpack, withWork, workOf } from "./attempt.mjs";
  * @property {string} title
  * @property {string} scene
  * @property {string[]} questions
+ * @property {boolean} [optional]
  *
  * @typedef {object} Course What a teacher chose.
  * @property {string} title

@@ -4,7 +4,7 @@
 
 use super::{Exit, Streams};
 use crate::parts::{Code, Part, equivalence, script_with_code};
-use crate::soak::{Found, Reached, Soaked, Tally, shorten, soak};
+use crate::soak::{Found, Reached, Soaked, Tally, features, shorten, soak};
 use crate::words::{premise_words, property_words, violation_words};
 use crate::world::Premise;
 use clap::Args;
@@ -27,6 +27,9 @@ pub struct SoakArgs {
     /// Instead, compare the built-in rules with the ten parts' reference versions, event by event.
     #[arg(long)]
     parts: bool,
+    /// Instead, play runs with share groups, tiered storage and reads from followers.
+    #[arg(long, conflicts_with_all = ["parts", "steps"])]
+    features: bool,
 }
 
 pub(super) fn seeds(text: &str) -> Result<Range<u64>, String> {
@@ -37,6 +40,9 @@ pub(super) fn seeds(text: &str) -> Result<Range<u64>, String> {
 pub(super) fn run(args: &SoakArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
     if args.parts {
         return compare_parts(args, streams);
+    }
+    if args.features {
+        return soak_features(args, streams);
     }
     let began = Instant::now();
     let mut tally = Tally::default();
@@ -63,14 +69,26 @@ pub(super) fn run(args: &SoakArgs, streams: &mut Streams<'_>) -> io::Result<Exit
     Ok(Exit::Fine)
 }
 
+fn soak_features(args: &SoakArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
+    let (Range { start, end }, mut reached) = (args.seeds.clone(), features::Reached::new());
+    for seed in start..end {
+        tell_progress(args, seed, streams)?;
+        if let Err(problem) = features::soak(seed, &mut reached) {
+            writeln!(streams.out, "{problem}\n\n{}", features::script(seed))?;
+            return Ok(Exit::Problems);
+        }
+    }
+    reached.iter().try_for_each(|(what, count)| writeln!(streams.out, "{count:>9}  {what}"))?;
+    writeln!(streams.out, "Seeds {start}..{end} kept every invariant.")?;
+    Ok(Exit::Fine)
+}
+
 /// Also fails if a part was never called, because then nothing is known about it.
 fn compare_parts(args: &SoakArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let (code, mut totals) = (Code::reference(), [0; Part::ALL.len()]);
     let Range { start, end } = args.seeds;
     for seed in start..end {
-        if seed > start && (seed - start).is_multiple_of(args.progress.max(1)) {
-            writeln!(streams.err, "{} runs. To continue from here: --seeds {seed}..{end}", seed - start)?;
-        }
+        tell_progress(args, seed, streams)?;
         let script = equivalence::script(seed, args.steps);
         match equivalence::compare(&script, &code) {
             Ok(calls) => totals.iter_mut().zip(calls).for_each(|(total, calls)| *total += calls),
@@ -93,6 +111,14 @@ fn compare_parts(args: &SoakArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         return Ok(Exit::Problems);
     }
     Ok(Exit::Fine)
+}
+
+fn tell_progress(args: &SoakArgs, seed: u64, streams: &mut Streams<'_>) -> io::Result<()> {
+    let Range { start, end } = args.seeds;
+    if seed > start && (seed - start).is_multiple_of(args.progress.max(1)) {
+        writeln!(streams.err, "{} runs. To continue from here: --seeds {seed}..{end}", seed - start)?;
+    }
+    Ok(())
 }
 
 fn pace(tally: &Tally, began: Instant) -> u128 {

@@ -395,3 +395,14 @@ fn the_command_prints_findings_and_their_runs() {
     assert!(run(&["audit", file, "--designs"]).1.contains("[topic good]"));
     assert_eq!(run(&["audit", &format!("{TOOLS}/topics-list.txt")]).0, Exit::Usage);
 }
+
+#[test]
+fn a_share_group_is_not_taken_for_a_consumer_group() {
+    for table in [
+        "GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT\nworkers qukppDMI /127.0.0.1 worker 1 jobs:0",
+        "GROUP COORDINATOR (ID) STATE #MEMBERS\nworkers localhost:9094 (3) Stable 1",
+    ] {
+        let topic = "Topic: jobs Partition: 0 Leader: 1 Replicas: 1 Isr: 1";
+        assert!(read(&format!("{topic}\n{table}")).topics[0].design.group_named("workers").is_none());
+    }
+}

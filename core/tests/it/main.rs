@@ -15,6 +15,7 @@ mod compressed;
 mod design;
 mod differences;
 mod durability;
+mod features;
 mod folders;
 mod group_records;
 mod groups;

@@ -1,15 +1,15 @@
 // axe-core on every page, and on every step of the scenes that phone.test.mjs doesn't cover.
 import { test } from "node:test";
 
-import { LOOKS, PAGES, SCENES, closeClean, useLab } from "../harness.mjs";
+import { LESSONS, LOOKS, OPTIONAL_LESSONS, PAGES, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { LAYOUT_SCENES } from "../support/layout.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 
 const lab = await useLab();
 
-const LESSONS = [...SCENES.filter((scene) => scene !== "09"), "tracer"];
-const OTHER_PAGES = [...PAGES.filter((name) => !LESSONS.includes(name)), "no-such-place"];
+const WITH_STEPS = [...LESSONS, "tracer"];
+const OTHER_PAGES = [...PAGES.filter((name) => !WITH_STEPS.includes(name)), "no-such-place"];
 
 for (const [index, name] of OTHER_PAGES.entries()) {
   const { width, theme } = LOOKS[index % LOOKS.length];
@@ -27,8 +27,10 @@ for (const [index, name] of OTHER_PAGES.entries()) {
   });
 }
 
-for (const scene of LESSONS.filter((scene) => !LAYOUT_SCENES.includes(scene))) {
+for (const scene of WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene))) {
   for (const [turn, { width, theme }] of LOOKS.entries()) {
+    // All steps of an optional lesson have the same picture and controls.
+    if (OPTIONAL_LESSONS.includes(scene) && turn > 0) continue;
     test(`every other step of ${scene} passes axe: ${theme}, ${width}`, async () => {
       const page = await lab.open(`#/${scene}`, { width, theme, reducedMotion: true });
       const routes = await stepRoutes(page);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, SCENES, closeClean, useLab } from "../harness.mjs";
+import { LESSONS, ROOT, SCENES, closeClean, useLab } from "../harness.mjs";
 import { pictureProblems } from "../support/picture.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 
@@ -25,7 +25,8 @@ async function walkPictures(scene, width) {
   for (const [index, route] of (await stepRoutes(page)).entries()) {
     await goToStep(page, route);
     if (index === 0) await page.getByLabel("Speed").selectOption({ label: "4×" }, { force: true });
-    const needsSubject = !/\/(build|challenge-.*|deployment)$/.test(route);
+    // The optional lessons' close-ups show nothing but their subject.
+    const needsSubject = SCENES.includes(scene) && !/\/(build|challenge-.*|deployment)$/.test(route);
     do problems.push(...await pictureProblems(page, { needsSubject }));
     while (await page.evaluate(playToNextStop));
   }
@@ -46,6 +47,7 @@ test("a link to a scene's first step opens on the picture that its text describe
   await closeClean(page);
 });
 
-for (const scene of SCENES.filter((scene) => scene !== "09")) {
-  for (const width of [390, 1440]) test(`pictures of ${scene} at ${width}`, () => walkPictures(scene, width));
+for (const scene of LESSONS) {
+  const widths = SCENES.includes(scene) ? [390, 1440] : [390];
+  for (const width of widths) test(`pictures of ${scene} at ${width}`, () => walkPictures(scene, width));
 }

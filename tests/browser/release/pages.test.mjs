@@ -4,7 +4,9 @@ import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import { PAGES, SCENES, SITE, appRuns, closeClean, startSite, useLab } from "../harness.mjs";
+import {
+  LESSONS, OPTIONAL_LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, startSite, useLab,
+} from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
@@ -30,6 +32,8 @@ const LIMITS_KIB = {
   // Includes the worker.
   segments: 2825,
   teachers: 800,
+  // These also load their features' handlers and pictures.
+  ...Object.fromEntries(OPTIONAL_LESSONS.map((lesson) => [lesson, 1100])),
   tracer: 1335,
 };
 
@@ -63,7 +67,7 @@ async function visit(t, site, folder) {
   await page.addInitScript(recordStartDownloads);
   await page.goto(site.address + (folder && `${folder}/`));
   await appRuns(page);
-  const isLesson = SCENES.includes(folder) && folder !== "09";
+  const isLesson = LESSONS.includes(folder);
   if (isLesson) await page.locator(".beats").first().waitFor();
   if (folder === "segments") await page.locator(".segments-tape svg").waitFor();
   await layoutSettled(page);
@@ -80,7 +84,7 @@ async function visit(t, site, folder) {
   const heading = await page.locator("h1").first().innerText();
 
   if (isLesson) {
-    await checkLessonStart(t, page, site);
+    if (SCENES.includes(folder)) await checkLessonStart(t, page, site);
     const routes = await stepRoutes(page);
     await goToStep(page, routes[0]);
     await page.locator(".drawer").waitFor();

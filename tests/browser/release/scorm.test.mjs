@@ -6,7 +6,7 @@ import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { OPTIONAL_LESSONS, ROOT, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { attack, button, configure, readSetting } from "../support/canvas.mjs";
 import { solveDrill } from "../support/drills.mjs";
@@ -84,6 +84,12 @@ test("./lab package writes the chosen items to the current folder, and rejects m
   const { manifest, pages } = unzip(join(cwd, "kafka-lab-scorm-09-04.zip"));
   assert.deepEqual([pages, manifest.match(/item-\w+/g)], [["scene-09.html", "scene-04.html"], ["item-09", "item-04"]]);
   assertListsItsFiles(wholeCourse);
+});
+
+test("the whole course's package has no optional lessons", () => {
+  const page = readFileSync(join(wholeCourse.folder, wholeCourse.pages[0]), "utf8");
+  assert.match(page, /Exactly-once/);
+  assert.deepEqual(OPTIONAL_LESSONS.filter((slug) => page.includes(slug)), []);
 });
 
 test("a package made in the page from a scene, an exercise, a drill and a lesson resumes with one score", async () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { ROOT, SCENES, closeClean } from "../harness.mjs";
+import { LESSONS, ROOT, closeClean } from "../harness.mjs";
 import { headline, search } from "../support/checker.mjs";
 import { click, tabAndEnter } from "../support/input.mjs";
 import { LAYOUT_SCENES, areInView, controlsAreInReach } from "../support/layout.mjs";
@@ -12,7 +12,7 @@ import { readOn, walkSteps } from "../support/steps.mjs";
 import { attack } from "../support/workshop.mjs";
 
 /** Half of the scenes that have steps, dealt alternately so that both test files take about as long. */
-export const halfOfLessons = (half) => SCENES.filter((scene, index) => scene !== "09" && index % 2 === half);
+export const halfOfLessons = (half) => LESSONS.filter((_, index) => index % 2 === half);
 
 async function playOpening(page) {
   const before = await page.locator(".hook-outcome").allTextContents();

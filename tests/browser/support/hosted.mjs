@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 
-import { SITE } from "../harness.mjs";
+import { OPTIONAL_LESSONS, SITE } from "../harness.mjs";
 
 /** Folders of the app's pages that the site was built with: "" for the front page, "02", … */
 export function builtPages() {
@@ -19,5 +19,5 @@ export function builtPages() {
 export function pagesOfEachKind() {
   const others = [/^\d/, /^incidents\//]
     .flatMap((kind) => builtPages().filter((folder) => kind.test(folder)).slice(1));
-  return builtPages().filter((folder) => !others.includes(folder));
+  return builtPages().filter((folder) => ![...others, ...OPTIONAL_LESSONS].includes(folder));
 }

@@ -1,5 +1,6 @@
 """kcat and confluent-kafka against `kafka-lab serve`. KAFKA_LAB names the program."""
 
+import json
 import os
 import subprocess
 import time
@@ -24,8 +25,10 @@ def values(messages):
 class ServedTest(unittest.TestCase):
     """Each test has its own cluster, in which broker 1 leads `orders`."""
 
+    script = ()
+
     def setUp(self):
-        lab = self.start(os.environ["KAFKA_LAB"], "serve", "--port", "0")
+        lab = self.start(os.environ["KAFKA_LAB"], "serve", "--port", "0", *self.script)
         self.bootstrap, self.http = (lab.stdout.readline().decode().strip().split("=")[1] for _ in range(2))
         self.config = {"bootstrap.servers": self.bootstrap, "log_level": 0}
         admin = AdminClient(self.config)
@@ -55,6 +58,17 @@ class Kcat(ServedTest):
         producer.communicate(b"\n".join(numbered(2000, 4000)) + b"\n", TIMEOUT_S)
         self.assertEqual((producer.returncode, consumer.wait(TIMEOUT_S)), (0, 0))
         self.assertEqual((first + consumer.stdout.read()).split(), numbered(0, 4000))
+
+
+class Zones(ServedTest):
+    script = (os.path.join(os.path.dirname(__file__), "zones.lab"),)
+
+    def test_kcat_reads_from_the_broker_in_its_rack(self):
+        kcat = ["kcat", "-b", self.bootstrap, "-q", "-t", "orders"]
+        self.start(*kcat, "-P").communicate(b"near\n", TIMEOUT_S)
+        output, _ = self.start(*kcat, "-C", "-J", "-c", "1", "-X", "client.rack=c").communicate(timeout=TIMEOUT_S)
+        record = json.loads(output)
+        self.assertEqual((record["payload"], record["broker"]), ("near", 3))
 
 
 class ConfluentKafka(ServedTest):

@@ -28,6 +28,13 @@
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
     </dependency>
+    <!-- LocalTieredStorage, a remote store in a folder. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-storage</artifactId>
+      <version>${kafka.version}</version>
+      <classifier>test</classifier>
+    </dependency>
     <!-- What the broker says goes to a file. -->
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>

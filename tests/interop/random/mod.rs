@@ -9,7 +9,7 @@ mod tests;
 use crate::Outcome;
 use crate::facts::Facts;
 use crate::recorded::{self, KnownDifferences};
-use generator::{BATCH_SIZE, script};
+use generator::{BATCH_SIZE, FIRST_SHARE_SEED, script};
 use kafka_lab::rules::partition_for_key::murmur2;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,6 +38,8 @@ struct Results {
     date: String,
     command: &'static str,
     scripts: usize,
+    /// How many of them have a share consumer.
+    share_scripts: usize,
     agreed: usize,
     /// Counts only the scripts that agree.
     observations: usize,
@@ -45,13 +47,15 @@ struct Results {
     differences: BTreeSet<String>,
 }
 
-/// Writes `SEED.lab` for each seed in `A..B`, and returns a line of seeds for each batch.
-pub(crate) fn generate(range: &str, folder: &Path) -> Outcome<String> {
-    let (start, end) = range.split_once("..").ok_or("expected seeds such as 0..100")?;
+/// Writes `SEED.lab` for each seed in `A..B,C..D`, and returns a line of seeds for each batch.
+pub(crate) fn generate(ranges: &str, folder: &Path) -> Outcome<String> {
     let mut batches: BTreeMap<u64, Vec<String>> = BTreeMap::new();
-    for seed in start.parse()?..end.parse()? {
-        fs::write(folder.join(format!("{seed}.lab")), script(seed))?;
-        batches.entry(seed / BATCH_SIZE).or_default().push(seed.to_string());
+    for range in ranges.split(',') {
+        let (start, end) = range.split_once("..").ok_or("expected seeds such as 0..100")?;
+        for seed in start.parse()?..end.parse()? {
+            fs::write(folder.join(format!("{seed}.lab")), script(seed))?;
+            batches.entry(seed / BATCH_SIZE).or_default().push(seed.to_string());
+        }
     }
     Ok(batches.values().map(|seeds| seeds.join(" ")).collect::<Vec<_>>().join("\n"))
 }
@@ -100,6 +104,7 @@ fn compare(recordings: &[Recording]) -> Outcome<Results> {
         date: oldest.date.clone(),
         command: "./lab interop random",
         scripts: recordings.len(),
+        share_scripts: recordings.iter().filter(|recording| recording.seed >= FIRST_SHARE_SEED).count(),
         ..Results::default()
     };
     let mut report = String::new();

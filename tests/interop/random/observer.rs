@@ -7,16 +7,19 @@
 //! | `p2` | A transactional producer's state |
 //! | `c1 read 0` | The values that polls returned from this partition |
 //! | `c1 at` | The position in each partition: `-` if it isn't assigned, `?` if it has no position |
-//! | `c1 error` | The exceptions that commits threw |
+//! | `c1 error` | The exceptions that commits threw, or the errors of acknowledgements |
 //! | `g1 committed` | The committed offset of each partition |
+//! | `c1 got` | The offsets that a share consumer's polls returned, each with its delivery count |
+//! | `g1 records` | A share group's start offset, and each later record's state and delivery count |
 
-use crate::facts::{Facts, transaction_state};
+use crate::facts::{Facts, consumers, transaction_state};
+use crate::features::{acknowledgement_error, deliveries, record_states};
 use crate::members::commit_exception;
 use kafka_lab::bytes::{ControlRecord, Record, RecordBatch};
-use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{GroupId, PartitionId, RecordId};
 use kafka_lab::world::{Consumer, Process, Recording, World};
+use kafka_lab_sim::scenario::Statement;
 use std::collections::BTreeMap;
 
 /// Stops a command that loops forever.
@@ -53,9 +56,9 @@ impl Observer {
         Observer { world, values: BTreeMap::new(), log_ends: BTreeMap::new(), changes: Changes::default() }
     }
 
-    pub(super) fn perform(&mut self, command: &Command) {
+    pub(super) fn execute(&mut self, statement: &Statement) {
         let mut recording = Recording::at_most(MAX_EVENTS_PER_COMMAND);
-        self.world.perform(command, &mut recording);
+        self.world.execute(statement, &mut recording);
         for event in &recording.events {
             match &event.kind {
                 EventKind::RecordAccumulated { record, .. } => {
@@ -80,7 +83,13 @@ impl Observer {
                 EventKind::CommitRefused { consumer, error } => {
                     self.changes.append(format!("{consumer} error"), commit_exception(*error));
                 }
-                _ => {}
+                other => {
+                    if let Some((consumer, records)) = deliveries(other) {
+                        self.changes.append(format!("{consumer} got"), &records);
+                    } else if let Some((consumer, error)) = acknowledgement_error(other) {
+                        self.changes.append(format!("{consumer} error"), &error);
+                    }
+                }
             }
         }
     }
@@ -97,7 +106,7 @@ impl Observer {
             }
         }
         partitions.retain(|partition| partition.topic.to_string() == "t1");
-        for consumer in self.world.consumers.values() {
+        for consumer in consumers(&self.world) {
             let per_partition = |describe: fn(&World, &Consumer, PartitionId) -> String| {
                 partitions.iter().map(|id| describe(&self.world, consumer, *id)).collect::<Vec<_>>().join(" ")
             };
@@ -107,6 +116,9 @@ impl Observer {
             };
             self.changes.set(format!("{} at", consumer.id), per_partition(position));
             self.changes.set(format!("{group} committed"), per_partition(committed));
+        }
+        for member in self.world.features().into_iter().flat_map(|features| features.share_consumers.values()) {
+            self.changes.set(format!("{} records", member.group), record_states(&self.world, &member.group));
         }
         std::mem::take(&mut self.changes.since_mark)
     }

@@ -19,6 +19,9 @@ fn a_lab_that_behaves_differently_is_caught() -> Outcome<()> {
         (" abort\n", " commit\n"),
         ("\ncommit ", "\n# commit "),
         ("\nadd-offsets ", "\n# add-offsets "),
+        ("record_limit", "batch_optimized"),
+        ("count.limit=3", "count.limit=4"),
+        ("c1 reject", "c1 accept"),
     ] {
         let is_caught = |recording: &Recording| {
             let text = script(recording.seed);

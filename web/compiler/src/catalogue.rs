@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::OPTIONAL_LESSONS;
 use crate::model::{Inline, PartKind, SceneText};
 
 pub const FILE: &str = "catalogue.json";
@@ -26,6 +27,9 @@ pub struct Item {
     pub scene: String,
     /// The ids of the steps that ask one.
     pub questions: Vec<String>,
+    /// An optional lesson or its exercise, which the whole course's package leaves out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub optional: bool,
 }
 
 impl Item {
@@ -33,19 +37,21 @@ impl Item {
     #[must_use]
     pub fn new(kind: Kind, scene: &str, beat: &str, title: &str) -> Self {
         let id = format!("{scene}/{beat}");
-        Item { id, kind, title: title.to_owned(), scene: scene.to_owned(), questions: Vec::new() }
+        Item { id, kind, title: title.to_owned(), scene: scene.to_owned(), questions: Vec::new(), optional: false }
     }
 
     /// A lesson, followed by its exercises. `scene` is its name in an address.
     #[must_use]
     pub fn of_lesson(scene: &str, text: &SceneText) -> Vec<Self> {
-        let number = if scene == text.slug { format!("{scene} · ") } else { String::new() };
+        let optional = OPTIONAL_LESSONS.contains(&scene);
+        let number = if scene == text.slug && !optional { format!("{scene} · ") } else { String::new() };
         let item = |id, kind, title: &str, questions| Item {
             id,
             kind,
             title: format!("{number}{title}"),
             scene: scene.to_owned(),
             questions,
+            optional,
         };
         let exercises = text.parts.iter().filter_map(|part| {
             let kind = match part.kind {

@@ -29,6 +29,8 @@ pub struct RandomScripts {
     pub date: String,
     pub command: String,
     pub scripts: u32,
+    /// How many of them have a share consumer.
+    pub share_scripts: u32,
     pub agreed: u32,
     /// Counts only the scripts that agree.
     pub observations: u32,

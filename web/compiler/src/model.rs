@@ -103,6 +103,8 @@ pub struct PracticeText {
     pub explains: Vec<Vec<Inline>>,
     /// The trade-off in one sentence.
     pub card: String,
+    /// Links under the card. It may be empty.
+    pub try_next: Vec<Inline>,
 }
 
 /// Something that must be so, and how it is said.
@@ -159,6 +161,19 @@ pub struct ChallengeText {
     pub solution: String,
     /// Commands that look right and do not reach it; for the tests.
     pub wrong: Vec<String>,
+    /// If there are any, they replace the usual buttons.
+    pub controls: Vec<ControlText>,
+}
+
+/// One of a challenge's own buttons.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ControlText {
+    /// The name of its row, such as `consumer c1`.
+    pub who: String,
+    pub does: String,
+    /// Its commands, including the wait for their outcome.
+    pub script: String,
 }
 
 /// A question to the checker ([`kafka_lab::worst_case::Asked`]), to be changed and put.
@@ -308,7 +323,7 @@ pub enum Inline {
         id: String,
         span: Box<Inline>,
     },
-    /// A link to a drill: `[take the call](#/drills/late-invoices)`.
+    /// A link to a page of the lab: `[take the call](#/drills/late-invoices)`.
     Link {
         address: String,
         text: String,

@@ -11,12 +11,13 @@ use kafka_lab::ideas::{carries_metadata, parse_subject};
 use kafka_lab::ids::{MessageKind, PartitionId};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
+use kafka_lab_view::close_up::Kind;
 use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
 use crate::pacing::beat::Beat;
 
-/// The three ways to draw a world.
+/// The ways to draw a world.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum View {
@@ -25,6 +26,24 @@ pub enum View {
     Logs,
     /// A group's partitions and their readers over time.
     Time,
+    /// A partition's records as jobs, with the group that works on them.
+    Queue,
+    /// A partition's segments, on the brokers and in the remote store.
+    Tiers,
+    /// A partition's replicas and clients, by zone.
+    Zones,
+}
+
+impl View {
+    #[must_use]
+    pub fn close_up(self) -> Option<Kind> {
+        match self {
+            View::Queue => Some(Kind::Queue),
+            View::Tiers => Some(Kind::Tiers),
+            View::Zones => Some(Kind::Zones),
+            View::Cluster | View::Logs | View::Time => None,
+        }
+    }
 }
 
 /// How to draw a part of a run. The default is the plain stage.
@@ -123,6 +142,8 @@ pub struct Pacing {
     real_time: Vec<Range<usize>>,
     followed: Vec<(Range<usize>, Traffic)>,
     is_recorded: bool,
+    /// Real time never speeds up.
+    is_steady: bool,
 }
 
 impl Pacing {
@@ -143,7 +164,16 @@ impl Pacing {
     #[must_use]
     pub fn real_time_until(end: usize, picture: &PictureText) -> Self {
         let real_time = std::iter::once(0..end).collect();
-        Pacing { real_time, followed: Vec::new(), is_recorded: picture.is_recorded }
+        Pacing { real_time, is_recorded: picture.is_recorded, ..Pacing::default() }
+    }
+
+    /// In real time, an opener's worlds keep the same pace, even if one of them is stuck.
+    #[must_use]
+    pub fn of_opener(picture: &PictureText) -> Self {
+        match picture.real_time {
+            true => Pacing { is_steady: true, ..Pacing::real_time_until(usize::MAX, picture) },
+            false => Pacing::default(),
+        }
     }
 
     /// `beats` has one entry for each of the run's events.
@@ -157,6 +187,9 @@ impl Pacing {
         }
         for range in self.real_time.iter().filter(|_| self.is_recorded) {
             Beat::fast_forward(beats.get_mut(range.clone()).unwrap_or_default());
+        }
+        if self.is_steady {
+            Beat::keep_pace(&mut beats);
         }
         Beat::with_real_time(&beats, &self.real_time)
     }

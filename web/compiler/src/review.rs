@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::Scene;
 use crate::glossary::StepLink;
 use crate::model::{Block, Inline};
+use crate::{OPTIONAL_LESSONS, Scene};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewText {
-    /// Each scene's slug and its card.
+    /// Each scene's slug and its card. The optional lessons' cards aren't on the sheet.
     pub cards: Vec<(String, String)>,
     /// The slug of each scene that has Kafka commands, and those commands.
     pub commands: Vec<(String, Vec<String>)>,
@@ -25,7 +25,9 @@ impl ReviewText {
         let mut review = ReviewText { cards: Vec::new(), commands: Vec::new(), questions: Vec::new(), briefs };
         for Scene { text, practice, .. } in scenes {
             let Some(practice) = practice else { continue };
-            review.cards.push((text.slug.clone(), practice.card.clone()));
+            if !OPTIONAL_LESSONS.contains(&text.slug.as_str()) {
+                review.cards.push((text.slug.clone(), practice.card.clone()));
+            }
             let paragraphs = practice.production.iter().flat_map(|block| match block {
                 Block::Paragraph(spans) => std::slice::from_ref(spans),
                 Block::List(items) => items.as_slice(),

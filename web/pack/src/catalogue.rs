@@ -1,4 +1,4 @@
-//! Lists everything in the course that can be graded, in the course's order.
+//! Lists everything that can be graded, in the course's order.
 
 use kafka_lab_content::Scene;
 use kafka_lab_content::catalogue::{Item, Kind};
@@ -8,7 +8,7 @@ use kafka_lab_content::model::CanvasText;
 use crate::{canvas, scenes};
 
 pub(crate) fn json(scenes: &[Scene], canvas: &CanvasText, incidents: &[Incident]) -> Result<Vec<u8>, String> {
-    let lessons = scenes.iter().map(|scene| &scene.text).filter(|text| scenes::is_in_course(&text.slug));
+    let lessons = scenes.iter().map(|scene| &scene.text).filter(|text| scenes::is_taught(&text.slug));
     let mut items: Vec<_> = lessons.flat_map(|text| Item::of_lesson(&text.slug, text)).collect();
     items.extend(canvas::titles(canvas)?.iter().map(|(slug, title)| Item::new(Kind::Brief, "09", slug, title)));
     let drills = incidents.iter().filter_map(|incident| incident.drill.as_ref());

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
 use kafka_lab_content::conformance::{Results, Stories};
+use kafka_lab_sim::scenario::Scenario;
 use serde::de::DeserializeOwned;
 
 use crate::{Cache, disk};
@@ -18,11 +19,11 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
     for story in &mut stories.played {
         let path = scripts.join(format!("{}.lab", story.story));
         let text = disk::read_text(&path)?;
-        let parsed = Script::parse(&text);
+        let parsed = Scenario::parse(&text);
         if let Some(problem) = parsed.problems.first() {
             return Err(format!("{}: {problem}", path.display()));
         }
-        let play = || Ok(link_to(&Run::play(&parsed.script)));
+        let play = || Ok(link_to(&parsed.scenario.play()));
         story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
     let folder = results.join("clients");

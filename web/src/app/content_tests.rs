@@ -11,6 +11,7 @@ use kafka_lab::parts::{Code, Part, Question};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::{self, describe};
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::close_up::CloseUp;
 use kafka_lab_view::fold::FoldedRun;
 
 use serde::de::DeserializeOwned;
@@ -44,6 +45,10 @@ fn practices() -> Vec<(String, PracticeText)> {
         (slug, practice)
     };
     with_parts.map(|scene| read(scene.slug)).collect()
+}
+
+fn is_optional(slug: &str) -> bool {
+    SceneId::from_slug(slug).is_some_and(SceneId::is_optional)
 }
 
 fn run_of(what: &str, script: &str) -> Arc<Run> {
@@ -176,6 +181,9 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
     let (description, computed) = if picture.view == View::Cluster {
         let frame = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &picture.subjects, terms);
         (frame.describe(), frame.caption)
+    } else if let Some(kind) = picture.view.close_up() {
+        let close_up = CloseUp::at(kind, run, moment, picture.partition_in(run.end()));
+        (close_up.describe(), close_up.caption)
     } else {
         let unfolded = picture.partition_in(run.end());
         let direction = Direction { picture, unfolded, terms, asking, illustrate: Some(kafka_lab::ideas::illustrate) };
@@ -208,10 +216,10 @@ fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> S
 
 #[test]
 fn every_step_of_the_course_has_a_subject_and_every_scene_a_summary() {
-    for (_, scene) in SceneId::lessons().zip(scenes()).filter(|(id, _)| id.offset().is_some()) {
+    for (_, scene) in SceneId::lessons().zip(scenes()).filter(|(id, _)| id.has_opener()) {
         assert!(scene.summary.is_some(), "{} needs a [summary]", scene.slug);
         for beat in &scene.beats {
-            let has_subjects = beat.pictures.iter().all(|picture| !picture.subjects.is_empty());
+            let has_subjects = beat.pictures.iter().all(|it| !it.subjects.is_empty() || it.view.close_up().is_some());
             assert!(has_subjects, "{} needs a [picture.{}] with a view and a subject", scene.slug, beat.id);
         }
     }
@@ -250,7 +258,7 @@ fn every_hook_comes_out_differently_in_its_worlds() {
 #[test]
 fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
     for (slug, practice) in practices() {
-        assert!(practice.challenges.len() >= 2, "{slug}");
+        assert!(practice.challenges.len() >= if is_optional(&slug) { 1 } else { 2 }, "{slug}");
         for challenge in practice.challenges {
             let what = format!("{slug}, {}", challenge.id);
             let goal = goals_of(&challenge.goal);
@@ -274,6 +282,18 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
             let moves = crate::playback::run::moves::moves(&Scenario::parse(&challenge.solution).scenario);
             assert_eq!(u32::try_from(moves).ok(), challenge.par, "{what}: the solution sets the par");
         }
+    }
+}
+
+#[test]
+fn a_challenge_with_its_own_buttons_can_be_solved_with_them() {
+    let challenges = practices().into_iter().flat_map(|(_, practice)| practice.challenges);
+    for ChallengeText { id, solution, controls, .. } in challenges.filter(|it| !it.controls.is_empty()) {
+        let mut rest = solution.trim();
+        while let Some(after) = controls.iter().find_map(|control| rest.strip_prefix(control.script.as_str())) {
+            rest = after.trim_start();
+        }
+        assert_eq!(rest, "", "{id}");
     }
 }
 
@@ -316,7 +336,7 @@ fn a_step_ends_with_the_clients_that_its_question_is_about() {
 #[test]
 fn every_myth_is_refuted_by_its_run() {
     for (slug, practice) in practices() {
-        assert!((3..=5).contains(&practice.myths.len()), "{slug}");
+        assert!(is_optional(&slug) || (3..=5).contains(&practice.myths.len()), "{slug}");
         for myth in practice.myths {
             let run = run_of(&myth.id, &myth.script);
             let goal = goal_of(&myth.shows);
@@ -469,10 +489,11 @@ fn the_rules_are_the_source_itself() {
 }
 
 #[test]
-fn each_scene_takes_six_to_eight_minutes() {
+fn each_scene_takes_six_to_eight_minutes_and_an_optional_lesson_about_five() {
     let minutes: Vec<(String, u32)> = scenes().into_iter().map(|scene| (scene.slug, scene.minutes)).collect();
     let course = minutes.iter().filter(|(slug, _)| SceneId::from_slug(slug).is_some_and(|id| id.offset().is_some()));
     assert!(course.clone().count() > 0 && course.clone().all(|(_, minutes)| (6..=8).contains(minutes)), "{minutes:?}");
+    assert!(minutes.iter().all(|(slug, minutes)| !is_optional(slug) || (4..=6).contains(minutes)), "{minutes:?}");
 }
 
 /// Nouns and numbers of the prose that mean nothing until they have been explained.

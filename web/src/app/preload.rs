@@ -1,10 +1,14 @@
 //! Loads the stage's code before a route is shown, so that the page appears in one piece.
 
+use kafka_lab::link::RUN;
+
 use crate::pages::{front, incidents};
 use crate::platform::content::{Content, SceneText};
 use crate::platform::course::SceneId;
+use crate::platform::features;
 use crate::platform::late::chunk;
 use crate::platform::route::{EmbedTarget, Route};
+use crate::widgets::lesson_close_up::load_close_up;
 
 chunk! { lesson:
 fn load_opener() -> () {}
@@ -16,6 +20,10 @@ fn load_steps() -> () {}
 
 /// Errors are ignored here: the page tries again, and reports them.
 pub async fn preload(route: &Route) {
+    // A link can contain any script.
+    if route.query().is_some_and(|query| query.get(RUN).is_some()) {
+        let _ = features::load().await;
+    }
     if matches!(route, Route::Checker { .. }) {
         let _ = load_steps().await;
     }
@@ -24,8 +32,11 @@ pub async fn preload(route: &Route) {
         return;
     }
     let _ = load_opener().await;
-    // Only the course's scenes have an opener.
-    if beat.is_some() || scene.offset().is_none() {
+    if scene.is_optional() {
+        features::prefetch();
+        let _ = load_close_up().await;
+    }
+    if beat.is_some() || !scene.has_opener() {
         let _ = load_steps().await;
     }
 }

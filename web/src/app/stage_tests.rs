@@ -7,7 +7,9 @@ use kafka_lab::frame::{Frame, Terms};
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::close_up::CloseUp;
 
+use crate::drawing::close_up::tests::assert_legible;
 use crate::drawing::stage::layout::tests::seen_texts;
 use crate::drawing::stage::layout::{Answer, Layout, View};
 use crate::drawing::stage::shape::{Plane, point};
@@ -93,6 +95,9 @@ fn check(
     let picture = direction.picture;
     if picture.view == content::View::Cluster {
         return;
+    }
+    if let Some(kind) = picture.view.close_up() {
+        return assert_legible(&CloseUp::at(kind, run, picture.moments.end, picture.partition_in(run.end())));
     }
     let (source, direction) = (Source::new(run), Direction { unfolded: picture.partition_in(run.end()), ..direction });
     let shown = picture.moments.clone().filter(|event| events.get(*event).is_some_and(|event| !event.routine));

@@ -40,10 +40,11 @@ pub(crate) fn with_code(sentence: &str) -> AnyView {
     pieces.collect_view().into_any()
 }
 
-/// Spans of which only the code is marked up.
+/// Spans of which only code and links are marked up.
 pub(crate) fn code_spans(spans: &[Inline]) -> AnyView {
     let spans = spans.iter().map(|span| match span {
         Inline::Code(code) => view! { <code>{code.clone()}</code> }.into_any(),
+        Inline::Link { address, text } => crate::platform::links::prose_link(address, text.clone()),
         other => other.text().to_owned().into_any(),
     });
     spans.collect_view().into_any()

@@ -34,6 +34,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let lab = Lab::new(&text.script);
     let kicker = match scene.offset() {
         Some(offset) => format!("offset {offset} \u{b7} scene {scene} \u{b7} {} {}", text.minutes, words::MINUTES),
+        None if scene.is_optional() => format!("{} \u{b7} {} {}", words::OPTIONAL, text.minutes, words::MINUTES),
         None => format!("{} {}", text.minutes, words::MINUTES),
     };
     let (title, lead) = (text.title.clone(), text.lead.clone());

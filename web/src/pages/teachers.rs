@@ -36,6 +36,7 @@ fn late_sections() -> AnyView {
 
 chunk! { author:
 fn package_builder() -> AnyView {
+    kafka_lab_view::words::install_features();
     crate::widgets::package::builder()
 }
 }

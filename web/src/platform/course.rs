@@ -1,4 +1,4 @@
-//! The course: thirteen scenes in their order, its contents, its glossary and its last page.
+//! The course: thirteen scenes in their order, the optional lessons, its contents, its glossary and its last page.
 
 mod authored;
 mod path;
@@ -7,9 +7,11 @@ pub(crate) mod words;
 
 use std::fmt;
 
+use kafka_lab_content::OPTIONAL_LESSONS;
+
 pub(crate) use self::path::{Path, Stop};
 
-/// A page that shows one stage: a scene of the course, the tracer that comes before it, or a teacher's lesson.
+/// A page that shows one stage: a scene of the course, the tracer, an optional lesson or a teacher's lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SceneId(usize);
 
@@ -21,8 +23,8 @@ pub struct Entry {
     pub title: &'static str,
 }
 
-/// The tracer first, which is no record of the course tape; then the course.
-const ENTRIES: [Entry; 14] = [
+/// The tracer first, which is no record of the course tape; then the course; then the optional lessons.
+const ENTRIES: [Entry; 17] = [
     entry("tracer", "How a record is written and read"),
     entry("01", "Foundations: what Kafka is, the words you'll hear"),
     entry("01a", "Hello Kafka: topic, brokers, records"),
@@ -37,6 +39,9 @@ const ENTRIES: [Entry; 14] = [
     entry("07", "Rebalance: stop-the-world vs. cooperative"),
     entry("08", "Exactly-once: three monotonic counters"),
     entry("09", "Design canvas: pick the knobs"),
+    entry(OPTIONAL_LESSONS[0], "Share groups: a queue on a log"),
+    entry(OPTIONAL_LESSONS[1], "Tiered storage: a log larger than its disk"),
+    entry(OPTIONAL_LESSONS[2], "Reading from followers: stay in your zone"),
 ];
 
 const fn entry(slug: &'static str, title: &'static str) -> Entry {
@@ -51,7 +56,7 @@ impl SceneId {
     pub const SHOWN_FIRST: SceneId = SceneId(1);
 
     /// The design canvas, the only scene that has no script and no steps.
-    pub const CANVAS: SceneId = SceneId(ENTRIES.len() - 1);
+    pub const CANVAS: SceneId = SceneId(ENTRIES.len() - OPTIONAL_LESSONS.len() - 1);
 
     /// The scene with this name in links.
     #[must_use]
@@ -64,6 +69,17 @@ impl SceneId {
     #[must_use]
     pub fn is_authored(self) -> bool {
         self.0 >= ENTRIES.len()
+    }
+
+    /// Whether it is one of the lessons that follow the course, and don't count towards it.
+    #[must_use]
+    pub fn is_optional(self) -> bool {
+        self > SceneId::CANVAS && !self.is_authored()
+    }
+
+    /// Whether it starts with an experiment, as the course's scenes and the optional lessons do.
+    pub(crate) fn has_opener(self) -> bool {
+        self != SceneId::TRACER && !self.is_authored()
     }
 
     /// A short name that editing a lesson doesn't change: `04` or `lesson-<id>`.
@@ -85,10 +101,14 @@ impl SceneId {
 
     /// The course's scenes in order, without the tracer.
     pub fn course() -> impl ExactSizeIterator<Item = SceneId> {
-        (1..ENTRIES.len()).map(SceneId)
+        (1..ENTRIES.len() - OPTIONAL_LESSONS.len()).map(SceneId)
     }
 
-    /// The tracer, and then the course.
+    pub(crate) fn optional() -> impl Iterator<Item = SceneId> {
+        (SceneId::CANVAS.0 + 1..ENTRIES.len()).map(SceneId)
+    }
+
+    /// The tracer, the course and the optional lessons.
     pub fn all() -> impl Iterator<Item = SceneId> {
         (0..ENTRIES.len()).map(SceneId)
     }
@@ -98,21 +118,15 @@ impl SceneId {
         SceneId::all().filter(|scene| *scene != SceneId::CANVAS)
     }
 
-    /// After the tracer, which comes before the course, its first scene.
-    #[must_use]
-    pub fn next(self) -> Option<SceneId> {
-        SceneId::all().find(|next| *next > self)
-    }
-
     #[must_use]
     pub fn entry(self) -> &'static Entry {
         ENTRIES.get(self.0).unwrap_or_else(|| authored::entry(self.0 - ENTRIES.len()))
     }
 
-    /// Its offset on the course tape, 0 to 12; the tracer has none.
+    /// Its offset on the course tape, 0 to 12, if it is a scene of the course.
     #[must_use]
     pub fn offset(self) -> Option<usize> {
-        self.0.checked_sub(1).filter(|_| !self.is_authored())
+        self.0.checked_sub(1).filter(|_| self <= SceneId::CANVAS)
     }
 }
 
@@ -145,14 +159,15 @@ mod tests {
     }
 
     #[test]
-    fn each_scene_but_the_last_leads_to_the_next() {
-        let after = |slug| SceneId::from_slug(slug).and_then(SceneId::next).map(|next| next.entry().slug);
+    fn the_course_ends_at_the_canvas_and_the_optional_lessons_lead_to_each_other() {
+        let after = |slug| words::PATHS[0].after(Stop::from_slug(slug)?).first()?.scene().map(SceneId::name);
         assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
+        assert_eq!(OPTIONAL_LESSONS.map(after), [Some("tiered-storage"), Some("follower-reads"), None]);
     }
 
     #[test]
     fn every_slug_names_one_scene() {
-        for scene in SceneId::course() {
+        for scene in SceneId::all() {
             assert_eq!(SceneId::from_slug(scene.entry().slug), Some(scene));
         }
     }

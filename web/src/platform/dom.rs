@@ -49,3 +49,10 @@ pub(crate) fn observe_visibility(element: &Element, report: Box<dyn Fn(bool)>) {
     let observing = SendWrapper::new((observer, callback));
     on_cleanup(move || observing.take().0.disconnect());
 }
+
+/// A page sets `--stage-fills: 1` where it gives the stage a definite height.
+pub(crate) fn height_to_fill(canvas: &Element) -> Option<f64> {
+    const SCROLLBAR_PX: f64 = 10.0;
+    let fills = window().get_computed_style(canvas).ok()??.get_property_value("--stage-fills").ok()?;
+    (fills.trim() == "1").then(|| f64::from(canvas.client_height()) - SCROLLBAR_PX)
+}

@@ -33,6 +33,12 @@ pub(crate) fn is_reachable(route: &Route) -> bool {
     use_context::<Frame>().is_none_or(|frame| frame.route_to(route).is_some())
 }
 
+/// A link in prose. It is plain text if an embed can't follow it.
+pub(crate) fn prose_link(address: &str, text: String) -> AnyView {
+    let address = Some(Route::parse(address)).filter(is_reachable).map(|route| href(&route));
+    view! { <a href=address>{text}</a> }.into_any()
+}
+
 /// Goes to a page as a link would. An embed adds nothing to its host's history.
 pub(crate) fn navigate(route: &Route) {
     let (location, address) = (window().location(), href(route));

@@ -8,6 +8,7 @@ pub(crate) mod drafts;
 pub(crate) mod dropped;
 pub(crate) mod events;
 pub(crate) mod exercise;
+pub(crate) mod features;
 pub(crate) mod fetch;
 pub(crate) mod focus;
 pub(crate) mod history;

@@ -122,7 +122,7 @@ impl Progress {
 
     /// Records the step that is open, if it belongs to the course.
     pub fn stand_at(self, step: &Route) {
-        if !matches!(step, Route::Scene { scene, .. } if scene.is_authored()) {
+        if !matches!(step, Route::Scene { scene, .. } if scene.is_authored() || scene.is_optional()) {
             self.write(PLACE, &step.to_string());
         }
     }

@@ -17,6 +17,13 @@ impl Slices {
         self.schedule(self.0.get_value(), Box::new(step));
     }
 
+    /// The same, for a job that may have to wait for the engine's late features.
+    pub(crate) fn run_when_loaded(self, needs_features: bool, step: impl FnMut() -> bool + 'static) {
+        self.stop();
+        let job = self.0.get_value();
+        super::features::in_turn(needs_features, move || self.schedule(job, Box::new(step)));
+    }
+
     pub(crate) fn stop(self) {
         self.0.update_value(|latest| *latest += 1);
     }

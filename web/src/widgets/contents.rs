@@ -65,7 +65,7 @@ fn ten_parts(progress: Progress) -> AnyView {
     .into_any()
 }
 
-/// The stops of the learner's path. A drill belongs to the chapter of the scene before it.
+/// The stops of the learner's path, then the optional lessons. A drill belongs to the chapter of the scene before it.
 fn chapters(progress: Progress) -> AnyView {
     let (mut scenes, mut stops) = (SceneId::course(), progress.path().stops().into_iter().peekable());
     let mut chapters = Vec::new();
@@ -77,10 +77,16 @@ fn chapters(progress: Progress) -> AnyView {
             rows.push(view! { <li><a href=href(&Route::review())>{words::REVIEW}</a></li> }.into_any());
         }
         if !rows.is_empty() {
-            chapters.push(view! { <li><h3>{title}</h3><ol class="contents-scenes">{rows}</ol></li> }.into_any());
+            chapters.push(chapter(title, rows));
         }
     }
+    let optional = SceneId::optional().map(|lesson| row(progress, Stop::Scene(lesson)));
+    chapters.push(chapter(words::OPTIONAL, optional.collect()));
     view! { <ol class="contents-chapters">{chapters}</ol> }.into_any()
+}
+
+fn chapter(title: &'static str, rows: Vec<AnyView>) -> AnyView {
+    view! { <li><h3>{title}</h3><ol class="contents-scenes">{rows}</ol></li> }.into_any()
 }
 
 pub(crate) fn summary(progress: Progress) -> String {
@@ -93,7 +99,9 @@ pub(crate) fn next_button(progress: Progress, slug: &str) -> Option<AnyView> {
     let path = progress.path();
     let here = Stop::from_slug(slug).filter(|here| here.scene().is_some() || path.stops().contains(here))?;
     let (prefix, title, route) = match path.after(here).first() {
-        Some(next @ Stop::Scene(_)) => (NEXT_SCENE, next.title(), progress.route_to(*next)),
+        Some(next @ Stop::Scene(scene)) => {
+            (if scene.is_optional() { words::NEXT } else { NEXT_SCENE }, next.title(), progress.route_to(*next))
+        }
         Some(next) => (words::NEXT_DRILL, next.title(), progress.route_to(*next)),
         None => (words::NEXT, words::REVIEW, Route::review()),
     };
@@ -123,9 +131,10 @@ fn row(progress: Progress, stop: Stop) -> AnyView {
         true => Some(words::FINISHED),
         false => stop.scene().is_some_and(|scene| progress.is_started(scene)).then_some(words::STARTED),
     };
+    let number = |scene: SceneId| if scene.is_optional() { words::OPTIONAL_SIGN } else { scene.entry().slug };
     view! {
         <li data-state=state>
-            <span class="contents-number">{stop.scene().map_or(words::DRILL, |scene| scene.entry().slug)}</span>
+            <span class="contents-number">{stop.scene().map_or(words::DRILL, number)}</span>
             <span><a href=href(&progress.route_to(stop))>{stop.title()}</a> " " <small>{state}</small></span>
         </li>
     }

@@ -65,7 +65,7 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
     view! { <ClusterView frame selected on_select playing=playback.playing/> }
 }
 
-fn stage_subject(entity: Entity) -> Option<Subject> {
+pub(super) fn stage_subject(entity: Entity) -> Option<Subject> {
     Some(match entity {
         Entity::Broker(id) => Subject::Actor(id.into()),
         Entity::Controller(id) => Subject::Actor(id.into()),

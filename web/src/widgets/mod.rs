@@ -17,6 +17,7 @@ pub(crate) mod glossary;
 pub(crate) mod inside;
 pub(crate) mod language_tabs;
 pub(crate) mod lesson;
+pub(crate) mod lesson_close_up;
 pub(crate) mod lesson_cluster;
 pub(crate) mod menu;
 pub(crate) mod navigation;

@@ -17,7 +17,7 @@ pub(crate) type Anchor = RwSignal<Option<Element>, LocalStorage>;
 
 /// What was just clicked on the stage, or chosen there by keyboard.
 pub(crate) fn focused_shape() -> Option<Element> {
-    find(".stage g[role=button]:focus")
+    find(".stage g[role=button]:focus, .close-up button:focus")
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

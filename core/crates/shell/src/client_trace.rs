@@ -31,7 +31,7 @@ impl ClientTrace {
         let trace = Rc::new(ClientTrace { state: RefCell::new(Rc::new(state)), deliveries: RefCell::default() });
         let mut clients = process.terminal.clients.borrow_mut();
         clients.retain(|client| client.strong_count() > 0);
-        clients.extend(matches!(config.role, "Producer" | "Consumer").then(|| Rc::downgrade(&trace)));
+        clients.extend(matches!(config.role, "Producer" | "Consumer" | "ShareConsumer").then(|| Rc::downgrade(&trace)));
         trace
     }
 
@@ -42,7 +42,7 @@ impl ClientTrace {
 
     pub(crate) fn on_response(&self, process: &Process, node: NodeId, request: &Request, response: &Response) {
         let Some(broker) = broker_id(process, node) else { return };
-        let deliveries = Delivery::all(broker, request, response, &partition_id);
+        let deliveries = Rc::make_mut(&mut self.state.borrow_mut()).receive(broker, request, response, &partition_id);
         self.deliveries.borrow_mut().extend(deliveries.into_iter().map(|it| (it.partition, it)));
     }
 }

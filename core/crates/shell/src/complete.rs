@@ -5,6 +5,7 @@ use crate::client::addresses;
 use crate::host::Host;
 use crate::tools::{self, TOOLS};
 use kafka_lab_model::settings::{SETTINGS, Scope};
+use kafka_lab_sim::client::admin::group_config_names;
 use kafka_lab_sim::command::reference::{CommandDoc, parameters};
 use kafka_lab_sim::command::{Known, complete_with_names};
 use kafka_lab_sim::scenario::HELP;
@@ -24,6 +25,11 @@ pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
         [.., "<" | ">" | ">>"] => values(host, "FILE"),
         [name, ..] if let Some(tool) = tools::find(name) => {
             match words.last().and_then(|word| tool.flag(word.strip_prefix("--")?)).filter(|flag| flag.needs_value()) {
+                Some(flag)
+                    if tool.name == "kafka-configs" && words.iter().any(|it| ["groups", "--group"].contains(it)) =>
+                {
+                    group_config_values(host, flag.value)
+                }
                 Some(flag) => values(host, flag.value),
                 None => tool
                     .flags()
@@ -79,6 +85,14 @@ pub fn complete_statement(world: &World, line: &str) -> Vec<String> {
     complete_with_names(line, &known, world.names())
 }
 
+fn group_config_values(host: &Host, placeholder: &str) -> Vec<String> {
+    match placeholder {
+        "ENTITY" | "GROUP" => [values(host, "GROUP"), values(host, "SHARE-GROUP")].concat(),
+        "SETTING=VALUE" => group_config_names().map(|name| format!("{name}=")).collect(),
+        _ => values(host, placeholder),
+    }
+}
+
 /// The values for a flag's placeholder.
 fn values(host: &Host, placeholder: &str) -> Vec<String> {
     let gateway = host.gateway.borrow();
@@ -93,6 +107,10 @@ fn values(host: &Host, placeholder: &str) -> Vec<String> {
                 .chain(world.partition_views().flat_map(|it| it.state.committed.keys()).map(|id| names.resolve(id)))
                 .collect()
         }
+        "SHARE-GROUP" => {
+            world.features().iter().flat_map(|it| it.share_groups.keys()).map(ToString::to_string).collect()
+        }
+        "WHEN" => tools::TIMES.map(String::from).into(),
         "BROKER" => gateway.nodes().map(|(_, node)| node.to_string()).collect(),
         "HOST:PORT" => addresses(host).into_iter().map(|(_, address)| address).collect(),
         "FILE" => host.files.borrow().keys().cloned().collect(),

@@ -22,6 +22,9 @@ pub fn kafka_equivalent(world: &World, line: &str) -> Option<String> {
             let settings = settings.chunks(2).map(|pair| pair.join("=")).collect::<Vec<_>>().join(",");
             ("configs", format!("--alter --entity-type topics --entity-name {name} --add-config {settings}"))
         }
+        ["share-group", group, setting, value] => {
+            ("configs", format!("--alter --entity-type groups --entity-name {group} --add-config {setting}={value}"))
+        }
         ["elect", kind, "partition", partition] => {
             let (name, index) = partition.rsplit_once('-')?;
             ("leader-election", format!("--election-type {kind} --topic {name} --partition {index}"))

@@ -7,6 +7,7 @@ pub mod client;
 pub mod command;
 pub mod deployment;
 pub mod event;
+pub mod features;
 pub mod fingerprint;
 pub mod groups;
 pub mod host;

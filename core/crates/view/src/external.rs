@@ -4,11 +4,12 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kafka_lab_sim::client::{Request, Response, TopicPartition};
+use kafka_lab_sim::client::admin::{AdminRequest, AdminResponse, SharePartitionData};
+use kafka_lab_sim::client::{Request, Response, TopicPartition, TopicRef, Uuid};
 
 use crate::bytes::Record;
 use crate::cluster::{Backlog, Client, ClusterState, Entity, Group, HOP_MS, Health, KeyHash, Node, Note, Transfer};
-use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
+use crate::ids::{BrokerId, Endpoint, PartitionId, Tick, TopicName};
 
 const LATEST_MAX: usize = 3;
 
@@ -21,7 +22,10 @@ pub struct ClientState {
     pub is_producer: bool,
     pub group: Option<String>,
     pub is_joining: bool,
+    /// For a consumer with `client.rack`, these may be followers.
     pub leaders: BTreeMap<PartitionId, BrokerId>,
+    /// From its metadata, because a share session only names topics by id.
+    pub topic_ids: BTreeMap<TopicName, Uuid>,
 }
 
 impl ClientState {
@@ -51,6 +55,60 @@ impl ClientState {
             }
             _ => {}
         }
+    }
+
+    /// Returns the records in a response.
+    pub fn receive(
+        &mut self,
+        broker: BrokerId,
+        request: &Request,
+        response: &Response,
+        resolve: Resolver<'_>,
+    ) -> Vec<Delivery> {
+        match (request, response) {
+            (_, Response::Metadata(Ok(cluster))) => {
+                let topics = cluster.topics.iter().flatten();
+                self.topic_ids.extend(topics.filter_map(|it| Some((TopicName::handle(&it.name)?, it.id))));
+                Vec::new()
+            }
+            (Request::Admin(_, request), Response::Admin { result, .. }) if let Ok(response) = &**result => {
+                self.receive_shared(broker, request, response)
+            }
+            _ => Delivery::fetched(broker, request, response, resolve),
+        }
+    }
+
+    fn receive_shared(&mut self, broker: BrokerId, request: &AdminRequest, response: &AdminResponse) -> Vec<Delivery> {
+        let resolve = |it: &TopicPartition| {
+            let (topic, _) = self.topic_ids.iter().find(|(_, id)| it.topic == TopicRef::Id(**id))?;
+            Some(PartitionId { topic: *topic, index: it.partition.try_into().ok()? })
+        };
+        let mut deliveries = Vec::new();
+        match (request, response) {
+            (AdminRequest::ShareGroupHeartbeat(heartbeat), AdminResponse::ShareGroupHeartbeat(update)) => {
+                if self.group.is_none() || heartbeat.member_epoch == 0 {
+                    self.group = Some(heartbeat.group_id.clone());
+                }
+                if let Some(assigned) = &update.assignment {
+                    self.leaders.retain(|id, _| assigned.iter().any(|it| resolve(it) == Some(*id)));
+                }
+            }
+            (_, AdminResponse::ShareFetch(fetched)) => {
+                for data in fetched.partitions.iter().filter(|it| it.fetch_result.is_ok()) {
+                    let Some(partition) = resolve(&data.partition) else { continue };
+                    self.leaders.insert(partition, broker);
+                    deliveries.extend(Delivery::acquired(broker, partition, data));
+                }
+            }
+            _ => {}
+        }
+        deliveries
+    }
+
+    /// Whether it has joined a group, or asked for a partition.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        self.group.is_some() || !self.leaders.is_empty()
     }
 
     #[must_use]
@@ -99,8 +157,18 @@ pub struct Delivery {
 }
 
 impl Delivery {
-    #[must_use]
-    pub fn all(broker: BrokerId, request: &Request, response: &Response, resolve: Resolver<'_>) -> Vec<Delivery> {
+    fn acquired(broker: BrokerId, partition: PartitionId, data: &SharePartitionData) -> Option<Delivery> {
+        let is_acquired = |record: &&Record| {
+            data.acquired.iter().any(|it| (it.first_offset..=it.last_offset).contains(&record.offset))
+        };
+        let batches = data.batches.iter().map(|it| it.decoded()).filter(|it| !it.attributes.is_control());
+        let records: Vec<_> = batches.flat_map(|it| &it.records).filter(is_acquired).collect();
+        let latest = records[records.len().saturating_sub(LATEST_MAX)..].iter().copied().cloned().collect();
+        let offsets = records.first()?.offset.0..records.last()?.offset.0 + 1;
+        Some(Delivery { partition, broker, offsets, records: records.len(), latest })
+    }
+
+    fn fetched(broker: BrokerId, request: &Request, response: &Response, resolve: Resolver<'_>) -> Vec<Delivery> {
         let (Request::Fetch(request), Response::Fetch(results)) = (request, response) else { return Vec::new() };
         let deliveries = request.partitions.iter().zip(results).enumerate().filter_map(|(index, (asked, result))| {
             let (partition, from) = (resolve(index, &asked.0)?, asked.1.fetch_offset);

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::close_up::{CloseUp, Content, Focus};
 use crate::cluster::{Activity, ClusterFrame, ProcessLogs};
 use crate::event::Event;
 use crate::ids::Tick;
@@ -82,6 +83,16 @@ impl FoldedRun {
         }
         let frame = self.fold.frame(self.walk.to(self.moment), now);
         ClusterFrame { now: playback_time.unwrap_or(frame.now), ..frame }
+    }
+
+    /// `now` is the simulated time during playback. At rest, no record is shown halfway.
+    pub fn close_up(&mut self, focus: Focus, moment: Moment, now: Option<Tick>) -> CloseUp {
+        self.seek(moment, |_| None);
+        let mut close_up = CloseUp::new(focus, self.walk.to(self.moment), &self.fold, now.unwrap_or(Tick::ZERO));
+        if let (Content::Zones(zones), None) = (&mut close_up.content, now) {
+            zones.transfers.clear();
+        }
+        close_up
     }
 
     pub fn summary(&mut self) -> Summary {

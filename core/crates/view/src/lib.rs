@@ -2,11 +2,13 @@
 //!
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
+pub mod close_up;
 #[doc(hidden)]
 pub mod cluster;
 mod compat;
 pub mod explain;
 pub mod external;
+mod features;
 pub mod fold;
 pub mod frame;
 pub mod goal;

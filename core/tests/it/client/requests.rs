@@ -41,6 +41,7 @@ pub(super) fn from_offset(offset: i64, max_bytes: i32) -> FetchPartition {
 
 pub(super) fn fetch(from: &TopicPartition, offset: i64) -> FetchRequest {
     FetchRequest {
+        rack_id: None,
         isolation_level: IsolationLevel::ReadUncommitted,
         max_wait_ms: 0,
         min_bytes: 1,

@@ -94,6 +94,49 @@ impl Sweep {
         self.check("partitions: [0]", |it: ConsumerGroupDescribeRequest, _| it.with_group_ids(vec![text("new")]));
     }
 
+    fn share_groups(&mut self) {
+        use {
+            alter_share_group_offsets_request::*, delete_share_group_offsets_request::*,
+            describe_share_group_offsets_request::*, share_acknowledge_request::*,
+        };
+        let topics = self.client.call(&MetadataRequest::default().with_topics(None), 12).expect("topics").topics;
+        let id = topics.iter().find(|it| !it.is_internal).expect("orders").topic_id;
+        let (group, member) = (|| text("workers"), || text("qukppDMISHe8lOekuyxDpg"));
+        let topics = one(|it: AlterShareGroupOffsetsRequestTopic| {
+            it.with_topic_name(text("orders")).with_partitions(one(|it| it))
+        });
+        self.check("orders", |it: AlterShareGroupOffsetsRequest, _| {
+            it.with_group_id(group()).with_topics(topics.clone())
+        });
+        let groups = one(|it: DescribeShareGroupOffsetsRequestGroup| it.with_group_id(group()).with_topics(None));
+        self.check("start_offset: 0", |it: DescribeShareGroupOffsetsRequest, _| it.with_groups(groups.clone()));
+        self.check("partitions: [0]", |it: ShareGroupHeartbeatRequest, _| {
+            it.with_group_id(group()).with_member_id(member()).with_subscribed_topic_names(Some(vec![text("orders")]))
+        });
+        self.check("partitions: [0]", |it: ShareGroupDescribeRequest, _| it.with_group_ids(vec![group()]));
+        let topics = one(|it: share_fetch_request::FetchTopic| it.with_topic_id(id).with_partitions(one(|it| it)));
+        self.check("delivery_count: 1", |it: ShareFetchRequest, _| {
+            it.with_group_id(Some(group()))
+                .with_member_id(Some(member()))
+                .with_max_records(1)
+                .with_max_wait_ms(5_000)
+                .with_topics(topics.clone())
+        });
+        let accept = one(|it: AcknowledgementBatch| it.with_acknowledge_types(vec![1]));
+        let partitions = one(|it: AcknowledgePartition| it.with_acknowledgement_batches(accept));
+        let topics = one(|it: AcknowledgeTopic| it.with_topic_id(id).with_partitions(partitions));
+        self.check("partition_index: 0", |it: ShareAcknowledgeRequest, _| {
+            it.with_group_id(Some(group()))
+                .with_member_id(Some(member()))
+                .with_share_session_epoch(1)
+                .with_topics(topics.clone())
+        });
+        let topics = one(|it: DeleteShareGroupOffsetsRequestTopic| it.with_topic_name(text("orders")));
+        self.check("error_code: 68", |it: DeleteShareGroupOffsetsRequest, _| {
+            it.with_group_id(group()).with_topics(topics.clone())
+        });
+    }
+
     fn transactions(&mut self) {
         use {
             add_partitions_to_txn_request::*, describe_producers_request::*, txn_offset_commit_request::*,
@@ -180,6 +223,7 @@ impl Sweep {
                 it.with_resource_type(2).with_resource_name(text("orders"))
             }))
         });
+        self.check("orders", |it: ListConfigResourcesRequest, _| it);
         self.check("api_key: 75", |it: ApiVersionsRequest, _| it);
         self.check("127.0.0.1", |it: DescribeClusterRequest, _| it);
         self.check("3001", |it: DescribeQuorumRequest, _| it);
@@ -197,6 +241,7 @@ fn everything_that_is_advertised_is_served() -> io::Result<()> {
     sweep.records();
     sweep.offsets();
     sweep.groups();
+    sweep.share_groups();
     sweep.transactions();
     sweep.topics();
     sweep.cluster();

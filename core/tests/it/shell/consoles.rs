@@ -92,3 +92,13 @@ fn a_record_without_a_key_fails_its_whole_batch_in_a_compacted_topic() {
     let output = console.run(r"printf 'k\tv\nv' | @console-producer --topic a --reader-config reader");
     assert_eq!([output.matches("part of a batch").count(), output.matches("without key").count()], [1, 1], "{output}");
 }
+
+#[test]
+fn a_consumer_with_a_rack_reads_from_its_follower_until_that_fails() {
+    let mut console = Console::new("racks=a,b,c replica.selector.class=RackAwareReplicaSelector");
+    console.run("@topics --create --topic a --replica-assignment 1:2:3");
+    console.run("@console-consumer --topic a --partition 0 --offset 0 --command-property client.rack=b > read &");
+    let write = |value| format!("echo {value} | @console-producer --topic a; sleep 2; cat read");
+    assert_eq!(console.run(&format!("sleep 3; hold console-consumer-1; {}", write("near"))), "near\n");
+    console.expect(&format!("release console-consumer-1; stop 2; {}", write("far")), "near\nfar\n");
+}

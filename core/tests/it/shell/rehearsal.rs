@@ -128,3 +128,10 @@ fn a_proof_plays_the_same_with_the_pasted_ids() {
     assert_eq!(Vec::from_iter(run.end().brokers.keys().map(|id| run.end().names().resolve(id))), ["102"]);
     assert_eq!(Summary::of(&run, run.len()).counts.lost, 1);
 }
+
+#[test]
+fn a_tiered_topic_stays_tiered() {
+    let listing = with_ids(LISTING, IDS[2]).replace("segment.ms", "remote.storage.enable=true,local.retention.ms");
+    let described = Console::of(&rehearsal(&listing).script).run("@topics --describe --topic orders");
+    assert!(described.contains("remote.storage.enable=true") && described.contains("local.retention.ms=60000"));
+}

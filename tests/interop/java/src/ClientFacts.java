@@ -21,6 +21,10 @@ final class ClientFacts {
     static void add(ScriptClients clients, TopicPartition first, Map<String, String> facts) {
         clients.producers.forEach((id, producer) -> addProducer("producer " + id, producer, facts));
         clients.consumers.forEach((id, consumer) -> addConsumer("consumer " + id, consumer, first, facts));
+        clients.shareConsumers.forEach((id, consumer) -> {
+            facts.put("consumer " + id + " got", String.join(" ", consumer.deliveries));
+            facts.put("consumer " + id + " failed to acknowledge", String.join(" ", consumer.errors));
+        });
         clients.consumers.values().stream().filter(ScriptConsumer::isMember)
             .collect(Collectors.groupingBy(ClientFacts::groupName))
             .forEach((group, members) -> addGroup(group, members, facts));

@@ -20,16 +20,18 @@ final class Cluster implements AutoCloseable {
     private static final String ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     final Links links = new Links();
+    final RemoteStore store;
     private final Map<String, Machine> machines = new LinkedHashMap<>();
     /** Where a node is reached: the links, which know its own port. */
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Path folder;
     private final List<String> controllerIds;
 
-    /** Starts it on empty disks. `more` are settings of the brokers. */
+    /** Starts it on empty disks. `more` are settings of the brokers, and a script's `racks`. */
     Cluster(Path folder, int controllers, Map<String, String> more) throws IOException {
         controllerIds = List.of("11", "12", "13").subList(0, controllers);
         this.folder = Files.createDirectories(folder);
+        store = new RemoteStore(folder);
         String clusterId = Uuid.randomUuid().toString();
         var behind = new TreeMap<String, Integer>();
         var ids = new ArrayList<>(controllerIds);
@@ -42,8 +44,16 @@ final class Cluster implements AutoCloseable {
         }
         for (String id : ids) {
             var settings = settings(id, behind.get(id));
+            // Controllers validate a topic's settings, so they have to know about tiered storage too.
+            if (more.containsKey(RemoteStore.ENABLE)) {
+                settings.put(RemoteStore.ENABLE, more.get(RemoteStore.ENABLE));
+                settings.putAll(store.brokerSettings());
+            }
             if (BROKERS.contains(id)) {
                 settings.putAll(more);
+                if (settings.remove("racks") instanceof String racks) {
+                    settings.put("broker.rack", racks.split(",")[BROKERS.indexOf(id)]);
+                }
             }
             Path file = folder.resolve(id + ".properties");
             try (var out = Files.newOutputStream(file)) {
@@ -88,6 +98,7 @@ final class Cluster implements AutoCloseable {
 
     /** Every machine works again. */
     void mend() throws IOException {
+        store.start();
         var down = machines.values().stream().filter(Machine::isDown).toList();
         for (Machine machine : machines.values()) {
             if (!machine.isUp() && !machine.isDown()) {
@@ -128,6 +139,7 @@ final class Cluster implements AutoCloseable {
             // Nobody elects unless a story does.
             "leader.imbalance.check.interval.seconds", "86400"));
         settings.put("transaction.state.log.num.partitions", "1");
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
         // What a script's `check-retention` waits for.
         settings.put("log.retention.check.interval.ms", String.valueOf(Story.RETENTION_CHECK_MS));
         settings.put("log.initial.task.delay.ms", "100");

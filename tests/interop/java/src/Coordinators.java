@@ -29,6 +29,14 @@ final class Coordinators {
         return partitions;
     }
 
+    /** Creates both coordinators' topics ahead of time, so that a story's first member doesn't wait for them. */
+    static void prepareForShareGroups(Admin admin) throws Exception {
+        var setup = new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, 0);
+        Await.until(() -> admin.alterShareGroupOffsets("share-setup", Map.of(setup, 0L)).all().get());
+        moveToFirstBroker(admin, Topic.GROUP_METADATA_TOPIC_NAME);
+        moveToFirstBroker(admin, Topic.SHARE_GROUP_STATE_TOPIC_NAME);
+    }
+
     private static void setTransactionVersion(Admin admin, short version) throws Exception {
         String feature = "transaction.version";
         short now = admin.describeFeatures().featureMetadata().get().finalizedFeatures().get(feature).maxVersionLevel();

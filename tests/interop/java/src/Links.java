@@ -15,7 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ResponseHeader;
 
 /**
  * Everything that clients, brokers and controllers say to each other goes through here, request by request: a link can
@@ -59,6 +63,7 @@ final class Links {
     /** The asking end of each open connection, with its link. */
     private final Map<Socket, String> connections = new ConcurrentHashMap<>();
     private final Map<String, String> replies = new TreeMap<>();
+    private final Map<String, Map<Long, String>> sources = new HashMap<>();
 
     /** Lets nothing through from one to the other: what is sent is lost, and nobody is told. */
     synchronized void cut(String link) {
@@ -108,6 +113,12 @@ final class Links {
     /** How coordinators replied to each commit or abort, even if its producer was no longer listening. */
     synchronized void tell(Map<String, String> facts) {
         replies.forEach((request, error) -> facts.put("reply to " + request, error));
+        sources.forEach((id, from) -> facts.put("consumer " + id + " read from", String.join(" ", from.values())));
+    }
+
+    /** Makes {@link #tell} also list the broker that sent each offset to this consumer. */
+    synchronized void traceSources(String consumer) {
+        sources.put(consumer, new TreeMap<>());
     }
 
     /** Loses the next message of this kind. */
@@ -130,6 +141,7 @@ final class Links {
         delivered.clear();
         counts.clear();
         replies.clear();
+        sources.clear();
     }
 
     private synchronized Numbered numbered(Message message) {
@@ -143,8 +155,21 @@ final class Links {
         } else if (asked.kind.equals("txn-commit")) {
             short error = frame.getShort(frame.limit() - TXN_COMMIT_ERROR_FROM_END);
             replies.put("the last txn-commit of " + asked.from, Errors.forCode(error).name());
+        } else if (asked.kind.equals("fetch") && sources.containsKey(asked.from)) {
+            noteSource(asked, frame.duplicate());
         }
         return numbered(new Message(asked.to, asked.from, asked.kind + "-response"));
+    }
+
+    private void noteSource(Message fetch, ByteBuffer reply) {
+        short version = ApiKeys.FETCH.latestVersion();
+        ResponseHeader.parse(reply, ApiKeys.FETCH.responseHeaderVersion(version));
+        var byOffset = sources.get(fetch.from);
+        for (var topic : FetchResponse.parse(new ByteBufferAccessor(reply), version).data().responses()) {
+            for (var partition : topic.partitions()) {
+                FetchResponse.recordsOrFail(partition).records().forEach(sent -> byOffset.put(sent.offset(), fetch.to));
+            }
+        }
     }
 
     /** Whether this message gets through, once nothing holds it back. */

@@ -91,7 +91,7 @@ final class Machine implements AutoCloseable {
     }
 
     /** What it says of one of its metrics, by the name in JMX; nothing if it has no such metric. */
-    String metric(String name) throws IOException {
+    synchronized String metric(String name) throws IOException {
         asks.write(name + "\n");
         asks.flush();
         return Objects.requireNonNullElse(answers.readLine(), "");

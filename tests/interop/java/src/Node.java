@@ -16,7 +16,8 @@ import kafka.server.KafkaRaftServer;
 
 /**
  * One process of a cluster, a broker or a controller. It says when it has started, and the values of the metrics that
- * it is asked for, each by its name in JMX. It ends with the process that started it.
+ * it is asked for, each by its name in JMX, and answers {@link SharePartitions}. It ends with the process that
+ * started it.
  */
 final class Node {
     static final String STARTED = "started";
@@ -36,7 +37,8 @@ final class Node {
         System.out.println(STARTED);
         var asked = new BufferedReader(new InputStreamReader(System.in));
         for (String metric = asked.readLine(); metric != null; metric = asked.readLine()) {
-            System.out.println(value(metric));
+            boolean isShare = metric.startsWith(SharePartitions.QUERY);
+            System.out.println(isShare ? SharePartitions.answer(server, metric) : value(metric));
         }
         Runtime.getRuntime().halt(0);
     }

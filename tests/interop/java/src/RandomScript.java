@@ -15,6 +15,7 @@ import org.apache.kafka.common.TopicPartition;
  * has changed. `random/observer.rs` makes the same observations in the lab, and describes them.
  */
 final class RandomScript implements AutoCloseable {
+    private final Cluster cluster;
     private final ScriptTopics topics;
     private final ScriptClients clients;
     private final Quiescence quiescence;
@@ -24,6 +25,7 @@ final class RandomScript implements AutoCloseable {
     private final Map<String, String> changes = new TreeMap<>();
 
     RandomScript(Cluster cluster, Admin admin, String seed) {
+        this.cluster = cluster;
         topics = new ScriptTopics(admin, "seed" + seed);
         clients = new ScriptClients(cluster, topics, "_" + seed);
         quiescence = new Quiescence(cluster, admin, topics, clients);
@@ -42,6 +44,11 @@ final class RandomScript implements AutoCloseable {
     }
 
     private void play(ScriptLine line, Consumer<ScriptLine> onBroker) throws Exception {
+        if (line.command().equals("poll") && clients.shareConsumers.containsKey(line.subject())) {
+            // The generator only polls when there is something to deliver.
+            clients.shareConsumers.get(line.subject()).poll(Await.TIMEOUT).get();
+            return;
+        }
         if (ScriptClients.handles(line)) {
             clients.play(line).get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             line.option("consumer").map(clients.consumers::get)
@@ -51,13 +58,16 @@ final class RandomScript implements AutoCloseable {
         switch (line.command()) {
             case "version", "wait" -> { }
             case "crash", "stop", "start" -> onBroker.accept(line);
-            case "mark" -> observe();
+            case "mark" -> observe(line.subject());
             default -> topics.play(line);
         }
     }
 
-    private void observe() throws Exception {
+    private void observe(String mark) throws Exception {
         quiescence.await();
+        for (ScriptShareConsumer consumer : clients.shareConsumers.values()) {
+            observeShareConsumer(consumer, mark.endsWith("-unlocked"));
+        }
         quiescence.logs.forEach((partition, log) -> {
             log.stream().skip(logEnds.getOrDefault(partition, 0))
                 .forEach(entry -> append(topics.scriptName(partition), entry));
@@ -87,6 +97,21 @@ final class RandomScript implements AutoCloseable {
         var committed = partitions.stream().map(quiescence.committed.get(consumer.groupId())::get)
             .map(saved -> saved == null ? "-" : String.valueOf(saved.offset()));
         set(consumer.line.option("group").orElse(id) + " committed", committed.collect(Collectors.joining(" ")));
+    }
+
+    private void observeShareConsumer(ScriptShareConsumer consumer, boolean awaitsUnlock) throws Exception {
+        var partition = topics.partition(consumer.line);
+        Await.until(() -> {
+            String states = SharePartitions.describe(cluster, consumer.groupId(), partition);
+            Await.require(!states.contains(SharePartitions.SAVING), "the states are saved");
+            Await.require(!awaitsUnlock || !states.contains("acquired"), "every lock has ended");
+        });
+        String group = consumer.line.option("group").orElseThrow();
+        set(group + " records", SharePartitions.describe(cluster, consumer.groupId(), partition));
+        consumer.deliveries.forEach(delivery -> append(consumer.line.subject() + " got", delivery));
+        consumer.deliveries.clear();
+        consumer.errors.forEach(error -> append(consumer.line.subject() + " error", error));
+        consumer.errors.clear();
     }
 
     private static String position(ScriptConsumer.State state, TopicPartition partition) {

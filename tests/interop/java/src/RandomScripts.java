@@ -69,6 +69,7 @@ final class RandomScripts implements Verb {
     private void playBatch(Cluster cluster, Admin admin, List<String> batch) throws Exception {
         cluster.mend();
         Coordinators.prepare(admin, ScriptLine.cluster(work.resolve(batch.get(0) + ".lab")));
+        Coordinators.prepareForShareGroups(admin);
         var barrier = new BrokerBarrier(cluster, batch.size());
         var threads = batch.stream().map(seed -> new Thread(() -> {
             try (var script = new RandomScript(cluster, admin, seed)) {

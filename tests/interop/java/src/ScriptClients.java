@@ -21,6 +21,7 @@ final class ScriptClients implements AutoCloseable {
 
     final Map<String, ScriptProducer> producers = new TreeMap<>();
     final Map<String, ScriptConsumer> consumers = new TreeMap<>();
+    final Map<String, ScriptShareConsumer> shareConsumers = new TreeMap<>();
     private final Cluster cluster;
     private final ScriptTopics topics;
     private final String clientIdSuffix;
@@ -38,6 +39,9 @@ final class ScriptClients implements AutoCloseable {
 
     /** Starts the command. The future completes when the client's call returns. */
     Future<?> play(ScriptLine line) {
+        if (line.command().equals("share-consumer") || shareConsumers.containsKey(line.subject())) {
+            return playOnShareConsumer(line);
+        }
         return line.subject().startsWith("p") ? playOnProducer(line) : playOnConsumer(line);
     }
 
@@ -45,8 +49,7 @@ final class ScriptClients implements AutoCloseable {
         ScriptProducer producer = producers.get(line.subject());
         return switch (line.command()) {
             case "producer" -> addProducer(line);
-            case "send" -> producer.send(new ProducerRecord<>(topics.topic(line), line.partition().orElse(null),
-                line.options().get("key"), line.options().get("value")));
+            case "send" -> send(producer, line);
             case "flush" -> producer.flush();
             case "transaction" -> producer.transaction(line.words().get(2));
             case "add-offsets" -> producer.addOffsets(consumers.get(line.options().get("consumer")).state());
@@ -75,6 +78,28 @@ final class ScriptClients implements AutoCloseable {
             });
             default -> throw new Verb.Wrong("a real consumer can't play: " + line);
         };
+    }
+
+    private Future<?> playOnShareConsumer(ScriptLine line) {
+        ScriptShareConsumer consumer = shareConsumers.get(line.subject());
+        return switch (line.command()) {
+            case "share-consumer" -> addShareConsumer(line);
+            case "poll" -> consumer.poll(ScriptShareConsumer.POLL_TIMEOUT);
+            case "acknowledge" -> consumer.acknowledge(line);
+            case "close" -> now(() -> consumer.close(CLOSE_TIMEOUT));
+            case "crash" -> now(() -> crash(line, () -> consumer.close(Duration.ZERO)));
+            case "start" -> consumer.start();
+            default -> throw new Verb.Wrong("a real share consumer can't play: " + line);
+        };
+    }
+
+    private Future<?> send(ScriptProducer producer, ScriptLine line) {
+        Future<?> last = null;
+        for (int left = Integer.parseInt(line.option("count").orElse("1")); left > 0; left--) {
+            last = producer.send(new ProducerRecord<>(topics.topic(line), line.partition().orElse(null),
+                line.options().get("key"), line.options().get("value")));
+        }
+        return last;
     }
 
     private static Future<?> now(Runnable action) {
@@ -109,11 +134,20 @@ final class ScriptClients implements AutoCloseable {
         if (line.option("static").orElse("false").equals("true")) {
             settings.put("group.instance.id", line.subject());
         }
+        line.option("client.rack").ifPresent(rack -> cluster.links.traceSources(line.subject() + clientIdSuffix));
         List<TopicPartition> partitions =
             line.partition().isPresent() ? List.of(topics.partition(line)) : topics.partitions(topics.topic(line));
         var consumer = new ScriptConsumer(line, settings, partitions);
         consumers.put(line.subject(), consumer);
         consumer.start();
+    }
+
+    private Future<?> addShareConsumer(ScriptLine line) {
+        var settings = settings(line);
+        settings.put("group.id", topics.qualify(line.option("group").orElseThrow()));
+        var consumer = new ScriptShareConsumer(line, settings, topics.topic(line));
+        shareConsumers.put(line.subject(), consumer);
+        return consumer.start();
     }
 
     private Properties settings(ScriptLine line) {
@@ -131,6 +165,7 @@ final class ScriptClients implements AutoCloseable {
     @Override
     public void close() {
         producers.values().forEach(ScriptProducer::crash);
+        shareConsumers.values().forEach(consumer -> consumer.close(Duration.ZERO));
         consumers.values().forEach(consumer -> consumer.close(Duration.ZERO));
     }
 }

@@ -82,7 +82,9 @@ final class ScriptTopics implements AutoCloseable {
                 admin.deleteTopics(List.of(qualify(line.subject()))).all().get();
                 sizes.remove(qualify(line.subject()));
             }
-            case "config" -> configure(line);
+            case "config" -> configure(new ConfigResource(ConfigResource.Type.TOPIC, topic(line)), line);
+            case "share-group" ->
+                configure(new ConfigResource(ConfigResource.Type.GROUP, qualify(line.subject())), line);
             case "reassign" -> reassign(admin, partition(line),
                 Arrays.stream(line.subject().split(",")).map(Integer::valueOf).toList());
             case "elect" -> admin
@@ -119,11 +121,10 @@ final class ScriptTopics implements AutoCloseable {
         Await.until(() -> endOffsets(IsolationLevel.READ_UNCOMMITTED));
     }
 
-    private void configure(ScriptLine line) throws ExecutionException, InterruptedException {
-        var topic = new ConfigResource(ConfigResource.Type.TOPIC, topic(line));
+    private void configure(ConfigResource resource, ScriptLine line) throws ExecutionException, InterruptedException {
         var changes = line.options().entrySet().stream()
             .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET));
-        admin.incrementalAlterConfigs(Map.of(topic, changes.toList())).all().get();
+        admin.incrementalAlterConfigs(Map.of(resource, changes.toList())).all().get();
     }
 
     @Override

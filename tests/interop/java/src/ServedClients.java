@@ -3,11 +3,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -30,11 +33,15 @@ record ServedClients(LabServer lab) {
             check(words[0], "both group protocols survive the leader's crash", ServedClients::failover);
             check(words[0], "transactions commit and abort, with every codec", ServedClients::transactions);
             check(words[0], "an unclean election truncates what was read", ServedClients::truncation);
+            check(words[0], "a share consumer gets a released record again, also from a new leader",
+                ServedClients::redelivery);
+            check(words[0], "a consumer with client.rack reads from its own zone", ServedClients::ownZone,
+                "tests/interop/clients/zones.lab");
         });
     }
 
-    private static void check(String program, String claim, Check check) throws Exception {
-        try (var lab = new LabServer(program)) {
+    private static void check(String program, String claim, Check check, String... script) throws Exception {
+        try (var lab = new LabServer(program, script)) {
             try (var admin = Admin.create(Map.of("bootstrap.servers", lab.address))) {
                 var topic = new NewTopic(ORDERS.topic(), Map.of(0, List.of(1, 2)));
                 topic.configs(Map.of("unclean.leader.election.enable", "true"));
@@ -90,10 +97,7 @@ record ServedClients(LabServer lab) {
     private void truncation() throws Exception {
         try (var producer = producer(Map.of()); var consumer = consumer(Map.of("auto.offset.reset", "none"))) {
             send(producer, range(0, 10));
-            lab.command("stop 2");
-            try (var admin = Admin.create(Map.of("bootstrap.servers", lab.address))) {
-                Await.until(() -> Await.require(admin.describeCluster().nodes().get().size() == 2, "broker 2 stops"));
-            }
+            stop(2);
             send(producer, range(10, 20));
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 0);
@@ -103,6 +107,66 @@ record ServedClients(LabServer lab) {
             throw new Verb.Wrong("the consumer didn't notice the truncation");
         } catch (LogTruncationException truncated) {
             expect(10L, truncated.divergentOffsets().get(ORDERS).offset());
+        }
+    }
+
+    private void redelivery() throws Exception {
+        var config = Map.<String, Object>of(
+            "bootstrap.servers", lab.address, "group.id", "workers", "share.acknowledgement.mode", "explicit");
+        try (var producer = producer(Map.of());
+            var admin = Admin.create(Map.of("bootstrap.servers", lab.address));
+            var worker = new KafkaShareConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer())) {
+            send(producer, range(0, 3));
+            admin.alterShareGroupOffsets("workers", Map.of(ORDERS, 0L)).all().get();
+            worker.subscribe(List.of(ORDERS.topic()));
+            expect(Map.of(0, 1, 1, 1, 2, 1), deliveryCounts(worker));
+            expect(Map.of(1, 2), deliveryCounts(worker));
+            lab.command("reassign 2,3 partition=" + ORDERS);
+            Await.until(() -> {
+                var topic = admin.describeTopics(List.of(ORDERS.topic())).allTopicNames().get().get(ORDERS.topic());
+                Await.require(topic.partitions().get(0).leader().id() == 2, "broker 2 leads");
+            });
+            expect(Map.of(1, 3), deliveryCounts(worker));
+        }
+    }
+
+    /** Polls once, then accepts record 0, releases record 1 and rejects record 2. */
+    private static Map<Integer, Integer> deliveryCounts(KafkaShareConsumer<Integer, Integer> worker) {
+        var types = List.of(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT);
+        var counts = new HashMap<Integer, Integer>();
+        for (var record : worker.poll(Await.TIMEOUT)) {
+            counts.put(record.value(), record.deliveryCount().orElseThrow().intValue());
+            worker.acknowledge(record, types.get(record.value()));
+        }
+        expect(List.of(Optional.empty()), List.copyOf(worker.commitSync().values()));
+        return counts;
+    }
+
+    private void ownZone() throws Exception {
+        try (var producer = producer(Map.of()); var consumer = consumer(Map.of("client.rack", "b"))) {
+            send(producer, range(0, 2_000));
+            consumer.assign(List.of(ORDERS));
+            expectRecords(consumer, range(0, 2_000));
+            expect(List.of("node-2"), busyNodes(consumer));
+            stop(2);
+            send(producer, range(2_000, 4_000));
+            expectRecords(consumer, range(2_000, 4_000));
+            expect(List.of("node-1", "node-2"), busyNodes(consumer));
+        }
+    }
+
+    /** The brokers that have sent it more than metadata, by the client's own count. */
+    private static List<String> busyNodes(KafkaConsumer<?, ?> consumer) {
+        return consumer.metrics().values().stream()
+            .filter(it -> it.metricName().group().equals("consumer-node-metrics"))
+            .filter(it -> it.metricName().name().equals("incoming-byte-total") && (double) it.metricValue() > 15_000)
+            .map(it -> it.metricName().tags().get("node-id")).sorted().toList();
+    }
+
+    private void stop(int broker) throws Exception {
+        lab.command("stop " + broker);
+        try (var admin = Admin.create(Map.of("bootstrap.servers", lab.address))) {
+            Await.until(() -> Await.require(admin.describeCluster().nodes().get().size() == 2, "a broker stops"));
         }
     }
 

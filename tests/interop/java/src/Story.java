@@ -26,8 +26,9 @@ import org.apache.kafka.metadata.PartitionRegistration;
 final class Story implements AutoCloseable {
     static final int RETENTION_CHECK_MS = 1_000;
     /** The options of `cluster` that brokers are started with. Stories that agree on them share a cluster. */
-    static final Set<String> BROKER_SETTINGS =
-        Set.of("replica.lag.time.max.ms", "offsets.retention.minutes", "offsets.retention.check.interval.ms");
+    static final Set<String> BROKER_SETTINGS = Set.of("replica.lag.time.max.ms", "offsets.retention.minutes",
+        "offsets.retention.check.interval.ms", "log.retention.check.interval.ms", "racks", "replica.selector.class",
+        RemoteStore.ENABLE, "remote.log.manager.task.interval.ms");
     /** Something is to happen meanwhile, so it is waited for in full. */
     private static final long SHORT_WAIT_MS = 1_000;
     /**
@@ -53,6 +54,7 @@ final class Story implements AutoCloseable {
     /** The script's `k1` leads the quorum when the story begins. */
     private final List<String> controllers;
     private List<TopicPartition> internalPartitions = List.of();
+    private boolean isTiered;
     /** How long marks took since the last command, as far as no wait has made up for it. */
     private long notingMs;
     private final List<Act> acts = new ArrayList<>();
@@ -107,7 +109,18 @@ final class Story implements AutoCloseable {
             case "version", "seed", "network" -> { }
             case "cluster" -> {
                 internalPartitions = Coordinators.prepare(admin, line);
+                if (script.stream().anyMatch(each -> each.command().equals("share-group"))) {
+                    Coordinators.prepareForShareGroups(admin);
+                }
+                isTiered = settings.containsKey(RemoteStore.ENABLE);
                 topics.play(line);
+            }
+            case "remote-store" -> {
+                if (what.equals("down")) {
+                    cluster.store.stop();
+                } else {
+                    cluster.store.start();
+                }
             }
             case "crash" -> crash(machine(what), settings.get("keep"));
             case "stop" -> machine(what).stop();
@@ -182,6 +195,12 @@ final class Story implements AutoCloseable {
         var facts = new TreeMap<String, String>();
         // First what changes while the rest is looked up.
         ClientFacts.add(clients, partition, facts);
+        for (ScriptShareConsumer consumer : clients.shareConsumers.values()) {
+            facts.putAll(SharePartitions.facts(cluster, admin, consumer, partition));
+        }
+        if (isTiered) {
+            facts.put("remote segments", String.join(" ", cluster.store.segments(partition)));
+        }
         cluster.links.tell(facts);
         var metadata = Disks.metadata(cluster, partition.topic());
         PartitionRegistration known = metadata.partition();

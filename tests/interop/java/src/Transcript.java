@@ -7,8 +7,11 @@ import java.lang.reflect.Method;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -24,15 +27,18 @@ final class Transcript {
         Map.entry("configs", "kafka.admin.ConfigCommand"),
         Map.entry("console-consumer", TOOLS + "consumer.ConsoleConsumer"),
         Map.entry("console-producer", TOOLS + "ConsoleProducer"),
+        Map.entry("console-share-consumer", TOOLS + "consumer.ConsoleShareConsumer"),
         Map.entry("consumer-groups", TOOLS + "consumer.group.ConsumerGroupCommand"),
         Map.entry("delete-records", TOOLS + "DeleteRecordsCommand"),
         Map.entry("dump-log", TOOLS + "DumpLogSegments"),
         Map.entry("features", TOOLS + "FeatureCommand"),
         Map.entry("get-offsets", TOOLS + "GetOffsetShell"),
+        Map.entry("groups", TOOLS + "GroupsCommand"),
         Map.entry("leader-election", TOOLS + "LeaderElectionCommand"),
         Map.entry("log-dirs", TOOLS + "LogDirsCommand"),
         Map.entry("metadata-quorum", TOOLS + "MetadataQuorumCommand"),
         Map.entry("reassign-partitions", TOOLS + "reassign.ReassignPartitionsCommand"),
+        Map.entry("share-groups", TOOLS + "consumer.group.ShareGroupCommand"),
         Map.entry("topics", TOOLS + "TopicCommand"),
         Map.entry("transactions", TOOLS + "TransactionsCommand"));
     private static final Pattern COMMAND = Pattern.compile(
@@ -59,10 +65,24 @@ final class Transcript {
     /** Arguments: the transcript, which is overwritten, the nodes' Log4j configuration, and optionally the lab. */
     public static void main(String[] words) {
         Verb.runAndExit(() -> {
-            try (var lab = words.length > 2 ? new LabServer(words[2]) : null) {
+            try (var lab = words.length > 2 ? serve(words[2], Path.of(words[0])) : null) {
                 new Transcript(words[1], lab).record(Path.of(words[0]));
             }
         });
+    }
+
+    /** A transcript that needs broker settings starts with a script's `cluster` line. */
+    private static Optional<ScriptLine> clusterLine(Path file) throws IOException {
+        return ScriptLine.readAll(file).stream().findFirst().filter(line -> line.command().equals("cluster"));
+    }
+
+    private static LabServer serve(String program, Path file) throws IOException {
+        var cluster = clusterLine(file);
+        if (cluster.isEmpty()) {
+            return new LabServer(program);
+        }
+        Path script = Files.writeString(Path.of("cluster.lab"), "version 4\n" + cluster.get());
+        return new LabServer(program, script.toString());
     }
 
     private static String freeAddress() {
@@ -77,10 +97,10 @@ final class Transcript {
         return Path.of("data-" + node).toAbsolutePath().toString();
     }
 
-    private void startKafka() throws Exception {
+    private void startKafka(Map<String, String> brokerSettings) throws Exception {
         String clusterId = Uuid.randomUuid().toString();
         for (int node = 0; node < nodes.length; node++) {
-            Broker.format(clusterId, Files.write(Path.of(node + ".properties"), List.of(
+            var settings = new ArrayList<>(List.of(
                 "node.id=" + (node == 0 ? 3001 : node),
                 "process.roles=" + (node == 0 ? "controller" : "broker"),
                 "listeners=" + (node == 0 ? "CONTROLLER://" : "PLAINTEXT://") + addresses.get(node),
@@ -90,14 +110,24 @@ final class Transcript {
                 // These only save time and memory.
                 "offsets.topic.num.partitions=3",
                 "transaction.state.log.num.partitions=3",
-                "log.cleaner.dedupe.buffer.size=2097152")));
+                "share.coordinator.state.topic.num.partitions=3",
+                "log.cleaner.dedupe.buffer.size=2097152"));
+            brokerSettings.forEach((name, value) -> settings.add(name + "=" + value));
+            Broker.format(clusterId, Files.write(Path.of(node + ".properties"), settings));
             start(node);
         }
     }
 
     private void record(Path file) throws Exception {
+        var settings = new TreeMap<String, String>();
+        clusterLine(file).ifPresent(line -> {
+            recorded.append(line).append('\n');
+            settings.putAll(line.options());
+            settings.remove("brokers");
+            settings.putAll(new RemoteStore(Path.of("")).brokerSettings());
+        });
         if (lab == null) {
-            startKafka();
+            startKafka(settings);
         }
         for (String line : Files.readAllLines(file)) {
             // A served cluster has no files to dump.

@@ -7,6 +7,7 @@
 
 mod consumers;
 mod producers;
+mod share;
 
 use consumers::{Consumer, Group};
 use kafka_lab::random::{Purpose, draw};
@@ -14,6 +15,8 @@ use producers::Producer;
 
 /// Consecutive seeds form a batch, which shares the real cluster and therefore its broker commands.
 pub(super) const BATCH_SIZE: u64 = 25;
+/// This seed and all later ones give scripts with a share consumer.
+pub(super) const FIRST_SHARE_SEED: u64 = 10_000;
 
 const STEPS_PER_PHASE: usize = 12;
 const REQUEST_WAIT_MS: u32 = 1_000;
@@ -24,6 +27,9 @@ const LEADER_REBALANCE_INTERVAL_MS: u32 = 300_000;
 const NEVER_MS: u32 = 900_000;
 
 pub(super) fn script(seed: u64) -> String {
+    if seed >= FIRST_SHARE_SEED {
+        return Generator { seed, ..Generator::default() }.share_script();
+    }
     let batch = seed / BATCH_SIZE;
     // Both coordinators start on broker 1, so it fails most often.
     let broker = if batch % 3 == 2 { 2 } else { 1 };

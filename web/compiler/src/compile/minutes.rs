@@ -36,7 +36,7 @@ pub(crate) fn counted(scene: &SceneText, run: &Run) -> u32 {
         + hook.as_ref().map_or(0.0, |hook| {
             // Its worlds play at once.
             let runs = hook.worlds.iter().map(|world| Scenario::parse(&world.script).scenario.play());
-            let worlds = runs.map(|run| plays_ms(&run, Some(&hook.press), None, &Pacing::default()));
+            let worlds = runs.map(|run| plays_ms(&run, Some(&hook.press), None, &Pacing::of_opener(&hook.picture)));
             worlds.fold(0.0, f64::max) / HOOK_SPEED
         });
     #[expect(clippy::cast_precision_loss, reason = "some thousand words")]

@@ -90,12 +90,17 @@ pub(super) fn assign_with_defaults(
         let (table, start) = (tables.entry(beat.id.clone()).or_default(), run.moment_of_mark(&beat.id).unwrap_or(0));
         let view = *table.view.get_or_insert(View::Cluster);
         table.subject.get_or_insert_with(|| subjects(view));
-        table.real_time.get_or_insert(view == View::Cluster || end > start + SLOW_MOTION_EVENTS_MAX);
+        table.real_time.get_or_insert(is_real_time(view) || end > start + SLOW_MOTION_EVENTS_MAX);
         end = start;
     }
     assign(text, None, run, sources, (tables, None))?;
     text.beats.iter_mut().flat_map(|beat| &mut beat.pictures).for_each(|picture| picture.is_recorded = true);
     Ok(())
+}
+
+/// Whether a view plays by the simulated clock, unless its table says otherwise.
+fn is_real_time(view: View) -> bool {
+    view == View::Cluster || view.close_up().is_some()
 }
 
 fn located(name: &str, problem: &str) -> String {
@@ -110,7 +115,8 @@ fn of_step(
     tables: &mut Tables,
 ) -> Result<Vec<(String, PictureText)>, String> {
     let own = tables.remove(&beat.id);
-    if own.as_ref().is_some_and(|own| own.view.is_none() || own.subject.as_ref().is_none_or(Vec::is_empty)) {
+    let lacks_subject = |own: &Table| own.subject.as_ref().is_none_or(Vec::is_empty);
+    if own.as_ref().is_some_and(|own| own.view.is_none_or(|view| view.close_up().is_none() && lacks_subject(own))) {
         return Err(located(&beat.id, "a step needs a `view` and a `subject`"));
     }
     let (own, step_start) = (own.unwrap_or_default(), run.moment_of_mark(&beat.id).unwrap_or_default());
@@ -167,7 +173,8 @@ fn of_exercises(
 fn of_other_run(name: &str, base: &PictureText, tables: &mut Tables) -> Result<PictureText, String> {
     let table = tables.remove(name).unwrap_or_default();
     let picture = table.over(base);
-    if table.caption.is_some() || table.button.is_some() || picture.real_time || picture.view == View::Cluster {
+    let sets_pace = picture.real_time && picture.view.close_up().is_none();
+    if table.caption.is_some() || table.button.is_some() || sets_pace || picture.view == View::Cluster {
         return Err(located(name, "only steps can have a `caption`, a `button`, `real_time` or the cluster view"));
     }
     check(&picture, None).map_err(|problem| located(name, &problem))?;
@@ -182,7 +189,7 @@ impl Table {
             subjects: self.subject.clone().unwrap_or_else(|| base.subjects.clone()),
             ideas: self.shows.clone().unwrap_or_else(|| base.ideas.clone()),
             partition: self.partition.clone().or_else(|| base.partition.clone()).filter(|name| !name.is_empty()),
-            real_time: self.real_time.or(self.view.map(|view| view == View::Cluster)).unwrap_or(base.real_time),
+            real_time: self.real_time.or(self.view.map(is_real_time)).unwrap_or(base.real_time),
             is_recorded: base.is_recorded,
             follows: self.follows.clone(),
             caption: None,

@@ -15,7 +15,8 @@ use super::prose::{self, Section, still};
 use super::{script_of, sections_of};
 use crate::Sources;
 use crate::model::{
-    Block, ChallengeText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, SearchText, WayText,
+    Block, ChallengeText, ControlText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, SearchText,
+    WayText,
 };
 
 /// `practice.toml`.
@@ -25,6 +26,8 @@ struct Settings {
     /// What the learner can explain in the end, a sentence each.
     explains: Vec<String>,
     card: String,
+    #[serde(default)]
+    try_next: String,
     #[serde(default)]
     challenge: Vec<ChallengeSettings>,
     search: Option<SearchSettings>,
@@ -54,6 +57,8 @@ struct ChallengeSettings {
     way: Vec<WaySettings>,
     #[serde(default)]
     wrong: Vec<String>,
+    #[serde(default)]
+    controls: Vec<ControlText>,
 }
 
 /// The question as names and values: `question = ["acks=all"]`. The rest is as on the checker's own page.
@@ -149,11 +154,8 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     }
     let production = take("production")?;
     head(PartKind::Production, &production);
-    let mut myths = Vec::new();
-    for settings in settings.myth {
-        let section = take(&format!("myth-{}", settings.id))?;
-        myths.push(myth(sources, settings, section)?);
-    }
+    let myths = settings.myth.into_iter().map(|it| myth(sources, take(&format!("myth-{}", it.id))?, it));
+    let myths = myths.collect::<Result<Vec<_>, String>>()?;
     let whole = |kind, id: &str, title: &str| -> Result<PartHead, String> {
         Ok(PartHead { id: id.to_owned(), kind, title: prose::line(title)? })
     };
@@ -164,10 +166,11 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     if let Some(section) = sections.first() {
         return Err(format!("practice.md has a section `{}` that practice.toml does not name", section.id));
     }
-    let Settings { explains, card, .. } = settings;
+    let Settings { explains, card, try_next, .. } = settings;
     let explains = explains.iter().map(|line| prose::line(line)).collect::<Result<_, String>>()?;
-    let production = still(production.text)?;
-    let practice = PracticeText { build, challenges, search, deployment, pipeline, production, myths, explains, card };
+    let (production, try_next) = (still(production.text)?, prose::line(&try_next)?);
+    let practice =
+        PracticeText { build, challenges, search, deployment, pipeline, production, myths, explains, card, try_next };
     Ok(Some((parts, practice)))
 }
 
@@ -191,6 +194,10 @@ pub(super) fn read_challenges(sources: &Sources) -> Result<(Vec<PartHead>, Vec<C
     let mut sections = if sources.contains("practice.md") { sections_of(sources, "practice.md")? } else { Vec::new() };
     let (mut parts, mut challenges) = (Vec::new(), Vec::new());
     for settings in all.challenge {
+        // The page tries each control's script, and a lesson's limits don't cover that.
+        if !settings.controls.is_empty() {
+            return Err(in_challenge(&settings.id, "`controls` is only for the course's own scenes"));
+        }
         let id = format!("challenge-{}", settings.id);
         let missing = || in_challenge(&settings.id, &format!("practice.md needs a heading `## Title {{#{id}}}`"));
         let section = sections.remove(sections.iter().position(|section| section.id == id).ok_or_else(missing)?);
@@ -204,7 +211,7 @@ pub(super) fn read_challenges(sources: &Sources) -> Result<(Vec<PartHead>, Vec<C
 }
 
 fn challenge_text(script: String, settings: ChallengeSettings, section: Section) -> Result<ChallengeText, String> {
-    let ChallengeSettings { id, par, goal: lines, told, solution, way: ways, wrong } = settings;
+    let ChallengeSettings { id, par, goal: lines, told, solution, way: ways, wrong, controls } = settings;
     let hints: Vec<Vec<Inline>> = still(section.after)?.into_iter().fold(Vec::new(), |mut hints, block| {
         match block {
             Block::List(items) => hints.extend(items),
@@ -220,6 +227,11 @@ fn challenge_text(script: String, settings: ChallengeSettings, section: Section)
             return Err(format!("in a solution, {problem}"));
         }
     }
+    for ControlText { does, script, .. } in &controls {
+        if let Some(problem) = parsed.parse_insertion(&names, script).problems.first() {
+            return Err(format!("in the control `{does}`, {problem}"));
+        }
+    }
     // A goal can be about a client that the solution adds.
     let names = names_in(&ChallengeText::insert(&script, &solution));
     let ways = ways.into_iter().map(|way| {
@@ -228,7 +240,7 @@ fn challenge_text(script: String, settings: ChallengeSettings, section: Section)
     });
     let ways = ways.collect::<Result<_, String>>()?;
     let (text, goal, told) = (still(section.text)?, goals(lines, &names)?, prose::line(&told)?);
-    Ok(ChallengeText { id, text, hints, par, script, goal, told, ways, solution, wrong })
+    Ok(ChallengeText { id, text, hints, par, script, goal, told, ways, solution, wrong, controls })
 }
 
 fn search_text(settings: SearchSettings, section: Section) -> Result<SearchText, String> {
@@ -244,7 +256,7 @@ fn search_text(settings: SearchSettings, section: Section) -> Result<SearchText,
     Ok(SearchText { text: still(section.text)?, question, knobs, has_matrix })
 }
 
-fn myth(sources: &Sources, settings: MythSettings, section: Section) -> Result<MythText, String> {
+fn myth(sources: &Sources, section: Section, settings: MythSettings) -> Result<MythText, String> {
     let script = script_of(sources, &format!("myth-{}.lab", settings.id))?;
     let Section { title: claim, text, .. } = section;
     let told = prose::line(&settings.told)?;

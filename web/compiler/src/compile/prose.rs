@@ -239,7 +239,7 @@ fn special(address: String, text: String) -> Result<Vec<Inline>, String> {
         let (quantity, partition) = subject.split_at(subject.find('@').unwrap_or(subject.len()));
         return Ok(vec![Inline::Value(quantity.replacen('.', " ", 1) + partition)]);
     }
-    if address.starts_with("#/drills/") {
+    if address.starts_with("#/") {
         return Ok(vec![Inline::Link { address, text }]);
     }
     // Prose never links to another site, so a web address is spelled out.

@@ -140,6 +140,16 @@ impl Beat {
         }
     }
 
+    /// The opposite: follows an event every half second, so that real time finds no lull to hurry through.
+    pub(crate) fn keep_pace(beats: &mut [Beat]) {
+        let mut next = Tick::ZERO;
+        for beat in beats {
+            if beat.tick >= next {
+                (beat.kind, beat.routine, next) = (BeatKind::Read, false, beat.tick.plus_ms(500));
+            }
+        }
+    }
+
     /// The event, at a tick of its run or of two runs in step.
     #[must_use]
     pub fn of(event: &Event, tick: Tick, sides: Sides) -> Self {
@@ -212,7 +222,7 @@ fn is_seen_of_group(event: &Event, before: &mut Option<(Tick, ConsumerIndex)>) -
         | EventKind::Started { .. }
         | EventKind::Froze { .. }
         | EventKind::Thawed { .. } => true,
-        _ => false,
+        kind => kind.feature().is_some(),
     }
 }
 
@@ -276,6 +286,7 @@ fn kind(kind: &EventKind) -> BeatKind {
         | EventKind::LostRole { .. }
         | EventKind::IsrCommitted { .. }
         | EventKind::ControllerActivated { .. } => BeatKind::Leadership,
+        _ if kind.feature().is_some() => BeatKind::Read,
         _ => BeatKind::Other,
     }
 }

@@ -2,6 +2,8 @@
 
 use std::cell::Cell;
 
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::address::{VISIT, at_beat, page_route, replace};
@@ -16,6 +18,7 @@ use super::scenario::standalone_run;
 use crate::platform::animation::wants_motion;
 use crate::platform::course::SceneId;
 use crate::platform::dom::find;
+use crate::platform::features;
 use crate::platform::focus::focus_without_scrolling;
 use crate::platform::query::{OPENER, with};
 use crate::platform::route::{EmbedTarget, Query, Route};
@@ -72,6 +75,14 @@ impl Shown {
     }
 }
 
+fn uses_features(order: &Order) -> bool {
+    let Order::Load(Load { given: Some(given), .. }) = order else { return false };
+    match given {
+        Given::Script(script) => Scenario::parse(script).scenario.uses_features(),
+        Given::Run(link) => shared_run::read(link).shared.is_some_and(|shared| shared.scenario.uses_features()),
+    }
+}
+
 impl Session {
     /// Listens to the page around.
     pub(super) fn begin(route: Signal<Route>, options: Memo<Options>) -> Self {
@@ -119,7 +130,7 @@ impl Session {
             self.host.report(problem, &heard.id);
         }
         if let Some(order) = heard.order {
-            self.carry_out(heard.id, order);
+            features::in_turn(uses_features(&order), move || self.carry_out(heard.id, order));
         }
     }
 

@@ -13,7 +13,9 @@ mod turns;
 mod view;
 
 pub use kafka_lab::cluster::Entity;
+pub(crate) use layout::tone_class;
 pub use surface::Selection;
+pub(crate) use surface::place_button;
 pub(crate) use turns::{Turn, Turns};
 pub use view::ClusterView;
 

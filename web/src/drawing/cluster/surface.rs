@@ -164,7 +164,10 @@ fn write(element: &HtmlElement, button: &Button) -> Result<(), JsValue> {
     element.set_attribute("aria-label", &label)?;
     element.set_attribute("title", &label)?;
     element.set_attribute("tabindex", if button.is_tab_stop { "0" } else { "-1" })?;
-    let Bounds { x, y, width, height } = button.bounds;
+    place_button(element, button.bounds)
+}
+
+pub(crate) fn place_button(element: &HtmlElement, Bounds { x, y, width, height }: Bounds) -> Result<(), JsValue> {
     for (property, px) in [("left", x), ("top", y), ("width", width), ("height", height)] {
         element.style().set_property(property, &format!("{}px", number(px)))?;
     }

@@ -18,7 +18,7 @@ pub mod layout;
 pub mod motion;
 pub(crate) mod painter;
 pub mod question;
-mod record;
+pub(crate) mod record;
 pub mod route;
 pub mod sample;
 pub mod shape;

@@ -106,6 +106,12 @@ impl Painter {
         Ok(())
     }
 
+    pub(crate) fn set_scaled_size(&self, width: f64, height: f64, scale: f64) -> Written {
+        let view_box = format!("0 0 {} {}", element::number(width), element::number(height));
+        [&self.scrolled, &self.fixed].into_iter().try_for_each(|plane| plane.set_attribute("viewBox", &view_box))?;
+        self.set_size(width * scale, height * scale)
+    }
+
     /// Makes what is missing, in order. What is no longer wanted stays until [`Painter::forget_others`].
     pub(crate) fn add(&mut self, shapes: &[Shape]) -> Written {
         self.add_to(Plane::Back, shapes)?;

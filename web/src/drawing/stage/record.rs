@@ -8,7 +8,7 @@ use super::layout::Metrics;
 use super::shape::{Bounds, Ink, Point, Shape, TextStyle, grow, label, point, rect};
 use super::text::elide;
 
-pub(super) const RADIUS: f64 = 2.5;
+pub(crate) const RADIUS: f64 = 2.5;
 
 /// The class that sets a shape's colour.
 pub(super) fn tone_class(tone: Tone) -> &'static str {
@@ -24,7 +24,7 @@ pub(super) fn tone_class(tone: Tone) -> &'static str {
 }
 
 /// Adds a record's box, key and value.
-pub(super) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, hatched: bool) -> Shape {
+pub(crate) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, hatched: bool) -> Shape {
     let mut shape = shape.rect(grow(area, -0.5), RADIUS, key_fill::class(key));
     if hatched {
         shape = shape.ink(Ink::Hatch { bounds: grow(area, -1.0), radius: RADIUS - 0.5 });

@@ -53,10 +53,15 @@ fn document(shapes: &[Shape], viewport: Bounds, window: Option<Bounds>, label: &
 /// shows the one that fits.
 #[must_use]
 pub fn first_picture(layers: &[Layer], frame: &Frame, label: &str) -> String {
+    arrangements(&|width_px| picture(layers, frame, &View::of_width(width_px), label))
+}
+
+/// The same for any picture that `draw` can lay out for a width.
+pub(crate) fn arrangements(draw: &dyn Fn(f64) -> String) -> String {
     let arrangements = [("phone", 360.0), ("middle", 600.0), ("wide", 900.0)];
     let mut html = String::new();
     for (name, width_px) in arrangements {
-        let svg = picture(layers, frame, &View::of_width(width_px), label);
+        let svg = draw(width_px);
         html.push_str(&format!("<div class=\"first-picture {name}\">{svg}</div>"));
     }
     html

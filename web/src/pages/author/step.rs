@@ -75,6 +75,9 @@ fn pictures(editor: Editor, script: &str) -> Vec<Choice> {
     let mut choices = vec![Choice::new("", words::WHOLE_CLUSTER)];
     if let Ok(run) = editor.play(script) {
         choices.extend(run.end().groups().first().map(|_| Choice::new("time", words::OVER_TIME)));
+        if run.end().features().is_some() {
+            choices.extend(words::CLOSE_UPS.map(|(view, label)| Choice::new(view, label)));
+        }
         let partitions = run.end().partitions_of_users().into_iter();
         choices.extend(partitions.map(|id| Choice::new(format!("logs {id}"), format!("{} {id}", words::REPLICAS_OF))));
     }

@@ -24,11 +24,12 @@ pub(super) fn bar(gauge: Gauge) -> AnyView {
         format!("{}.{}%", tenths / 10, tenths % 10)
     };
     let mut start = 0;
-    let segments = gauge.parts.map(|(_, amount)| {
+    let segments = gauge.parts.iter().map(|&(_, amount)| {
         start += amount;
         view! { <rect x=percent(start - amount) y="4" width=percent(amount) height="8"/> }
     });
-    let legend = gauge.parts.map(|(name, amount)| view! { <li>{format!("{name} {}", gauge.format(amount))}</li> });
+    let legend =
+        gauge.parts.iter().map(|&(name, amount)| view! { <li>{format!("{name} {}", gauge.format(amount))}</li> });
     let reading = words::against_limit(&gauge.format(total), &gauge.format(limit), total > limit);
     view! {
         <div class="canvas-gauge">
@@ -38,10 +39,10 @@ pub(super) fn bar(gauge: Gauge) -> AnyView {
             </p>
             <svg aria-hidden="true" width="100%" height="16">
                 <rect y="4" width="100%" height="8"/>
-                <g class="canvas-segments">{segments.into_iter().collect_view()}</g>
+                <g class="canvas-segments">{segments.collect_view()}</g>
                 <line x1=percent(limit) x2=percent(limit) y1="0" y2="16"/>
             </svg>
-            <ul>{legend.into_iter().collect_view()}</ul>
+            <ul>{legend.collect_view()}</ul>
         </div>
     }
     .into_any()

@@ -51,20 +51,24 @@ impl Player {
     }
 
     fn restart(self, system: Arc<System>) {
-        self.slices.stop();
-        self.model.set_value(Some(LiveModel::new(system)));
+        let (needs_features, mut steps) = (system.topology.uses_features(), 0);
+        let is_still = !self.is_model_running.get_untracked();
+        self.model.set_value((!needs_features).then(|| LiveModel::new(Arc::clone(&system))));
         self.show();
-        if !self.is_model_running.get_untracked() {
-            let mut steps = 0;
-            self.slices.run(move || {
+        self.slices.run_when_loaded(needs_features, move || {
+            if needs_features && steps == 0 {
+                self.model.set_value(Some(LiveModel::new(Arc::clone(&system))));
+                self.show();
+            }
+            if is_still {
                 self.advance_model(STILL_STEP_MS);
-                steps += 1;
-                if steps == STILL_STEPS {
-                    self.show();
-                }
-                steps < STILL_STEPS
-            });
-        }
+            }
+            steps += 1;
+            if steps == STILL_STEPS {
+                self.show();
+            }
+            is_still && steps < STILL_STEPS
+        });
     }
 
     fn advance_model(self, ms: u32) {

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 
 use crate::pages::reference::my_kafka::MyKafka;
 use crate::platform::content::with_file;
-use crate::platform::course::{SceneId, words};
+use crate::platform::course::{SceneId, Stop, words};
 use crate::platform::focus::focus;
 use crate::platform::links::href;
 use crate::platform::progress::Progress;
@@ -158,10 +158,17 @@ fn next_steps(text: &ReviewText, progress: Progress) -> AnyView {
         };
         view! { <li><a href=href(&route)>{label}</a><p class="note">{about}</p></li> }
     });
+    let lessons = SceneId::optional().zip(words::ABOUT_OPTIONAL).map(|(lesson, about)| {
+        let state = progress.is_finished(lesson).then(|| format!(" ({})", words::FINISHED));
+        let address = href(&progress.route_to(Stop::Scene(lesson)));
+        view! { <li><a href=address>{lesson.entry().title}</a>{state}<p class="note">{about}</p></li> }
+    });
     view! {
         <section class="review-next">
             <h2>{words::NEXT_STEPS}</h2>
             <ul>{items.collect_view()}</ul>
+            <h3>{words::OPTIONAL}</h3>
+            <ul>{lessons.collect_view()}</ul>
             <p class="note">{words::NOT_COVERED}</p>
         </section>
     }

@@ -10,9 +10,11 @@ use serde::de::DeserializeOwned;
 use super::authored::{self, AuthoredLesson};
 use super::{PracticeText, RuleText, SceneText};
 use crate::platform::course::SceneId;
+use crate::platform::features;
 use crate::platform::fetch::NotFetched;
 #[cfg(feature = "ssr")]
 use crate::platform::route::Route;
+use crate::platform::words::notices;
 
 /// What was fetched of a file; none while it is on its way.
 pub type Fetched<T> = Option<Result<Arc<T>, NotFetched>>;
@@ -92,7 +94,11 @@ impl Content {
             let file = File::new(move || {
                 let name = wanted.clone();
                 async move {
-                    match name.strip_suffix(".bin").and_then(SceneId::from_slug).filter(|it| it.is_authored()) {
+                    let scene = name.strip_suffix(".bin").and_then(SceneId::from_slug);
+                    if scene.is_some_and(|it| it.is_optional() || it.is_authored()) {
+                        features::load().await.map_err(|_| NotFetched(notices::PART_NOT_LOADED.to_owned()))?;
+                    }
+                    match scene.filter(|it| it.is_authored()) {
                         Some(lesson) => authored::load(lesson).await,
                         None => unpacked(&name, &crate::platform::fetch::fetch(&name).await?),
                     }

@@ -45,9 +45,11 @@ impl Path {
         }
     }
 
-    /// The stops after this one. From a scene that it leaves out, the path resumes at its next scene.
+    /// The stops after this one. From a scene that it leaves out, the path resumes at its next scene. The optional
+    /// lessons are on no path, and lead to each other.
     pub(crate) fn after(self, here: Stop) -> Vec<Stop> {
-        let mut stops = self.stops();
+        let is_optional = here.scene().is_some_and(SceneId::is_optional);
+        let mut stops = if is_optional { SceneId::optional().map(Stop::Scene).collect() } else { self.stops() };
         let next = stops.iter().position(|stop| *stop == here).map(|index| index + 1);
         let next = next.or_else(|| stops.iter().position(|stop| stop.scene() > here.scene()));
         stops.split_off(next.unwrap_or(stops.len()))

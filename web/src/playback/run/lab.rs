@@ -379,8 +379,9 @@ impl Lab {
             if let Some((id, text)) = self.finding.get_value() {
                 reel.set_caption(Moment(id.0 as usize + 1), text);
             }
-        } else if let Some(picture) = untrack(|| self.playback.picture().filter(|_| self.playback.shows_cluster()))
-            && (picture.is_recorded || untrack(|| self.can_undo()))
+        } else if let Some(picture) = untrack(|| self.playback.picture())
+            && (picture.view.close_up().is_some()
+                || untrack(|| self.playback.shows_cluster() && (picture.is_recorded || self.can_undo())))
         {
             reel.beats = Pacing::real_time_until(run.len(), &picture).apply(&reel.beats, run);
         }

@@ -7,10 +7,12 @@ use kafka_lab_sim::scenario::{Scenario, Statement};
 /// How many moves a script has. To let time pass is none, nor is to end the batch of what was sent. A program that ends
 /// and starts again at once is restarted, in one move.
 pub(crate) fn moves(script: &Scenario) -> usize {
-    let mut ended = None;
+    let mut ended: Option<Endpoint> = None;
     let mut is_move = |statement: &Statement| {
         let before = ended.take();
-        let Some(command) = statement.as_command() else { return true };
+        let Some(command) = statement.as_command() else {
+            return !matches!(statement.unscoped(), Some(Command::Consumer { id, .. }) if before == Some((*id).into()));
+        };
         match command {
             Command::Wait { .. }
             | Command::WaitSteps { .. }
@@ -18,9 +20,13 @@ pub(crate) fn moves(script: &Scenario) -> usize {
             | Command::Mark { .. }
             | Command::Name { .. }
             | Command::Flush { .. } => false,
-            Command::Producer { id, .. } => before != Some(*id),
+            Command::Producer { id, .. } => before != Some(Endpoint::Producer(*id)),
             Command::Crash { at: Endpoint::Producer(id), .. } => {
-                ended = Some(*id);
+                ended = Some(Endpoint::Producer(*id));
+                true
+            }
+            Command::Close { consumer } => {
+                ended = Some(Endpoint::Consumer(*consumer));
                 true
             }
             _ => true,

@@ -100,7 +100,9 @@ pub(super) fn is_busy(world: &World) -> bool {
 
 /// Where messages arrive by themselves, an act is shown with what comes of it.
 pub(super) fn with_what_comes(acts: &mut [Act], world: &World) {
-    acts.iter_mut().filter(|_| world.schedule == Schedule::Automatic).for_each(|act| act.commands.push(WHAT_COMES));
+    acts.iter_mut()
+        .filter(|_| world.schedule == Schedule::Automatic)
+        .for_each(|act| act.commands.push(WHAT_COMES.into()));
 }
 
 pub(super) fn message(message: &FlyingMessage) -> Vec<Act> {

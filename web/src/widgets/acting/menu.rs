@@ -36,7 +36,7 @@ fn opened(acting: Acting, anchor: Anchor) -> Option<AnyView> {
     let frame = lab.playback.plain_frame();
     let who = Who::of(&subject, &frame);
     let name = if let Subject::Actor(end) = subject { endpoint_name(end) } else { who?.name(&frame) };
-    let acts = acting.possible(None, |frame, world| acts_of(&name, who, frame, world));
+    let acts = acting.possible(None, |frame, world| acts_of(acting, &name, who, frame, world));
     let nothing = acts.is_empty().then(|| view! { <p class="note">{words::NOTHING}</p> });
     let buttons = acts.into_iter().map(|act| act_button(lab, act, move |_| close(anchor))).collect_view();
     let body = view! { <div class="choices">{buttons} {nothing}</div> }.into_any();
@@ -44,9 +44,10 @@ fn opened(acting: Acting, anchor: Anchor) -> Option<AnyView> {
     Some(popover(anchor, kind, frame.names.resolve(name), body, None))
 }
 
-fn acts_of(name: &str, who: Option<Who>, frame: &Frame, world: &World) -> Vec<Act> {
+fn acts_of(acting: Acting, name: &str, who: Option<Who>, frame: &Frame, world: &World) -> Vec<Act> {
+    let who = who.filter(|_| !acting.is_listed());
     let mut faults = who.map(|who| faults::acts(who, frame, world)).unwrap_or_default();
     everyday::with_what_comes(&mut faults, world);
-    let own = everyday::acts(frame, world).into_iter().filter(|act| act.who == name);
+    let own = acting.everyday(frame, world).into_iter().filter(|act| act.who == name);
     unique(own.chain(faults), |a: &Act, b: &Act| a.does == b.does)
 }

@@ -17,6 +17,9 @@ use kafka_lab::frame::{Frame, Term};
 use kafka_lab::ids::Endpoint;
 use kafka_lab::timeline::first_difference;
 use kafka_lab::world::World;
+use kafka_lab_content::model::ControlText;
+use kafka_lab_sim::scenario::Statement;
+use kafka_lab_view::menu::parse_lines;
 use leptos::html::Details;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -48,18 +51,36 @@ struct Act {
     /// The whole of it, for who hears the button alone.
     label: String,
     /// None where the button only keeps a place.
-    commands: Vec<Command>,
+    commands: Vec<Statement>,
     /// The engine would do it now.
     is_possible: bool,
+    /// One of a challenge's own buttons, which is always shown.
+    is_listed: bool,
 }
 
 impl Act {
     fn new(who: impl Into<String>, does: impl Into<String>, label: String, commands: Vec<Command>) -> Self {
-        Act { who: who.into(), does: does.into(), label, commands, is_possible: true }
+        let commands = commands.into_iter().map(Statement::from).collect();
+        Act { who: who.into(), does: does.into(), label, commands, is_possible: true, is_listed: false }
     }
 
     fn on(who: &str, does: &str, commands: Vec<Command>) -> Self {
         Act::new(who, does, format!("{who}: {does}"), commands)
+    }
+
+    /// The content compiler has read the script.
+    fn listed(lab: Lab, ControlText { who, does, script }: ControlText) -> Self {
+        let commands = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script)).unwrap_or_default();
+        Act { commands, is_listed: true, ..Act::on(&who, &does, Vec::new()) }
+    }
+
+    fn first_command(&self) -> Option<&Command> {
+        self.commands.first()?.as_command()
+    }
+
+    /// If it isn't possible now, that is because a reader or a follower waits for records.
+    fn waits_for_reply(&self) -> bool {
+        !self.is_listed && matches!(self.first_command(), None | Some(Command::Poll { .. }))
     }
 
     fn by(client: Endpoint, does: &str, commands: Vec<Command>) -> Self {
@@ -93,7 +114,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
         }
     });
     // A message that waits to be delivered is what comes next.
-    let delivers = |act: &Act| matches!(act.commands.first(), Some(Command::Deliver { .. }));
+    let delivers = |act: &Act| matches!(act.first_command(), Some(Command::Deliver { .. }));
     let is_message = own.with_untracked(|own| own.iter().any(delivers));
     if is_message && lab.has_acts_at_hand.get_untracked() {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
@@ -109,9 +130,10 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
 }
 
 fn act_button(lab: Lab, act: Act, pressed: impl Fn(&web_sys::MouseEvent) + 'static) -> AnyView {
+    let waits = act.waits_for_reply();
     let (Act { does, label, commands, is_possible, .. }, run) = (act, untrack(|| lab.run()));
     // So that it can be typed, too.
-    let typed = match is_possible {
+    let typed = match is_possible || !waits {
         true => commands.iter().map(|command| run.end().names().resolve(command)).collect::<Vec<_>>().join(", then "),
         false => words::WAITS.to_owned(),
     };
@@ -157,7 +179,7 @@ pub(crate) fn ActingPanel(lab: Lab, back_label: &'static str, children: Children
 #[component]
 fn Folded(lab: Lab) -> impl IntoView {
     let is_open = RwSignal::new(false);
-    let acting = Acting::new(lab, is_open);
+    let acting = Acting::new(lab, is_open, Vec::new());
     let list: NodeRef<Details> = NodeRef::new();
     // Who begins a run of their own wants to change something.
     on_change(move || lab.forked_at().is_some(), move |has_left| _ = has_left.then(|| is_open.set(true)));
@@ -178,8 +200,9 @@ fn Folded(lab: Lab) -> impl IntoView {
 
 /// What can be done, beside what is to be reached by it.
 #[component]
-pub(crate) fn ActsAtHand(lab: Lab) -> impl IntoView {
-    let acting = Acting::new(lab, RwSignal::new(true));
+pub(crate) fn ActsAtHand(lab: Lab, controls: Vec<ControlText>) -> impl IntoView {
+    let listed = controls.into_iter().map(|control| Act::listed(lab, control)).collect();
+    let acting = Acting::new(lab, RwSignal::new(true), listed);
     // A challenge that was recorded in the sandbox is solved with the sandbox's menus.
     let has_menus = Memo::new(move |_| lab.playback.picture().is_some_and(|picture| picture.is_recorded));
     let controls = move || match has_menus.get() {
@@ -207,10 +230,12 @@ struct Acting {
     is_open: RwSignal<bool>,
     /// Who is acted upon, besides clients.
     who: RwSignal<Option<Who>>,
+    /// A challenge's own buttons, which replace all others.
+    listed: StoredValue<Vec<Act>>,
 }
 
 impl Acting {
-    fn new(lab: Lab, is_open: RwSignal<bool>) -> Self {
+    fn new(lab: Lab, is_open: RwSignal<bool>, listed: Vec<Act>) -> Self {
         let who = RwSignal::new(None);
         Effect::new(move |_| {
             if let Some(subject) = lab.playback.selected.get() {
@@ -223,7 +248,15 @@ impl Acting {
                 who.set(chosen);
             }
         });
-        Acting { lab, is_open, who }
+        Acting { lab, is_open, who, listed: StoredValue::new(listed) }
+    }
+
+    fn is_listed(self) -> bool {
+        !self.listed.read_value().is_empty()
+    }
+
+    fn everyday(self, frame: &Frame, world: &World) -> Vec<Act> {
+        if self.is_listed() { self.listed.get_value() } else { everyday::acts(frame, world) }
     }
 
     /// Of these acts those that the engine would do. While an act is shown the list stays as it was: buttons that move
@@ -244,8 +277,8 @@ impl Acting {
         acts.iter_mut()
             .for_each(|act| act.is_possible = !act.commands.is_empty() && self.lab.can(&act.commands).is_ok());
         // A reader or a follower that waits for records will ask again: its button keeps its place.
-        let stays = |act: &Act| act.is_possible || matches!(act.commands.first(), None | Some(Command::Poll { .. }));
-        acts.retain(|act| stays(act) && terms_of(&act.commands).all(knows));
+        let stays = |act: &Act| act.is_possible || act.waits_for_reply();
+        acts.retain(|act| act.is_listed || stays(act) && terms_of(&act.commands).all(knows));
         acts
     }
 
@@ -260,10 +293,11 @@ impl Acting {
 }
 
 /// What a reader must have been told to have a use for the commands.
-fn terms_of(commands: &[Command]) -> impl Iterator<Item = Term> {
+fn terms_of(commands: &[Statement]) -> impl Iterator<Item = Term> {
     // A producer that is started again has other batches; another producer has another `acks`.
-    let starts_again = matches!(commands, [Command::Crash { at: Endpoint::Producer(_), .. }, ..]);
-    commands.iter().filter_map(term_of).map(move |term| if starts_again { Term::Batch } else { term })
+    let mut commands = commands.iter().filter_map(Statement::as_command).peekable();
+    let starts_again = matches!(commands.peek(), Some(Command::Crash { at: Endpoint::Producer(_), .. }));
+    commands.filter_map(term_of).map(move |term| if starts_again { Term::Batch } else { term })
 }
 
 fn term_of(command: &Command) -> Option<Term> {
@@ -284,7 +318,15 @@ fn term_of(command: &Command) -> Option<Term> {
 
 #[component]
 fn Acts(acting: Acting) -> impl IntoView {
-    let everyday = Memo::new(move |before| acting.possible(before, everyday::acts));
+    let everyday = Memo::new(move |before| acting.possible(before, |frame, world| acting.everyday(frame, world)));
+    view! {
+        <div class="acts-everyday"><Rows lab=acting.lab acts=everyday/></div>
+        {(!acting.is_listed()).then(|| view! { <Faults acting/> })}
+    }
+}
+
+#[component]
+fn Faults(acting: Acting) -> impl IntoView {
     let faults = Memo::new(move |_| {
         // Another one may be chosen at any time.
         acting.possible(None, |frame, world| {
@@ -294,7 +336,6 @@ fn Acts(acting: Acting) -> impl IntoView {
         })
     });
     view! {
-        <div class="acts-everyday"><Rows lab=acting.lab acts=everyday/></div>
         <div class="acts-more">
             <Show when=move || acting.is_open.get()><Choice acting/></Show>
             <Rows lab=acting.lab acts=faults/>

@@ -17,8 +17,8 @@ use crate::playback::player::KeyAction;
 use crate::playback::run::lab::Lab;
 use crate::playback::run::pair::shown;
 use crate::widgets::compare::outcome::OutcomeView;
+use crate::widgets::lesson_close_up::stage_or_close_up;
 use crate::widgets::lesson_cluster::lesson_cluster;
-use crate::widgets::stage::Stage;
 use crate::widgets::transport::{Forking, Transport, asked_by};
 
 /// The stage of a lab with its transport; both stages, while two runs are compared.
@@ -32,7 +32,7 @@ pub(crate) fn Picture(
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
     let stage = move || match shows_cluster.get() {
         true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab)/> }.into_any(),
-        false => view! { <Stage playback=lab.playback/> }.into_any(),
+        false => stage_or_close_up(lab),
     };
     let comparing = Memo::new(move |_| lab.is_comparing());
     let picture = move || {

@@ -4,6 +4,7 @@ use kafka_lab::command::Command;
 use kafka_lab::ids::ProducerIndex;
 use kafka_lab::rules::partition_for_key::{murmur2, partition_for_key, to_positive};
 use kafka_lab::words::counted;
+use kafka_lab_content::picture::Pacing;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
@@ -17,6 +18,7 @@ use crate::playback::player::clock::HOOK_SPEED;
 use crate::playback::player::{KeyAction, Moment, Playback};
 use crate::playback::run::lab::Lab;
 use crate::widgets::compare::Compared;
+use crate::widgets::lesson_close_up::stage_or_close_up;
 use crate::widgets::scroll::look_at;
 use crate::widgets::stage::Stage;
 use crate::widgets::transport::asked_by;
@@ -56,7 +58,8 @@ pub(crate) fn hook_stage(hook: &HookText) -> AnyView {
     });
     let comparing = RwSignal::new(false);
     let pair: Vec<(String, Lab)> = worlds.iter().map(|world| (world.text.name.clone(), world.lab)).collect();
-    let compare = (pair.len() == 2).then(|| {
+    // A comparison only draws logs.
+    let compare = (pair.len() == 2 && hook.picture.view.close_up().is_none()).then(|| {
         use_window_event(leptos::ev::keydown, move |event| {
             if asked_by(&event) == Some(KeyAction::Compare) {
                 comparing.update(|comparing| *comparing = !*comparing);
@@ -143,6 +146,7 @@ impl World {
     fn new(hook: &HookText, text: &WorldText) -> Self {
         let lab = Lab::new(&text.script);
         let press = Moment(lab.lesson().moment_of_mark(&hook.press).unwrap_or(0));
+        lab.set_pacing(Pacing::of_opener(&hook.picture));
         lab.playback.keep_to(hook.terms);
         lab.playback.set_picture(Some(PictureText { step_start: press.0, ..hook.picture.clone() }));
         lab.playback.seek(press);
@@ -167,7 +171,7 @@ impl World {
                     // Keeps the place, however many lines it takes.
                     <p class="hook-room" aria-hidden="true">{room}</p>
                 </div>
-                <Stage playback=lab.playback/>
+                {stage_or_close_up(lab)}
                 <Explanation lab inside=None/>
             </div>
         }

@@ -6,8 +6,7 @@ use leptos::prelude::*;
 
 use crate::drawing::sentence::unbroken;
 use crate::platform::content::{Block, Inline, noun_class};
-use crate::platform::links::{href, is_reachable};
-use crate::platform::route::Route;
+use crate::platform::links::prose_link;
 use crate::platform::words::scene::UNKNOWN;
 
 /// `sight`: the moment that the numbers are read from.
@@ -65,10 +64,7 @@ fn plain(span: Inline) -> AnyView {
         }
         Inline::Noun { role, text } => view! { <span class=format!("noun {role}")>{text}</span> }.into_any(),
         Inline::Term { id, span } => crate::widgets::definition::term(id, plain(*span)),
-        Inline::Link { address, text } => {
-            let address = Some(Route::parse(&address)).filter(is_reachable).map(|route| href(&route));
-            view! { <a href=address>{text}</a> }.into_any()
-        }
+        Inline::Link { address, text } => prose_link(&address, text),
         // Without a run there is no number to tell.
         Inline::Value(_) => ().into_any(),
     }

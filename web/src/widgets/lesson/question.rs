@@ -88,6 +88,9 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         Quantity::LogStart(_) | Quantity::Position(_) | Quantity::Committed(_) => {
             (on_tape(Asks::Cell)?, quantity.read(asked_at)?)
         }
+        // A share consumer has no position to start from, and a close-up no tape to drag on.
+        Quantity::Got(_) if asked_at.world.features().is_some() => (Place::Count, 0),
+        Quantity::OfFeature(_) if quantity.brokers(0).is_some() => (Place::AtBrokers { set: false }, 0),
         // It may be given the same record again.
         Quantity::Got(consumer) => (on_tape(Asks::Cell)?, Quantity::Position(*consumer).read(asked_at)?),
         // Where it stands now may be the answer: the border begins at the log's start.
@@ -112,6 +115,7 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         | Quantity::Visible(_)
         | Quantity::VisibleOf(..)
         | Quantity::ReadAborted(_)
+        | Quantity::OfFeature(_)
         | Quantity::Stored
         | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {
@@ -222,8 +226,9 @@ fn BrokerChoice(playback: Playback, question: Question) -> impl IntoView {
     let hosts = frame.picture.instruments.iter().map(|(host, _)| host);
     let hosts = hosts.filter_map(|host| if let Host::Node(Endpoint::Broker(id)) = host { Some(*id) } else { None });
     let mut brokers = unique(brokers.chain(hosts), PartialEq::eq);
-    // A teacher's picture may leave out the broker that is the answer.
-    if let Some(run) = run_of(playback).filter(|_| untrack(|| playback.picture()).is_some_and(|it| it.is_recorded)) {
+    // A teacher's picture may leave out the broker that is the answer, and a close-up isn't drawn from the frame.
+    let lists_all = untrack(|| playback.picture()).is_some_and(|it| it.is_recorded || it.view.close_up().is_some());
+    if let Some(run) = run_of(playback).filter(|_| lists_all) {
         brokers = run.end().brokers.keys().copied().collect();
     }
     let choice = brokers.into_iter().map(|id| {

@@ -212,7 +212,7 @@ impl Steps {
         let asks_at = self.stretch(beat, Stretch::asks_at).filter(|_| asking);
         let first = self.beat(beat, |beat| beat.pictures.first().cloned()).flatten();
         // Lessons outside the course, and an embed's later steps, wait at their start to be played.
-        let shows_result = self.scene.offset().is_some() && (beat == 0 || use_context::<Frame>().is_none());
+        let shows_result = self.scene.has_opener() && (beat == 0 || use_context::<Frame>().is_none());
         let first_stop =
             first.filter(|first| shows_result || first.button.is_some()).map(|first| Moment(first.moments.end));
         self.lab.playback.seek(asks_at.or(first_stop).filter(|_| !plays).unwrap_or_else(|| self.border(beat)));

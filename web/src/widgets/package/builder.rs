@@ -54,11 +54,14 @@ fn own_items() -> (Vec<Item>, Vec<String>) {
 fn form(catalogue: Vec<Item>) -> AnyView {
     let (own, problems) = own_items();
     let choice = |item| Choice { item, is_selected: RwSignal::new(false) };
-    let [listed, own] = [catalogue, own].map(|items| items.into_iter().map(choice).collect::<Vec<_>>());
+    let (optional, listed): (Vec<Item>, Vec<Item>) = catalogue.into_iter().partition(|item| item.optional);
+    let [listed, optional, own] =
+        [listed, optional, own].map(|items| items.into_iter().map(choice).collect::<Vec<_>>());
     let of_kind = |kind| listed.iter().filter(|choice| choice.item.kind == kind).cloned().collect::<Vec<_>>();
     let mut groups = Vec::from(GROUPS.map(|(kind, name)| group(name, &of_kind(kind), kind == Kind::Lesson)));
+    groups.push(group(words::OPTIONAL, &optional, false));
     groups.extend((!own.is_empty()).then(|| group(words::OWN, &own, true)));
-    let choices = [listed, own].concat();
+    let choices = [listed, optional, own].concat();
     let selected = Signal::derive(move || {
         choices.iter().filter(|choice| choice.is_selected.get()).map(|choice| choice.item.clone()).collect::<Vec<_>>()
     });

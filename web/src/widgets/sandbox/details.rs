@@ -1,6 +1,8 @@
 //! The facts in a popup, as of the time that it opened.
 
-use kafka_lab::cluster::{PartitionLag, Series, groups_with_offsets, log_size_bytes, metadata, readable_replica};
+use kafka_lab::cluster::{
+    PartitionLag, Series, ShareLag, groups_with_offsets, log_size_bytes, metadata, readable_replica,
+};
 use kafka_lab::ids::{BrokerId, GroupIndex, PartitionId};
 use kafka_lab::world::World;
 use kafka_lab_view::served::recording::Table;
@@ -14,7 +16,9 @@ use super::words::{self, details};
 pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
     let (session, text) = (sandbox.session.read(), words::graphs::metric(series));
     let (world, (highest, at)) = (session.live().world(), peak(&session.live().samples(), series));
-    let groups = groups_with_offsets(world).into_iter().filter(|_| series == Series::CommittedLag);
+    let shared = world.features().into_iter().flat_map(|it| it.share_groups.keys());
+    let shared = shared.filter_map(|name| world.names().group(name));
+    let groups = groups_with_offsets(world).into_iter().chain(shared).filter(|_| series == Series::CommittedLag);
     let tables = groups.map(|group| offsets(world, group)).collect_view();
     let rewind = (highest > 0).then(|| {
         let seek = move |_| {
@@ -33,12 +37,27 @@ pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
     (kafka_lab::words::sentence_case(text.name.to_owned()), body.into_any())
 }
 
+pub(super) fn is_share_group(world: &World, group: GroupIndex) -> bool {
+    world.features().is_some_and(|it| it.share_groups.contains_key(world.names().resolve(group).as_str()))
+}
+
 pub(super) fn offsets(world: &World, group: GroupIndex) -> AnyView {
+    let name = world.names().resolve(group);
+    let caption = details::offsets_of(&name, world.tick);
+    if is_share_group(world, group) {
+        let rows = ShareLag::of_group(world, &name).into_iter().map(|row| {
+            vec![row.partition.to_string(), row.start_offset.to_string(), row.locked.to_string(), row.lag.to_string()]
+        });
+        return table(Table {
+            caption,
+            columns: details::SHARE_COLUMNS.map(String::from).into(),
+            rows: rows.collect(),
+        });
+    }
     let number = |value: Option<i64>| value.map_or_else(|| "-".to_owned(), |value| value.to_string());
     let rows = PartitionLag::of_group(world, group)
         .into_iter()
         .map(|row| vec![row.partition.to_string(), number(row.committed), row.end.to_string(), number(row.lag())]);
-    let caption = details::offsets_of(&world.names().resolve(group), world.tick);
     table(Table { caption, columns: details::OFFSET_COLUMNS.map(String::from).into(), rows: rows.collect() })
 }
 
@@ -62,7 +81,8 @@ pub(super) fn log(world: &World, partition: PartitionId) -> Option<AnyView> {
     let (_, replica) = readable_replica(world.partition(partition))?;
     let offsets = [replica.log.log_start, replica.last_stable_offset(), replica.high_watermark, replica.log.log_end()];
     let text = details::log(offsets, log_size_bytes(&replica.log), replica.log.segments.iter().count());
-    Some(view! { <p class="note">{text}</p> }.into_any())
+    let local_start = world.tier_config(partition.topic).map(|_| details::local_start(replica.log.local_start()));
+    Some(view! { <p class="note">{text}{local_start}</p> }.into_any())
 }
 
 /// Reaches the partitions that a large cluster's picture has no room for.

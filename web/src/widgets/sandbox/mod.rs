@@ -2,6 +2,7 @@
 
 mod attached;
 mod clock;
+mod close_ups;
 mod counters;
 mod details;
 mod dialog;
@@ -34,6 +35,8 @@ pub(crate) use self::page::{LivePage, custom_cluster};
 pub(crate) use self::recorder::Recorder;
 pub(crate) use self::shell::practice_cluster;
 
+/// The parameter that names a starting point.
+const START: &str = "start";
 /// Opens the script page without a saved run.
 pub(crate) const SCRIPT_VIEW: (&str, &str) = ("view", "script");
 /// Shows the cluster of the `kafka-lab serve` that the page came from.

@@ -11,6 +11,7 @@ use kafka_lab_view::menu::{Target, words as menu_words};
 use leptos::prelude::*;
 
 use super::clock::use_clock;
+use super::close_ups::Views;
 use super::counters::Counters;
 use super::graphs::Graphs;
 use super::inspector::Inspector;
@@ -161,7 +162,7 @@ pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
     view! {
         <div class="live-picture" class:is-pointed=move || sandbox.shell.pointed.get().is_some()>
             <Graphs sandbox/>
-            <ClusterView frame selected on_select playing is_live=true/>
+            <Views sandbox><ClusterView frame selected on_select playing is_live=true/></Views>
         </div>
     }
 }

@@ -45,10 +45,14 @@ fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
 }
 
 fn starts(sandbox: Sandbox) -> AnyView {
-    let starts = words::STARTS.map(|words::Start { name, note, script }| {
+    let starts = words::STARTS.map(|start @ words::Start { name, note, script, .. }| {
+        let open = move |_| {
+            sandbox.start(script);
+            sandbox.show_view_of(start);
+        };
         view! {
             <div>
-                <button class="button" type="button" on:click=move |_| sandbox.start(script)>{name}</button>
+                <button class="button" type="button" on:click=open>{name}</button>
                 <p class="note">{note}</p>
             </div>
         }
@@ -85,7 +89,9 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         // The inspector explains everything.
         _ if on_call.is_some() => None,
         Target::Entity(Entity::Partition(id)) => Some((words::SHOW_REPLICAS, Inspection::Partition(id))),
-        Target::Entity(Entity::Group(id)) => Some((words::SHOW_LANES, Inspection::Group(id))),
+        Target::Entity(Entity::Group(id)) if !details::is_share_group(world, id) => {
+            Some((words::SHOW_LANES, Inspection::Group(id)))
+        }
         _ => None,
     };
     let details = details.map(|(label, inspection)| {

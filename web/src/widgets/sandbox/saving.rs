@@ -74,7 +74,7 @@ pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
 }
 
 fn is_link(query: &Query) -> bool {
-    query.get(live::SCRIPT).or(query.get(LINK_PARAMETER)).is_some()
+    query.get(live::SCRIPT).or(query.get(LINK_PARAMETER)).or(query.get(super::START)).is_some()
 }
 
 impl Sandbox {

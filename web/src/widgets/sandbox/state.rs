@@ -6,6 +6,7 @@ use kafka_lab::link::{self, live};
 use kafka_lab::seam::SharedRules;
 use kafka_lab_shell::player::Journal;
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::close_up::Focus;
 use kafka_lab_view::menu::words as menu_words;
 use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::shared_run;
@@ -48,6 +49,8 @@ pub(super) struct Sandbox {
     pub popup: RwSignal<Option<(Popup, Bounds)>>,
     /// The record that a partition's popup shows.
     pub record: RwSignal<Option<RecordLocation>>,
+    /// Shown instead of the whole cluster, if the cluster has one of its kind.
+    pub close_up: RwSignal<Option<Focus>>,
     pub has_graphs: RwSignal<bool>,
     /// Prepares the `excerpt` that the inspector shows.
     pub replay: RwSignal<Option<Replay>>,
@@ -67,6 +70,7 @@ pub(super) struct Sandbox {
 
 impl Sandbox {
     pub(super) fn new() -> Self {
+        kafka_lab_view::words::install_features();
         Sandbox {
             session: RwSignal::new(Session::new(&Scenario::default(), None)),
             playing: RwSignal::new(false),
@@ -74,6 +78,7 @@ impl Sandbox {
             seeking: RwSignal::new(None),
             popup: RwSignal::new(None),
             record: RwSignal::new(None),
+            close_up: RwSignal::new(None),
             has_graphs: RwSignal::new(cfg!(feature = "csr") && matches_media(ROOM_FOR_GRAPHS)),
             replay: RwSignal::new(None),
             excerpt: RwSignal::new(None),
@@ -93,6 +98,10 @@ impl Sandbox {
         self.playing.set(wants_motion());
     }
 
+    pub(super) fn show_view_of(self, start: words::Start) {
+        self.close_up.set(start.close_up.map(|kind| Focus { kind, partition: None, group: None }));
+    }
+
     /// Opens a shared cluster, paused at its time, or else the reader's own.
     pub(super) fn open(self, query: &Query) {
         if self.shell.open_journal.read_value().is_none()
@@ -101,6 +110,7 @@ impl Sandbox {
             return self.open_with_shell(query.clone());
         }
         self.shell.loading.set(None);
+        self.show_view_of(linked_start(query));
         let linked = query.clone();
         with_linked_rules(query, move |rules| {
             self.rules.set(rules.clone().ok().flatten());
@@ -143,7 +153,7 @@ impl Sandbox {
                 self.start(words::STARTS[0].script);
                 self.status.set(format!("{}: {problem}.", words::BAD_LINK));
             }
-            None => self.start(words::STARTS[0].script),
+            None => self.start(linked_start(query).script),
         }
     }
 
@@ -292,6 +302,10 @@ impl Sandbox {
         self.popup.set(None);
         self.replay.set(Some(Replay::new(&self.session.read_untracked(), inspection)));
     }
+}
+
+fn linked_start(query: &Query) -> words::Start {
+    words::STARTS.into_iter().find(|start| query.get(super::START) == Some(start.id)).unwrap_or(words::STARTS[0])
 }
 
 fn linked_journal(query: &Query) -> Option<String> {

@@ -32,6 +32,13 @@ pub(super) fn targets(world: &World) -> Vec<Target> {
     all.extend(world.partitions_of_users().into_iter().filter(|id| id.index < 2).map(Entity::Partition));
     all.extend(world.producers.keys().copied().map(Entity::Producer));
     all.extend(world.consumers.values().filter_map(|consumer| Some(Entity::Group(consumer.settings.member?.group))));
+    all.extend(
+        world
+            .consumers
+            .keys()
+            .filter_map(|id| world.names().group(&world.share_consumer(*id)?.group))
+            .map(Entity::Group),
+    );
     all.extend(world.consumers.keys().copied().map(Entity::Member));
     all.into_iter().map(Target::Entity).chain(toolbar).collect()
 }

@@ -13,7 +13,7 @@ use crate::drawing::stage::layers::{self, More};
 use crate::drawing::stage::painter::Painter;
 use crate::drawing::stage::{View, svg_text};
 use crate::platform::animation::{use_animation_frames, wants_motion};
-use crate::platform::dom::{observe_size, observe_visibility};
+use crate::platform::dom::{height_to_fill, observe_size, observe_visibility};
 use crate::platform::signals::set_if_changed;
 use crate::playback::player::words::stage as stage_words;
 use crate::playback::player::{Idle, Playback};
@@ -100,13 +100,6 @@ fn with_hand<T>(hand: Hand, act: impl FnOnce(&mut Stagehand) -> T) {
 
 /// The least that a picture is laid out for.
 const NARROWEST_PX: f64 = 320.0;
-
-/// A page sets `--stage-fills: 1` where it gives the stage a definite height.
-fn height_to_fill(canvas: &HtmlElement) -> Option<f64> {
-    const SCROLLBAR_PX: f64 = 10.0;
-    let fills = window().get_computed_style(canvas).ok()??.get_property_value("--stage-fills").ok()?;
-    (fills.trim() == "1").then(|| f64::from(canvas.client_height()) - SCROLLBAR_PX)
-}
 
 /// `None` when the document refuses; the page then has its words without the picture.
 fn mount(playback: Playback, canvas: &HtmlElement, more: Option<More>) -> Option<Stagehand> {

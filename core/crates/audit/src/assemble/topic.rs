@@ -81,6 +81,10 @@ pub(super) fn add(
     if of.described.is_none() && of.configured.is_none() && !of.partitions.is_empty() && !defaults.is_empty() {
         topic.assumed.push("The topic is assumed not to override the brokers' settings.".to_owned());
     }
+    let mut sources = [&of.described, &of.configured, &of.created].into_iter().flatten();
+    if sources.any(|it| it.unjudged.contains_key("remote.storage.enable")) {
+        topic.assumed.push("The topic has tiered storage, but is sized as if brokers kept all of it.".to_owned());
+    }
     topic.guessed.extend(open);
 }
 

@@ -72,6 +72,9 @@ impl Reader<'_> {
                 self.facts.add_broker(None, Level::Cluster, settings);
                 self.within = Within::Irrelevant;
             }
+            "configs" if value("--entity-type") == Some("groups") || self.group.is_some() => {
+                self.skip_output(IRRELEVANT)
+            }
             "topics" | "configs" if has("alter") || has("delete") => {
                 self.unread("The audit skipped this change. Run --describe again and provide its output instead.");
                 self.within = Within::Irrelevant;

@@ -16,10 +16,14 @@ pub(super) const TOPIC: Names = &[
     "delete.retention.ms",
 ];
 const UNJUDGED: Names = &[
+    "local.retention.bytes",
+    "local.retention.ms",
     "max.compaction.lag.ms",
     "max.message.bytes",
     "min.cleanable.dirty.ratio",
     "min.compaction.lag.ms",
+    "remote.log.copy.disable",
+    "remote.storage.enable",
     "retention.bytes",
     "segment.bytes",
     "segment.index.bytes",
@@ -206,8 +210,8 @@ impl Reader<'_> {
             self.note(format!("The canvas doesn't model {name}=1, so findings about power cuts may not apply."));
         } else {
             let simulated = UNJUDGED.iter().find(|known| **known == name);
-            if let Some(known) =
-                simulated.filter(|_| value.bytes().all(|it| it.is_ascii_digit() || b"-.".contains(&it)))
+            if let Some(known) = simulated
+                .filter(|_| value == "true" || value.bytes().all(|it| it.is_ascii_digit() || b"-.".contains(&it)))
             {
                 settings.unjudged.insert(known, value.to_owned());
             }

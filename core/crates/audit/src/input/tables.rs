@@ -43,6 +43,14 @@ impl<'a> Row<'a> {
         self.0.iter().find(|(column, cell)| column == name && *cell != "-").map(|(_, cell)| *cell)
     }
 
+    /// `kafka-share-groups.sh` has no assignor in its states, and the new form of an assignment under the old heading.
+    fn is_of_share_group(&self) -> bool {
+        let has = |name| self.0.iter().any(|(column, _)| column == name);
+        self.cell("TYPE").is_some_and(|kind| kind.eq_ignore_ascii_case("share"))
+            || self.cell("ASSIGNMENT").is_some_and(|assignment| assignment.contains(':'))
+            || has("#MEMBERS") && !has("ASSIGNMENT-STRATEGY")
+    }
+
     /// Each topic that it names, with its partitions. An assignment is `a:0,1;b:0`, or `a(0,1)` before 4.0.
     fn topics(&self) -> impl Iterator<Item = (&'a str, &'a str)> {
         let assigned = self.cell("CURRENT-ASSIGNMENT").or(self.cell("ASSIGNMENT")).unwrap_or_default();
@@ -77,6 +85,10 @@ impl Reader<'_> {
     }
 
     fn group_row(&mut self, row: &Row<'_>) -> Option<()> {
+        if row.is_of_share_group() {
+            self.note("Skipped a share group, which the audit doesn't check.");
+            return Some(());
+        }
         let lower = |column| row.cell(column).map(str::to_ascii_lowercase);
         let rebalance = match (lower("TYPE").as_deref(), lower("ASSIGNMENT-STRATEGY").as_deref()) {
             (Some(kind), _) if !["classic", "consumer"].contains(&kind) => return None,

@@ -15,6 +15,7 @@ use crate::listed;
 use sample::{Sample, SampledTopic};
 
 const TOPICS_WITH_CLIENTS: usize = 3;
+const TIERED: &str = "remote.storage.enable";
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -54,7 +55,8 @@ impl Rehearsal {
         rehearsal.add_clients(&sample);
         rehearsal.add_note("The logs start empty. The controller and the placement of internal topics are the lab's.");
         rehearsal.add_note(
-            "It runs as Kafka 4.3. Settings that aren't in the input or aren't simulated have their defaults.",
+            "It runs as Kafka 4.3. Most broker settings, and topic settings that aren't in the input or aren't \
+             simulated, have their defaults.",
         );
         Some(rehearsal)
     }
@@ -102,6 +104,8 @@ impl Rehearsal {
             let stated = model.nodes.iter().filter_map(|node| Some((node.level, node.settings.get(name)?)));
             options.extend(stated.max_by_key(|(level, _)| *level).map(|(_, fact)| (name, fact.value.clone())));
         }
+        let is_tiered = sample.topics.iter().any(|it| it.listing.unjudged.contains_key(TIERED));
+        options.extend(is_tiered.then(|| ("remote.log.storage.system.enable", "true".to_owned())));
         options.extend(self.racks(sample).map(|racks| ("racks", racks)));
         let line = format!("cluster brokers={size}");
         let options = self.options(&line, options);
@@ -124,7 +128,9 @@ impl Rehearsal {
     fn add_topic(&mut self, SampledTopic { subject, listing, numbers }: &SampledTopic<'_>, down: &BTreeSet<u32>) {
         let knobs = Part::Topic.knobs().iter().filter(|it| !matches!(it, Knob::Partitions | Knob::ReplicationFactor));
         let judged = knobs.map(|knob| (knob.name(), subject.topic.design.get(Part::Topic, *knob)));
-        let mut settings = self.options("config", judged.chain(listing.unjudged.clone()));
+        let is_of_tiers = |(name, _): &(&str, String)| name.starts_with("remote.") || name.starts_with("local.");
+        let (of_tiers, others): (Vec<_>, Vec<_>) = listing.unjudged.clone().into_iter().partition(is_of_tiers);
+        let mut settings = self.options("config", judged.chain(others));
         for (index, partition) in numbers.iter().map(|number| &listing.partitions[number]).enumerate() {
             let (replicas, leader) = (replicas(partition), partition.leader.filter(|id| !down.contains(id)));
             let isr = distinct(partition.isr.iter().chain(&leader).filter(|id| leader.is_none() || !down.contains(id)));
@@ -145,6 +151,10 @@ impl Rehearsal {
                 join(leader),
                 std::mem::take(&mut settings)
             ));
+        }
+        if listing.unjudged.contains_key(TIERED) {
+            let settings = self.options("config", of_tiers);
+            self.add_line(&format!("config topic={}{settings}", subject.label));
         }
     }
 

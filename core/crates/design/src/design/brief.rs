@@ -10,7 +10,7 @@ use super::placement::Outage;
 use super::text::{NAME, Problem, found, is_name};
 use super::workload::{Key, Workload};
 use crate::text::without_mark;
-use crate::topology::{Context, Structure, Topology};
+use crate::topology::{Context, Structure, Topology, is_version_2};
 
 /// A brief's text is this long at most, so that it fits in a link.
 const BYTES_MOST: usize = 32_000;
@@ -235,6 +235,9 @@ impl Brief {
         if self.version == Some(2) {
             return changes
                 .try_fold(Topology::empty(&context).with(&self.start, &context)?, |it, text| it.with(text, &context));
+        }
+        if let Some(whole) = example.filter(|it| is_version_2(&it.design) == Ok(true)) {
+            return Topology::parse(&whole.design, &context);
         }
         let start = Design::parse(&self.start, &self.workload)?;
         Topology::from_design(&changes.try_fold(start, |it, text| it.with(text, &self.workload))?, &context)

@@ -5,7 +5,7 @@
 use super::{Commit, Design, Group, Knob, Part, Partitioner, Rebalance, SinkKind, Workload};
 use crate::settings::{Scope, Setting};
 
-const SERVER: &str = "localhost:9092";
+pub(crate) const SERVER: &str = "localhost:9092";
 pub(crate) const JAVA_PRODUCERS: &str = "for producers that use the Java client";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub struct ConfigFile {
 /// The command that creates the topic, then the files for the brokers, the producers and each group.
 #[must_use]
 pub fn configuration(design: &Design, workload: &Workload) -> Vec<ConfigFile> {
-    let mut files = vec![create_topic(design)];
+    let mut files = vec![create_topic(design, &[])];
     files.extend(cluster_files(design));
     files.push(java_producer(design, "producer", JAVA_PRODUCERS));
     files.extend(workload.librdkafka.then(|| librdkafka_producer(design)));
@@ -42,7 +42,7 @@ pub(crate) fn cluster_files(design: &Design) -> Vec<ConfigFile> {
 }
 
 impl ConfigFile {
-    fn script(name: &str) -> ConfigFile {
+    pub(crate) fn script(name: &str) -> ConfigFile {
         ConfigFile { name: format!("{name}.sh"), text: "#!/bin/sh\n".to_owned() }
     }
 
@@ -51,17 +51,17 @@ impl ConfigFile {
         ConfigFile { name: format!("{name}.properties"), text: format!("# {name}.properties: {purpose}.\n") }
     }
 
-    fn client(name: &str, purpose: &str) -> ConfigFile {
+    pub(crate) fn client(name: &str, purpose: &str) -> ConfigFile {
         let mut file = ConfigFile::properties(name, purpose);
         file.explained("bootstrap.servers", SERVER, "Example only. List a few of your own brokers.");
         file
     }
 
-    fn comment(&mut self, says: &str) {
+    pub(crate) fn comment(&mut self, says: &str) {
         self.text += &format!("# {says}\n");
     }
 
-    fn explained(&mut self, name: &str, value: &str, why: &str) {
+    pub(crate) fn explained(&mut self, name: &str, value: &str, why: &str) {
         self.text += &format!("# {why}\n{name}={value}\n");
     }
 
@@ -83,8 +83,9 @@ fn default(scope: Scope, name: &str) -> Option<&'static str> {
     Setting::named(&format!("{}/{name}", scope.word())).map(|setting| setting.default)
 }
 
-/// A shell allows no comments inside a command, so they all come before it.
-pub(crate) fn create_topic(design: &Design) -> ConfigFile {
+/// A shell allows no comments inside a command, so they all come before it. `more` are further settings, each with its
+/// value and its purpose.
+pub(crate) fn create_topic(design: &Design, more: &[(&str, String, &str)]) -> ConfigFile {
     let (mut file, topic) = (ConfigFile::script("create-topic"), &design.topic);
     file.comment(&format!("Replace {SERVER} with one of your brokers."));
     let mut words = vec![format!("kafka-topics.sh --bootstrap-server {SERVER} --create --topic {}", topic.name)];
@@ -106,6 +107,10 @@ pub(crate) fn create_topic(design: &Design) -> ConfigFile {
             let (here, default) = (knob.label(&value), knob.label(default));
             file.comment(&format!("{name} ({here}): {} Default: {default}.", knob.says()));
         }
+        words.push(format!("--config {name}={value}"));
+    }
+    for (name, value, why) in more {
+        file.comment(&format!("{name}: {why}"));
         words.push(format!("--config {name}={value}"));
     }
     file.text += &(words.join(" \\\n  ") + "\n");
@@ -135,7 +140,7 @@ fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
 }
 
 /// Two copies, as long as that leaves a broker to spare.
-fn internal_min_isr(design: &Design) -> u8 {
+pub(crate) fn internal_min_isr(design: &Design) -> u8 {
     if design.cluster.brokers.len() < 3 { 1 } else { 2 }
 }
 
@@ -191,7 +196,7 @@ pub(crate) fn sending(design: &Design) -> String {
     format!("send records to {}, {key}", design.topic.name)
 }
 
-fn formats(file: &mut ConfigFile, class: &str) {
+pub(crate) fn formats(file: &mut ConfigFile, class: &str) {
     for half in ["key", "value"] {
         let name = format!("{half}.{}", class.to_ascii_lowercase());
         let why = format!("Example only. Use the class that fits your {half}s.");
@@ -234,10 +239,14 @@ pub(crate) fn consumer(design: &Design, part: Part, group: &Group, sink: SinkKin
             Commit::InTransaction => "on CommitFailedException, abort and seek() back to the committed offsets",
         });
     }
+    upserting(&mut file, group, sink);
+    file
+}
+
+pub(crate) fn upserting(file: &mut ConfigFile, group: &Group, sink: SinkKind) {
     if group.upserts && sink == SinkKind::Database {
         file.in_code("upsert each row by its record's id, so that a repeat changes nothing");
     }
-    file
 }
 
 pub(crate) fn transactional_producer(group: &Group, sink: SinkKind) -> ConfigFile {

@@ -5,7 +5,7 @@ use super::brief::Promise;
 use super::knob::{Knob, Part};
 use super::model::{Commit, Group, Rebalance};
 use super::model_answer;
-use super::sizing::Sizing;
+use super::sizing::{ClusterLoad, Sizing};
 use super::units::{MILLION, percent, scaled, time};
 use crate::command::Acks;
 use crate::topology::{Context, System, Topology};
@@ -43,7 +43,7 @@ pub(crate) type Pain = (u64, Knob, String);
 /// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest.
 #[must_use]
 pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
-    answered_trade_offs(std::slice::from_ref(sizing), verdicts, Vec::new())
+    answered_trade_offs(sizing.load(), |_| true, verdicts, Vec::new())
         .into_iter()
         .map(|(trade_off, _)| trade_off)
         .collect()
@@ -51,7 +51,8 @@ pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<Trade
 
 /// The same over several topics, each with a model answer. `more` are further candidates, with theirs.
 pub(crate) fn answered_trade_offs(
-    topics: &[Sizing],
+    load: ClusterLoad<'_>,
+    matters: impl Fn(&Sizing) -> bool,
     verdicts: &[(Promise, Verdict)],
     more: Vec<(String, Pain)>,
 ) -> Vec<(TradeOff, String)> {
@@ -65,11 +66,12 @@ pub(crate) fn answered_trade_offs(
     });
     let mut pains: Vec<(String, Pain)> = broken.map(|pain| (model_answer::BROKEN_PROMISE.to_owned(), pain)).collect();
     pains.extend(more);
-    for sizing in topics {
-        for pain in [durability(sizing), zones(sizing), storage(sizing), batching(sizing)] {
+    for (sizing, features) in load.each().filter(|(sizing, _)| matters(sizing)) {
+        let storage = features.local_retention_ms.is_none().then(|| storage(sizing));
+        for pain in [durability(sizing), zones(sizing, load)].into_iter().chain(storage).chain([batching(sizing)]) {
             pains.push((model_answer::for_design(sizing, pain.1).to_owned(), pain));
         }
-        for group in &sizing.design.groups {
+        for group in sizing.design.groups.iter().filter(|group| !features.is_share_group(group)) {
             for pain in consumers(sizing, group) {
                 pains.push((model_answer::for_group(sizing, group, pain.1), pain));
             }
@@ -126,7 +128,7 @@ fn durability(sizing: &Sizing) -> Pain {
     )
 }
 
-fn zones(sizing: &Sizing) -> Pain {
+fn zones(sizing: &Sizing, load: ClusterLoad<'_>) -> Pain {
     if !sizing.can_spare_a_zone() {
         return (
             65,
@@ -134,8 +136,8 @@ fn zones(sizing: &Sizing) -> Pain {
             "An outage in one zone stops this topic. How long can you afford to wait for it?".to_owned(),
         );
     }
-    let [.., transfer] = sizing.costs();
-    let share = scaled(transfer, MILLION, sizing.cost());
+    let [.., transfer] = load.costs();
+    let share = scaled(transfer, MILLION, load.cost());
     (
         40 + share / 20_000,
         Knob::Zones,

@@ -118,7 +118,7 @@ impl Knob {
             ),
             Knob::Partitions => (
                 "partitions",
-                "Each partition is read by one consumer in a group, so more partitions only help if you add consumers \
+                "In a consumer group, each partition has one reader, so more partitions only help if you add consumers \
                  too. Changing the number moves keys, which can make the load less even.",
                 COUNTS,
             ),
@@ -137,12 +137,7 @@ impl Knob {
             Knob::Cleanup => {
                 ("cleanup.policy", "Delete old records, or keep the last value of each key.", &["delete", "compact"])
             }
-            Knob::Retention => (
-                "retention.ms",
-                "How long records are kept, read or not. Tiered storage could move old ones off the brokers' disks, \
-                 but the canvas doesn't model it.",
-                KEPT,
-            ),
+            Knob::Retention => ("retention.ms", "How long records are kept, read or not.", KEPT),
             Knob::DeleteRetention => ("delete.retention.ms", "How long a tombstone is kept.", &KEPT[..5]),
             Knob::Brokers => {
                 ("brokers", "How many machines share the partitions.", &["1", "2", "3", "4", "6", "9", "12"])
@@ -150,8 +145,7 @@ impl Knob {
             Knob::BrokerSize => ("size", "Each step doubles a broker's disk, network and price.", BrokerSize::WORDS),
             Knob::Zones => (
                 "zones",
-                "Data centres that fail independently. Traffic between them costs time and money. Consumers could \
-                 fetch from a follower in their own zone, but the canvas doesn't model that.",
+                "Data centres that fail independently. Traffic between them costs time and money.",
                 &["1", "2", "3"],
             ),
             Knob::RackAware => (
@@ -167,8 +161,7 @@ impl Knob {
             ),
             Knob::Consumers => (
                 "consumers",
-                "How many processes share the partitions. A share group could use more consumers than partitions, \
-                 but the canvas doesn't model one.",
+                "How many processes share the partitions. Only a share group can use more consumers than partitions.",
                 COUNTS,
             ),
             Knob::Commit => ("commit", "When a consumer commits its offset.", Commit::WORDS),
@@ -390,7 +383,7 @@ fn acks(word: &str) -> Option<Acks> {
     [Acks::None, Acks::Leader, Acks::All].into_iter().find(|acks| acks.to_string() == word)
 }
 
-fn number<T: TryFrom<i64>>(text: &str, range: RangeInclusive<i64>) -> Result<T, String> {
+pub(crate) fn number<T: TryFrom<i64>>(text: &str, range: RangeInclusive<i64>) -> Result<T, String> {
     let number = text.parse().ok().filter(|number| range.contains(number)).and_then(|number| T::try_from(number).ok());
     number.ok_or_else(|| match range.into_inner() {
         (least, i64::MAX) => format!("a whole number, {least} or more"),

@@ -10,7 +10,7 @@ pub(crate) mod configuration;
 mod conflict;
 pub(crate) mod decision;
 mod isr;
-mod knob;
+pub(crate) mod knob;
 mod model;
 mod model_answer;
 mod placement;

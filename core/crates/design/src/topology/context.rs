@@ -28,6 +28,8 @@ pub(crate) struct Structure {
     pub bad_one_in: Option<u32>,
     /// Records a second for one instance of a processor.
     pub processor_rate: u32,
+    /// The consumers' traffic between zones is on the bill.
+    pub bills_reads: bool,
 }
 
 impl Default for Structure {
@@ -39,6 +41,7 @@ impl Default for Structure {
             standby: None,
             bad_one_in: None,
             processor_rate: 20_000,
+            bills_reads: false,
         }
     }
 }
@@ -66,7 +69,7 @@ impl Context {
     }
 
     pub(crate) fn check(&self) -> Result<(), String> {
-        let Structure { topic, source_key, source_database, standby, bad_one_in, processor_rate } = &self.structure;
+        let Structure { topic, source_key, source_database, standby, bad_one_in, processor_rate, .. } = &self.structure;
         for (name, sink) in [(source_database, SinkKind::Database), (standby, SinkKind::Service)] {
             let exists = |name: &str| self.workload.groups.iter().any(|it| it.name == name && it.sink == sink);
             if let Some(name) = name.as_deref().filter(|name| !exists(name)) {

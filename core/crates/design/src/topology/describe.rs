@@ -2,7 +2,7 @@
 
 use super::{Edge, NodeId, NodeKind, Setting, System};
 use crate::application::Relay;
-use crate::design::units::{MILLION, bytes, percent, scaled};
+use crate::design::units::{MILLION, bytes, dollars, percent, scaled, time};
 use crate::design::{Commit, Partitioner};
 use crate::words::{count, counted};
 
@@ -12,7 +12,7 @@ pub struct Node {
     pub kind: NodeKind,
     pub name: String,
     pub instances: Option<u32>,
-    /// One or two.
+    /// Up to three.
     pub facts: Vec<String>,
     pub load: Option<Load>,
     /// What it does, in a sentence or two.
@@ -84,8 +84,8 @@ impl System {
 
     fn busiest_consumer(&self, node: NodeId) -> Option<Load> {
         // A consumer's speed depends on its destination.
-        let (hop, group) = self.topology.output(node).and(self.reading(node.worker()?))?;
-        let (millionths, growth) = (hop.utilisation(group), hop.lag_growth(group));
+        let demand = self.topology.output(node).and(self.demand(node.worker()?))?;
+        let (millionths, growth) = (demand.utilisation(), demand.lag_growth());
         let lag = (growth > 0).then(|| format!("lag +{}/s", counted(growth)));
         Some(Load { millionths, says: format!("{} busy", percent(millionths)), lag })
     }
@@ -104,7 +104,13 @@ impl System {
                 let topic = &topology.topics[index];
                 let second =
                     if kind == NodeKind::Table { "compacted".into() } else { count(topic.replication_factor, "copy") };
-                vec![count(topic.partitions, "partition"), second]
+                let tiered = topology.local_retention_ms(node).map(|ms| format!("tiered: {} local", time(ms)));
+                [count(topic.partitions, "partition"), second].into_iter().chain(tiered).collect()
+            }
+            (NodeId::Worker(index), NodeKind::ShareGroup) => {
+                let spread =
+                    self.reading(index).map(|(hop, group)| format!("{} per partition", hop.spread(group).assigned));
+                spread.into_iter().chain(["in any order".to_owned()]).collect()
             }
             (NodeId::Worker(index), _) => {
                 let worker = &topology.workers[index];
@@ -127,6 +133,7 @@ impl System {
                     .chain(isolation)
                     .chain([commit.to_owned()])
                     .take(2)
+                    .chain(topology.follower_reads.then(|| "follower reads".to_owned()))
                     .collect()
             }
             _ if topology.saves_in() == Some(node) => vec!["saved first".to_owned()],
@@ -162,6 +169,7 @@ impl System {
             NodeKind::DeadLetters => "Keeps the records that failed, until somebody repairs them.",
             NodeKind::Processor => "Reads one topic and writes to another, with acks=all and idempotence.",
             NodeKind::Consumer => "Reads a topic and writes to a destination.",
+            NodeKind::ShareGroup => "Its consumers lock records, write them to a destination, and acknowledge them.",
             NodeKind::Database if self.context.source_database() == Some(node) => {
                 "The source's own database. Either the source or a consumer group can write to it."
             }
@@ -172,8 +180,8 @@ impl System {
             NodeKind::Cluster => "The brokers that store every topic.",
         };
         let speed = match node {
-            NodeId::Worker(index) => self.topology.output(node).and(self.reading(index)).map(|(hop, group)| {
-                let [speed, load] = [hop.consumer_speed(group), hop.consumer_load(group)].map(counted);
+            NodeId::Worker(index) => self.topology.output(node).and(self.demand(index)).map(|demand| {
+                let [speed, load] = [demand.speed, demand.load].map(counted);
                 format!(
                     " Each consumer can handle {speed} records a second. At the peak, the busiest gets \
                      {load}, if everything before it keeps up."
@@ -199,6 +207,12 @@ impl System {
             network_millionths: scaled(network, MILLION, cluster.size.network()),
         });
         loads.collect()
+    }
+
+    /// The remote store's size and monthly cost, if a topic uses it.
+    #[must_use]
+    pub fn remote_store(&self) -> Option<(String, String)> {
+        self.load().remote_bytes().map(bytes).zip(self.load().store_cost().map(dollars))
     }
 
     /// Boxes are matched by their place in the structure, so their names can differ.

@@ -1,5 +1,6 @@
 //! The changes that can be made to a topology, and why some are refused.
 
+use super::feature::Tiering;
 use super::graph::Worker;
 use super::{Context, Edge, NodeId, NodeKind, Setting, TOPICS_MAX, Topology};
 use crate::design::text::{NAME, is_name};
@@ -114,6 +115,7 @@ impl Topology {
             NodeKind::Topic => {
                 room(self.topics.len(), TOPICS_MAX, "topics")?;
                 self.topics.push(Topic::default());
+                self.tiering.push(Tiering::default());
                 NodeId::Topic(self.topics.len() - 1)
             }
             NodeKind::Processor | NodeKind::Consumer => {
@@ -156,7 +158,7 @@ impl Topology {
         }
         match node {
             NodeId::Relay => self.has_relay = false,
-            Topic(index) => _ = self.topics.remove(index),
+            Topic(index) => _ = (self.topics.remove(index), self.tiering.remove(index)),
             Worker(index) => _ = self.workers.remove(index),
             Destination(index) if self.is_removable(node) => _ = self.destinations.remove(index),
             _ => return Err("This box belongs to the brief, so it can't be removed.".into()),

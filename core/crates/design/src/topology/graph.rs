@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use super::Context;
+use super::feature::{Sharing, Tiering};
 use crate::application::WriteMode;
 use crate::design::{Cluster, Commit, Design, Group, Producer, SinkKind, Topic};
 
@@ -57,6 +58,7 @@ pub enum NodeKind {
     DeadLetters,
     Processor,
     Consumer,
+    ShareGroup,
     Database,
     Service,
     /// A destination that is another team's topic.
@@ -76,6 +78,7 @@ impl NodeKind {
             NodeKind::DeadLetters => "dead-letter topic",
             NodeKind::Processor => "processor",
             NodeKind::Consumer => "consumer group",
+            NodeKind::ShareGroup => "share group",
             NodeKind::Database => "database",
             NodeKind::Service => "service",
             NodeKind::OutputTopic => "output topic",
@@ -99,6 +102,9 @@ pub struct Topology {
     pub(super) producer: Producer,
     pub(super) has_relay: bool,
     pub(super) topics: Vec<Topic>,
+    /// Invariant: one for each topic.
+    pub(super) tiering: Vec<Tiering>,
+    pub(super) follower_reads: bool,
     pub(super) workers: Vec<Worker>,
     /// The brief's come first, in its order.
     pub(super) destinations: Vec<Destination>,
@@ -117,6 +123,8 @@ pub(super) struct Worker {
     pub retries: u32,
     /// Without a dead-letter topic, it skips a bad record instead of crashing.
     pub skips: bool,
+    /// Never enabled for a processor.
+    pub sharing: Sharing,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,7 +139,15 @@ pub(super) struct Destination {
 impl Worker {
     pub(super) fn new(group: Group, is_processor: bool) -> Worker {
         let group = Group { upserts: false, ..group };
-        Worker { group, is_processor, producer: Producer::default(), reads_committed: false, retries: 2, skips: false }
+        Worker {
+            group,
+            is_processor,
+            producer: Producer::default(),
+            reads_committed: false,
+            retries: 2,
+            skips: false,
+            sharing: Sharing::default(),
+        }
     }
 
     pub(super) fn is_transactional(&self) -> bool {
@@ -160,6 +176,7 @@ impl Topology {
     fn around(design: &Design, destinations: Vec<Destination>) -> Topology {
         let Design { producer, topic, cluster, groups } = design.clone();
         let mut topology = Topology { cluster, producer, topics: vec![topic], destinations, ..Topology::default() };
+        topology.tiering.push(Tiering::default());
         topology.link(NodeId::Source, NodeId::Topic(0));
         for (index, group) in groups.into_iter().enumerate() {
             let destination =
@@ -335,6 +352,7 @@ impl Topology {
             NodeId::Topic(index) if self.topics.get(index).is_some_and(|it| it.cleanup.compacts()) => NodeKind::Table,
             NodeId::Topic(_) => NodeKind::Topic,
             NodeId::Worker(_) if self.worker(node).is_some_and(|it| it.is_processor) => NodeKind::Processor,
+            NodeId::Worker(_) if self.is_share_group(node) => NodeKind::ShareGroup,
             NodeId::Worker(_) => NodeKind::Consumer,
             NodeId::Destination(_) => match context.workload.reader(self.identifier(node)).sink {
                 _ if context.structure.standby.as_deref() == Some(self.identifier(node)) => NodeKind::Region,

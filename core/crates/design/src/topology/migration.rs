@@ -41,7 +41,10 @@ impl System {
     pub(super) fn new_reader(&self, launched: &System, end: NodeId) -> Option<usize> {
         self.topology.route(end).into_iter().filter_map(NodeId::worker).find(|worker| {
             let Some((hop, group)) = self.reading(*worker) else { return false };
-            launched.same_hop(hop).is_some_and(|old| old.design.group_named(&group.name).is_none())
+            // A share group and a consumer group don't inherit each other's progress.
+            let is_shared = self.topology.is_share_group(NodeId::Worker(*worker));
+            let changed_type = launched.features.iter().any(|it| it.is_share_group(group)) != is_shared;
+            launched.same_hop(hop).is_some_and(|old| changed_type || old.design.group_named(&group.name).is_none())
         })
     }
 

@@ -1,6 +1,6 @@
 //! The settings of each box. Most are a hop's [`Knob`]s, and are read and written through a [`Design`].
 
-use super::{Context, NodeId, NodeKind, Topology};
+use super::{Context, Feature, NodeId, NodeKind, Topology};
 use crate::application::WriteMode;
 use crate::design::{Commit, Design, Knob, Part};
 
@@ -12,6 +12,7 @@ const RETRIES_MAX: u32 = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
     Knob(Knob),
+    Feature(Feature),
     Rekey,
     Isolation,
     Retries,
@@ -29,6 +30,7 @@ impl Setting {
     fn row(self) -> (&'static str, &'static str, &'static [&'static str]) {
         match self {
             Setting::Knob(knob) => (knob.name(), knob.says(), &[]),
+            Setting::Feature(feature) => feature.row(),
             Setting::Rekey => (
                 "new-key",
                 "A new key regroups the records in the next topic. It can't restore an order that was already lost.",
@@ -86,6 +88,7 @@ impl Setting {
         match (self, value) {
             (Setting::Knob(Knob::Commit), "transaction") => "in a Kafka transaction",
             (Setting::Knob(knob), _) => return knob.label(value),
+            (Setting::Feature(feature), _) => return feature.label(value),
             (Setting::Rekey, KEEP_KEY) => "keep the key",
             (Setting::Write, "upsert") => "upsert by id",
             (Setting::Write, "with-offset") => "with its offset",
@@ -99,24 +102,27 @@ impl Topology {
     /// Every setting that a box has, the most important first.
     pub(super) fn all_settings(&self, node: NodeId) -> Vec<Setting> {
         let knobs = |knobs: &[Knob]| knobs.iter().copied().map(Setting::Knob).collect::<Vec<_>>();
+        let with = |settings: Vec<Setting>, features: &[Feature]| {
+            settings.into_iter().chain(features.iter().copied().map(Setting::Feature)).collect()
+        };
         let batching = knobs(&[Knob::Linger, Knob::Compression]);
         match node {
             _ if !self.contains(node) => Vec::new(),
             NodeId::Source => knobs(Part::Producer.knobs()),
             NodeId::Gateway => knobs(&[Knob::Partitioner]),
             NodeId::Relay => batching,
-            NodeId::Topic(_) => knobs(Part::Topic.knobs()),
+            NodeId::Topic(_) => with(knobs(Part::Topic.knobs()), &[Feature::RemoteStorage, Feature::LocalRetention]),
             NodeId::Worker(index) => {
                 let mut settings = knobs(Part::Group(0).knobs());
                 settings.splice(2..2, [Setting::Isolation, Setting::Retries, Setting::OnError]);
                 if self.workers[index].is_processor {
                     [vec![Setting::Rekey], settings, batching].concat()
                 } else {
-                    settings
+                    with(settings, &[Feature::GroupType, Feature::LockDuration])
                 }
             }
             NodeId::Destination(_) => vec![Setting::Write],
-            NodeId::Cluster => knobs(Part::Cluster.knobs()),
+            NodeId::Cluster => with(knobs(Part::Cluster.knobs()), &[Feature::FollowerReads]),
         }
     }
 
@@ -130,7 +136,10 @@ impl Topology {
             (NodeId::Source, Setting::Knob(knob)) => knob != Knob::Partitioner && self.output(NodeId::Relay).is_none(),
             (NodeId::Topic(index), Setting::Knob(Knob::Retention)) => self.topics[index].cleanup.deletes(),
             (NodeId::Topic(index), Setting::Knob(Knob::DeleteRetention)) => self.topics[index].cleanup.compacts(),
-            (_, Setting::Knob(_) | Setting::Rekey) => true,
+            (_, Setting::Knob(Knob::Rebalance | Knob::Static | Knob::MaxPollInterval)) => !self.is_share_group(node),
+            (_, Setting::Feature(Feature::LockDuration)) => self.is_share_group(node),
+            (_, Setting::Feature(Feature::LocalRetention)) => self.local_retention_ms(node).is_some(),
+            (_, Setting::Knob(_) | Setting::Feature(_) | Setting::Rekey) => true,
             (_, Setting::Isolation) => {
                 !is_transactional(Some(node)) && is_transactional(self.input(node).and_then(|topic| self.input(topic)))
             }
@@ -156,6 +165,7 @@ impl Topology {
     pub fn get(&self, node: NodeId, setting: Setting) -> String {
         let choice = match (setting, node, self.worker(node)) {
             (Setting::Knob(knob), ..) => return self.project(node).get(Part::Group(0), knob),
+            (Setting::Feature(feature), ..) => return self.get_feature(node, feature).unwrap_or_default(),
             (Setting::Rekey, ..) => return self.get(node, Setting::Knob(Knob::Key)),
             (Setting::Retries, _, Some(worker)) => return worker.retries.to_string(),
             (Setting::Isolation, _, Some(worker)) => Some(worker.reads_committed.into()),
@@ -187,6 +197,7 @@ impl Topology {
         match (setting, node) {
             (Setting::Knob(Knob::Key) | Setting::Rekey, _) => self.set_knob(node, Knob::Key, &choices[choice?])?,
             (Setting::Knob(knob), _) => self.set_knob(node, knob, value)?,
+            (Setting::Feature(feature), _) => self.set_feature(node, feature, value, choice)?,
             (Setting::Isolation, NodeId::Worker(index)) => self.workers[index].reads_committed = choice? == 1,
             (Setting::OnError, NodeId::Worker(index)) => self.workers[index].skips = choice? == 1,
             (Setting::Retries, NodeId::Worker(index)) => {
@@ -278,7 +289,8 @@ impl Topology {
             let why = "an offset that is saved with its row is committed after the work";
             (stores_offsets && worker.group.commit != Commit::AfterWork).then_some(Conflict { why, ways_out })
         });
-        of_source.into_iter().chain(of_topics).chain(of_workers).next()
+        let of_features = self.node_ids().chain([NodeId::Cluster]).filter_map(|node| self.feature_conflict(node));
+        of_source.into_iter().chain(of_topics).chain(of_workers).chain(of_features).next()
     }
 
     /// Other settings give way to the one that was `changed`. Returns a sentence for each.

@@ -2,7 +2,7 @@
 
 use super::{Context, NodeId, NodeKind, Topology};
 use crate::application::{HandlerSettings, Relay};
-use crate::design::sizing::ClusterLoad;
+use crate::design::sizing::{ClusterLoad, Demand, Features};
 use crate::design::units::scaled;
 use crate::design::{Check, Figure, Gauge, Group, Reader, SinkKind, Sizing, Workload};
 
@@ -11,6 +11,8 @@ pub struct System {
     pub topology: Topology,
     pub context: Context,
     pub(super) sizings: Vec<Sizing>,
+    /// For each of the sizings.
+    pub(super) features: Vec<Features>,
 }
 
 /// Something that still has to be connected.
@@ -23,17 +25,19 @@ pub struct Gap {
 impl System {
     #[must_use]
     pub fn new(topology: Topology, context: Context) -> System {
-        System { topology: Topology::default(), context, sizings: Vec::new() }.with_topology(topology)
+        System { topology: Topology::default(), context, sizings: Vec::new(), features: Vec::new() }
+            .with_topology(topology)
     }
 
     /// Another topology in the same context. It reuses the slow parts of this one's sizing.
     #[must_use]
     pub fn with_topology(&self, topology: Topology) -> System {
-        let mut next = System { topology, context: self.context.clone(), sizings: Vec::new() };
+        let mut next = System { topology, context: self.context.clone(), sizings: Vec::new(), features: Vec::new() };
         for topic in 0..next.topology.topics.len() {
             if next.topology.is_reached(NodeId::Topic(topic)) {
                 let known: Vec<_> = self.sizings.iter().chain(&next.sizings).collect();
                 next.sizings.push(Sizing::reusing(next.topology.hop(topic), next.workload_of(topic), &known));
+                next.features.push(next.topology.features(topic));
             }
         }
         next
@@ -95,8 +99,18 @@ impl System {
         Some((hop, &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?]))
     }
 
+    pub(super) fn demand(&self, worker: usize) -> Option<Demand> {
+        let ((hop, group), topic) = (self.reading(worker)?, self.topology.input(NodeId::Worker(worker))?.topic()?);
+        Some(hop.demand(group, &self.topology.features(topic)))
+    }
+
     pub(super) fn load(&self) -> ClusterLoad<'_> {
-        ClusterLoad { cluster: &self.topology.cluster, topics: &self.sizings }
+        ClusterLoad {
+            cluster: &self.topology.cluster,
+            topics: &self.sizings,
+            features: &self.features,
+            bills_reads: self.context.structure.bills_reads,
+        }
     }
 
     #[must_use]
@@ -152,8 +166,12 @@ impl System {
 
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
+        self.common_figures().into_iter().chain(self.load().feature_figures()).collect()
+    }
+
+    fn common_figures(&self) -> Vec<Figure> {
         let [only] = &self.sizings[..] else { return self.load().figures() };
-        let mut figures = only.figures();
+        let mut figures = only.figures_with(&self.features[0], self.load());
         // One hop's rules don't know about bad records, an outbox or stored offsets.
         if self.topology.as_design().is_none() || self.context.has_bad_records() {
             figures.retain(|figure| only.design.groups.iter().all(|group| *figure != only.delivery_figure(group)));

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use super::{Context, Edge, NodeId, NodeKind, Setting, Topology};
+use super::{Context, Edge, Feature, NodeId, NodeKind, Setting, Topology};
 use crate::design::text::{ASSIGNMENT, found};
 use crate::design::{Design, Knob, Part, Problem};
 use crate::text::{lines, without_mark};
@@ -31,16 +31,21 @@ impl fmt::Display for Topology {
                     self.heading(edge.from)
                 )?;
             }
+            let (features, others): (Vec<_>, Vec<_>) =
+                self.all_settings(node).into_iter().partition(|it| matches!(it, Setting::Feature(_)));
+            let print = |settings: &[Setting], f: &mut fmt::Formatter<'_>| {
+                settings.iter().try_for_each(|it| writeln!(f, "{}={}", it.name(), self.get(node, *it)))
+            };
             match node {
                 NodeId::Source => self.project(node).print_settings(Part::Producer, f)?,
                 NodeId::Topic(_) => self.project(node).print_settings(Part::Topic, f)?,
                 NodeId::Cluster => self.project(node).print_settings(Part::Cluster, f)?,
                 // It has the producer's settings.
                 NodeId::Relay => {}
-                _ => self
-                    .all_settings(node)
-                    .into_iter()
-                    .try_for_each(|it| writeln!(f, "{}={}", it.name(), self.get(node, it)))?,
+                _ => print(&others, f)?,
+            }
+            if self.has_features(node) {
+                print(&features, f)?;
             }
         }
         Ok(())
@@ -59,7 +64,7 @@ fn split(text: &str) -> (String, &str) {
     (word.to_ascii_lowercase(), rest.trim())
 }
 
-fn is_version_2(text: &str) -> Result<bool, Vec<Problem>> {
+pub(crate) fn is_version_2(text: &str) -> Result<bool, Vec<Problem>> {
     match statements(text).next().map(|(number, line)| (number, split(line))).filter(|(_, (word, _))| word == "version")
     {
         Some((_, (_, "2"))) => Ok(true),
@@ -156,7 +161,7 @@ impl<'a> Parser<'a> {
         let (name, value) = line.split_once('=').ok_or_else(|| found(line, "name=value"))?;
         let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
         match (self.section.ok_or_else(|| found(line, SECTIONS))?, name.as_str()) {
-            (NodeId::Cluster, _) => {
+            (NodeId::Cluster, _) if name != Setting::Feature(Feature::FollowerReads).name() => {
                 let earlier = self.cluster.lines().filter(|it| it.split('=').next() != Some(&name));
                 let lines = earlier.flat_map(|it| [it, "\n"]).collect::<String>() + &format!("{name}={value}");
                 let design = self.read_version_1(NodeId::Cluster, &format!("[cluster]\n{lines}"))?;

@@ -11,6 +11,7 @@ mod log;
 mod producer;
 mod quorum;
 mod replication;
+mod share;
 #[cfg(test)]
 mod testing;
 
@@ -20,3 +21,4 @@ pub use log::*;
 pub use producer::*;
 pub use quorum::*;
 pub use replication::*;
+pub use share::*;

@@ -104,6 +104,15 @@ pub(super) fn nest_indexes(partitions: &[impl PartitionKey]) -> Vec<Topic<i32>> 
     nest(partitions.iter().map(|key| (key.clone(), ())), |index, ()| index)
 }
 
+/// Leaves out the topics whose ids are unknown.
+pub(super) fn nest_with_ids(partitions: &[PartitionName], ids: &[(String, [u8; 16])]) -> Vec<Topic<i32>> {
+    let with_id = |topic: Topic<i32>| {
+        let (_, id) = ids.iter().find(|(name, _)| name == topic.name.as_str())?;
+        Some(Topic { id: Uuid::from_bytes(*id), ..topic })
+    };
+    nest_indexes(partitions).into_iter().filter_map(with_id).collect()
+}
+
 /// Each item's result. If the whole request has failed, that error repeats without end.
 pub(super) fn per_item<T>(result: AdminResult<Vec<AdminResult<T>>>) -> impl Iterator<Item = AdminResult<T>> {
     let error = result.as_ref().err().cloned();

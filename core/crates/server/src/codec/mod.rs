@@ -30,6 +30,7 @@ mod groups;
 mod lists;
 mod offsets;
 mod records;
+mod share;
 mod transactions;
 
 pub use error::CodecError;
@@ -184,7 +185,15 @@ apis! {
     ListTransactions => admin::transactions::list,
     ConsumerGroupHeartbeat => groups::consumer_heartbeat,
     ConsumerGroupDescribe => admin::groups::describe_consumer,
+    ListConfigResources => admin::configs::list,
     DescribeTopicPartitions => admin::topics::describe,
+    ShareGroupHeartbeat => share::heartbeat,
+    ShareGroupDescribe => admin::share_groups::describe,
+    ShareFetch => share::fetch,
+    ShareAcknowledge => share::acknowledge,
+    DescribeShareGroupOffsets => admin::share_groups::describe_offsets,
+    AlterShareGroupOffsets => admin::share_groups::alter_offsets,
+    DeleteShareGroupOffsets => admin::share_groups::delete_offsets,
 }
 
 fn versions<R: Message, W>(key: ApiKey, _: fn(R, i16) -> Converted<W>) -> RangeInclusive<i16> {

@@ -72,7 +72,8 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
         (it.partition, fetch)
     })?;
     let (names, isolation_level) = (keys(&partitions), isolation_level(request.isolation_level)?);
-    let request = api::FetchRequest { isolation_level, max_wait_ms, min_bytes, max_bytes, partitions };
+    let rack_id = Some(string(request.rack_id)).filter(|rack| !rack.is_empty());
+    let request = api::FetchRequest { isolation_level, rack_id, max_wait_ms, min_bytes, max_bytes, partitions };
     call(request, variant!(Fetch), move |results, _| {
         let topics = nest(zip(names, results), |partition_index, result| {
             let Ok(fetched) = result else {
@@ -89,6 +90,7 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
                 log_start_offset: fetched.log_start_offset.0,
                 diverging_epoch: message!(EpochEndOffset { epoch, end_offset }),
                 aborted_transactions: (isolation_level == api::IsolationLevel::ReadCommitted).then_some(aborted),
+                preferred_read_replica: fetched.preferred_read_replica.unwrap_or(-1).into(),
                 records: Some(map(&fetched.batches, api::Batch::encode).concat().into()),
             })
         });

@@ -37,8 +37,12 @@ fn clients(world: &World) -> impl Iterator<Item = Endpoint> {
     producers.map(|id| (*id).into()).chain(world.consumers.keys().map(|id| (*id).into()))
 }
 
+fn group_name(world: &World, consumer: &Consumer) -> String {
+    world.share_consumer(consumer.id).map_or_else(|| world.names().resolve(consumer.group()), |it| it.group.to_string())
+}
+
 pub(crate) fn names(world: &World) -> Vec<String> {
-    let groups = world.consumers.values().map(|it| world.names().resolve(it.group()));
+    let groups = world.consumers.values().map(|it| group_name(world, it));
     let mut names: Vec<_> = clients(world).map(|id| world.names().resolve(id)).chain(groups).collect();
     names.sort();
     names.dedup();
@@ -51,7 +55,7 @@ pub(crate) fn setting_names(world: &World, target: &str) -> Vec<String> {
 }
 
 fn members<'a>(world: &'a World, group: &str) -> Vec<&'a Consumer> {
-    world.consumers.values().filter(|it| world.names().resolve(it.group()) == group).collect()
+    world.consumers.values().filter(|it| group_name(world, it) == group).collect()
 }
 
 /// One client, or a group's members. Those that were stopped only count if all of them were.
@@ -173,7 +177,9 @@ pub(super) async fn redeploy(process: &Process, target: &str, changes: &[&str]) 
 pub(super) async fn scale(process: &Process, group: &str, wanted: usize) -> Outcome {
     let ids = |is_stopped| -> Vec<Endpoint> {
         let world = world(process);
-        let members = members(&world, group).into_iter().filter(|it| it.settings.member.is_some());
+        let members = members(&world, group)
+            .into_iter()
+            .filter(|it| it.settings.member.is_some() || world.share_consumer(it.id).is_some());
         members.filter(|it| is_removed(it) == is_stopped).map(|it| it.id.into()).collect()
     };
     let (deployed, stopped) = (ids(false), ids(true));

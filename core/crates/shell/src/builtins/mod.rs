@@ -156,7 +156,7 @@ async fn kill(process: &Process, job: &str, signal: Signal) -> Outcome {
 
 fn overview(process: &Process) {
     outln!(process, "Kafka's tools, with --bootstrap-server localhost:9092:");
-    tools::TOOLS.iter().for_each(|tool| outln!(process, "  {:<30}{}", format!("{}.sh", tool.name), tool.summary));
+    tools::TOOLS.iter().for_each(|tool| outln!(process, "  {:<33}{}", format!("{}.sh", tool.name), tool.summary));
     let lab: Vec<_> = HELP.iter().map(|it| it.word).filter(|word| !lab::UNAVAILABLE.contains(word)).collect();
     for (title, names) in
         [("Shell commands", &BUILTINS.map(|(name, _)| name)[..]), ("The lab's commands, such as `stop 2`", &lab)]

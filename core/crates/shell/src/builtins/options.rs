@@ -1,10 +1,11 @@
 //! The options of the lab's commands, with their default or current values, for `help` and completion.
 
-use kafka_lab_model::ids::PartitionId;
+use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_sim::client::Gateway;
 use kafka_lab_sim::command::reference::{CLUSTER_DEFAULTS, CommandDoc, DefaultValue, OptionDoc};
 use kafka_lab_sim::command::{Command, ProducerSettings, TopicChange};
 use kafka_lab_sim::scenario::example;
+use kafka_lab_sim::world::World;
 use kafka_lab_view::words::sentence_case;
 
 /// Which of a command's options can change on a running cluster, and how.
@@ -90,15 +91,35 @@ fn producer_values(settings: &ProducerSettings) -> String {
     format!("{settings} retries={} enable.idempotence={}", settings.retries, settings.idempotence)
 }
 
+fn client_options(world: &World, client: Endpoint) -> String {
+    let Some(options) = world.features().and_then(|it| it.clients.get(&client)) else { return String::new() };
+    let pairs = [
+        options.rack.map(|rack| format!(" client.rack={rack}")),
+        options.zone.map(|zone| format!(" zone={zone}")),
+        options.metadata_max_age_ms.map(|ms| format!(" metadata.max.age.ms={ms}")),
+        options.slow.as_ref().map(|(text, ms)| format!(" slow.on={text} slow.ms={ms}")),
+    ];
+    pairs.into_iter().flatten().collect()
+}
+
 /// The settings of a client or a topic, as `name=value` pairs.
 fn current(gateway: &Gateway, verb: &str, subject: Option<&str>) -> Option<String> {
     let (world, names) = (gateway.world(), gateway.world().names());
     match verb {
-        "producer" => Some(producer_values(&world.producers.get(&names.producer(subject?)?)?.settings)),
+        "producer" => {
+            let producer = world.producers.get(&names.producer(subject?)?)?;
+            Some(producer_values(&producer.settings) + &client_options(world, producer.id.into()))
+        }
         "consumer" => {
             let consumer = world.consumers.get(&names.consumer(subject?)?)?;
-            Some(format!("{} topic={}", consumer.settings, consumer.topic()))
+            Some(format!(
+                "{} topic={}{}",
+                consumer.settings,
+                consumer.topic(),
+                client_options(world, consumer.id.into())
+            ))
         }
+        "share-group" => Some(world.features()?.group_settings.get(subject?)?.to_string()),
         "config" => {
             let mut topics = world.user_topics();
             topics.retain(|topic| subject.is_none_or(|name| names.resolve(topic) == name));
@@ -107,7 +128,8 @@ fn current(gateway: &Gateway, verb: &str, subject: Option<&str>) -> Option<Strin
             let known = view.active_controller()?.known;
             let log = known.log.unwrap_or_default().into();
             let max_message_bytes = known.partition.leader.map(|leader| view.max_message_bytes(leader));
-            Some(format!("topic={topic}{}", TopicChange { log, max_message_bytes, ..known.topic.into() }))
+            let tiers = world.features().and_then(|it| it.topic_settings.get(&topic)).cloned().unwrap_or_default();
+            Some(format!("topic={topic}{tiers}{}", TopicChange { log, max_message_bytes, ..known.topic.into() }))
         }
         _ => None,
     }

@@ -177,6 +177,12 @@ impl<'a> Admin<'a> {
         )
     }
 
+    /// Of every type, in order of name.
+    pub(crate) async fn groups(&self) -> AdminResult<Vec<GroupListing>> {
+        let groups = self.call_all(ListGroupsRequest).await?.into_iter().flat_map(|(_, groups)| groups);
+        Ok(BTreeMap::from_iter(groups.map(|group| (group.group_id.clone(), group))).into_values().collect())
+    }
+
     pub(crate) async fn group_offsets(&self, group: &str) -> AdminResult<BTreeMap<PartitionName, OffsetAndMetadata>> {
         let request = OffsetFetchRequest { groups: vec![(non_member(group), None)], require_stable: false };
         self.succeed(Route::Group(group), request).await.map(committed_offsets)

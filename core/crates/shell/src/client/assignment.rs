@@ -4,7 +4,7 @@ use super::Client;
 use kafka_lab_model::assignors::{self, Assignor, Group, Member, Partition, Topic};
 use kafka_lab_model::records::{Unread, Wire};
 use kafka_lab_sim::client::admin::PartitionName;
-use kafka_lab_sim::client::{Generation, TopicMetadata};
+use kafka_lab_sim::client::{Generation, PartitionMetadata, TopicMetadata};
 use std::collections::BTreeSet;
 
 const VERSION: i16 = 3;
@@ -36,14 +36,15 @@ pub(super) struct Subscription {
     pub topics: Vec<String>,
     pub owned: Vec<PartitionName>,
     pub generation: i32,
+    pub rack: Option<String>,
 }
 
 impl Subscription {
-    /// Without user data or a rack.
+    /// Without user data.
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut wire = Wire::default();
         wire.short(VERSION).list(&self.topics, |wire, topic| _ = wire.text(topic)).int(-1);
-        write_partitions(&mut wire, &self.owned).int(self.generation).short(-1);
+        write_partitions(&mut wire, &self.owned).int(self.generation).text_or_null(self.rack.as_deref());
         wire.0
     }
 
@@ -55,6 +56,7 @@ impl Subscription {
             topics,
             owned: read_partitions(&mut bytes).unwrap_or_default(),
             generation: bytes.int().unwrap_or(-1),
+            rack: bytes.text_or_null().flatten(),
         })
     }
 }
@@ -79,7 +81,7 @@ pub(super) async fn assign(client: &Client<'_>, generation: &Generation) -> Opti
     let members = generation.members.iter().zip(&subscriptions).map(|(member, subscription)| Member {
         id: member.member_id.clone(),
         instance: member.group_instance_id.clone(),
-        rack: None,
+        rack: subscription.rack.clone(),
         topics: subscription.topics.iter().filter_map(index_of).collect(),
         owned: subscription
             .owned
@@ -89,7 +91,10 @@ pub(super) async fn assign(client: &Client<'_>, generation: &Generation) -> Opti
             .collect(),
         generation: subscription.generation,
     });
-    let topic = |it: &TopicMetadata| Topic { name: it.name.clone(), racks: vec![BTreeSet::new(); it.partitions.len()] };
+    let racks = |it: &PartitionMetadata| {
+        it.replicas.iter().filter_map(|node| client.racks.borrow().get(node).cloned()).collect()
+    };
+    let topic = |it: &TopicMetadata| Topic { name: it.name.clone(), racks: it.partitions.iter().map(racks).collect() };
     let group = Group { topics: topics.iter().map(topic).collect(), members: members.collect() };
     let assignment = assignors::assign(Assignor::of_client(&generation.protocol_name)?, &group).ok()?;
     let encoded = assignment.of.iter().map(|partitions| {

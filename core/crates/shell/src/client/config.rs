@@ -48,6 +48,10 @@ impl Config {
         self.values.get(name).cloned()
     }
 
+    pub(super) fn rack(&self) -> Option<String> {
+        self.optional("client.rack").filter(|rack| !rack.is_empty())
+    }
+
     pub(super) fn text(&self, name: &str) -> &str {
         self.values.get(name).map_or("", String::as_str)
     }

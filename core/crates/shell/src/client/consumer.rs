@@ -9,19 +9,20 @@ use crate::host::{race, race_all};
 use crate::process::Process;
 use kafka_lab_model::assignors::Assignor;
 use kafka_lab_model::bytes::Record;
-use kafka_lab_model::ids::{LeaderEpoch, Offset};
+use kafka_lab_model::ids::{LeaderEpoch, Offset, Tick};
 use kafka_lab_model::settings::Scope;
 use kafka_lab_model::settings::value::duration_ms;
 use kafka_lab_sim::client::admin::PartitionName;
 use kafka_lab_sim::client::*;
 use regex_lite::Regex;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-const SUPPORTED: [&str; 19] = [
+const SUPPORTED: [&str; 20] = [
     "allow.auto.create.topics",
     "auto.commit.interval.ms",
     "auto.offset.reset",
+    "client.rack",
     "enable.auto.commit",
     "exclude.internal.topics",
     "fetch.max.bytes",
@@ -75,7 +76,8 @@ pub(crate) struct Consumer<'a> {
     /// Its keys are the assignment.
     pub(super) positions: RefCell<BTreeMap<PartitionName, Position>>,
     pub(super) member: RefCell<MemberIdentity>,
-    pub(super) coordinator: Cell<Option<NodeId>>,
+    /// Each with the time at which it expires.
+    read_replicas: RefCell<BTreeMap<PartitionName, (NodeId, Tick)>>,
 }
 
 impl<'a> Consumer<'a> {
@@ -96,7 +98,7 @@ impl<'a> Consumer<'a> {
             topics: RefCell::default(),
             positions: RefCell::default(),
             member: RefCell::new(member),
-            coordinator: Cell::default(),
+            read_replicas: RefCell::default(),
         };
         let (protocol, excluded): (_, &[_]) = match consumer.is_classic() {
             true => ("CLASSIC", &["group.remote.assignor"]),
@@ -173,21 +175,36 @@ impl<'a> Consumer<'a> {
         true
     }
 
-    fn by_leader(&self) -> BTreeMap<Option<NodeId>, Vec<PartitionName>> {
-        let (topics, mut by_leader) = (self.topics.borrow(), BTreeMap::<_, Vec<_>>::new());
-        for name in self.positions.borrow().keys() {
-            let leader = topics.iter().find(|it| it.name == name.topic).and_then(|it| leader_of(it, name.partition));
-            by_leader.entry(leader).or_default().push(name.clone());
-        }
-        by_leader
+    /// A position can only be reset at the leader.
+    fn read_replica(&self, name: &PartitionName) -> Option<NodeId> {
+        self.position(name)?.offset.and(self.read_replicas.borrow().get(name).map(|(node, _)| *node))
     }
 
-    /// Runs a loop for each leader, and starts over when the assignment or a leader changes.
+    fn by_node(&self) -> BTreeMap<Option<NodeId>, Vec<PartitionName>> {
+        let (topics, mut by_node) = (self.topics.borrow(), BTreeMap::<_, Vec<_>>::new());
+        for name in self.positions.borrow().keys() {
+            let leader = topics.iter().find(|it| it.name == name.topic).and_then(|it| leader_of(it, name.partition));
+            by_node.entry(self.read_replica(name).or(leader)).or_default().push(name.clone());
+        }
+        by_node
+    }
+
+    /// Follows the leader's choice of a replica, until that expires or a fetch fails (KIP-392).
+    fn update_read_replica(&self, name: &PartitionName, result: &ApiResult<FetchedPartition>) {
+        let (Client { host, config, .. }, mut replicas) = (&self.client, self.read_replicas.borrow_mut());
+        if let Ok(FetchedPartition { preferred_read_replica: Some(node), .. }) = result {
+            replicas.insert(name.clone(), (*node, host.after(config.number("metadata.max.age.ms"))));
+        } else if result.is_err() || replicas.get(name).is_some_and(|(_, expires)| host.now() > *expires) {
+            replicas.remove(name);
+        }
+    }
+
+    /// Runs a loop for each broker, and starts over when the assignment or a partition's broker changes.
     async fn fetch_all(&self, handler: Handler<'_>) -> Result<(), Exception> {
         loop {
-            let plan = self.by_leader();
-            let loops = race_all(plan.iter().map(|(leader, names)| self.fetch_from(*leader, names, handler)));
-            if let Some(result) = self.client.host.unless(|| self.by_leader() != plan, loops).await {
+            let plan = self.by_node();
+            let loops = race_all(plan.iter().map(|(node, names)| self.fetch_from(*node, names, handler)));
+            if let Some(result) = self.client.host.unless(|| self.by_node() != plan, loops).await {
                 return result;
             }
         }
@@ -195,28 +212,38 @@ impl<'a> Consumer<'a> {
 
     async fn fetch_from(
         &self,
-        leader: Option<NodeId>,
+        node: Option<NodeId>,
         names: &[PartitionName],
         handler: Handler<'_>,
     ) -> Result<(), Exception> {
         let mut failed_attempts = 0;
         loop {
-            self.reset_positions(leader, names).await?;
+            self.reset_positions(node, names).await?;
             let ready: Vec<_> = names
                 .iter()
                 .filter_map(|name| Some((name, self.position(name)?)))
                 .filter(|it| it.1.offset.is_some())
                 .collect();
-            let Response::Fetch(results) = self.client.call(leader, self.fetch_request(&ready)).await else {
+            let Response::Fetch(results) = self.client.call(node, self.fetch_request(&ready)).await else {
                 return Err(Exception::of(Errors::UnknownServerError));
             };
             let mut has_failed = ready.len() < names.len();
-            for ((name, from), result) in ready.into_iter().zip(results) {
+            for ((name, from), result) in ready.iter().copied().zip(&results) {
                 match result {
+                    // A follower may just be behind, so only the leader's errors count.
+                    Err(_) if self.read_replica(name).is_some() => has_failed = true,
                     _ if self.position(name) != Some(from) => {}
-                    Ok(fetched) if !self.deliver(name, &fetched, handler).await => return Ok(()),
+                    Ok(fetched) if !self.deliver(name, fetched, handler).await => return Ok(()),
                     Ok(_) => {}
                     Err(it) if it.error == Errors::OffsetOutOfRange => self.seek(name, Position::UNKNOWN),
+                    // The remote store is down or too slow.
+                    Err(it) if it.error == Errors::UnknownServerError && failed_attempts == 0 => {
+                        let offset = from.offset.unwrap_or(Offset::ZERO);
+                        let message =
+                            format!("Unknown server error while fetching offset {offset} for topic-partition {name}");
+                        self.client.log("WARN", "clients.consumer.internals.FetchCollector", &message);
+                        has_failed = true;
+                    }
                     Err(_) => has_failed = true,
                 }
             }
@@ -224,6 +251,7 @@ impl<'a> Consumer<'a> {
                 self.client.back_off(failed_attempts).await;
                 self.refresh_metadata().await;
             }
+            ready.iter().zip(&results).for_each(|((name, _), result)| self.update_read_replica(name, result));
             failed_attempts = if has_failed { failed_attempts + 1 } else { 0 };
             // Without latency or a fetch wait, the loop would never let time pass.
             self.client.host.sleep(1).await;
@@ -250,18 +278,19 @@ impl<'a> Consumer<'a> {
 
     fn fetch_request(&self, positions: &[(&PartitionName, Position)]) -> FetchRequest {
         let config = &self.client.config;
-        let fetch = |from: &Position| FetchPartition {
+        let fetch = |name, from: &Position| FetchPartition {
             fetch_offset: from.offset.unwrap_or(Offset::ZERO),
             current_leader_epoch: None,
-            last_fetched_epoch: from.epoch,
+            last_fetched_epoch: from.epoch.filter(|_| self.read_replica(name).is_none()),
             max_bytes: config.int("max.partition.fetch.bytes"),
         };
         FetchRequest {
             isolation_level: self.isolation_level(),
+            rack_id: config.rack(),
             max_wait_ms: config.int("fetch.max.wait.ms"),
             min_bytes: config.int("fetch.min.bytes"),
             max_bytes: config.int("fetch.max.bytes"),
-            partitions: positions.iter().map(|(name, from)| ((*name).into(), fetch(from))).collect(),
+            partitions: positions.iter().map(|(name, from)| ((*name).into(), fetch(*name, from))).collect(),
         }
     }
 

@@ -1,18 +1,15 @@
 //! A consumer's side of both group protocols, and its offset commits.
 
+use super::CLOSE_TIMEOUT_MS;
 use super::admin::{committed_offsets, partitions_of};
 use super::assignment::{Subscription, assign, decode_assignment};
 use super::consumer::{Consumer, Position};
-use super::is_retriable;
 use crate::failure::Exception;
 use crate::host::race;
 use kafka_lab_model::assignors::Assignor;
-use kafka_lab_model::files::Uuid;
 use kafka_lab_sim::client::admin::PartitionName;
 use kafka_lab_sim::client::*;
 use std::convert::Infallible;
-
-const CLOSE_TIMEOUT_MS: i64 = 30_000;
 
 impl Consumer<'_> {
     fn identity(&self) -> MemberIdentity {
@@ -25,24 +22,6 @@ impl Consumer<'_> {
 
     fn topic_names(&self) -> Vec<String> {
         self.topics.borrow().iter().map(|topic| topic.name.clone()).collect()
-    }
-
-    /// Retries until the coordinator gives an answer.
-    async fn call_coordinator(&self, request: impl Into<Request>) -> Response {
-        let (request, mut failed_attempts) = (request.into(), 0);
-        loop {
-            if self.coordinator.get().is_none() {
-                self.coordinator
-                    .set(self.client.find_coordinator(CoordinatorType::Group, &self.identity().group_id).await);
-            }
-            let response = self.client.call(self.coordinator.get(), request.clone()).await;
-            if !response.first_error().is_some_and(|it| is_retriable(it.error)) {
-                return response;
-            }
-            self.coordinator.set(None);
-            self.client.back_off(failed_attempts).await;
-            failed_attempts += 1;
-        }
     }
 
     /// Keeps the consumer in its group, and its assignment up to date.
@@ -69,12 +48,29 @@ impl Consumer<'_> {
                     Errors::GroupIdNotFound if self.identity().generation_or_epoch > 0 => {
                         self.lose_partitions(error.error)
                     }
-                    _ => return Err(Exception::of(error)),
+                    _ => return Err(self.fail(error)),
                 }
                 self.client.host.sleep(1).await;
             }
         };
         race(membership, auto_commit).await
+    }
+
+    fn fail(&self, error: ApiError) -> Exception {
+        let MemberIdentity { group_id, member_id, generation_or_epoch: epoch, .. } = self.identity();
+        match (error.error, self.is_classic()) {
+            (Errors::InconsistentGroupProtocol | Errors::InvalidSessionTimeout | Errors::InvalidGroupId, true) => {
+                let message = format!("JoinGroup failed due to fatal error: {}", Exception::of(error.error).message);
+                self.client.log("ERROR", "clients.consumer.internals.ConsumerCoordinator", &message);
+                Exception::of(error)
+            }
+            // The engine's message can't name the group.
+            (Errors::GroupIdNotFound, false) => {
+                let error = error.error.because(format!("Group {group_id} is not a consumer group."));
+                self.client.fail_heartbeat("Consumer", &member_id, epoch, error)
+            }
+            _ => Exception::of(error),
+        }
     }
 
     fn lose_partitions(&self, error: Errors) {
@@ -99,7 +95,7 @@ impl Consumer<'_> {
 
     async fn acquire(&self, assigned: Vec<PartitionName>) -> ApiResult<()> {
         let groups = vec![(self.identity(), Some(assigned.iter().map(Into::into).collect()))];
-        let response = self.call_coordinator(OffsetFetchRequest { groups, require_stable: true }).await;
+        let response = self.client.call_coordinator(OffsetFetchRequest { groups, require_stable: true }).await;
         response.first_error().map_or(Ok(()), Err)?;
         let committed = committed_offsets(response);
         for name in assigned {
@@ -118,8 +114,12 @@ impl Consumer<'_> {
         }
         let sizes = || Vec::from_iter(self.topics.borrow().iter().map(|it| (it.id, it.partitions.len())));
         let (joined_with, member) = (sizes(), self.identity());
-        let subscription =
-            Subscription { topics: self.topic_names(), owned: self.owned(), generation: member.generation_or_epoch };
+        let subscription = Subscription {
+            topics: self.topic_names(),
+            owned: self.owned(),
+            generation: member.generation_or_epoch,
+            rack: config.rack(),
+        };
         let join = JoinGroupRequest {
             member,
             session_timeout_ms: config.int("session.timeout.ms"),
@@ -127,7 +127,7 @@ impl Consumer<'_> {
             protocol_type: "consumer".into(),
             protocols: self.assignors.iter().map(|it| (it.name().to_owned(), subscription.encode())).collect(),
         };
-        let Response::JoinGroup { member_id, result } = self.call_coordinator(join).await else {
+        let Response::JoinGroup { member_id, result } = self.client.call_coordinator(join).await else {
             return Err(Errors::UnknownServerError.into());
         };
         if !member_id.is_empty() {
@@ -142,7 +142,7 @@ impl Consumer<'_> {
             protocol_name: Some(generation.protocol_name),
             assignments,
         };
-        let Response::SyncGroup(result) = self.call_coordinator(sync).await else {
+        let Response::SyncGroup(result) = self.client.call_coordinator(sync).await else {
             return Err(Errors::UnknownServerError.into());
         };
         let assigned = decode_assignment(&result?.assignment);
@@ -150,7 +150,8 @@ impl Consumer<'_> {
         self.acquire(assigned).await?;
         while !has_revoked && sizes() == joined_with {
             self.client.host.sleep(config.number("heartbeat.interval.ms").max(1)).await;
-            self.call_coordinator(HeartbeatRequest { member: self.identity() })
+            self.client
+                .call_coordinator(HeartbeatRequest { member: self.identity() })
                 .await
                 .first_error()
                 .map_or(Ok(()), Err)?;
@@ -172,12 +173,12 @@ impl Consumer<'_> {
     async fn heartbeat_until_fenced(&self) -> ApiResult<()> {
         self.member.borrow_mut().generation_or_epoch = 0;
         if self.identity().member_id.is_empty() {
-            self.member.borrow_mut().member_id =
-                Uuid([(); 16].map(|()| self.client.host.random(256) as u8)).to_string();
+            self.member.borrow_mut().member_id = self.client.new_member_id();
         }
         let mut target = Vec::new();
         loop {
-            let Response::ConsumerGroupHeartbeat(result) = self.call_coordinator(self.heartbeat(self.identity())).await
+            let Response::ConsumerGroupHeartbeat(result) =
+                self.client.call_coordinator(self.heartbeat(self.identity())).await
             else {
                 return Err(Errors::UnknownServerError.into());
             };
@@ -221,7 +222,8 @@ impl Consumer<'_> {
         if offsets.is_empty() || !self.client.config.is_on("enable.auto.commit") {
             return;
         }
-        let error = self.call_coordinator(OffsetCommitRequest { member: self.identity(), offsets }).await.first_error();
+        let error =
+            self.client.call_coordinator(OffsetCommitRequest { member: self.identity(), offsets }).await.first_error();
         if let Some(error) =
             error.filter(|it| !matches!(it.error, Errors::RebalanceInProgress | Errors::StaleMemberEpoch))
         {
@@ -245,7 +247,7 @@ impl Consumer<'_> {
             let member = MemberIdentity { generation_or_epoch: if is_static { -2 } else { -1 }, ..member };
             let request: Request =
                 if self.is_classic() { LeaveGroupRequest::of(member).into() } else { self.heartbeat(member).into() };
-            self.client.call(self.coordinator.get(), request).await;
+            self.client.call(self.client.coordinator.get(), request).await;
         };
         self.client.host.before(self.client.host.after(CLOSE_TIMEOUT_MS), leave).await;
     }

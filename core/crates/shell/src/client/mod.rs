@@ -6,19 +6,25 @@ pub(crate) mod config;
 pub(crate) mod consumer;
 mod membership;
 pub(crate) mod producer;
+pub(crate) mod share_consumer;
 
 use crate::client_trace::ClientTrace;
 use crate::failure::{Exception, Outcome};
 use crate::host::Host;
 use crate::process::Process;
 use config::Config;
+use kafka_lab_model::files::Uuid;
+use kafka_lab_sim::client::admin::AdminError;
 use kafka_lab_sim::client::{
     ApiResult, ConnectionError, ConnectionId, CoordinatorType, Errors, FindCoordinatorRequest, MetadataRequest, NodeId,
     Output, Request, RequestHeader, Response, TopicMetadata, TopicRef,
 };
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
+
+const CLOSE_TIMEOUT_MS: i64 = 30_000;
 
 /// Broker 1 is at `localhost:9092`, broker 2 at `localhost:9093`, and so on.
 pub(crate) fn addresses(host: &Host) -> Vec<(NodeId, String)> {
@@ -82,6 +88,9 @@ pub(crate) struct Client<'a> {
     correlation_id: Cell<i32>,
     /// The brokers whose failure has been logged.
     unreachable: RefCell<Vec<NodeId>>,
+    /// That of its `group.id`.
+    coordinator: Cell<Option<NodeId>>,
+    racks: RefCell<BTreeMap<NodeId, String>>,
 }
 
 impl<'a> Client<'a> {
@@ -109,6 +118,8 @@ impl<'a> Client<'a> {
             idle: RefCell::default(),
             correlation_id: Cell::default(),
             unreachable: RefCell::default(),
+            coordinator: Cell::default(),
+            racks: RefCell::default(),
         };
         if let Some(connection) = nodes.into_iter().find_map(|node| client.connect(node).ok()) {
             if !listed.is_empty() && !listed.contains(&connection.node) {
@@ -124,11 +135,9 @@ impl<'a> Client<'a> {
     }
 
     pub(crate) fn log(&self, level: &str, class: &str, message: &str) {
-        self.process.log(
-            level,
-            class,
-            &format!("[{} clientId={}] {message}", self.config.role, self.config.text("client.id")),
-        );
+        let (role, id) = (self.config.role, self.config.text("client.id"));
+        let group = self.config.optional("group.id").map(|group| format!(", groupId={group}")).unwrap_or_default();
+        self.process.log(level, class, &format!("[{role} clientId={id}{group}] {message}"));
     }
 
     async fn back_off(&self, failed_attempts: u32) {
@@ -178,6 +187,17 @@ impl<'a> Client<'a> {
 
     /// One attempt. A lost connection or a timeout becomes an error response.
     async fn exchange(&self, connection: Connection<'a>, request: Request) -> Response {
+        match self.round_trip(&connection, &request).await {
+            Ok(response) => {
+                self.idle.borrow_mut().push(connection);
+                response
+            }
+            Err(error) => request.error_response(error.into()),
+        }
+    }
+
+    /// After an error, the connection can't be used again.
+    async fn round_trip(&self, connection: &Connection<'a>, request: &Request) -> Result<Response, Errors> {
         self.correlation_id.update(|id| id.wrapping_add(1));
         let api_version = match request {
             // The last version that names topics.
@@ -185,29 +205,25 @@ impl<'a> Client<'a> {
             _ => *request.api_key().versions().end(),
         };
         let header = RequestHeader { correlation_id: self.correlation_id.get(), api_version };
-        self.trace.on_request(self.process, connection.node, &request);
+        self.trace.on_request(self.process, connection.node, request);
         let is_sent = self.host.gateway.borrow_mut().send(connection.id, header, request.clone()).is_ok();
-        let timeout_ms = match &request {
+        let timeout_ms = match request {
             _ if !is_sent => 0,
-            Request::Produce(produce) if produce.acks == 0 => {
-                self.idle.borrow_mut().push(connection);
-                return Response::Produce(Vec::new());
-            }
+            Request::Produce(produce) if produce.acks == 0 => return Ok(Response::Produce(Vec::new())),
             Request::JoinGroup(join) => i64::from(join.rebalance_timeout_ms) + 5_000,
             _ => self.config.number("request.timeout.ms"),
         };
         let output = self.host.wait_for(|| self.host.inbox.borrow_mut().get_mut(&connection.id)?.take());
         let error = match self.host.before(self.host.after(timeout_ms), output).await {
             Some(Output::Response(_, envelope)) => {
-                self.trace.on_response(self.process, connection.node, &request, &envelope.response);
-                self.idle.borrow_mut().push(connection);
-                return Arc::unwrap_or_clone(envelope.response);
+                self.trace.on_response(self.process, connection.node, request, &envelope.response);
+                return Ok(Arc::unwrap_or_clone(envelope.response));
             }
             Some(Output::Closed(..)) => Errors::NetworkException,
             None => Errors::RequestTimedOut,
         };
         self.demote(connection.node);
-        request.error_response(error.into())
+        Err(error)
     }
 
     async fn call(&self, node: Option<NodeId>, request: impl Into<Request>) -> Response {
@@ -223,7 +239,8 @@ impl<'a> Client<'a> {
         let request = MetadataRequest { topics, allow_auto_topic_creation: may_create };
         let Response::Metadata(Ok(cluster)) = self.call(self.any_node(), request).await else { return None };
         let mut nodes = self.nodes.borrow_mut();
-        for (node, _) in cluster.brokers {
+        for (node, rack) in cluster.brokers {
+            self.racks.borrow_mut().extend(rack.map(|rack| (node, rack)));
             if !nodes.contains(&node) {
                 nodes.push(node);
             }
@@ -255,6 +272,42 @@ impl<'a> Client<'a> {
                 }
                 _ => {}
             }
+            self.back_off(failed_attempts).await;
+            failed_attempts += 1;
+        }
+    }
+
+    /// Logs an error that ends a membership. `kind` is `Consumer` or `Share`.
+    fn fail_heartbeat(&self, kind: &str, member_id: &str, epoch: i32, error: AdminError) -> Exception {
+        use Errors::*;
+        let is_expected = matches!(error.error, InvalidRequest | GroupMaxSizeReached | UnsupportedAssignor);
+        let cause = format!("{}{}", if is_expected { "" } else { "unexpected error " }, error.error.name());
+        let exception = Exception::of(error);
+        for (manager, message) in [
+            ("HeartbeatRequest", format!("{kind}GroupHeartbeatRequest failed due to {cause}: {}", exception.message)),
+            ("Membership", format!("Member {member_id} with epoch {epoch} transitioned to fatal state")),
+        ] {
+            self.log("ERROR", &format!("clients.consumer.internals.{kind}{manager}Manager"), &message);
+        }
+        exception
+    }
+
+    fn new_member_id(&self) -> String {
+        Uuid([(); 16].map(|()| self.host.random(256) as u8)).to_string()
+    }
+
+    /// Retries until the coordinator gives an answer.
+    async fn call_coordinator(&self, request: impl Into<Request>) -> Response {
+        let (request, mut failed_attempts) = (request.into(), 0);
+        loop {
+            if self.coordinator.get().is_none() {
+                self.coordinator.set(self.find_coordinator(CoordinatorType::Group, self.config.text("group.id")).await);
+            }
+            let response = self.call(self.coordinator.get(), request.clone()).await;
+            if !response.first_error().is_some_and(|it| is_retriable(it.error)) {
+                return response;
+            }
+            self.coordinator.set(None);
             self.back_off(failed_attempts).await;
             failed_attempts += 1;
         }

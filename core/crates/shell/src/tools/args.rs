@@ -15,8 +15,8 @@ const REMOVED: [(&str, &str, &str); 11] = [
     ("producer", "broker-list", USE_BOOTSTRAP),
     ("offsets", "broker-list", USE_BOOTSTRAP),
     ("", "new-consumer", "Leave it out."),
-    ("consumer", "whitelist", "Use --include."),
-    ("consumer", "blacklist", "Use --include with the topics that you want."),
+    ("console-consumer", "whitelist", "Use --include."),
+    ("console-consumer", "blacklist", "Use --include with the topics that you want."),
     ("topics", "delete-config", "Use kafka-configs.sh --alter --delete-config."),
     ("topics", "disable-rack-aware", "Use --replica-assignment."),
     ("topics", "force", "Leave it out."),
@@ -100,9 +100,11 @@ impl Args {
     fn parse_error(&self, exception: &Exception, with_subcommands: &str) -> Failure {
         match self.tool.name {
             _ if !self.tool.commands.is_empty() => self.error(with_subcommands),
-            "kafka-console-producer" | "kafka-console-consumer" => Failure::Usage(exception.message.clone()),
+            "kafka-console-producer" | "kafka-console-consumer" | "kafka-console-share-consumer" | "kafka-groups" => {
+                Failure::Usage(exception.message.clone())
+            }
             "kafka-configs" => Failure::Terse(exception.message.clone()),
-            "kafka-consumer-groups" | "kafka-reassign-partitions" | "kafka-dump-log" => {
+            "kafka-consumer-groups" | "kafka-share-groups" | "kafka-reassign-partitions" | "kafka-dump-log" => {
                 Failure::Terse(format!("Exception in thread \"main\" {exception}"))
             }
             "kafka-get-offsets" => Failure::Terse(format!("Error occurred: {}", exception.message)),

@@ -16,7 +16,8 @@ pub(super) const TOOL: Tool = Tool {
         topic TOPIC: A regular expression. By default, all topics.
         partitions NUMBERS: Only these partitions, as in 0,2.
         topic-partitions TOPICS: Patterns with a partition or a half-open range, as in a:0,b:1-3.
-        time earliest|latest|max-timestamp|MS: Which offset. By default, the latest.
+        time WHEN: A timestamp, earliest, max-timestamp or latest (the default). With tiered storage, also \
+            earliest-local, latest-tiered and earliest-pending-upload.
         exclude-internal-topics: Leaves out Kafka's own topics.",
     unsupported: "",
     run: |process, args| Box::pin(run(process, args)),
@@ -24,7 +25,7 @@ pub(super) const TOOL: Tool = Tool {
 };
 
 /// The names of the timestamps −1, −2 and so on.
-const TIMES: [&str; 6] =
+pub(crate) const TIMES: [&str; 6] =
     ["latest", "earliest", "max-timestamp", "earliest-local", "latest-tiered", "earliest-pending-upload"];
 
 type Rule = (Regex, RangeInclusive<i32>);

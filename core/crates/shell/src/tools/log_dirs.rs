@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 pub(super) const TOOL: Tool = Tool {
     name: "kafka-log-dirs",
-    summary: "Prints the size of each replica as JSON.",
+    summary: "Prints the size of each replica on disk as JSON.",
     commands: &[],
     flags: "
         describe: The only action, and required.

@@ -4,11 +4,11 @@ mod args;
 mod configs;
 mod console_consumer;
 mod console_producer;
-mod consumer_groups;
 mod delete_records;
 mod dump_log;
 mod features;
 mod get_offsets;
+mod groups;
 mod json;
 mod leader_election;
 mod log_dirs;
@@ -18,6 +18,7 @@ mod text;
 mod topics;
 mod transactions;
 
+pub(crate) use get_offsets::TIMES;
 pub(crate) use text::join;
 
 use crate::client::admin::Admin;
@@ -27,11 +28,14 @@ use crate::process::Process;
 use crate::terminal::SessionMode;
 use args::Args;
 
-pub(crate) static TOOLS: [Tool; 14] = [
+pub(crate) static TOOLS: [Tool; 17] = [
     topics::TOOL,
     console_producer::TOOL,
     console_consumer::TOOL,
-    consumer_groups::TOOL,
+    groups::consumer::TOOL,
+    console_consumer::share::TOOL,
+    groups::share::TOOL,
+    groups::list::TOOL,
     configs::TOOL,
     get_offsets::TOOL,
     delete_records::TOOL,

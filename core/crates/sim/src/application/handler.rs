@@ -66,6 +66,8 @@ pub enum OnError {
     Crash,
     Skip,
     DeadLetter(TopicName),
+    /// A share consumer hands it back to its group.
+    Release,
 }
 
 /// How an output gets its key. Without one, it keeps its input's.

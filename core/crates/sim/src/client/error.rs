@@ -79,6 +79,7 @@ errors! {
     OffsetNotAvailable = 78, "OFFSET_NOT_AVAILABLE";
     MemberIdRequired = 79, "MEMBER_ID_REQUIRED";
     PreferredLeaderNotAvailable = 80, "PREFERRED_LEADER_NOT_AVAILABLE";
+    GroupMaxSizeReached = 81, "GROUP_MAX_SIZE_REACHED";
     FencedInstanceId = 82, "FENCED_INSTANCE_ID";
     EligibleLeadersNotAvailable = 83, "ELIGIBLE_LEADERS_NOT_AVAILABLE";
     ElectionNotNeeded = 84, "ELECTION_NOT_NEEDED";
@@ -96,7 +97,11 @@ errors! {
     StaleMemberEpoch = 113, "STALE_MEMBER_EPOCH";
     MismatchedEndpointType = 114, "MISMATCHED_ENDPOINT_TYPE";
     TransactionAbortable = 120, "TRANSACTION_ABORTABLE";
+    InvalidRecordState = 121, "INVALID_RECORD_STATE";
+    ShareSessionNotFound = 122, "SHARE_SESSION_NOT_FOUND";
+    InvalidShareSessionEpoch = 123, "INVALID_SHARE_SESSION_EPOCH";
     InvalidRegularExpression = 128, "INVALID_REGULAR_EXPRESSION";
+    ShareSessionLimitReached = 133, "SHARE_SESSION_LIMIT_REACHED";
 }
 
 impl Errors {

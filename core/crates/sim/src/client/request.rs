@@ -129,7 +129,15 @@ requests! {
     DescribeTransactions = 65, 0..=0;
     ListTransactions = 66, 0..=2;
     ConsumerGroupDescribe = 69, 0..=1;
+    ListConfigResources = 74, 1..=1;
     DescribeTopicPartitions = 75, 0..=0;
+    ShareGroupHeartbeat = 76, 1..=1;
+    ShareGroupDescribe = 77, 1..=1;
+    ShareFetch = 78, 1..=2;
+    ShareAcknowledge = 79, 1..=2;
+    DescribeShareGroupOffsets = 90, 0..=1;
+    AlterShareGroupOffsets = 91, 0..=0;
+    DeleteShareGroupOffsets = 92, 0..=0;
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -169,6 +177,8 @@ pub struct FetchRequest {
     pub min_bytes: i32,
     pub max_bytes: i32,
     pub partitions: Vec<(TopicPartition, FetchPartition)>,
+    /// `client.rack`.
+    pub rack_id: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -189,6 +199,7 @@ pub struct ListOffsetsRequest {
 pub struct ListOffsetsPartition {
     pub current_leader_epoch: Option<LeaderEpoch>,
     /// Or −1 for the latest offset, −2 for the earliest, and −3 for that of the largest timestamp.
+    /// −4 is the earliest local one, −5 the latest in the remote store, and −6 the first that isn't there yet.
     pub timestamp_ms: i64,
 }
 

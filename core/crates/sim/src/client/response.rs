@@ -155,6 +155,8 @@ pub struct FetchedPartition {
     /// Each with its first offset. As in Kafka, the client skips their batches.
     pub aborted_transactions: Vec<(ProducerId, Offset)>,
     pub batches: Vec<Batch>,
+    /// If set, there are no batches, and the client should fetch from that broker.
+    pub preferred_read_replica: Option<NodeId>,
 }
 
 /// An unknown timestamp or epoch is −1.

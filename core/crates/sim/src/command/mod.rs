@@ -6,6 +6,7 @@ mod application;
 mod cluster;
 mod complete;
 mod consumer;
+mod features;
 pub(crate) mod parse;
 mod print;
 mod producer;
@@ -19,6 +20,7 @@ pub use crate::rules::acknowledge::Acks;
 pub use crate::rules::unasked_election::ElectionType;
 pub use cluster::*;
 pub use complete::{Known, complete, complete_with_names};
+pub(crate) use consumer::parse::read_reset;
 pub use consumer::*;
 #[doc(hidden)]
 pub use parse::read_partition;

@@ -20,7 +20,9 @@ pub use aliases::aliases;
 pub use duration::format_ms;
 pub(super) use duration::parse_ms;
 pub(super) use line::{Arguments, Read};
-pub(super) use names::{consumer, group, name_option, named_consumer, named_producer, producer, transactional_id};
+pub(super) use names::{
+    consumer, group, group_name, name_option, named_consumer, named_producer, producer, transactional_id,
+};
 use names::{link, machine, message, oldest_message, process};
 pub use problem::{Expected, Problem};
 pub(crate) use script::Parser;
@@ -61,8 +63,22 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
         "supervise" => {
             Statement::Supervise { consumer: consumer(rest)?, delay_ms: rest.needed_number("delay.ms", 1, 86_400_000)? }
         }
-        _ => scoped_command(word, rest, version)?,
+        _ => match super::features::statement(word, rest)? {
+            Some(statement) => Statement::Feature(statement),
+            None => configured_command(word, rest, version)?,
+        },
     })
+}
+
+fn configured_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
+    let (statement, settings) = (scoped_command(word, rest, version)?, super::features::added_settings(word, rest)?);
+    match statement.unscoped() {
+        _ if !settings.is_empty() => Ok(Statement::Configured { statement: Box::new(statement), settings }),
+        Some(Command::Config(change)) if *change == super::TopicChange::default() => {
+            Err(rest.problem_at_end(Expected::Option("min.insync.replicas")))
+        }
+        _ => Ok(statement),
+    }
 }
 
 const ADDRESS: Expected = Expected::Rule("a host that clients can reach and its port, such as kafka-2:9092");
@@ -117,11 +133,11 @@ const HAVE_TOPIC: [&str; 4] = ["traffic", "send", "consumer", "config"];
 const HAVE_TOPIC_FROM_VERSION_4: [&str; 8] =
     ["elect", "reassign", "crash", "fetch", "check-isr", "checkpoint", "check-retention", "delete-records"];
 
-fn topic_of(rest: &mut Arguments) -> Read<Option<TopicName>> {
+pub(super) fn topic_of(rest: &mut Arguments) -> Read<Option<TopicName>> {
     rest.take("topic", Expected::TopicName, TopicName::read)
 }
 
-fn partition(rest: &mut Arguments, topic: Option<TopicName>) -> Read<Option<PartitionId>> {
+pub(super) fn partition(rest: &mut Arguments, topic: Option<TopicName>) -> Read<Option<PartitionId>> {
     rest.take("partition", Expected::PartitionName, |text| {
         let partition = partition_in(topic.unwrap_or(TopicName::FIRST), text)?;
         topic.is_none_or(|topic| topic == partition.topic).then_some(partition)

@@ -52,6 +52,8 @@ impl fmt::Display for Statement {
             Statement::Advertise { broker, address } => write!(f, "advertise {broker} {address}"),
             Statement::ResizeDisk { broker, bytes } => write!(f, "resize-disk {broker} bytes={bytes}"),
             Statement::Supervise { consumer, delay_ms } => write!(f, "supervise {consumer} delay.ms={delay_ms}"),
+            Statement::Feature(statement) => write!(f, "{} {statement}", self.word()),
+            Statement::Configured { statement, settings } => write!(f, "{statement}{settings}"),
             // The parser rejects this line, so a script never loses a request unnoticed.
             Statement::External(_) => f.write_str(self.word()),
             Statement::InPartition { index, command } => write!(f, "{command} partition={index}"),

@@ -80,6 +80,9 @@ pub(super) fn reject_removed_options(version: u32, verb: &str, rest: &mut Argume
 
 /// Prints a statement so that it means the same in this version.
 pub(super) fn print(version: u32, statement: &Statement) -> String {
+    if let Statement::Configured { statement, settings } = statement {
+        return format!("{}{settings}", print(version, statement));
+    }
     let line = statement.to_string();
     let Some(command) = statement.unscoped() else { return line };
     match command {

@@ -5,6 +5,7 @@
 use super::Command;
 use super::reference::{CommandDoc, Section, options};
 use crate::application::DatabaseRole;
+use crate::features::FeatureStatement;
 use crate::scenario::Statement;
 
 /// One command, for people.
@@ -68,6 +69,7 @@ macro_rules! commands {
                 match self {
                     Statement::Command(command) | Statement::InPartition { command, .. } => command.word(),
                     Statement::External(_) => "external-client",
+                    Statement::Configured { statement, .. } => statement.word(),
                     $($($statement => $word,)?)+
                 }
             }
@@ -76,7 +78,7 @@ macro_rules! commands {
 }
 
 commands! {
-    Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS {
+    Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS, BROKER_FEATURES {
         example: "cluster brokers=3 controllers=1",
         summary: "starts brokers 1 to n",
         details: "Must come first, and only once. Before version 4, it also creates the topic `t1`.",
@@ -90,13 +92,13 @@ commands! {
         summary: "sets the latency in one direction",
         details: "Overrides `network`.",
     }
-    Producer => "producer" in Producers with CLIENT, PRODUCER {
+    Producer => "producer" in Producers with CLIENT, PRODUCER, ZONE {
         example: "producer p1 acks=all linger.ms=5 batch.size=16384",
         session: "producer web acks=all linger.ms=5",
         summary: "adds a producer",
         details: "Can also replace one that has crashed.",
     }
-    Consumer => "consumer" in Consumers with CLIENT, CONSUMER, MEMBER, TOPIC {
+    Consumer => "consumer" in Consumers with CLIENT, CONSUMER, MEMBER, TOPIC, CLIENT_RACK, ZONE, SLOW_RECORDS {
         example: "consumer c1 poll=loop auto.offset.reset=latest",
         session: "consumer indexer group.id=search auto.offset.reset=earliest topic=t1",
         summary: "adds a consumer",
@@ -189,13 +191,13 @@ commands! {
         summary: "sets what happens to records that have been read",
         details: "Kafka's rule is `keep`. With `delete-on-acknowledge`, a commit deletes them, as in a queue.",
     }
-    Topic => "topic" in Cluster with NEW_TOPIC, TOPIC_SETTINGS {
+    Topic => "topic" in Cluster with NEW_TOPIC, TOPIC_SETTINGS, TIERING {
         example: "topic orders partitions=6",
         session: "topic clicks partitions=6",
         summary: "creates a topic, or adds partitions to it, through the controller",
         details: "Options other than `partitions` only apply to a new topic.",
     }
-    Config => "config" in Cluster with TOPIC_SETTINGS, TOPIC, PARTITION {
+    Config => "config" in Cluster with TOPIC_SETTINGS, TOPIC, PARTITION, TIERING {
         example: "config min.insync.replicas=2",
         summary: "changes the topic's settings, through the controller",
         details: "Needs at least one setting, and leaves the others unchanged.",
@@ -436,5 +438,31 @@ commands! {
         example: "resize-disk 2 bytes=5000000",
         summary: "sets the capacity of a broker's disk",
         details: "Needs version 4. Once its segments fill the disk, the broker halts as after `fill-disk`.",
+    }
+    [Statement::Feature(FeatureStatement::ShareConsumer { .. })] => "share-consumer" in Consumers
+        with CLIENT, SHARE_CONSUMER, TOPIC, ZONE, SLOW_RECORDS {
+        example: "share-consumer c2 group=g2",
+        session: "share-consumer worker group.id=workers topic=t1",
+        summary: "adds a member of a share group",
+        details: "The other consumer commands work on it too, except for those that set a position.",
+    }
+    [Statement::Feature(FeatureStatement::ShareGroup { .. })] => "share-group" in Consumers with SHARE_GROUP {
+        example: "share-group g2 share.auto.offset.reset=earliest",
+        session: "share-group workers share.auto.offset.reset=earliest",
+        summary: "changes a share group's settings",
+        details: "The group needn't exist yet.",
+    }
+    [Statement::Feature(FeatureStatement::Acknowledge(_))] => "acknowledge" in Consumers with ACKNOWLEDGE {
+        example: "acknowledge c1 accept",
+        session: "share-group reviews share.auto.offset.reset=earliest\n\
+                  share-consumer clerk group.id=reviews topic=t1 poll=hand share.acknowledgement.mode=explicit\n\
+                  poll clerk\nwait 1s\nacknowledge clerk release",
+        summary: "accepts, releases, rejects or renews a share consumer's records",
+        details: "Needs `share.acknowledgement.mode=explicit`. The next poll returns renewed records again.",
+    }
+    [Statement::Feature(FeatureStatement::RemoteStore { .. })] => "remote-store" in Faults with REMOTE_STORE {
+        example: "remote-store down",
+        summary: "takes the remote store down, or brings it up",
+        details: "It only affects tiered topics.",
     }
 }

@@ -201,6 +201,8 @@ pub enum ClusterRefusal {
     Connection(ConnectionError),
     #[doc(hidden)]
     Application(ApplicationRefusal),
+    #[doc(hidden)]
+    Feature(crate::features::FeatureRefusal),
     /// A broker keeps its `node.id` while an external client is connected.
     #[doc(hidden)]
     NodeIdInUse(BrokerId),

@@ -13,6 +13,8 @@ pub enum RoutineEvent {
     FetchParked { broker: BrokerId, request: MessageId, until: Tick, partitions: Vec<(PartitionId, Wants)> },
     /// A loop of a quiet cluster skips a number of its periods.
     Postponed(Postponement),
+    /// Not routine: the released [`EventKind`](super::EventKind) has no other variant that can hold it.
+    Feature(crate::features::FeatureUpdate),
 }
 
 /// A kind of request, with its sender and receiver.
@@ -61,6 +63,7 @@ impl Postponement {
 impl RoutineEvent {
     pub(super) fn subjects(&self) -> Vec<Subject> {
         match self {
+            RoutineEvent::Feature(update) => update.subjects.clone(),
             RoutineEvent::FetchParked { request, .. } => vec![Subject::Message(*request)],
             RoutineEvent::FollowerSeen { .. } | RoutineEvent::Postponed(_) => Vec::new(),
         }

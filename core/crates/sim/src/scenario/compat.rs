@@ -1,7 +1,7 @@
 //! The released entry points, which only know [`Command`]s. Each converts and calls its counterpart for statements.
 
 use super::{Executed, Line, ParsedScenario, Scenario, Statement};
-use crate::command::{Command, Expected, Parsed, Problem, Script, ScriptLine};
+use crate::command::{Command, Expected, Parsed, Problem, Script, ScriptLine, TopicChange};
 use crate::event::Event;
 use crate::ids::{Names, Tick};
 use crate::seam::SharedRules;
@@ -24,7 +24,24 @@ impl From<&Script> for Scenario {
 
 impl Line {
     fn to_script_line(&self) -> Option<ScriptLine> {
-        Some(ScriptLine { number: self.number, command: self.statement.as_command()?.clone() })
+        let statement =
+            if let Statement::Configured { statement, .. } = &self.statement { statement } else { &self.statement };
+        let is_empty = |command: &Command| *command.unscoped() == Command::Config(TopicChange::default());
+        let command = statement.as_command().filter(|it| !(self.statement.uses_features() && is_empty(it)))?;
+        Some(ScriptLine { number: self.number, command: command.clone() })
+    }
+
+    /// What a [`Script`] loses of this line. It has always skipped Kafka's other settings with a warning.
+    fn script_problems(&self) -> Vec<Problem> {
+        const TOO_NEW: Expected = Expected::Rule("the syntax of version 3, which is all that a `Script` can hold");
+        let problem = |found: &str, expected| Problem { line: self.number, column: 1, found: found.into(), expected };
+        match &self.statement {
+            Statement::Command(_) => Vec::new(),
+            Statement::Configured { statement, settings } if statement.as_command().is_some() => {
+                settings.iter().map(|(name, _)| problem(name, Expected::SimulatedSetting)).collect()
+            }
+            statement => vec![problem(statement.word(), TOO_NEW)],
+        }
     }
 }
 
@@ -32,15 +49,9 @@ impl Scenario {
     /// Its commands, and a problem for every other statement.
     #[must_use]
     pub fn to_script(&self) -> Parsed {
-        let problem = |line: &Line| Problem {
-            line: line.number,
-            column: 1,
-            found: line.statement.word().to_owned(),
-            expected: Expected::Rule("the syntax of version 3, which is all that a `Script` can hold"),
-        };
         Parsed {
             script: Script { seed: self.seed, lines: self.lines.iter().filter_map(Line::to_script_line).collect() },
-            problems: self.lines.iter().filter(|line| line.statement.as_command().is_none()).map(problem).collect(),
+            problems: self.lines.iter().flat_map(Line::script_problems).collect(),
         }
     }
 }

@@ -15,6 +15,7 @@ use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
 use crate::command::{Command, ElectionType, Link, Problem, VERSION};
+use crate::features::{BrokerFeatures, FeatureStatement, Settings};
 use crate::host::Address;
 use crate::ids::{BrokerId, ConsumerIndex, MessageKind, Names, ProducerIndex};
 use crate::timeline::Moment;
@@ -66,6 +67,12 @@ pub enum Statement {
         consumer: ConsumerIndex,
         delay_ms: u32,
     },
+    Feature(FeatureStatement),
+    /// A command, with options that it has no room for.
+    Configured {
+        statement: Box<Statement>,
+        settings: Settings,
+    },
     /// An input from outside the simulation. It has no text form.
     External(ExternalInput),
 }
@@ -82,6 +89,7 @@ impl Statement {
     pub fn unscoped(&self) -> Option<&Command> {
         match self {
             Statement::Command(command) | Statement::InPartition { command, .. } => Some(command.unscoped()),
+            Statement::Configured { statement, .. } => statement.unscoped(),
             Statement::DeliverOldest { .. }
             | Statement::DropOldest { .. }
             | Statement::NodeIds(_)
@@ -92,7 +100,17 @@ impl Statement {
             | Statement::Advertise { .. }
             | Statement::ResizeDisk { .. }
             | Statement::Supervise { .. }
+            | Statement::Feature(_)
             | Statement::External(_) => None,
+        }
+    }
+
+    /// Whether it needs [`install`](crate::features::install).
+    #[must_use]
+    pub fn uses_features(&self) -> bool {
+        match self {
+            Statement::Command(command) => command.uses_features(),
+            _ => matches!(self, Statement::Feature(_) | Statement::Configured { .. }),
         }
     }
 
@@ -106,6 +124,12 @@ impl Statement {
     #[must_use]
     pub fn counts_steps(&self) -> bool {
         matches!(self.unscoped(), Some(Command::Step { .. } | Command::WaitSteps { .. }))
+    }
+}
+
+impl Command {
+    pub(crate) fn uses_features(&self) -> bool {
+        matches!(self, Command::Cluster(cluster) if cluster.broker.features.0 != BrokerFeatures::default())
     }
 }
 
@@ -170,6 +194,11 @@ impl Scenario {
 
     pub fn statements(&self) -> impl Iterator<Item = &Statement> {
         self.lines.iter().map(|line| &line.statement)
+    }
+
+    #[must_use]
+    pub fn uses_features(&self) -> bool {
+        self.statements().any(Statement::uses_features)
     }
 
     /// The sum of its waits.

@@ -3,6 +3,8 @@
 //! A seed names a run. Half of the runs keep every premise; each other one gives up a premise, to see it named.
 
 mod faults;
+#[doc(hidden)]
+pub mod features;
 mod plan;
 mod shorten;
 

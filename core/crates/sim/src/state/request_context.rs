@@ -3,7 +3,8 @@
 use super::{InTransaction, TopicId};
 use crate::bytes::Bytes;
 use crate::command::Acks;
-use crate::ids::{GroupId, LeaderEpoch, Offset, PartitionId, RecordId, Tick};
+use crate::fingerprint::HashedIfSet;
+use crate::ids::{GroupId, LeaderEpoch, Offset, PartitionId, Rack, RecordId, Tick};
 use litemap::LiteMap;
 use std::sync::LazyLock;
 
@@ -64,6 +65,8 @@ pub(crate) struct FetchParams {
     pub partition_max_bytes: Option<u64>,
     /// Partitions with their own limits, in the order in which they share `max_bytes`.
     pub partitions: Vec<(PartitionId, u64)>,
+    /// `client.rack`.
+    pub rack: HashedIfSet<Option<Rack>>,
 }
 
 impl FetchParams {

@@ -40,11 +40,12 @@ impl World {
             partitions,
             client_metadata,
             stores,
+            features,
             copies: _,
             due_queue: _,
             history: _,
         } = self;
-        let nodes = (brokers, controllers, producers, consumers, names, stores);
+        let nodes = (brokers, controllers, producers, consumers, names, stores, features);
         let schedule = (schedule, HashedIfSet(*infers_topics));
         (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
     }

@@ -20,6 +20,7 @@ mod due;
 mod equality;
 mod external;
 mod faults;
+pub(crate) mod features;
 #[doc(hidden)]
 pub mod harness;
 mod idle;
@@ -64,8 +65,10 @@ pub use recording::{Recording, SNAPSHOT_EVERY};
 #[doc(hidden)]
 pub use seam::Decision;
 
+use crate::client::Erased;
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
+use crate::features::FeatureState;
 use crate::fingerprint::HashedIfSet;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, Names, PartitionId, ProducerId, ProducerIndex, Tick,
@@ -114,6 +117,7 @@ pub struct World {
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
     stores: HashedIfSet<application::Stores>,
+    features: HashedIfSet<Option<Erased<FeatureState>>>,
     names: Names,
     shown: compat::Shown,
     copies: compat::Copies,
@@ -184,6 +188,7 @@ impl World {
             partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
             stores: HashedIfSet::default(),
+            features: HashedIfSet(None),
             names: Names::default(),
             shown: compat::Shown::FIRST,
             copies: compat::Copies::default(),

@@ -118,6 +118,7 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
         EventKind::BatchAppended { batch, .. } => batch.names.len() * RECORD,
         EventKind::RecordsRead { records, .. } => records.len() * 32,
         EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => 4_000,
+        _ if let Some(event) = event.feature() => 1_500 + event.record_count() * RECORD,
         _ => stored_bytes(event),
     };
     u64::try_from(EVENT + payload).unwrap_or(u64::MAX)
@@ -130,6 +131,7 @@ pub(super) fn retained_bytes(event: &EventKind) -> u64 {
         EventKind::LogCleaned { cleaned, .. } => cleaned.gone.len() * 40,
         EventKind::RecordsRead { records, .. } => records.len() * 150,
         EventKind::SendFailed { records, .. } => records.len() * 400,
+        _ if let Some(event) = event.feature() => event.record_count() * 100,
         _ => stored_bytes(event),
     };
     u64::try_from(bytes).unwrap_or(u64::MAX)

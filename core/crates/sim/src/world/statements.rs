@@ -3,6 +3,7 @@
 use super::{Acting, Recording, World};
 use crate::command::{Command, Link};
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::features::{FeatureRefusal, Settings};
 use crate::ids::{MessageId, MessageKind, PartitionId};
 use crate::scenario::Statement;
 
@@ -10,8 +11,21 @@ impl World {
     /// [`World::perform`] for any statement. It emits at least one event, which is how links find its moments.
     #[doc(hidden)]
     pub fn execute(&mut self, statement: &Statement, recording: &mut Recording) {
+        self.execute_with(statement, &Settings::default(), recording);
+    }
+
+    fn execute_with(&mut self, statement: &Statement, settings: &Settings, recording: &mut Recording) {
         let resolved = match *statement {
-            Statement::Command(ref command) => return self.perform(command, recording),
+            Statement::Command(ref command) => {
+                return self.act(self.entry_partition(), recording, |acting| acting.perform_with(command, settings));
+            }
+            Statement::Configured { ref statement, ref settings } => {
+                return self.execute_with(statement, settings, recording);
+            }
+            Statement::Feature(ref feature) => {
+                let hooks = super::features::installed().ok_or(FeatureRefusal::NotInstalled);
+                return self.handle(statement, recording, |acting| (hooks?.execute)(acting, feature));
+            }
             Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
             Statement::AddPartition(ref new) => {
                 return self.handle(statement, recording, |acting| acting.add_partition(new));
@@ -42,7 +56,7 @@ impl World {
             Statement::DropOldest { kind, link } => self.oldest(kind, link).map(|message| Command::Drop { message }),
         };
         match resolved {
-            Ok(command) => self.perform(&command, recording),
+            Ok(command) => self.execute_with(&command.into(), settings, recording),
             Err(refusal) => self.handle(statement, recording, |_| Err(refusal)),
         }
     }

@@ -86,7 +86,8 @@ impl Activity {
         let source =
             Source { world, activity: self, records: summarizer, now, partitions: &world.partitions_of_users() };
         let mut clients = source.producers();
-        source.groups().iter_mut().for_each(|group| clients.append(&mut group.members));
+        let mut groups = if world.features().is_some() { source.state().groups } else { source.groups() };
+        groups.iter_mut().for_each(|group| clients.append(&mut group.members));
         self.extend_trends(clients);
     }
 
@@ -105,6 +106,10 @@ impl Activity {
     /// Replays at most one delivery per route in this time, so that heavy traffic flows evenly.
     pub fn thin_transfers(&mut self, gap_ms: i64) {
         self.transfers.gap_ms = gap_ms;
+    }
+
+    pub(crate) fn transfers(&self, now: Tick) -> Vec<super::Transfer> {
+        self.transfers.unfinished(now)
     }
 
     pub(crate) fn trend(&self, client: Entity) -> Vec<i64> {

@@ -13,7 +13,7 @@ use crate::world::{
 };
 
 /// A follower is always briefly behind. It is only pointed out once the first record that it lacks is this old.
-const LAGGING_MS: i64 = 500;
+pub(crate) const LAGGING_MS: i64 = 500;
 /// Likewise for an open transaction.
 const OPEN_TRANSACTION_MS: i64 = 1_000;
 

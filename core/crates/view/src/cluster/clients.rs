@@ -43,7 +43,13 @@ impl RebalanceProtocol {
 }
 
 impl Backlog {
-    fn add<'a>(&mut self, partition: PartitionId, count: i64, records: impl Iterator<Item = &'a Record>, age_ms: i64) {
+    pub(super) fn add<'a>(
+        &mut self,
+        partition: PartitionId,
+        count: i64,
+        records: impl Iterator<Item = &'a Record>,
+        age_ms: i64,
+    ) {
         if count > 0 && age_ms > DELAYED_MS {
             self.delayed.push(partition);
         }
@@ -197,14 +203,24 @@ impl Source<'_> {
             if !members.any(|member| member.settings.every_topic || member.topic == partition.topic) {
                 continue;
             }
-            let view = self.world.partition(*partition);
-            let owners =
-                || consumers.iter().filter_map(|at| Some((at.id, view.place(at.id).filter(|place| place.assigned)?)));
-            let committed = view.state.committed.get(&GroupId::Named(id)).copied();
-            let progress = owners().filter_map(|(owner, place)| self.progress(owner, *partition, place)).max();
-            positions.push((*partition, owners().next().is_some(), progress.or(committed)));
+            let (has_owner, position) = self.group_position(id, consumers, *partition);
+            positions.push((*partition, has_owner, position));
         }
         positions
+    }
+
+    pub(crate) fn group_position(
+        self,
+        id: GroupIndex,
+        members: &[&Consumer],
+        at: PartitionId,
+    ) -> (bool, Option<Offset>) {
+        let view = self.world.partition(at);
+        let owners =
+            || members.iter().filter_map(|it| Some((it.id, view.place(it.id).filter(|place| place.assigned)?)));
+        let committed = view.state.committed.get(&GroupId::Named(id)).copied();
+        let progress = owners().filter_map(|(owner, place)| self.progress(owner, at, place)).max();
+        (owners().next().is_some(), progress.or(committed))
     }
 
     fn consumer(self, consumer: &Consumer) -> Client {

@@ -6,6 +6,7 @@
 mod compat;
 
 use super::{ClusterFrame, Logger, ProcessLogs, SAMPLE_INTERVAL_MS, Sample, TREND_INTERVAL_MS};
+use crate::close_up::{CloseUp, Focus};
 use crate::command::{Command, Script};
 use crate::event::Event;
 use crate::fold::Fold;
@@ -120,6 +121,11 @@ impl LiveCluster {
     #[must_use]
     pub fn frame(&self) -> ClusterFrame {
         self.state.fold.frame(self.world(), self.now())
+    }
+
+    #[must_use]
+    pub fn close_up(&self, focus: Focus) -> CloseUp {
+        CloseUp::new(focus, self.world(), &self.state.fold, self.now())
     }
 
     /// An `earlier` frame with only its time and moving records updated, which is much cheaper than a new frame.

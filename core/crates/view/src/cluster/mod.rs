@@ -8,6 +8,7 @@ mod applications;
 mod brokers;
 mod caption;
 mod clients;
+pub(crate) mod features;
 mod findings;
 mod history;
 mod lesson;
@@ -21,16 +22,20 @@ mod transfers;
 mod words;
 
 pub use activity::Activity;
+pub(crate) use brokers::LAGGING_MS;
 pub use brokers::{metadata, misplaced_leaders};
 pub use clients::RebalanceProtocol;
 pub(crate) use clients::group_lag;
+pub use features::ShareLag;
 pub use history::{History, SAMPLE_INTERVAL_MS, Sample, Series};
 pub use lesson::Lesson;
 pub use live::{LiveCluster, Playhead, Recorder};
 pub use offsets::{PartitionLag, committed_lag, groups_with_offsets};
 pub use process_logs::{Level, LogLine, Logger, ProcessLogs};
+pub(crate) use records::records_from;
 pub use records::{RecordKind, Slot, log_size_bytes, readable_replica};
 pub use transfers::{HOP_MS, Transfer};
+pub(crate) use words::full_name;
 pub use words::{CONTROLLERS, LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, zone_label};
 
 use crate::bytes::Record;
@@ -218,7 +223,7 @@ impl KeyHash {
         KeyHash(key.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)))
     }
 
-    fn of(record: &Record) -> Option<Self> {
+    pub(crate) fn of(record: &Record) -> Option<Self> {
         record.key.as_deref().map(KeyHash::new)
     }
 }
@@ -313,14 +318,18 @@ pub(crate) struct Source<'a> {
 
 impl Source<'_> {
     pub(crate) fn state(self) -> ClusterState {
-        ClusterState {
+        let mut state = ClusterState {
             controllers: self.controllers(),
             brokers: self.brokers(),
             producers: self.producers(),
             groups: self.groups(),
             broken_links: self.broken_links(),
             lesson: None,
+        };
+        if let Some(views) = self.world.features().and(crate::features::views()) {
+            (views.annotate)(self, &mut state);
         }
+        state
     }
 
     pub(crate) fn frame(self, state: ClusterState, lost: usize) -> ClusterFrame {

@@ -84,7 +84,7 @@ pub fn log_size_bytes(log: &ReplicaLog) -> u64 {
     log.segments.iter().map(|segment| segment.size_bytes).sum()
 }
 
-pub(super) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (&StoredBatch, &Record)> {
+pub(crate) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (&StoredBatch, &Record)> {
     let from = from.max(log.log_start);
     log.batches_from(from).flat_map(move |stored| {
         let records = &stored.batch.records;

@@ -7,6 +7,7 @@ use super::KeyHash;
 use crate::event::{Event, EventKind};
 use crate::ids::{Endpoint, PartitionId, Tick};
 use crate::world::{Body, Message, StoredBatch};
+use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
 use std::ops::Range;
 use std::slice;
 use std::sync::Arc;
@@ -78,7 +79,13 @@ impl Transfers {
             EventKind::LinkCut { link } | EventKind::LinkHeld { link } => {
                 self.recent.retain(|transfer| (transfer.from, transfer.to) != (link.from, link.to));
             }
-            _ => {}
+            other => {
+                if let Some(FeatureEvent::Share(_, ShareEvent::Polled { consumer, records })) = other.feature()
+                    && let Some(last) = records.last()
+                {
+                    self.add(event, (last.broker.into(), (*consumer).into()), partition, slice::from_ref(&last.batch));
+                }
+            }
         }
     }
 

@@ -95,6 +95,7 @@ pub enum Note {
     Disconnected,
     /// In percent.
     DiskUsed(u64),
+    Detail(String),
 }
 
 /// How much attention a note deserves.
@@ -121,7 +122,7 @@ impl Note {
             }
             Note::Protocol(_) | Note::ReadsCommitted | Note::InTransaction(false) => Tone::Quiet,
             Note::Retained { .. } | Note::Follows(_) | Note::Produced(_) | Note::Fetched(_) => Tone::Quiet,
-            Note::DiskUsed(..70) => Tone::Quiet,
+            Note::DiskUsed(..70) | Note::Detail(_) => Tone::Quiet,
             Note::DiskUsed(_) => Tone::Warning,
             Note::Disconnected => Tone::Notice,
             Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
@@ -180,7 +181,7 @@ impl fmt::Display for Note {
             Note::Joining => f.write_str("joining"),
             Note::NotInGroup => f.write_str("not in the group"),
             Note::NoOffset => f.write_str("no valid offset"),
-            Note::Finding(text) => f.write_str(text),
+            Note::Finding(text) | Note::Detail(text) => f.write_str(text),
             Note::Busy => f.write_str("busy"),
             Note::Retrying(failures) => write!(f, "record failed {failures}×"),
             Note::WritesTo(topic) => write!(f, "writes {topic}"),
@@ -259,7 +260,7 @@ pub(super) fn partition_list(partitions: &[PartitionId]) -> String {
     }
 }
 
-pub(super) fn full_name(entity: Entity, name: &str) -> String {
+pub(crate) fn full_name(entity: Entity, name: &str) -> String {
     match entity {
         Entity::Controller(_) => format!("controller {name}"),
         Entity::Producer(_) => format!("producer {name}"),

@@ -50,7 +50,7 @@ pub fn questions_in(view: PartitionView<'_>, about: About<'_>) -> Vec<Question> 
         About::Producer(id) => of_producer(view, id),
         About::Consumer(id) => {
             let reads = view.consumer(id).is_some_and(|consumer| consumer.assigned);
-            return if reads { vec![Question::ReadsNothing(id)] } else { Vec::new() };
+            return if reads { of_consumer(view, id) } else { Vec::new() };
         }
         About::Message(message) => of_message(view, message),
     };
@@ -82,6 +82,14 @@ fn of_producer(view: PartitionView<'_>, id: ProducerIndex) -> Vec<Question> {
     records.into_iter().take(RECORDS_MOST).map(Question::NotAcknowledged).collect()
 }
 
+/// The released `Reason` can only explain reads from a leader's own disk.
+fn of_consumer(view: PartitionView<'_>, id: ConsumerIndex) -> Vec<Question> {
+    let tiered = view.leader().filter(|_| view.world.tier_config(view.id.topic).is_some());
+    let is_remote = |position| tiered.is_some_and(|(leader, _)| position < leader.log.local_start());
+    let reads_elsewhere = view.place(id).is_some_and(|it| it.read_replica().is_some() || is_remote(it.position));
+    if reads_elsewhere { Vec::new() } else { vec![Question::ReadsNothing(id)] }
+}
+
 fn of_message(view: PartitionView<'_>, message: &Message) -> Vec<Question> {
     let request = message.body.request().unwrap_or(message.id);
     match (&message.body, request.from) {
@@ -89,7 +97,7 @@ fn of_message(view: PartitionView<'_>, message: &Message) -> Vec<Question> {
             batch.names.first().copied().map(Question::NotAcknowledged).into_iter().collect()
         }
         (_, Endpoint::Producer(id)) => of_producer(view, id),
-        (_, Endpoint::Consumer(id)) => vec![Question::ReadsNothing(id)],
+        (_, Endpoint::Consumer(id)) => of_consumer(view, id),
         (Body::AlterPartition { proposal, .. } | Body::AlterPartitionResponse { proposal, .. }, _) => {
             proposal.isr.iter().map(Question::NotInSync).collect()
         }

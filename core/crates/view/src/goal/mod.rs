@@ -5,6 +5,7 @@
 
 mod cluster;
 mod condition;
+mod features;
 mod groups;
 mod partitions;
 mod quantity;
@@ -17,6 +18,8 @@ pub(crate) mod transactions;
 pub(crate) mod work;
 
 pub use condition::{Comparison, Condition, Goal, GoalProblem, Outcome, Right};
+#[doc(hidden)]
+pub use features::OfFeature;
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
 

@@ -1,6 +1,6 @@
 //! Something in a run that has a number.
 
-use super::{OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
+use super::{OfFeature, OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
 use crate::command::Acks;
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
@@ -136,6 +136,8 @@ pub enum Quantity {
     /// How many running producers have traffic.
     #[doc(hidden)]
     Senders,
+    #[doc(hidden)]
+    OfFeature(OfFeature),
 }
 
 impl Quantity {
@@ -167,6 +169,7 @@ impl Quantity {
 
     /// Its value at this moment; none if the moment has no such thing.
     #[must_use]
+    #[expect(clippy::too_many_lines, reason = "a table with one row per quantity")]
     pub fn read(&self, sight: &Sight) -> Option<i64> {
         let (world, view) = (&sight.world, sight.partition());
         let broker = |id: &BrokerId| view.broker(*id);
@@ -236,6 +239,7 @@ impl Quantity {
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
+            Quantity::OfFeature(of) => (crate::features::views()?.read)(*of, sight),
             Quantity::In(partition, quantity) => quantity.read_in(sight.resolve(*partition)?, sight),
         }
     }
@@ -279,7 +283,9 @@ impl Quantity {
         match self.unscoped() {
             Quantity::InSync => Some(cluster::of_number(value)),
             Quantity::Leader if value == 0 => Some(BrokerSet::EMPTY),
-            Quantity::Leader => u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id))),
+            Quantity::Leader | Quantity::OfFeature(OfFeature::ReadsFrom(_)) => {
+                u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id)))
+            }
             _ => None,
         }
     }
@@ -373,6 +379,7 @@ impl fmt::Display for Quantity {
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),
+            Quantity::OfFeature(of) => of.fmt(f),
             Quantity::In(partition, quantity) => write!(f, "{quantity}@{partition}"),
             alone => f.write_str(reference::name_of(alone)),
         }

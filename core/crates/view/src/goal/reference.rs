@@ -2,9 +2,9 @@
 //!
 //! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
 
-use super::{OfGroup, Quantity};
+use super::{OfFeature, OfGroup, Quantity};
 use crate::command::read_partition;
-use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, LeaderEpoch, Names, PartitionId, ProducerIndex};
+use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
 
 #[derive(Clone, Copy, Debug)]
 pub struct QuantityDoc {
@@ -22,6 +22,7 @@ enum Argument {
     Producer(fn(ProducerIndex) -> Quantity),
     Consumer(fn(ConsumerIndex) -> Quantity),
     Group(fn(GroupIndex) -> Quantity),
+    GroupOffset(fn(GroupIndex, Offset) -> Quantity),
     Partition(fn(PartitionId) -> Quantity),
     Key(fn(String) -> Quantity),
     TwoBrokers(fn(BrokerId, BrokerId) -> Quantity),
@@ -39,6 +40,7 @@ impl Argument {
             Argument::Producer(_) => "PRODUCER",
             Argument::Consumer(_) => "CONSUMER",
             Argument::Group(_) => "GROUP",
+            Argument::GroupOffset(_) => "GROUP.OFFSET",
             Argument::Partition(_) => "PARTITION",
             Argument::Key(_) => "KEY",
             Argument::TwoBrokers(_) => "BROKER.BROKER",
@@ -62,6 +64,10 @@ impl Argument {
             Argument::Producer(build) => build(names.producer(text)?),
             Argument::Consumer(build) => build(consumer(text)?),
             Argument::Group(build) => build(names.group(text)?),
+            Argument::GroupOffset(build) => {
+                let (group, offset) = text.rsplit_once('.')?;
+                build(names.group(group)?, Offset(offset.parse().ok()?))
+            }
             Argument::Partition(build) => build(read_partition(text)?),
             Argument::Key(build) => build(text.to_owned()),
             Argument::TwoBrokers(build) => build(broker(left?)?, broker(right?)?),
@@ -131,6 +137,22 @@ quantities! {
         "last-epoch", Broker(Quantity::LastEpoch), "The latest leader epoch that the replica's log knows.";
         "epoch-end", BrokerEpoch(Quantity::EpochEnd), "The offset where the epoch ends, according to the broker.";
         "agree-to", TwoBrokers(Quantity::AgreeTo), "The offset where two logs diverge, or where the shorter one ends.";
+        "local-start", Broker(|id| Quantity::OfFeature(OfFeature::LocalStart(id))),
+            "The first offset on the broker's disk. `log-start` and `records` include the remote store.";
+        "local-records", Broker(|id| Quantity::OfFeature(OfFeature::LocalRecords(id))),
+            "Records on the broker's disk.";
+        "copied", Broker(|id| Quantity::OfFeature(OfFeature::Copied(id))),
+            "Records that the broker has fetched as a follower.";
+        "remote-records", None(|| Quantity::OfFeature(OfFeature::RemoteRecords)),
+            "The log's records that are in the remote store.";
+        "remote-segments", None(|| Quantity::OfFeature(OfFeature::RemoteSegments)),
+            "Segments in the remote store.";
+        "reads-from", Consumer(|id| Quantity::OfFeature(OfFeature::ReadsFrom(id))),
+            "The number of the broker that the consumer fetches from.";
+        "share-start", Group(|id| Quantity::OfFeature(OfFeature::ShareStart(id))),
+            "The share group's start offset, as the leader has it.";
+        "deliveries", GroupOffset(|id, at| Quantity::OfFeature(OfFeature::Deliveries(id, at))),
+            "The record's delivery count in the share group.";
     }
     "The cluster" {
         "controller", None(|| Quantity::Controller), "The active controller's number, or 0.";
@@ -146,6 +168,12 @@ quantities! {
              `fencing` does.";
         "mark-stood", None(|| Quantity::MarkStood),
             "The longest time, in ms, that any partition's high watermark was stuck behind its log end.";
+        "cross-zone-writes", None(|| Quantity::OfFeature(OfFeature::CrossZoneWrites)),
+            "Bytes of batches that producers have sent to another zone. Give each client a `zone`.";
+        "cross-zone-replication", None(|| Quantity::OfFeature(OfFeature::CrossZoneReplication)),
+            "The same, from leaders to followers.";
+        "cross-zone-reads", None(|| Quantity::OfFeature(OfFeature::CrossZoneReads)),
+            "The same, from brokers to consumers.";
     }
     "Partitions" {
         "partitions", None(|| Quantity::Partitions),
@@ -192,6 +220,10 @@ quantities! {
         "in-hand", Consumer(Quantity::InHand), "Records that it has polled but not finished processing.";
         "repeated", Consumer(Quantity::Repeated), "Records that it has processed more than once.";
         "skipped", Consumer(Quantity::Skipped), "Records that it has moved past without processing them.";
+        "remote-reads", Consumer(|id| Quantity::OfFeature(OfFeature::RemoteReads(id))),
+            "Records that brokers have read from the remote store for it.";
+        "fetch-ms", Consumer(|id| Quantity::OfFeature(OfFeature::FetchMs(id))),
+            "How long its last fetch with records waited for the remote store, or 0.";
     }
     "Tables built by `program=`" {
         "row", ConsumerKey(Quantity::Row), "The key's value in the consumer's table.";
@@ -233,6 +265,14 @@ quantities! {
              from its committed offset. No value if that is missing too, or if every member has closed.";
         "missed", None(|| Quantity::OfGroup(OfGroup::Missed)),
             "Offsets before a group's committed offset that no consumer has processed.";
+        "done", Group(|id| Quantity::OfFeature(OfFeature::Done(id))),
+            "Records that a consumer group has processed, or that a share group has accepted.";
+        "locked", Group(|id| Quantity::OfFeature(OfFeature::Locked(id))),
+            "Records that a share group's members have locked now.";
+        "archived", Group(|id| Quantity::OfFeature(OfFeature::Archived(id))),
+            "Records that a share group has rejected, or given up on at the delivery limit.";
+        "redelivered", Group(|id| Quantity::OfFeature(OfFeature::Redelivered(id))),
+            "A share group's deliveries after each record's first.";
     }
     "Transactions" {
         "visible", Partition(Quantity::Visible), "Records that a `read_committed` consumer can read.";
@@ -260,6 +300,7 @@ mod tests {
             ("GROUP", "g1"),
             ("KEY", "ada"),
             ("EPOCH", "0"),
+            ("OFFSET", "7"),
         ];
         for QuantityDoc { word, argument, .. } in QUANTITIES {
             let syntax = format!("{word} {argument}").trim_end().to_owned();

@@ -6,6 +6,7 @@ use crate::event::{Event, EventKind};
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::summary::Summarizer;
 use crate::world::World;
+use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -47,7 +48,12 @@ pub(super) fn got(sight: &Sight, of: ConsumerIndex) -> Option<Offset> {
         EventKind::RecordsRead { consumer, records, .. } if *consumer == of => {
             records.first().map(|(offset, _)| *offset)
         }
-        _ => None,
+        other => match other.feature()? {
+            FeatureEvent::Share(_, ShareEvent::Polled { consumer, records }) if *consumer == of => {
+                records.first().map(|delivery| delivery.offset)
+            }
+            _ => None,
+        },
     })
 }
 

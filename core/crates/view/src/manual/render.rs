@@ -6,7 +6,7 @@ use crate::command::reference::{
     parameters,
 };
 use crate::goal::reference::{QUANTITIES, QuantityDoc};
-use crate::ids::MessageKind;
+use crate::ids::{MessageKind, NameKind};
 use std::collections::BTreeSet;
 
 pub(super) fn reference() -> String {
@@ -137,6 +137,7 @@ fn placeholder(expected: Expected) -> String {
         Expected::Duration { .. } => "TIME",
         Expected::ProducerName => "PRODUCER",
         Expected::ConsumerName => "CONSUMER",
+        Expected::NewName(NameKind::Group) => "GROUP",
         Expected::BrokerNumber => "BROKER",
         Expected::BrokerList => "BROKER,…",
         Expected::MachineName | Expected::ProcessName => "PROCESS",

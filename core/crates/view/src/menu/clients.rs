@@ -3,6 +3,7 @@
 use std::fmt::Display;
 use std::sync::Arc;
 
+use crate::cluster::features::share_members;
 use crate::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
 use crate::world::{Consumer, Process, Producer, World};
@@ -10,7 +11,7 @@ use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::deploys::rolling_deploys;
 use super::servers::{network, process, restore};
-use super::{Row, action, choice, duration, lines, row, words};
+use super::{Row, action, choice, duration, lines, row, shares, tiers, words, zones};
 
 const KEY_COUNT: u32 = 20;
 
@@ -34,10 +35,7 @@ pub(super) fn new_producer(world: &World) -> Vec<Row> {
 
 pub(super) fn new_group(world: &World) -> Vec<Row> {
     let has_members = |name: &str| {
-        world
-            .consumers
-            .values()
-            .any(|consumer| !is_removed(consumer) && world.names().resolve(consumer.group()) == name)
+        world.consumers.values().any(|consumer| !is_removed(consumer) && group_name(world, consumer) == name)
     };
     // A removed group's name comes last, because it still has its committed offsets.
     let unused = words::GROUP_NAMES.into_iter().filter(|name| !has_members(name));
@@ -49,7 +47,18 @@ pub(super) fn new_group(world: &World) -> Vec<Row> {
         Some(action(name, lines(members.map(|member| format!("start {}", member.id)))))
     };
     let stopped = crate::cluster::groups_with_offsets(world).into_iter().filter_map(resume);
-    vec![row(words::READS, world.user_topics().into_iter().map(add)), row(words::RESUME_GROUP, stopped)]
+    let share =
+        |topic| action(words::as_share_group(topic), shares::first_member(&member_name(world, name), name, topic));
+    vec![
+        row(words::READS, world.user_topics().into_iter().map(add)),
+        row("", world.user_topics().into_iter().map(share)).with_note(words::SHARE_GROUP_NOTE),
+        row(words::RESUME_GROUP, stopped),
+    ]
+}
+
+/// The name of its consumer group or share group.
+fn group_name(world: &World, consumer: &Consumer) -> String {
+    world.share_consumer(consumer.id).map_or_else(|| world.names().resolve(consumer.group()), |it| it.group.to_string())
 }
 
 pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
@@ -60,10 +69,10 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
         return vec![network(world, id.into())];
     }
     if producer.ended {
-        return vec![row("", [action(words::START, start_producer(id, current)), remove])];
+        return vec![row("", [action(words::START, start_producer(world, id, id, current)), remove])];
     }
     // As in Kafka, a producer's settings are fixed when it is created.
-    let restart = |settings| format!("flush {id}\ncrash {id}\n{}", start_producer(id, settings));
+    let restart = |settings| format!("flush {id}\ncrash {id}\n{}", start_producer(world, id, id, settings));
     let acks = |acks| {
         let settings = ProducerSettings { acks, idempotence: acks == Acks::All && current.retries > 0, ..current };
         choice(acks, acks == current.acks, restart(settings))
@@ -84,6 +93,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     rows.extend(
         current.transactional_id.is_none().then(|| row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks))),
     );
+    rows.extend(zones::client(world, id.into()));
     rows.extend([
         row(words::LINGER, [5, 500, 2_000].map(linger)),
         network(world, id.into()),
@@ -92,11 +102,17 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     rows
 }
 
-pub(super) fn start_producer(id: impl Display, settings: ProducerSettings) -> String {
+/// The line that starts a producer in the same zone as `model`.
+pub(super) fn start_producer(
+    world: &World,
+    id: impl Display,
+    model: ProducerIndex,
+    settings: ProducerSettings,
+) -> String {
     // Settings print relative to version 1, where these two are off by default.
     let idempotence = if settings.idempotence { "" } else { " enable.idempotence=false" };
     let retries = if settings.retries > 0 { "" } else { " retries=0" };
-    format!("producer {id} {settings}{idempotence}{retries}")
+    format!("producer {id} {settings}{idempotence}{retries}{}", zones::options(world, model.into()))
 }
 
 fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
@@ -127,7 +143,9 @@ fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
 }
 
 pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
-    let members: Vec<_> = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(id)).collect();
+    let name = world.names().resolve(id);
+    let members = world.consumers.values().filter(|consumer| consumer.group() == GroupId::Named(id));
+    let members: Vec<_> = members.chain(share_members(world, &name).map(|(consumer, _)| consumer)).collect();
     let Some(model) = members.last() else { return Vec::new() };
     let closes: Vec<_> = members.iter().filter(|member| !is_removed(member)).map(|it| remove(world, it.id)).collect();
     let actions = [
@@ -135,8 +153,12 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
         action(words::REMOVE_MEMBER, closes.last().cloned().unwrap_or_default()),
         action(words::REMOVE_GROUP, lines(closes)),
     ];
+    if world.share_consumer(model.id).is_some() {
+        let rows = shares::special_jobs(world, model).into_iter().chain([row("", actions), work(&members)]);
+        return rows.chain(writes(&members)).chain(shares::group(world, &name, &members)).collect();
+    }
     let rows = [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)];
-    rows.into_iter().chain(writes(&members)).chain(rolling_deploys(&members)).collect()
+    rows.into_iter().chain(writes(&members)).chain(rolling_deploys(world, &members)).collect()
 }
 
 /// The lines that start another member like this one.
@@ -144,19 +166,23 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
 pub fn add_member(world: &World, model: &Consumer) -> String {
     let member = model.settings.member.map(|member| Membership { instance_id: None, client_id: None, ..member });
     let settings = ConsumerSettings { member, assigned: false, ..model.settings };
-    let name = member_name(world, &world.names().resolve(model.group()));
+    let name = member_name(world, &group_name(world, model));
     let supervise = model.restart_delay_ms().map(|ms| format!("supervise {name} delay.ms={ms}"));
     lines(
-        [start_consumer(&name, settings, model.topic())]
+        [start_consumer(world, &name, model, settings)]
             .into_iter()
             .chain(copy_handler(world, model, &name))
             .chain(supervise),
     )
 }
 
-pub(super) fn start_consumer(id: impl Display, settings: ConsumerSettings, topic: TopicName) -> String {
+/// The line that starts a consumer like `model`. A share consumer keeps the model's settings.
+pub(super) fn start_consumer(world: &World, id: impl Display, model: &Consumer, settings: ConsumerSettings) -> String {
+    if let Some(share) = world.share_consumer(model.id) {
+        return shares::start(world, id, model, share);
+    }
     let auto_commit = if settings.auto_commit_ms.is_some() { "" } else { " enable.auto.commit=false" };
-    format!("consumer {id} {settings}{auto_commit} topic={topic}")
+    format!("consumer {id} {settings}{auto_commit} topic={}{}", model.topic(), zones::options(world, model.id.into()))
 }
 
 /// A new member does what the others do, with a producer and a transactional id of its own.
@@ -166,7 +192,10 @@ fn copy_handler(world: &World, model: &Consumer, name: &str) -> Option<String> {
     let Some(producer) = settings.producer.and_then(|id| world.producers.get(&id)) else { return Some(process) };
     let own = ProducerSettings { transactional_id: None, ..producer.settings };
     let id = producer.settings.transactional_id.map(|_| format!(" transactional.id={name}")).unwrap_or_default();
-    Some(format!("{}{id}\n{process} producer={name}-out", start_producer(format!("{name}-out"), own)))
+    Some(format!(
+        "{}{id}\n{process} producer={name}-out",
+        start_producer(world, format!("{name}-out"), producer.id, own)
+    ))
 }
 
 /// How these consumers write their database, if they have one.
@@ -188,8 +217,10 @@ fn writes(consumers: &[&Consumer]) -> Option<Row> {
 pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
     let Some(consumer) = world.consumers.get(&id) else { return Vec::new() };
     let actions = process(id.into()).into_iter().chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
-    [row("", actions), work(&[consumer])]
+    [row("", actions), tiers::replay(world, id), work(&[consumer])]
         .into_iter()
+        .chain(shares::by_hand(world, consumer))
+        .chain(zones::client(world, id.into()))
         .chain(writes(&[consumer]))
         .chain([network(world, id.into())])
         .collect()

@@ -2,17 +2,17 @@
 
 use crate::cluster::RebalanceProtocol;
 use crate::command::{ConsumerSettings, GroupProtocol, Membership, Strategies};
-use crate::world::{Consumer, Process};
+use crate::world::{Consumer, Process, World};
 use kafka_lab_model::assignors::Assignor;
 
 use super::clients::start_consumer;
 use super::{Row, action, choice, row, words};
 
-pub(super) fn rolling_deploys(members: &[&Consumer]) -> Vec<Row> {
+pub(super) fn rolling_deploys(world: &World, members: &[&Consumer]) -> Vec<Row> {
     let running = || members.iter().filter(|member| member.process() == Process::Up && !member.settings.assigned);
     let deploy = |change: &dyn Fn(ConsumerSettings) -> ConsumerSettings| {
         let restart = |it: &&Consumer| {
-            format!("close {}\nwait 2s\n{}", it.id, start_consumer(it.id, change(it.settings), it.topic()))
+            format!("close {}\nwait 2s\n{}", it.id, start_consumer(world, it.id, it, change(it.settings)))
         };
         running().map(restart).collect::<Vec<_>>().join("\nwait 8s\n")
     };

@@ -4,8 +4,11 @@ mod clients;
 mod deploys;
 mod servers;
 pub mod settings;
+mod shares;
+mod tiers;
 mod topics;
 pub mod words;
+mod zones;
 
 use std::fmt::Display;
 
@@ -28,6 +31,7 @@ pub enum Target {
     NewProducer,
     NewGroup,
     Entity(Entity),
+    RemoteStore,
 }
 
 #[derive(Clone, Debug)]
@@ -66,6 +70,7 @@ pub struct Item {
 pub fn menu(world: &World, target: Target) -> Menu {
     let (title, mut rows) = match target {
         Target::Cluster => (words::CLUSTER.to_owned(), servers::cluster(world)),
+        Target::RemoteStore => (words::REMOTE_STORE.to_owned(), tiers::store(world)),
         Target::NewBroker => (words::NEW_BROKER.to_owned(), servers::new_broker(world)),
         Target::NewTopic => (words::NEW_TOPIC.to_owned(), topics::new_topic(world)),
         Target::NewProducer => (words::NEW_PRODUCER.to_owned(), clients::new_producer(world)),

@@ -5,23 +5,26 @@ use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, ControllerId, Endpoint, NameKind, ProducerIndex, Rack};
 use crate::world::{Process, World};
 
-use super::{Item, Row, action, choice, duration, lines, row, words};
+use super::{Item, Row, action, choice, duration, lines, row, tiers, words};
 
 pub(super) fn cluster(world: &World) -> Vec<Row> {
     let consumers = world.consumers.values().filter(|consumer| !super::clients::is_removed(consumer));
     let consumers = consumers.map(|consumer| Endpoint::from(consumer.id));
     let processes = servers(world).chain(consumers).map(|at| restore(world, at));
     let producers = world.producers.values().filter(|producer| producer.ended && !producer.is_closed());
-    let producers = producers.map(|producer| super::clients::start_producer(producer.id, producer.settings));
+    let producers =
+        producers.map(|producer| super::clients::start_producer(world, producer.id, producer.id, producer.settings));
     let disks = world.default_partition().brokers().filter(|broker| broker.disk.slow_ms > 0);
     let disks = disks.map(|broker| format!("slow-disk {} ms=0", broker.id));
     let links = world.network.cut.keys().map(|link| format!("heal {link}"));
-    let restore_all = action(words::RESTORE_ALL, lines(links.chain(disks).chain(processes).chain(producers)));
+    let store = world.features().filter(|it| !it.store.is_up).map(|_| "remote-store up".to_owned());
+    let restore_all =
+        action(words::RESTORE_ALL, lines(links.chain(store).chain(disks).chain(processes).chain(producers)));
     let (latency_ms, jitter_ms) = (world.network.latency_ms, world.network.jitter_ms);
     let latency = |ms| choice(duration(ms), ms == latency_ms, format!("network latency.ms={ms} jitter.ms={jitter_ms}"));
     let latencies = [0, 10, 100, 300].into_iter().filter(|ms| *ms > 0 || world.is_served());
     let rows = [row("", [restore_all, spread()]), elect_preferred(world), row(words::LATENCY, latencies.map(latency))];
-    rows.into_iter().chain(racks(world).into_iter().map(|rack| zone(world, rack))).collect()
+    rows.into_iter().chain(racks(world).into_iter().map(|rack| zone(world, rack))).chain(tiers::store(world)).collect()
 }
 
 pub(super) fn new_broker(world: &World) -> Vec<Row> {
@@ -51,6 +54,7 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
     ];
     rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
+    rows.push(tiers::new_replicas(world, id));
     rows.push(elect_preferred(world));
     rows.push(row("", [action(words::REMOVE, format!("remove-broker {id}"))]).with_note(words::REMOVAL_KEEPS_REPLICAS));
     rows
@@ -130,7 +134,7 @@ fn servers(world: &World) -> impl Iterator<Item = Endpoint> {
     world.controllers.keys().map(|id| (*id).into()).chain(world.brokers.keys().map(|id| (*id).into()))
 }
 
-fn racks(world: &World) -> Vec<Rack> {
+pub(super) fn racks(world: &World) -> Vec<Rack> {
     let racks = || world.brokers.values().filter_map(|broker| broker.rack);
     racks().enumerate().filter(|(index, rack)| racks().take(*index).all(|it| it != *rack)).map(|it| it.1).collect()
 }

@@ -11,6 +11,7 @@ use super::lines;
 const PRODUCER: &str = "acks enable.idempotence retries linger.ms batch.size max.request.size buffer.memory \
                         max.block.ms request.timeout.ms delivery.timeout.ms";
 const CONSUMER: &str = "max.poll.records auto.offset.reset enable.auto.commit isolation.level";
+const SHARE_CONSUMER: &str = "max.poll.records share.acquire.mode share.acknowledgement.mode";
 const MEMBER: &str = "max.poll.interval.ms group.protocol";
 const CLASSIC_MEMBER: &str = "session.timeout.ms heartbeat.interval.ms";
 const HANDLER: &str = "retries on.error dead.letter.topic";
@@ -67,9 +68,10 @@ pub fn current(world: &World, client: Endpoint) -> Vec<Setting> {
             );
         }
         Endpoint::Consumer(id) if let Some(it) = world.consumers.get(&id) => {
-            let (line, member) = (start_consumer(id, it.settings, it.topic()), it.settings.member);
+            let (line, member) = (start_consumer(world, id, it, it.settings), it.settings.member);
             let classic = member.filter(|member| member.protocol == GroupProtocol::Classic);
-            let names = [Some(CONSUMER), member.map(|_| MEMBER), classic.map(|_| CLASSIC_MEMBER)];
+            let own = if world.share_consumer(id).is_some() { SHARE_CONSUMER } else { CONSUMER };
+            let names = [Some(own), member.map(|_| MEMBER), classic.map(|_| CLASSIC_MEMBER)];
             settings.extend(names.into_iter().flatten().flat_map(|names| read(&line, names)));
             settings.extend(it.handler().iter().flat_map(|it| read(&format!("process{}", it.settings), HANDLER)));
         }
@@ -93,14 +95,14 @@ pub fn start_with(world: &World, client: Endpoint, changes: &[(&str, &str)]) -> 
     let mut script = Vec::new();
     match client {
         Endpoint::Producer(id) if let Some(it) = world.producers.get(&id) => {
-            script.push(merge(&start_producer(id, it.settings), changes));
+            script.push(merge(&start_producer(world, id, id, it.settings), changes));
         }
         Endpoint::Consumer(id) if let Some(it) = world.consumers.get(&id) => {
             let (of_handler, of_client): (Vec<_>, Vec<_>) =
                 changes.iter().copied().partition(|(name, _)| find_option("process", name).is_some());
             let assigned = world.places(id).next().filter(|_| it.settings.assigned);
             let partition = assigned.map(|(partition, _)| format!(" partition={partition}")).unwrap_or_default();
-            script.push(merge(&(start_consumer(id, it.settings, it.topic()) + &partition), &of_client));
+            script.push(merge(&(start_consumer(world, id, it, it.settings) + &partition), &of_client));
             if !of_handler.is_empty() {
                 let handler = it.handler().map(|it| it.settings.to_string()).unwrap_or_default();
                 let mut process = merge(&format!("process {id}{handler}"), &of_handler);

@@ -33,6 +33,7 @@ pub(super) fn partition(world: &World, id: PartitionId) -> Vec<Row> {
         row("", crash.into_iter().chain(elections)),
         row(format!("{} {topic}", words::TOPIC), [grow, delete]).with_note(words::NO_SHRINKING),
     ];
+    rows.extend(super::tiers::topic(world, topic));
     let setting = |name: &str, current: String, values: &[&str]| {
         let set = |value: &&str| choice(value, *value == current, format!("config {name}={value} topic={topic}"));
         row(name, values.iter().map(set))

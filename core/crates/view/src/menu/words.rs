@@ -77,6 +77,27 @@ pub const ROLLING_RESTART: &str = "Rolling restart";
 pub const PROTOCOL: &str = "Rebalance protocol (a rolling restart)";
 pub const ISOLATION: &str = "isolation.level (a rolling restart)";
 
+pub const SEND_SLOW: &str = "Send a slow job";
+pub const SEND_BAD: &str = "Send a job that always fails";
+pub const RENEW_LOCKS: &str = "Renew locks (restarts the members)";
+pub const NEVER: &str = "Never";
+pub const RENEW_OFTEN: &str = "Every 10 s";
+pub const POLL: &str = "Poll";
+pub const ACKNOWLEDGEMENTS: [&str; 4] = ["Accept", "Release", "Reject", "Renew"];
+pub const REMOTE_STORE: &str = "Remote store";
+pub const UP: &str = "Up";
+pub const DOWN: &str = "Down";
+pub const STORE_LATENCY: &str = "The store's latency";
+pub const ENABLE_TIERS: &str = "Turn on tiered storage";
+pub const AS_TOTAL: &str = "Same as retention.ms";
+pub const ADD_REPLICA: &str = "Give it a replica of";
+pub const REPLAY: &str = "Read again from the start";
+pub const RUNS_IN: &str = "Runs in zone (restarts it)";
+pub const CLIENT_RACK: &str = "client.rack (restarts it)";
+pub const NOT_SET: &str = "Not set";
+
+pub const SHARE_GROUP_NOTE: &str = "A share group's members can read the same partition, and lock each record.";
+pub const STORE_LATENCY_NOTE: &str = "A read fails if it takes longer than remote.fetch.max.wait.ms.";
 pub const NO_SHRINKING: &str =
     "Kafka can't remove one partition. A client that still uses a deleted topic usually recreates it.";
 pub const REMOVAL_KEEPS_REPLICAS: &str = "Kafka won't replace its replicas, so move them away first.";
@@ -98,4 +119,8 @@ pub fn wait(seconds: u32) -> String {
 
 pub fn in_transactions(topic: impl std::fmt::Display) -> String {
     format!("{topic}, in transactions")
+}
+
+pub fn as_share_group(topic: impl std::fmt::Display) -> String {
+    format!("{topic}, as a share group")
 }

@@ -167,6 +167,7 @@ impl Traffic {
                 for Roles { producer, consumer, positions, deliveries } in
                     self.clients.values_mut().map(|it| &mut it.roles)
                 {
+                    consumer.topic_ids.remove(topic);
                     let states = producer.iter_mut().map(|(state, _)| state).chain([consumer]);
                     states.for_each(|state| state.leaders.retain(|id, _| id.topic != *topic));
                     positions.retain(|id, _| id.topic != *topic);
@@ -284,7 +285,7 @@ impl RealClient {
         requests.last_response = Some(LastResponse { broker, latency_ms: now.0 - pending.sent_at.0, error });
         error.into_iter().for_each(|error| *requests.errors.entry(error.name()).or_default() += 1);
         let mut fetched = 0;
-        for delivery in Delivery::all(broker, request, response, &|index, _| pending.partition(index)) {
+        for delivery in self.roles.consumer.receive(broker, request, response, &|index, _| pending.partition(index)) {
             fetched += delivery.records;
             self.read.add(delivery.partition, Offset::ZERO, &delivery.latest);
             self.roles.positions.insert(delivery.partition, Offset(delivery.offsets.end));

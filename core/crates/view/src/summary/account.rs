@@ -1,8 +1,9 @@
 //! The states that a record can be in, and how many records are in each.
 
 use kafka_lab_sim::application::DatabaseName;
+use kafka_lab_sim::features::{GroupName, ZoneBytes};
 
-use crate::ids::{GroupId, ProducerIndex};
+use crate::ids::{GroupId, ProducerIndex, TopicName};
 
 /// Where a record is for its producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,6 +105,46 @@ pub struct RowCounts {
     pub outbox: usize,
 }
 
+/// Each record that was due to a share group is in one of these counts, apart from `redelivered`.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ShareCounts {
+    pub accepted: usize,
+    pub locked: usize,
+    pub waiting: usize,
+    pub rejected: usize,
+    pub at_limit: usize,
+    /// Before the group had finished it.
+    pub deleted: usize,
+    /// Deliveries after a record's first.
+    pub redelivered: usize,
+}
+
+impl ShareCounts {
+    pub(super) fn plus(self, other: Self) -> Self {
+        ShareCounts {
+            accepted: self.accepted + other.accepted,
+            locked: self.locked + other.locked,
+            waiting: self.waiting + other.waiting,
+            rejected: self.rejected + other.rejected,
+            at_limit: self.at_limit + other.at_limit,
+            deleted: self.deleted + other.deleted,
+            redelivered: self.redelivered + other.redelivered,
+        }
+    }
+}
+
+/// Where a tiered topic's records and markers are, going by its leaders' disks.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TierCounts {
+    pub only_remote: usize,
+    pub both: usize,
+    pub only_local: usize,
+}
+
 /// Where every record is, for its producer and for each group that subscribes to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -112,4 +153,11 @@ pub struct Account {
     pub groups: Vec<(GroupId, ReadCounts)>,
     #[doc(hidden)]
     pub databases: Vec<(DatabaseName, RowCounts)>,
+    #[doc(hidden)]
+    pub shares: Vec<(GroupName, ShareCounts)>,
+    #[doc(hidden)]
+    pub tiers: Vec<(TopicName, TierCounts)>,
+    /// Only if a client has a zone.
+    #[doc(hidden)]
+    pub cross_zone: Option<ZoneBytes>,
 }

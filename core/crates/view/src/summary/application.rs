@@ -10,7 +10,7 @@ use super::{Cause, partition_of};
 use crate::command::{ConsumerSettings, GroupProtocol};
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
-use crate::ids::{ConsumerIndex, GroupId, MessageKind, PartitionId, Tick};
+use crate::ids::{ConsumerIndex, GroupId, MessageKind, Offset, PartitionId, Tick};
 use crate::rules::fold::Fold;
 use crate::world::ErrorCode;
 
@@ -46,6 +46,8 @@ pub(super) struct Application {
     pub stopped: Stamp,
     pub assigned: Stamp,
     pub tasks: VecDeque<Task>,
+    /// The fetched records that match `slow.on`, with their work time.
+    pub slow_records: Vec<(PartitionId, Offset, u32)>,
     pub has_handler: bool,
     /// Since when its handler has been retrying a record.
     pub bad_record: Option<Reason>,
@@ -74,6 +76,7 @@ impl Application {
             stopped: now,
             assigned: now,
             tasks: VecDeque::new(),
+            slow_records: Vec::new(),
             has_handler: previous.is_some_and(|it| it.has_handler),
             bad_record: None,
             frozen_at: None,
@@ -94,8 +97,9 @@ impl Application {
     }
 
     pub(super) fn enqueue(&mut self, partition: PartitionId, entry: EntryId, is_replay: bool, now: Tick) {
-        let done_at =
-            self.tasks.back().and_then(|task| task.done_at).unwrap_or(now).plus_ms(self.settings.work_ms.into());
+        let slow = self.slow_records.iter().find(|(of, offset, _)| (*of, *offset) == (partition, entry.0));
+        let work_ms = slow.map_or(self.settings.work_ms, |(.., ms)| *ms);
+        let done_at = self.tasks.back().and_then(|task| task.done_at).unwrap_or(now).plus_ms(work_ms.into());
         let done_at = (!self.has_handler).then_some(done_at);
         self.tasks.push_back(Task { done_at, partition, entry, is_replay });
         self.last_poll = now;

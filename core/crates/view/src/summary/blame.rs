@@ -59,6 +59,8 @@ impl Cause {
             | Overtaken { idempotence: true, .. }
             | NoCoordinator { replicas: 3.., .. }
             | CustomRule(_) => Vec::new(),
+            LockExpired { lock_ms } => settings!["share.record.lock.duration.ms" = lock_ms],
+            WindowFull { locks } => settings!["share.partition.max.record.locks" = locks],
             NotReplicated { acks } => settings!["acks" = acks],
             CommittedTooEarly { rule: CommitRule::InSyncReplicas, min_in_sync } | NotEnoughReplicas { min_in_sync } => {
                 settings!["min.insync.replicas" = min_in_sync]
@@ -213,6 +215,14 @@ impl Cause {
             | NotRunning(_)
             | LinkDown(_)
             | FatalError(_)
+            | RecordReleased
+            | LocksForgotten
+            | RecordRejected
+            | DeliveryLimit { .. }
+            | DeletedBeforeDelivery
+            | RemoteStoreDown
+            | RemoteStoreSlow
+            | ReadReplicaBehind { .. }
             | MarkerLag { .. } => Vec::new(),
         }
     }

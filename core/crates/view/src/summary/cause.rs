@@ -430,4 +430,29 @@ pub enum Cause {
     /// Custom code has replaced the rule that would explain it.
     #[doc(hidden)]
     CustomRule(Part),
+    /// A share consumer held a record for longer than its lock lasted.
+    LockExpired {
+        lock_ms: i64,
+    },
+    /// A share consumer released a record, or went away with it.
+    RecordReleased,
+    /// A share group's locks went with the partition's leader.
+    LocksForgotten,
+    RecordRejected,
+    DeliveryLimit {
+        deliveries: u16,
+    },
+    /// The log start offset passed a share group's start offset.
+    DeletedBeforeDelivery,
+    /// A share group has as many records in flight as it may.
+    WindowFull {
+        locks: u32,
+    },
+    RemoteStoreDown,
+    /// It takes longer than a fetch may wait for it.
+    RemoteStoreSlow,
+    /// A consumer reads from a follower whose high watermark has fallen behind.
+    ReadReplicaBehind {
+        broker: BrokerId,
+    },
 }

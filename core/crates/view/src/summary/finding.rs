@@ -81,7 +81,7 @@ impl Cause {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Findings(Vec<Finding>);
+pub(crate) struct Findings(Vec<Finding>);
 
 impl Findings {
     /// Adds records to the finding with this kind, client and cause.

@@ -36,7 +36,7 @@ pub(super) struct Group {
     pub table: Option<Table>,
     pub processed_twice: Findings,
     pub committed_twice: Findings,
-    settled: ReadCounts,
+    pub settled: ReadCounts,
     settled_findings: Findings,
 }
 

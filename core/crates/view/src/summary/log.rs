@@ -168,6 +168,17 @@ impl Log {
         }
     }
 
+    /// A follower starts again at `end`, and can serve the leader's earlier records from the remote store.
+    pub(super) fn adopt(&mut self, follower: BrokerId, leader: BrokerId, end: Offset) {
+        let entries = self.replica(leader).entries.clone();
+        let replica = self.replica(follower);
+        (replica.entries, replica.power_loss) = Default::default();
+        for (id, entry) in entries.range(ids(Offset::ZERO..end)) {
+            replica.entries.insert_mut(*id, Arc::clone(entry));
+            replica.removed.remove_mut(&id.1);
+        }
+    }
+
     /// A deposed leader's append changes only its own replica.
     pub(super) fn append(&mut self, leader: BrokerId, batch: &StoredBatch, at: Stamp) -> Option<LogChange> {
         // A cluster's first leaders start without an event.

@@ -13,6 +13,7 @@ mod cause;
 mod cluster;
 mod commits;
 mod consumers;
+mod features;
 mod finding;
 mod group;
 mod handlers;
@@ -25,23 +26,24 @@ mod outputs;
 mod producers;
 mod progress;
 mod send;
+mod shares;
 mod stuck;
 mod transactions;
 mod warnings;
 
-#[doc(hidden)]
-pub use account::RowCounts;
 pub use account::{Account, ReadCounts, WriteCounts};
+#[doc(hidden)]
+pub use account::{RowCounts, ShareCounts, TierCounts};
 pub use blame::Setting;
 pub use cause::Cause;
 pub use finding::{Client, Finding, FindingKind};
 
 use crate::command::Acks;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
-use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, Tick};
+use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, RecordId, Tick};
 use crate::timeline::{Moment, Run};
 use crate::world::World;
-use finding::Findings;
+pub(crate) use finding::Findings;
 use std::sync::Arc;
 
 /// Totals over all topics except the internal ones.
@@ -96,6 +98,7 @@ pub struct Summarizer {
     cluster: cluster::Cluster,
     producers: producers::Producers,
     consumers: consumers::Consumers,
+    features: features::Features,
     outboxes: outboxes::Outboxes,
     transactions: transactions::Transactions,
 }
@@ -124,6 +127,9 @@ impl Summarizer {
         }
         self.outboxes.push(event, &self.producers);
         self.transactions.push(event);
+        if let Some(views) = crate::features::views() {
+            (views.fold)(self, event);
+        }
         if let EventKind::SegmentsDeleted { .. }
         | EventKind::LogStartMoved { .. }
         | EventKind::LogCleaned { .. }
@@ -157,7 +163,7 @@ impl Summarizer {
             read: self.consumers.read,
             lost: sum(|it| it.lost),
             failed: sum(|it| it.failed),
-            duplicated: self.producers.duplicated + self.outboxes.duplicated() + reprocessed,
+            duplicated: self.producers.duplicated + self.outboxes.duplicated() + self.features.duplicated + reprocessed,
             replayed: self.consumers.replayed,
         }
     }
@@ -206,6 +212,26 @@ impl Summarizer {
             .map(|task| (task.partition, task.entry.0))
     }
 
+    /// When a consumer without a handler will finish its current record.
+    pub(crate) fn next_done_at(&self, id: ConsumerIndex) -> Option<Tick> {
+        self.consumers.applications.get(&id)?.next_done_at()
+    }
+
+    pub(crate) fn has_processed(&self, group: GroupIndex, partition: PartitionId, offset: Offset) -> bool {
+        let progress = self.consumers.groups.get(&GroupId::Named(group)).and_then(|it| it.progress.get(&partition));
+        let mut deliveries = progress.into_iter().flat_map(|it| it.deliveries.range(log::ids(offset..offset.plus(1))));
+        deliveries.any(|(_, it)| it.processed != progress::Repeats::Never)
+    }
+
+    /// How many records a consumer group has processed. The count for one partition leaves out deleted records.
+    pub(crate) fn processed_by(&self, group: GroupIndex, partition: Option<PartitionId>) -> usize {
+        let Some(group) = self.consumers.groups.get(&GroupId::Named(group)) else { return 0 };
+        let partitions = group.progress.iter().filter(|(id, _)| partition.is_none_or(|only| only == **id));
+        let deliveries = partitions.flat_map(|(_, it)| it.deliveries.values());
+        let deleted = if partition.is_none() { group.settled.processed } else { 0 };
+        deleted + deliveries.filter(|it| it.processed != progress::Repeats::Never).count()
+    }
+
     /// Each time that a record was processed. Empty unless it was made [`Summarizer::with_history`].
     pub(crate) fn processed(&self) -> &[(ConsumerIndex, PartitionId, Offset)] {
         self.consumers.history.as_deref().unwrap_or_default()
@@ -219,7 +245,7 @@ impl Summarizer {
         let databases = world.databases().iter().map(|(name, it)| {
             (*name, RowCounts { rows: it.rows.len(), duplicates: it.duplicates(), outbox: it.outbox.size() })
         });
-        let mut account = Account { producers, groups: Vec::new(), databases: databases.collect() };
+        let mut account = Account { producers, databases: databases.collect(), ..Account::default() };
         let backlogs = self.producers.balance(&mut findings);
         self.report_stuck_producers(world, &backlogs, &mut findings);
         for group in self.consumers.groups.values() {
@@ -231,7 +257,9 @@ impl Summarizer {
         findings.merge(&self.consumers.warnings);
         self.outboxes.report(world, &mut findings);
         self.transactions.report(&mut findings);
-
+        if let Some(views) = crate::features::views() {
+            (views.report)(self, world, &mut account, &mut findings);
+        }
         self.report_warnings(world, &mut findings);
         let mut findings = findings.into_sorted();
         for finding in &mut findings {

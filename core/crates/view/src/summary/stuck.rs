@@ -167,6 +167,8 @@ impl Summarizer {
         let known = self
             .process_fault(owner.id.into())
             .or(aborted)
+            .or_else(|| self.remote_blocker(partition, backlog.first))
+            .or_else(|| self.follower_blocker(partition, owner, backlog, since))
             .or_else(|| {
                 self.no_coordinator(world, owner)
                     .or(application.commit_failure)
@@ -190,6 +192,20 @@ impl Summarizer {
                 .at(since),
             )
         })
+    }
+
+    /// What keeps a record from a consumer that reads from a follower.
+    fn follower_blocker(
+        &self,
+        partition: PartitionView<'_>,
+        owner: &Consumer,
+        backlog: &Backlog,
+        since: Stamp,
+    ) -> Option<Reason> {
+        let broker = partition.place(owner.id)?.read_replica()?.broker;
+        let unknown = partition.broker(broker)?.high_watermark..partition.leader()?.0.high_watermark;
+        let behind = unknown.contains(&backlog.first).then(|| Cause::ReadReplicaBehind { broker }.at(since));
+        self.faults_between(partition.world, owner.id.into(), broker.into()).next().or(behind)
     }
 
     fn why_unowned(

@@ -261,6 +261,25 @@ pub(super) fn explain(cause: Cause) -> String {
         RelayResent { .. } => "The relay stopped or failed before it had deleted what it had sent.".into(),
         InOutbox { has_relay: false } => "No relay is running.".into(),
         InOutbox { has_relay: true } => "The relay hasn't finished a batch recently.".into(),
+        LockExpired { lock_ms } => {
+            format!("A lock expired after {}, so its record was delivered again.", duration(lock_ms))
+        }
+        RecordReleased => "A member processed a record, but released it or stopped before accepting it.".into(),
+        LocksForgotten => "Only the leader's memory holds locks, so the next leader delivered the record again.".into(),
+        RecordRejected => "A rejected record is archived, and never delivered again.".into(),
+        DeliveryLimit { deliveries } => {
+            format!("A record that isn't accepted in {deliveries} deliveries is archived (share.delivery.count.limit).")
+        }
+        DeletedBeforeDelivery => "The start of the log was deleted before the group had finished it.".into(),
+        WindowFull { .. } => "Its window of records in flight is full until the oldest one is finished.".into(),
+        RemoteStoreDown => {
+            "The remote store is down. What is only there can't be read, and new segments stay on the disks.".into()
+        }
+        RemoteStoreSlow => "The remote store takes longer than a fetch waits (remote.fetch.max.wait.ms).".into(),
+        ReadReplicaBehind { broker } => format!(
+            "It reads from broker {broker}, a follower that is behind, and only asks the leader again after \
+             metadata.max.age.ms."
+        ),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."

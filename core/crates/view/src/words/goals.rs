@@ -109,6 +109,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::Senders => say("producers that are sending"),
         Quantity::Vanished => say("records that were silently lost"),
         Quantity::OfGroup(of) => of.words(),
+        Quantity::OfFeature(of) => of.words(),
         // All others are worded above.
         _ => Sentence::new(),
     }

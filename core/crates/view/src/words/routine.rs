@@ -1,10 +1,11 @@
 //! Sentences for routine work that is recorded in bulk.
 
-use super::duration;
+use super::{Sentence, duration};
 use crate::event::RoutineEvent;
 
-pub(super) fn routine(event: &RoutineEvent) -> String {
-    match event {
+pub(super) fn routine(event: &RoutineEvent) -> Sentence {
+    Sentence::new().say(match event {
+        RoutineEvent::Feature(update) => return super::features::story(&update.event),
         RoutineEvent::Postponed(skip) if skip.commits() > 0 => {
             format!("The cluster is idle, so the lab skips repeated auto-commits: {} in all.", skip.commits())
         }
@@ -18,5 +19,5 @@ pub(super) fn routine(event: &RoutineEvent) -> String {
         RoutineEvent::FetchParked { broker, partitions, .. } => {
             format!("Broker {broker} holds the fetch until one of its {} partitions has records.", partitions.len())
         }
-    }
+    })
 }

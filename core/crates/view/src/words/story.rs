@@ -286,7 +286,7 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(" and sets its own to ")
             .span(offset(*to))
             .say("."),
-        EventKind::Routine(event) => Sentence::new().say(super::routine::routine(event)),
+        EventKind::Routine(event) => super::routine::routine(event),
         EventKind::RequestParked { broker: id, waiting } => parked(*id, waiting),
         EventKind::PartAnswered { broker: id, request, .. } => at(id)
             .say(" has finished this part of request ")

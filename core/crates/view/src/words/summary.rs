@@ -62,7 +62,7 @@ pub fn describe_counts(counts: Counts) -> String {
     out + "."
 }
 
-/// A line for each client or database that has records: "Group g1: 7 processed, 3 waiting."
+/// A line for each client, database or tiered topic that has records: "Group g1: 7 processed, 3 waiting."
 #[doc(hidden)]
 #[must_use]
 pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
@@ -99,7 +99,28 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             &[(it.rows, rows), (it.duplicates, "duplicated"), (it.outbox, "in its outbox")],
         )
     });
-    producers.chain(groups).chain(databases).flatten().collect()
+    let shares = account.shares.iter().map(|(name, it)| {
+        let states = [
+            (it.accepted, "accepted"),
+            (it.locked, "locked"),
+            (it.waiting, "waiting"),
+            (it.rejected, "rejected"),
+            (it.at_limit, "given up at the delivery limit"),
+            (it.deleted, "deleted first"),
+            (it.redelivered, if it.redelivered == 1 { "redelivery" } else { "redeliveries" }),
+        ];
+        line(format!("share group {name}"), &states)
+    });
+    let tiers = account.tiers.iter().map(|(topic, it)| {
+        let states =
+            [(it.only_remote, "only in the remote store"), (it.both, "in both tiers"), (it.only_local, "only on disk")];
+        line(format!("topic {topic}"), &states)
+    });
+    let zones = account.cross_zone.map(|it| {
+        let [written, replicated, read] = [it.produce, it.replication, it.consume].map(counted);
+        format!("Bytes across zones: {written} written, {replicated} replicated, {read} read.")
+    });
+    producers.chain(groups).chain(shares).chain(databases).chain(tiers).flatten().chain(zones).collect()
 }
 
 fn client_name(client: Client) -> String {

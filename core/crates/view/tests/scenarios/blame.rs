@@ -22,6 +22,8 @@ fn remedy(setting: &Setting) -> (&'static str, &'static str) {
         ("max.poll.records", _) => ("consumer", "1"),
         ("max.poll.interval.ms", _) | ("session.timeout.ms", "6000") => ("consumer", "900000"),
         ("session.timeout.ms", _) => ("consumer", "6000"),
+        ("share.record.lock.duration.ms", _) => ("share-group", "60000"),
+        ("share.partition.max.record.locks", _) => ("share-group", "4000"),
         ("on.error", _) => ("process", "crash"),
         ("isolation.level", "read_uncommitted") => ("consumer", "read_committed"),
         ("isolation.level", _) => ("consumer", "read_uncommitted"),

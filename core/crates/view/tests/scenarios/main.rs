@@ -11,6 +11,7 @@
 
 mod account;
 mod blame;
+mod close_ups;
 mod cluster;
 mod idle;
 mod language;

@@ -9,7 +9,8 @@ mod client;
 mod rails;
 
 pub(super) use broker::Tile;
-pub(super) use card::{Card, tone_class};
+pub(super) use card::Card;
+pub(crate) use card::tone_class;
 pub(super) use client::TRAY_PITCH;
 
 use kafka_lab::cluster::{CONTROLLERS, ClusterState, Entity};

@@ -23,7 +23,7 @@ pub(super) fn tone(kind: NodeKind) -> &'static str {
     match kind {
         NodeKind::Source | NodeKind::Relay => "cv-producer",
         NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::OutputTopic => "cv-leading",
-        NodeKind::Processor | NodeKind::Consumer => "cv-consumer",
+        NodeKind::Processor | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
         NodeKind::Region => "cv-stopped",
         NodeKind::Database | NodeKind::Service | NodeKind::Cluster => "cv-server",
     }

@@ -67,7 +67,7 @@ impl<'a> Grid<'a> {
                 (NodeId::Topic(_), NodeKind::Source) => parent.id == NodeId::Source && self.lacks_first_hop(),
                 (NodeId::Topic(_), NodeKind::Relay | NodeKind::Processor)
                 | (NodeId::Worker(_), NodeKind::Topic | NodeKind::Table)
-                | (NodeId::Destination(_), NodeKind::Consumer) => is_open,
+                | (NodeId::Destination(_), NodeKind::Consumer | NodeKind::ShareGroup) => is_open,
                 _ => false,
             }
         };

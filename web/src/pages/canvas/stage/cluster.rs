@@ -44,9 +44,20 @@ pub(super) fn Cluster(board: Board) -> impl IntoView {
             </div>
             <div class="design-zones" on:click=move |_| board.press(CLUSTER)>
                 {move || zones.get().into_iter().map(zone).collect_view()}
+                {move || board.shown.get().remote_store().map(|(size, cost)| remote_store(size, &cost))}
             </div>
         </div>
     }
+}
+
+fn remote_store(size: String, cost: &str) -> AnyView {
+    view! {
+        <div class="design-zone design-store">
+            <p>{words::REMOTE_STORE}</p>
+            <div class="design-broker"><b>{size}</b><p>{words::monthly(cost)}</p></div>
+        </div>
+    }
+    .into_any()
 }
 
 fn broker(load: &BrokerLoad, flow: Option<&BrokerFlow>) -> AnyView {

@@ -30,6 +30,8 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
     let open =
         Memo::new(move |_| editing.setting.get().or(settings.read().first().copied()).filter(|_| !is_guessing.get()));
     let title = Memo::new(move |_| shown.read().as_ref().map_or(words::CLUSTER.to_owned(), words::title));
+    // A choice can change the box's kind, and so its title. What that choice did has to stay on screen.
+    let name = Memo::new(move |_| shown.get().map(|node| node.name).unwrap_or_default());
     use_placement(panel, node, layout, is_guessing);
     on_leaving(INSPECTOR, move || editing.selected.set(None));
     let done = move |_| {
@@ -48,7 +50,7 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
                 <For each=move || settings.get() key=|setting| setting.name()
                     children=move |setting| setting_button(board, node, setting, open)/>
             </div>
-            <For each=move || open.get().map(|it| (it, title.get())) key=|(it, title)| (it.name(), title.clone())
+            <For each=move || open.get().map(|it| (it, name.get())) key=|(it, name)| (it.name(), name.clone())
                 children=move |(setting, _)| view! { <Choices board node setting/> }/>
             {move || actions()}
         </div>

@@ -70,7 +70,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <p class="goals-heading">{words::GOALS}</p>
             <Goals stage goals/>
             {found(ways, &challenge, &sight)}
-            <ActsAtHand lab/>
+            <ActsAtHand lab controls=challenge.controls.clone()/>
             <Shortcuts to=PARTS/>
             // Below what is pressed: nothing moves away under the pointer.
             <div>{move || result()}</div>

@@ -22,6 +22,7 @@ use super::prose::{blocks, spans};
 use crate::platform::content::{Content, PartHead, PartKind, PracticeText, fetch_error};
 use crate::platform::course::SceneId;
 use crate::platform::late::{Late, chunk};
+use crate::platform::links::Frame;
 use crate::platform::progress::Progress;
 use crate::platform::route::Route;
 use crate::platform::words::{notices, practice as words};
@@ -94,10 +95,14 @@ fn End(scene: SceneId, practice: Arc<PracticeText>) -> impl IntoView {
     let kept = move || if progress.is_finished(scene) { words::CARD_KEPT } else { words::CARD_NOT_YET };
     let explains = practice.explains.iter().map(|line| view! { <li>{spans(line)}</li> }).collect_view();
     let card = practice.card.clone();
+    // An embed can't follow these links.
+    let has_links = !practice.try_next.is_empty() && use_context::<Frame>().is_none();
+    let try_next = has_links.then(|| view! { <p class="try-next">{spans(&practice.try_next)}</p> });
     view! {
         <div>
             <ul class="explains">{explains}</ul>
             <p class="card">{card}</p>
+            {try_next}
             <p class="note">{move || kept()}</p>
         </div>
     }

@@ -235,7 +235,7 @@ fn verdict_of(steps: Steps, index: usize) -> AnyView {
 
 /// A teacher's lesson leads nowhere.
 fn next_scene(steps: Steps) -> Option<AnyView> {
-    steps.scene.next().and_then(|_| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))
+    (!steps.scene.is_authored()).then(|| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))?
 }
 
 const BEING_READ: &str = ".beat.open .piece.being-read";

@@ -5,10 +5,12 @@ use super::{Failure, Finding};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
-use crate::design::sizing::{ClusterLoad, Sizing};
+use crate::design::sizing::{ClusterLoad, Features, Sizing, Spread};
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, time};
 use crate::words::count;
 use crate::words::counted;
+
+const BUSIEST_LOAD: &str = "the busiest consumer's load";
 
 pub(crate) fn calculated(says: &str) -> Finding {
     Finding::kept(format!("{says} This is a calculation, not a run."))
@@ -81,7 +83,7 @@ pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
     );
     let finding = Finding::broken(failure, part, knob, says)
         .hiding((0..groups.len()).flat_map(|place| overloads(sizing, place)))
-        .measured("the busiest consumer's load", sizing.utilisation(group), percent);
+        .measured(BUSIEST_LOAD, sizing.utilisation(group), percent);
     finding.shown_by(
         script,
         &[
@@ -89,6 +91,32 @@ pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
             &format!("{records} records have been sent, and the consumer is falling further and further behind."),
         ],
     )
+}
+
+/// For a topic whose only reader is a share group.
+pub(crate) fn share_group_keeps_up(sizing: &Sizing, features: &Features) -> Finding {
+    let group = &sizing.design.groups[0];
+    let (demand, name, spread) = (sizing.demand(group, features), &group.name, sizing.spread_in_words(group));
+    let [load, speed] = [demand.load, demand.speed].map(counted);
+    let says = format!(
+        "At the peak, a consumer in the {name} group gets {load} records a second and can process {speed}. {spread}"
+    );
+    if demand.lag_growth() == 0 {
+        return calculated(&says);
+    }
+    let Spread { members, assigned, working } = sizing.spread(group);
+    let is_too_much = |share| sizing.at_peak(share) > working * demand.speed;
+    let (part, knob) = if working < assigned {
+        (Part::Group(0), Knob::MaxPollRecords)
+    } else if members * demand.speed < sizing.workload.peak_rate() {
+        (Part::Group(0), Knob::Consumers)
+    } else {
+        (Part::Topic, Knob::Partitions)
+    };
+    Finding::broken(Failure::Lagging(0), part, knob, says)
+        .hiding(sizing.key().filter(|key| is_too_much(key.hottest())).map(|_| Failure::HotKey(0)))
+        .hiding(is_too_much(sizing.fullest()).then_some(Failure::HotPartition(0)))
+        .measured(BUSIEST_LOAD, demand.utilisation(), percent)
 }
 
 /// More brokers only help if there are partitions for them.
@@ -225,8 +253,10 @@ pub(crate) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
 
 pub(crate) fn budget(load: ClusterLoad<'_>, limit: u32) -> Finding {
     let [brokers, consumers, transfer] = load.costs();
+    let transfer = transfer + load.read_cost().unwrap_or(0);
+    let store = load.store_cost().map(|cost| format!(" {} for the remote store,", dollars(cost))).unwrap_or_default();
     let says = format!(
-        "It costs {} a month: {} for brokers, {} for consumers and {} for traffic between zones.",
+        "It costs {} a month: {} for brokers,{store} {} for consumers and {} for traffic between zones.",
         dollars(load.cost()),
         dollars(brokers),
         dollars(consumers),
@@ -237,6 +267,7 @@ pub(crate) fn budget(load: ClusterLoad<'_>, limit: u32) -> Finding {
     }
     let groups: Vec<_> = load.groups().collect();
     let (part, knob) = match (0..groups.len()).max_by_key(|place| groups[*place].consumers) {
+        _ if load.store_cost() > Some(brokers.max(consumers).max(transfer)) => (Part::Topic, Knob::Retention),
         Some(largest) if consumers > brokers.max(transfer) => (Part::Group(largest), Knob::Consumers),
         _ if transfer > brokers => (Part::Cluster, Knob::Zones),
         _ if load.cluster.size == BrokerSize::Small => (Part::Cluster, Knob::Brokers),

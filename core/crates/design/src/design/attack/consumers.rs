@@ -1,12 +1,12 @@
 //! Consumers crash, are restarted, or meet slow records.
 
-use super::trial::{C1, Played, Trial, judge, script, wait, writer};
+use super::trial::{C1, Played, SHARE_GROUP, Trial, judge, script, wait, writer};
 use super::{Failure, Finding, Work, aging, order, searches};
 use crate::command::{Acks, Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
-use crate::design::sizing::Sizing;
+use crate::design::sizing::{Features, Sizing};
 use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
 use crate::design::workload::SinkKind;
 use crate::event::EventKind;
@@ -31,7 +31,7 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
         let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
                     makes repeats harmless.";
         let finding = match sizing.is_atomic(group) {
-            true => judge(vec![order::duplicate(sizing), aging::absence(sizing, 1)], ""),
+            true => judge(vec![order::duplicate(sizing), aging::absence(sizing, Features::NONE, 1)], ""),
             false => judge(skips(sizing, place), held),
         };
         return match finding.verdict.is_kept() {
@@ -69,7 +69,7 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
 }
 
 fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
-    skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, 1)]).collect()
+    skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, Features::NONE, 1)]).collect()
 }
 
 pub(super) fn skips_on_crash(sizing: &Sizing, place: usize) -> Vec<Trial> {
@@ -205,6 +205,34 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Findi
         breaks: |played| played.has(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })),
     };
     judge(vec![trial], &format!("{takes}, and the consumer stays in its group."))
+}
+
+/// The same for a share group whose consumers don't renew their locks.
+pub(super) fn slow_locked_records(sizing: &Sizing, place: usize, seconds: u16, lock_ms: u32) -> Finding {
+    let (records, writer) = (sizing.design.groups[place].max_poll_records, writer(&sizing.design));
+    let poll_ms = u64::from(records) * u64::from(seconds) * 1_000;
+    let (takes, work_ms) =
+        (format!("Processing {} takes {}", count(records, "record"), time(poll_ms)), poll_ms.min(HOUR_MS));
+    let script = script![
+        "cluster brokers=1",
+        "{writer}",
+        "{SHARE_GROUP} share.record.lock.duration.ms={lock_ms}",
+        "share-consumer c1 group=g1 work.ms={work_ms}",
+        "share-consumer c2 group=g1 work.ms={work_ms}",
+        "wait 10000",
+        "mark show",
+        "send p1 key=ada value=slow",
+        "wait {lock_ms}",
+        "wait 600",
+    ];
+    let says =
+        format!("{takes}, but after {} the locks expire and the work is handed out again.", time(lock_ms.into()));
+    let steps = [
+        "A consumer polls. One slow record stands in for a full poll.",
+        "The first consumer didn't finish in time, so another has started the same work.",
+    ];
+    let finding = overdue(place, poll_ms, lock_ms.into(), says).shown_by(script, &steps);
+    judge(vec![Trial { finding, breaks: |played| played.read().len() > 1 }], &format!("{takes}, and no lock expires."))
 }
 
 fn overdue(place: usize, poll_ms: u64, limit_ms: u64, says: String) -> Finding {

@@ -15,7 +15,7 @@ mod trial;
 
 use super::brief::Check;
 use super::knob::{Knob, Part};
-use super::sizing::Sizing;
+use super::sizing::{Features, Sizing};
 pub use finding::Effect;
 pub(crate) use finding::{Failure, Finding};
 pub use replay::Replay;
@@ -75,26 +75,37 @@ enum Work {
 impl Attack {
     #[must_use]
     pub fn new(sizing: &Sizing, check: &Check) -> Attack {
+        Attack::with_features(sizing, Features::NONE, check)
+    }
+
+    /// A share group's order and delivery, and the cluster's totals, are left to `topology::Attack`.
+    pub(crate) fn with_features(sizing: &Sizing, features: &Features, check: &Check) -> Attack {
         let Some(place) = check.group().map_or(Some(0), |name| sizing.design.group_named(name)) else {
             return Attack(Work::Done(Finding::unknown("This design doesn't have that group.")));
         };
         Attack(Work::Done(match check {
             Check::Durable { failures } => return Attack(searches::for_a_loss(&sizing.design, *failures)),
             Check::ExactlyOnce { .. } => return Attack(consumers::exactly_once(sizing, place)),
-            Check::Available { down } => outage::available(sizing, *down),
+            Check::Available { down } => outage::available(sizing, features, *down),
             Check::Ordered { by } => order::ordered(sizing, by),
             Check::StoredOnce => order::stored_once(sizing),
             Check::AtLeastOnce { .. } => consumers::at_least_once(sizing, place),
+            Check::Deploys { .. } if features.is_share_group(&sizing.design.groups[place]) => {
+                Finding::unknown("The canvas only plays the deployments of consumer groups.")
+            }
             Check::Deploys { seconds, .. } => consumers::deploys(sizing, place, *seconds),
-            Check::SlowRecords { seconds, .. } => consumers::slow_records(sizing, place, *seconds),
+            Check::SlowRecords { seconds, .. } => match features.lock_ms(&sizing.design.groups[place]) {
+                Some(lock_ms) => consumers::slow_locked_records(sizing, place, *seconds, lock_ms),
+                None => consumers::slow_records(sizing, place, *seconds),
+            },
             Check::KeepsUp => capacity::keeps_up(sizing),
             Check::Fits => capacity::fits(sizing.load()),
             Check::Recovers { hours } => capacity::recovers(sizing.load(), *hours),
             Check::Latency { ms } => capacity::latency(sizing, *ms),
             Check::Budget { dollars } => capacity::budget(sizing.load(), *dollars),
-            Check::Replay { hours } => aging::replay(sizing, *hours),
-            Check::Rebuild { by, hours } => aging::rebuild(sizing, by, *hours),
-            Check::Deletes { by, hours } => aging::deletes(sizing, by, *hours),
+            Check::Replay { hours } => aging::replay(sizing, features, *hours),
+            Check::Rebuild { by, hours } => aging::rebuild(sizing, features, by, *hours),
+            Check::Deletes { by, hours } => aging::deletes(sizing, features, by, *hours),
         }))
     }
 

@@ -1,15 +1,15 @@
 //! A broker or a zone goes down, and then a record is sent.
 
-use super::trial::{READER, Trial, judge, producer, script};
+use super::trial::{READER, SHARE_GROUP, Trial, judge, producer, script};
 use super::{Failure, Finding};
 use crate::command::{Acks, BROKERS_MOST};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
 use crate::design::placement::{Hit, Outage};
-use crate::design::sizing::Sizing;
+use crate::design::sizing::{Features, Sizing};
 use crate::words::count;
 
-pub(super) fn available(sizing: &Sizing, outage: Outage) -> Finding {
+pub(super) fn available(sizing: &Sizing, features: &Features, outage: Outage) -> Finding {
     let design = &sizing.design;
     let Some(hit) = sizing.placement.worst(design, outage).filter(|hit| hit.replicas.len() <= BROKERS_MOST) else {
         return Finding::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));
@@ -18,14 +18,15 @@ pub(super) fn available(sizing: &Sizing, outage: Outage) -> Finding {
     let (unclean, elr, producer) = (design.topic.unclean_elections, design.cluster.elr, producer(design, 1));
     let down = (1..).zip(&hit.replicas).filter(|(_, is_down)| **is_down);
     let crashes: String = down.map(|(id, _): (u8, _)| format!("crash {id}\n")).collect();
+    let (options, reader) = reader(features, &hit.replicas);
     let script = script![
         "cluster brokers={replicas} controllers=1 min.insync.replicas={needed} \
-         unclean.leader.election.enable={unclean} elr={elr}",
+         unclean.leader.election.enable={unclean} elr={elr}{options}",
         "wait 100",
         "mark show",
         "{crashes}wait 12000",
         "{producer}",
-        "{READER}",
+        "{reader}",
         "send p1 key=ada value=+50",
         "flush p1",
         "wait 600",
@@ -57,6 +58,21 @@ pub(super) fn available(sizing: &Sizing, outage: Outage) -> Finding {
     let held =
         format!("Even the worst-hit partition keeps {left}. After the failover, a record was written to it and read.");
     judge(vec![Trial { finding, breaks: |played| played.read().is_empty() }], &held)
+}
+
+/// The cluster's extra options, and the lines that start a reader like the design's.
+fn reader(features: &Features, is_down: &[bool]) -> (String, String) {
+    if !features.share_groups.is_empty() {
+        return (String::new(), format!("{SHARE_GROUP}\nshare-consumer c1 group=g1\nwait 6000"));
+    }
+    if !features.follower_reads {
+        return (String::new(), READER.to_owned());
+    }
+    // The first survivor leads, so the last is a follower if there is one.
+    let racks: Vec<_> = (1..=is_down.len()).map(|id| format!("r{id}")).collect();
+    let own = &racks[is_down.iter().rposition(|is_down| !is_down).unwrap_or(0)];
+    let options = format!(" racks={} replica.selector.class=RackAwareReplicaSelector", racks.join(","));
+    (options, format!("{READER} client.rack={own}"))
 }
 
 fn weakest(design: &Design, outage: Outage) -> (Part, Knob) {

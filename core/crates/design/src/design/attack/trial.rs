@@ -3,17 +3,20 @@
 use std::sync::Arc;
 
 use super::Finding;
-use crate::command::{Command, Script};
+use crate::command::Command;
 use crate::design::model::Design;
 use crate::event::EventKind;
+use crate::features::{FeatureEvent, ShareEvent};
 use crate::goal::{Quantity, Sight};
 use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
+use crate::scenario::Scenario;
 use crate::timeline::Run;
 use crate::words::count;
 
 pub(super) const C1: ConsumerIndex = ConsumerIndex(1);
 /// A consumer that gets everything as soon as it can.
 pub(super) const READER: &str = "consumer c1 auto.offset.reset=earliest";
+pub(super) const SHARE_GROUP: &str = "share-group g1 share.auto.offset.reset=earliest";
 
 /// One attempt to break a promise.
 pub(super) struct Trial {
@@ -28,8 +31,8 @@ pub(super) struct Played(Arc<Run>);
 impl Played {
     /// None if a world can't carry all of it out.
     pub(super) fn of(script: &str) -> Option<Played> {
-        let parsed = Script::parse(script);
-        let played = Played(Arc::new(Run::play(&parsed.script)));
+        let parsed = Scenario::parse(script);
+        let played = Played(Arc::new(parsed.scenario.play()));
         let is_refused = played.has(|kind| matches!(kind, EventKind::Refused(_)));
         (parsed.problems.is_empty() && !played.0.is_cut() && !is_refused).then_some(played)
     }
@@ -50,11 +53,14 @@ impl Played {
 
     /// The records that consumers got, in that order.
     pub(super) fn read(&self) -> Vec<RecordId> {
-        let polls = self.0.events().iter().filter_map(|event| match &event.kind {
-            EventKind::RecordsRead { records, .. } => Some(records),
-            _ => None,
+        let polls = self.0.events().iter().map(|event| match (&event.kind, event.kind.feature()) {
+            (EventKind::RecordsRead { records, .. }, _) => records.iter().map(|(_, record)| *record).collect(),
+            (_, Some(FeatureEvent::Share(_, ShareEvent::Polled { records, .. }))) => {
+                records.iter().map(|it| it.record).collect()
+            }
+            _ => Vec::new(),
         });
-        polls.flatten().map(|(_, record)| *record).collect()
+        polls.flatten().collect()
     }
 }
 

@@ -1,6 +1,6 @@
 //! The disk, network and cost of a cluster, summed over its topics.
 
-use super::{Burden, CONSUMER_PRICE, MONTH_SECONDS, Sizing, TRANSFER_CENTS};
+use super::{Burden, CONSUMER_PRICE, Features, Sizing, transfer_cost};
 use crate::command::LogSettings;
 use crate::design::units::{MILLION, scaled};
 use crate::design::{Cluster, Group};
@@ -9,22 +9,34 @@ use crate::design::{Cluster, Group};
 pub(crate) struct ClusterLoad<'a> {
     pub cluster: &'a Cluster,
     pub topics: &'a [Sizing],
+    /// For each topic; empty if none has any.
+    pub features: &'a [Features],
+    /// The consumers' traffic between zones is on the bill.
+    pub bills_reads: bool,
 }
 
 impl<'a> ClusterLoad<'a> {
+    pub(crate) fn each(self) -> impl Iterator<Item = (&'a Sizing, &'a Features)> {
+        self.topics.iter().zip(self.features.iter().chain(std::iter::repeat(Features::NONE)))
+    }
+
     pub(crate) fn groups(self) -> impl Iterator<Item = &'a Group> {
         self.topics.iter().flat_map(|topic| &topic.design.groups)
     }
 
     pub(crate) fn largest(self) -> Option<&'a Sizing> {
-        self.topics.iter().max_by_key(|topic| topic.topic_bytes().unwrap_or(u64::MAX))
+        self.each().max_by_key(|(topic, features)| topic.local_bytes(features).unwrap_or(u64::MAX)).map(|it| it.0)
     }
 
-    fn per_broker(self, lost: Option<usize>, amount: impl Fn(&Sizing, Burden) -> u64) -> Vec<u64> {
+    pub(super) fn per_broker(
+        self,
+        lost: Option<usize>,
+        amount: impl Fn(&Sizing, &Features, Burden) -> u64,
+    ) -> Vec<u64> {
         let mut sums = vec![0_u64; self.cluster.brokers.len()];
-        for topic in self.topics {
-            for (sum, burden) in sums.iter_mut().zip(topic.burdens(lost)) {
-                *sum = sum.saturating_add(amount(topic, burden));
+        for (topic, features) in self.each() {
+            for (sum, burden) in sums.iter_mut().zip(topic.burdens(lost, features)) {
+                *sum = sum.saturating_add(amount(topic, features, burden));
             }
         }
         sums
@@ -33,22 +45,25 @@ impl<'a> ClusterLoad<'a> {
     /// Bytes on each broker. Only whole segments are deleted, so each replica has up to one more.
     pub(crate) fn disks(self) -> Vec<u64> {
         let segment = LogSettings::default().segment_bytes;
-        self.per_broker(None, |topic, burden| {
-            scaled(topic.topic_bytes().unwrap_or(u64::MAX), burden.holds, MILLION)
+        self.per_broker(None, |topic, features, burden| {
+            scaled(topic.local_bytes(features).unwrap_or(u64::MAX), burden.holds, MILLION)
                 .saturating_add(burden.replicas * segment)
         })
     }
 
     /// On the fullest broker; `None` if a topic grows without end.
     pub(crate) fn disk_bytes(self) -> Option<u64> {
-        self.disks().into_iter().max().filter(|_| self.topics.iter().all(|topic| topic.topic_bytes().is_some()))
+        self.disks()
+            .into_iter()
+            .max()
+            .filter(|_| self.each().all(|(topic, features)| topic.local_bytes(features).is_some()))
     }
 
     /// Bytes a second into each broker, and out of it.
     fn traffic(self, lost: Option<usize>, written: fn(&Sizing) -> u64) -> [Vec<u64>; 2] {
         [
-            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.holds, MILLION)),
-            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.sends, MILLION)),
+            self.per_broker(lost, |topic, _, burden| scaled(written(topic), burden.holds, MILLION)),
+            self.per_broker(lost, |topic, _, burden| scaled(written(topic), burden.sends, MILLION)),
         ]
     }
 
@@ -76,8 +91,8 @@ impl<'a> ClusterLoad<'a> {
             let [inbound, outbound] = self.traffic(Some(lost), Sizing::average_bytes);
             // What each broker has to send to the replacement.
             let mut owed = vec![0_u64; inbound.len()];
-            for topic in self.topics {
-                let bytes = topic.topic_bytes()?;
+            for (topic, features) in self.each() {
+                let bytes = topic.local_bytes(features)?;
                 for (replicas, share) in
                     topic.placement.0.iter().zip(&topic.shares).filter(|(on, _)| on.contains(&lost))
                 {
@@ -99,11 +114,11 @@ impl<'a> ClusterLoad<'a> {
         [
             self.cluster.brokers.len() as u64 * self.cluster.size.price(),
             self.groups().map(|group| u64::from(group.consumers)).sum::<u64>() * CONSUMER_PRICE,
-            scaled(bytes, MONTH_SECONDS * TRANSFER_CENTS, 100 * 1_000 * MILLION),
+            transfer_cost(bytes),
         ]
     }
 
     pub(crate) fn cost(self) -> u64 {
-        self.costs().into_iter().sum()
+        self.costs().into_iter().chain(self.read_cost()).chain(self.store_cost()).sum()
     }
 }

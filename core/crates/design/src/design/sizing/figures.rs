@@ -1,6 +1,6 @@
 //! The numbers under the canvas, each with its calculation in words.
 
-use super::{CONSUMER_PRICE, ClusterLoad, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use super::{CONSUMER_PRICE, ClusterLoad, Features, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
 use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
@@ -51,12 +51,23 @@ impl Sizing {
     /// Always the same ones in the same order, for one set of groups.
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
-        let first = [self.load().cost_figure(), self.latency_figure(), self.disk_figure(), self.network_figure()];
-        let groups = self.design.groups.iter().map(|group| self.lag_figure(group));
+        self.figures_with(Features::NONE, self.load())
+    }
+
+    /// `load` has only this topic.
+    pub(crate) fn figures_with(&self, features: &Features, load: ClusterLoad<'_>) -> Vec<Figure> {
+        let first =
+            [load.cost_figure(), self.latency_figure(), self.disk_figure(features), self.network_figure(features)];
+        let groups = self.design.groups.iter().map(|group| self.lag_figure(group, features));
         let deliveries = self.design.groups.iter().map(|group| self.delivery_figure(group));
-        let load = [self.load_figure(), self.parallelism_figure()];
-        let last = [self.failover_figure(), self.load().recovery_figure(), self.record_figure()];
-        first.into_iter().chain(groups).chain(load).chain(self.guarantees()).chain(deliveries).chain(last).collect()
+        let middle =
+            [self.load_figure(), self.parallelism_figure(features)].into_iter().chain(self.guarantees(features));
+        let last = [self.failover_figure(), load.recovery_figure(), self.record_figure()];
+        first.into_iter().chain(groups).chain(middle).chain(deliveries).chain(last).collect()
+    }
+
+    fn load_with<'a>(&'a self, features: &'a Features) -> ClusterLoad<'a> {
+        ClusterLoad { features: std::slice::from_ref(features), ..self.load() }
     }
 
     /// "the leader", "3 copies".
@@ -97,21 +108,23 @@ impl Sizing {
         }
     }
 
-    fn disk_figure(&self) -> Figure {
+    fn disk_figure(&self, features: &Features) -> Figure {
         let (topic, disk) = (&self.design.topic, self.design.cluster.size.disk_bytes());
-        let holds = percent(self.burdens(None).iter().map(|burden| burden.holds).max().unwrap_or(0));
+        let holds = percent(self.burdens(None, features).iter().map(|burden| burden.holds).max().unwrap_or(0));
         let retained = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
+        let retained = features.local_retention_ms.or(retained);
+        let part = if features.local_retention_ms.is_some() { "the topic's local part" } else { "the topic" };
         let retained = retained.map(|ms| format!("{}/s on average \u{d7} {}", bytes(self.average_bytes()), time(ms)));
         let compacted = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts()).map(|values| {
             let (keys, each) = (count(values, "key"), bytes(self.stored_bytes()));
             format!("{keys} \u{d7} {each} \u{d7} 2, since the cleaner waits until half the log is new")
         });
         let sum = retained.into_iter().chain(compacted).collect::<Vec<_>>().join(", or at most ");
-        let (normal, how) = match self.disk_bytes().zip(self.topic_bytes().map(bytes)) {
+        let (normal, how) = match self.load_with(features).disk_bytes().zip(self.local_bytes(features).map(bytes)) {
             Some((used, copy)) => (
                 disk_reading(used, disk),
                 format!(
-                    "One copy of the topic is {copy}: {sum}. The fullest broker has {holds} of that, plus a 1 GiB \
+                    "One copy of {part} is {copy}: {sum}. The fullest broker has {holds} of that, plus a 1 GiB \
                      segment for each replica. Kafka doesn't make new copies when a broker is down."
                 ),
             ),
@@ -120,28 +133,36 @@ impl Sizing {
         Figure { name: "Disk per broker".to_owned(), normal, degraded: None, how, basis: Basis::RuleOfThumb }
     }
 
-    fn network_figure(&self) -> Figure {
+    fn network_figure(&self, features: &Features) -> Figure {
+        let load = self.load_with(features);
+        let uploads = if features.local_retention_ms.is_some() { " Leaders also feed the remote store." } else { "" };
+        let nearby = if features.follower_reads {
+            " Followers take over the consumer groups' reads in their zones."
+        } else {
+            ""
+        };
         let limit = self.design.cluster.size.network();
         let reading = |used| network_reading(used, limit);
         let (peak, groups) = (bytes(self.peak_bytes()), count(self.readers(), "group"));
         let followers = count(self.design.topic.replication_factor.saturating_sub(1), "follower");
-        let busiest = percent(scaled(self.network(), MILLION, self.peak_bytes()));
+        let busiest = percent(scaled(load.network(), MILLION, self.peak_bytes()));
         Figure {
             name: "Network per broker".to_owned(),
-            normal: reading(self.network()),
-            degraded: Some(reading(self.network_degraded())),
+            normal: reading(load.network()),
+            degraded: Some(reading(load.network_degraded())),
             how: format!(
                 "At the peak, producers write {peak}/s. A broker receives data for each partition that it hosts. If it \
                  leads one, it sends that data to {followers} and {groups}. The busiest broker's traffic, in or \
                  out, reaches {busiest} of {peak}/s. When a broker is down, the next replica of each of \
-                 its partitions takes over, and also feeds the replacement."
+                 its partitions takes over, and also feeds the replacement.{uploads}{nearby}"
             ),
             basis: Basis::RuleOfThumb,
         }
     }
 
-    fn lag_figure(&self, group: &Group) -> Figure {
-        let (load, speed, growth) = (self.consumer_load(group), self.consumer_speed(group), self.lag_growth(group));
+    fn lag_figure(&self, group: &Group, features: &Features) -> Figure {
+        let (demand, is_shared) = (self.demand(group, features), features.is_share_group(group));
+        let (load, speed, growth) = (demand.load, demand.speed, demand.lag_growth());
         let normal = match growth {
             0 => Reading::fine(format!("{} busy", percent(scaled(load, MILLION, speed)))),
             _ => Reading::bad(format!("lag grows by {}/s", counted(growth))),
@@ -153,20 +174,23 @@ impl Sizing {
             Some(ms) => Some(Reading::fine(format!("a backlog of {}", counted(scaled(load, ms, 1_000))))),
             None => Some(Reading::bad("stalls")),
         };
-        let (partitions, load, speed) =
-            (count(self.partitions_each(group), "partition"), counted(load), counted(speed));
+        let reads = match is_shared {
+            true => self.spread_in_words(group),
+            false => format!("It reads {}.", count(self.partitions_each(group), "partition")),
+        };
+        let (load, speed) = (counted(load), counted(speed));
         let (upsert, transaction) = (100 - UPSERT_SPEED, 100 - TRANSACTION_SPEED);
         Figure {
             name: format!("Busiest consumer: {}", group.name),
             normal,
             degraded,
             how: format!(
-                "It reads {partitions}. With the worst assignment, that is {load} records a second at the peak. It \
+                "{reads} With the worst assignment, that is {load} records a second at the peak. It \
                  can process {speed}. When a broker crashes, up to {load} records a second pile up until there is a \
                  new leader. As a rule of thumb, upserts cost {upsert}% of a consumer's speed and transactions \
                  {transaction}%."
             ),
-            basis: Basis::Run { within: "5% of the records sent" },
+            basis: if is_shared { Basis::RuleOfThumb } else { Basis::Run { within: "5% of the records sent" } },
         }
     }
 
@@ -194,15 +218,16 @@ impl Sizing {
         }
     }
 
-    fn parallelism_figure(&self) -> Figure {
+    fn parallelism_figure(&self, features: &Features) -> Figure {
+        let groups = if features.share_groups.is_empty() { "per group" } else { "except in a share group" };
         let (used, all) = (self.partitions_in_use(), count(self.shares.len(), "partition"));
         Figure {
             name: "Maximum active consumers".to_owned(),
-            normal: Reading::fine(format!("{used} per group")),
+            normal: Reading::fine(format!("{used} {groups}")),
             degraded: None,
             how: format!(
-                "A partition has one reader in each group, and records reach {used} of {all}. Any further consumers \
-                 are idle."
+                "A partition has one reader in each consumer group, and records reach {used} of {all}. Any further \
+                 consumers are idle."
             ),
             basis: Basis::Rule,
         }
@@ -254,20 +279,23 @@ impl ClusterLoad<'_> {
     pub(crate) fn figures(self) -> Vec<Figure> {
         let mut figures = vec![self.cost_figure()];
         let size = self.cluster.size;
-        let total = |figure: fn(&Sizing) -> Figure, normal, degraded| {
-            let parts = self.topics.iter().map(|it| format!(" Topic {}: {}", it.design.topic.name, figure(it).how));
+        let total = |figure: fn(&Sizing, &Features) -> Figure, normal, degraded| {
+            let parts =
+                self.each().map(|(it, uses)| format!(" Topic {}: {}", it.design.topic.name, figure(it, uses).how));
             let how = format!("The topics are added up on each broker.{}", parts.collect::<String>());
-            Some(Figure { normal, degraded, how, ..figure(self.topics.first()?) })
+            Some(Figure { normal, degraded, how, ..figure(self.topics.first()?, Features::NONE) })
         };
         let disk = self.disk_bytes().map_or(Reading::bad("keeps growing"), |it| disk_reading(it, size.disk_bytes()));
         let [normal, degraded] =
             [self.network(), self.network_degraded()].map(|it| network_reading(it, size.network()));
         figures.extend(total(Sizing::disk_figure, disk, None));
         figures.extend(total(Sizing::network_figure, normal, Some(degraded)));
-        figures.extend(self.topics.iter().flat_map(|it| it.design.groups.iter().map(|group| it.lag_figure(group))));
-        for topic in self.topics {
-            let [available, copies, ..] = topic.guarantees();
-            let own = [topic.latency_figure(), topic.load_figure(), topic.parallelism_figure(), available, copies];
+        figures
+            .extend(self.each().flat_map(|(it, uses)| it.design.groups.iter().map(|group| it.lag_figure(group, uses))));
+        for (topic, features) in self.each() {
+            let [available, copies, ..] = topic.guarantees(features);
+            let own =
+                [topic.latency_figure(), topic.load_figure(), topic.parallelism_figure(features), available, copies];
             figures.extend(own.map(|it| Figure { name: format!("{} ({})", it.name, topic.design.topic.name), ..it }));
         }
         figures.extend(self.topics.first().map(|_| self.recovery_figure()));
@@ -277,6 +305,10 @@ impl ClusterLoad<'_> {
     fn cost_figure(self) -> Figure {
         let cluster = self.cluster;
         let [brokers, consumers, transfer] = self.costs().map(dollars);
+        let more = [("Reads between zones add", self.read_cost()), ("The remote store adds", self.store_cost())];
+        let more: String =
+            more.iter().filter_map(|(adds, cost)| Some(format!(" {adds} {}.", dollars((*cost)?)))).collect();
+        let clients = if self.bills_reads { "producers" } else { "clients" };
         let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(cluster.size.price()));
         Figure {
             name: "Monthly cost".to_owned(),
@@ -284,8 +316,8 @@ impl ClusterLoad<'_> {
             degraded: None,
             how: format!(
                 "{brokers} for {machines} at {each} each, {consumers} for consumers at ${CONSUMER_PRICE} each, and \
-                 {transfer} for replication between zones at {TRANSFER_CENTS} cents a GB. The prices are made up. \
-                 Controllers and the clients' traffic aren't counted."
+                 {transfer} for replication between zones at {TRANSFER_CENTS} cents a GB.{more} The prices are made \
+                 up. Controllers and the {clients}' traffic aren't counted."
             ),
             basis: Basis::RuleOfThumb,
         }

@@ -6,7 +6,7 @@ use crate::design::units::{dollars, time};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gauge {
     pub name: &'static str,
-    pub parts: [(&'static str, u64); 3],
+    pub parts: Vec<(&'static str, u64)>,
     pub limit: u64,
     is_money: bool,
 }
@@ -14,7 +14,9 @@ pub struct Gauge {
 impl Gauge {
     pub(crate) fn cost(load: ClusterLoad<'_>, limit: u32) -> Gauge {
         let [brokers, consumers, transfer] = load.costs();
-        let parts = [("brokers", brokers), ("consumers", consumers), ("zone traffic", transfer)];
+        let transfer = transfer + load.read_cost().unwrap_or(0);
+        let mut parts = vec![("brokers", brokers), ("consumers", consumers), ("zone traffic", transfer)];
+        parts.extend(load.store_cost().map(|cost| ("remote store", cost)));
         Gauge { name: "Monthly cost", parts, limit: limit.into(), is_money: true }
     }
 
@@ -24,7 +26,7 @@ impl Gauge {
             topics.iter().map(|it| part(it, it.design.topic.replication_factor)).sum()
         };
         let replicates = topics.iter().any(|it| it.hops(it.design.topic.replication_factor) > 2);
-        let parts = [
+        let parts = vec![
             ("batch", sum(|topic, _| topic.batch_wait_ms())),
             ("queue", queued_ms + sum(Sizing::queue_ms)),
             (if replicates { "replication" } else { "round trip" }, sum(Sizing::round_trip_ms)),

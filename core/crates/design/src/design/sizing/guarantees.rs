@@ -1,7 +1,7 @@
 //! What a design survives, where it stops, order and duplicates: at once, by Kafka's rules. Attacks find out the same
 //! by trying, and a test compares the two.
 
-use super::{Basis, Figure, Reading, Sizing};
+use super::{Basis, Features, Figure, Reading, Sizing};
 use crate::command::Acks;
 use crate::design::model::{Commit, Group, Partitioner};
 use crate::design::placement::Outage;
@@ -65,9 +65,10 @@ impl Sizing {
         }
     }
 
-    fn order(&self) -> String {
+    fn order(&self, features: &Features) -> String {
         let topic = &self.design.topic;
         match self.key().filter(|key| key.values.is_some()) {
+            _ if !features.share_groups.is_empty() => "none in a share group".to_owned(),
             None if topic.partitions > 1 && self.key().is_some() => "none, as all keys differ".to_owned(),
             None if topic.partitions > 1 => "none without a key".to_owned(),
             Some(_) if topic.partitions > 1 && self.hashes_differ() => "lost across clients".to_owned(),
@@ -92,7 +93,7 @@ impl Sizing {
         }
     }
 
-    pub(super) fn guarantees(&self) -> [Figure; 4] {
+    pub(super) fn guarantees(&self, features: &Features) -> [Figure; 4] {
         let figure = |name: &str, normal, degraded, how: String| Figure {
             name: name.to_owned(),
             normal,
@@ -138,11 +139,11 @@ impl Sizing {
             ),
             figure(
                 "Order",
-                Reading::fine(self.order()),
+                Reading::fine(self.order(features)),
                 None,
                 "Order is per partition, so records stay in order if they have the same key and all producers \
                  hash it the same way. Without idempotence, a retry can land after a later record, unless only one \
-                 request is in flight."
+                 request is in flight. A share group can process a partition's records in any order."
                     .to_owned(),
             ),
             figure(

@@ -1,6 +1,8 @@
 //! What follows from a design under a workload, by formulas. All shares are in millionths.
 
 mod cluster;
+mod demand;
+mod features;
 mod figures;
 mod gauge;
 mod guarantees;
@@ -9,6 +11,8 @@ mod latency;
 use std::collections::BinaryHeap;
 
 pub(crate) use cluster::ClusterLoad;
+pub(crate) use demand::{Demand, Spread};
+pub(crate) use features::Features;
 pub use figures::{Basis, Figure, Reading};
 pub use gauge::Gauge;
 
@@ -25,6 +29,8 @@ pub(super) const AVAILABILITY: &str = "Stays available after losing";
 /// Dollars a month for one consumer, and cents for a gigabyte between zones. Made up, like the brokers' prices.
 const CONSUMER_PRICE: u64 = 20;
 const TRANSFER_CENTS: u64 = 2;
+/// Cents a month for a gigabyte in the remote store.
+const STORE_CENTS: u64 = 2;
 const MONTH_SECONDS: u64 = 30 * 86_400;
 /// Rules of thumb: how much of its speed a consumer keeps, in percent.
 const UPSERT_SPEED: u64 = 80;
@@ -47,9 +53,14 @@ pub struct Sizing {
 struct Burden {
     /// The share of all records that it stores, and so receives.
     holds: u64,
-    /// What it sends to followers and consumers, as a share of all records.
+    /// What it sends to followers, consumers and the remote store, as a share of all records.
     sends: u64,
     replicas: u64,
+}
+
+/// Dollars a month for this many bytes a second between zones.
+fn transfer_cost(bytes: u64) -> u64 {
+    scaled(bytes, MONTH_SECONDS * TRANSFER_CENTS, 100 * 1_000 * MILLION)
 }
 
 impl Sizing {
@@ -75,7 +86,12 @@ impl Sizing {
 
     /// A cluster with only this topic.
     pub(crate) fn load(&self) -> ClusterLoad<'_> {
-        ClusterLoad { cluster: &self.design.cluster, topics: std::slice::from_ref(self) }
+        ClusterLoad {
+            cluster: &self.design.cluster,
+            topics: std::slice::from_ref(self),
+            features: &[],
+            bills_reads: false,
+        }
     }
 
     pub(crate) fn key(&self) -> Option<&Key> {
@@ -163,15 +179,23 @@ impl Sizing {
     }
 
     /// A lost broker leads nothing, but its replacement fetches what is written.
-    fn burdens(&self, lost: Option<usize>) -> Vec<Burden> {
+    fn burdens(&self, lost: Option<usize>, features: &Features) -> Vec<Burden> {
+        let (zones, nearby) = (self.design.cluster.zones().len() as u64, self.nearby_readers(features));
+        let uploads = u64::from(features.local_retention_ms.is_some());
         let mut burdens = vec![Burden::default(); self.design.cluster.brokers.len()];
         for (replicas, share) in self.placement.0.iter().zip(&self.shares) {
             for place in replicas {
                 burdens[*place].holds += share;
                 burdens[*place].replicas += 1;
             }
-            if let Some(leader) = replicas.iter().find(|place| Some(**place) != lost) {
-                burdens[*leader].sends += share * (self.readers() + replicas.len() as u64 - 1);
+            let alive = || replicas.iter().copied().filter(|place| Some(*place) != lost);
+            let Some(leader) = alive().next() else { continue };
+            burdens[leader].sends += share * (self.readers() + uploads + replicas.len() as u64 - 1);
+            if nearby > 0 {
+                for replica in self.one_per_zone(alive()) {
+                    burdens[leader].sends -= share * nearby / zones;
+                    burdens[replica].sends += share * nearby / zones;
+                }
             }
         }
         burdens
@@ -241,7 +265,7 @@ impl Sizing {
 
     /// How busy that consumer is, in millionths.
     pub(crate) fn utilisation(&self, group: &Group) -> u64 {
-        scaled(self.consumer_load(group), MILLION, self.consumer_speed(group))
+        self.demand(group, Features::NONE).utilisation()
     }
 
     /// A share in records a second.
@@ -252,7 +276,7 @@ impl Sizing {
     /// By how many records a second that consumer falls behind.
     #[must_use]
     pub fn lag_growth(&self, group: &Group) -> u64 {
-        self.consumer_load(group).saturating_sub(self.consumer_speed(group))
+        self.demand(group, Features::NONE).lag_growth()
     }
 
     /// Dollars a month: for brokers, for consumers, and for replication between zones.

@@ -4,7 +4,7 @@ use super::Finding;
 use super::trial::{Fault, Trial};
 use crate::design::attack::Failure;
 use crate::design::{Commit, Knob};
-use crate::topology::{NodeId, NodeKind, Setting, System};
+use crate::topology::{Feature, NodeId, NodeKind, Setting, System};
 
 impl Trial {
     pub(super) fn explain(&self, system: &System) -> Finding {
@@ -52,15 +52,7 @@ impl Trial {
                      record."
                     .to_owned(),
             ),
-            Fault::Stall { worker, .. } => (
-                Failure::Reordered,
-                knob(NodeId::Worker(worker), Knob::Commit),
-                format!(
-                    "If a consumer in {} commits first and then stalls, its replacement starts after the records \
-                     that it still holds.",
-                    name(worker)
-                ),
-            ),
+            Fault::Stall { worker, .. } => return explain_stall(system, worker),
             Fault::BadRecord => return self.explain_bad_record(system),
             Fault::NewGroup(worker) => (
                 Failure::Reread,
@@ -80,6 +72,7 @@ impl Trial {
         let fate = match &system.topology.workers[worker] {
             it if it.skips => "drops it, and nothing keeps a copy to repair",
             it if it.group.commit == Commit::BeforeWork => "crashes, and has already committed past it",
+            it if it.sharing.is_enabled => "crashes on it until its delivery limit, and then Kafka gives up on it",
             _ => "crashes on it after every restart, and the records behind it never get through",
         };
         let node = NodeId::Worker(worker);
@@ -102,9 +95,28 @@ impl Trial {
             _ => ((node, Setting::Knob(Knob::Commit)), String::new()),
         };
         let [name, end] = [node, self.end].map(|it| system.name(it));
+        let commit = if worker.sharing.is_enabled { "acknowledgement" } else { "commit" };
         let says = format!(
-            "A consumer in {name} that crashes before its commit does the work again, so {end} gets it twice.{more}"
+            "A consumer in {name} that crashes before its {commit} does the work again, so {end} gets it twice.{more}"
         );
         system.broken(Failure::Repeated(0), (suspect.0, Some(suspect.1)), says)
     }
+}
+
+fn explain_stall(system: &System, worker: usize) -> Finding {
+    let (node, name) = (NodeId::Worker(worker), system.name(NodeId::Worker(worker)));
+    if !system.topology.is_share_group(node) {
+        let says = format!(
+            "If a consumer in {name} commits first and then stalls, its replacement starts after the records that it \
+             still holds."
+        );
+        return system.broken(Failure::Reordered, (node, Some(Setting::Knob(Knob::Commit))), says);
+    }
+    let is_shared_now = system.reading(worker).is_some_and(|(hop, group)| hop.spread(group).assigned > 1);
+    let other = if is_shared_now { "another" } else { "one that has just joined the group" };
+    let says = format!(
+        "A share group locks records, not partitions or keys. While a consumer in {name} is slow with one record, \
+         {other} can finish the next."
+    );
+    system.broken(Failure::Reordered, (node, Some(Setting::Feature(Feature::GroupType))), says)
 }

@@ -69,8 +69,7 @@ impl Attack {
             None => return Some(self.conclusion()),
             Some(Task::Known(finding)) => self.findings.push((**finding).clone()),
             Some(Task::Hop(task)) => {
-                let found =
-                    cache.find(self.search.get_or_insert_with(|| hop::Attack::new(&task.sizing, &task.check)))?;
+                let found = cache.find(self.search.get_or_insert_with(|| task.attack(system)))?;
                 self.findings.push(task.finding(system, found));
             }
             Some(Task::Transactions) => {
@@ -125,6 +124,9 @@ impl Attack {
         let crashes = "The lab crashed each program on the way, and lost a reply.";
         let bad =
             if self.system.context.has_bad_records() { " A bad record was kept, and held nothing up." } else { "" };
+        let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
+        let limit = if is_shared { " A share group gives up on a record that reaches its delivery limit." } else { "" };
+        let bad = [bad, limit].concat();
         let held = match &self.check {
             Check::Ordered { by } => format!(
                 "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \

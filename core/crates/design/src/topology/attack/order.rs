@@ -73,6 +73,10 @@ impl Plan<'_> {
             Task::Trial(Box::new(TrialTask { trial: Trial { end, fault }, breaks: &[Harm::Reordered], explanation }))
         };
         let (mut tasks, mut migrations) = (Vec::new(), Vec::new());
+        for end in self.destinations() {
+            let shared = topology.input(end).filter(|it| topology.is_share_group(*it)).and_then(NodeId::worker);
+            tasks.extend(shared.map(|worker| task(end, Fault::Stall { worker, by: key }, None)));
+        }
         for (topic, hop) in system.hops() {
             let Some((end, reader)) = towards(topic) else { continue };
             let scatter = |before, after, found: Option<hop::Finding>| {

@@ -5,6 +5,7 @@ use super::finding::Counterexample;
 use super::trial::{Fault, Harm, Trial, TrialResult};
 use crate::command::Acks;
 use crate::design::attack::{self as hop, Failure, aging, capacity};
+use crate::design::sizing::Demand;
 use crate::design::units::{dollars, time};
 use crate::design::{Check, Commit, Knob, Outcome, Part, Sizing};
 use crate::topology::{NodeId, NodeKind, Setting, System};
@@ -23,8 +24,8 @@ pub(super) struct HopTask {
     topic: usize,
     /// The one group that `sizing` has.
     reader: Option<usize>,
-    pub sizing: Sizing,
-    pub check: Check,
+    sizing: Sizing,
+    check: Check,
 }
 
 #[derive(Debug)]
@@ -180,12 +181,15 @@ impl Plan<'_> {
     fn keeps_up(&self) -> Vec<Task> {
         let (system, topology) = (self.system, &self.system.topology);
         let mut workers: Vec<_> = (0..topology.workers.len()).collect();
-        workers.sort_by_key(|worker| {
-            std::cmp::Reverse(system.reading(*worker).map(|(hop, group)| hop.utilisation(group)))
-        });
+        workers.sort_by_key(|worker| std::cmp::Reverse(system.demand(*worker).map(Demand::utilisation)));
         let findings = workers.into_iter().filter_map(|worker| {
             let (node, topic) = (NodeId::Worker(worker), topology.input(NodeId::Worker(worker))?.topic()?);
-            let mut found = capacity::keeps_up(&self.narrowed(topic, Some(worker))?).in_box(&topology.role(node));
+            let sizing = self.narrowed(topic, Some(worker))?;
+            let found = match topology.is_share_group(node) {
+                true => capacity::share_group_keeps_up(&sizing, &topology.features(topic)),
+                false => capacity::keeps_up(&sizing),
+            };
+            let mut found = found.in_box(&topology.role(node));
             found.verdict.steps.clear();
             let finding =
                 Finding { run: Some(Counterexample::Overload(worker)), ..system.found_in(topic, Some(worker), found) };
@@ -203,7 +207,7 @@ impl Plan<'_> {
         if gauge.total() == own_ms(system.hop(first)?) {
             return self.hop(first, None, check);
         }
-        let parts = gauge.parts.map(|(name, ms)| format!("{name} {}", time(ms))).join(", ");
+        let parts = gauge.parts.iter().map(|(name, ms)| format!("{name} {}", time(*ms))).collect::<Vec<_>>().join(", ");
         let says = format!("The writes along the slowest route take {} in all: {parts}.", time(gauge.total()));
         if gauge.total() <= ms.into() {
             return Some(Finding::new(capacity::calculated(&says)).into());
@@ -225,6 +229,10 @@ impl Plan<'_> {
 }
 
 impl HopTask {
+    pub(super) fn attack(&self, system: &System) -> hop::Attack {
+        hop::Attack::with_features(&self.sizing, &system.topology.features(self.topic), &self.check)
+    }
+
     pub(super) fn finding(&self, system: &System, found: hop::Finding) -> Finding {
         let (topology, topic, figure) = (&system.topology, NodeId::Topic(self.topic), found.figure());
         let mut finding = system.found_in(self.topic, self.reader, found.in_box(&topology.role(topic)));

@@ -11,7 +11,7 @@ use crate::design::{Brief, Check, Knob, SearchCache};
 use crate::ids::{BrokerId, MessageKind, Offset, PartitionId, TopicName};
 use crate::random::{Purpose, draw};
 use crate::topology::miniature::{Miniature, Options, Record};
-use crate::topology::{Context, Edit, Mark, NodeId, NodeKind, Setting, System, Topology};
+use crate::topology::{Context, Edit, Feature, Mark, NodeId, NodeKind, Setting, System, Topology};
 use crate::world::Process;
 
 const END: NodeId = NodeId::Destination(0);
@@ -88,6 +88,12 @@ fn design(rng: &mut Rng) -> System {
     let mut topology = Topology::empty(&context).with(&text, &context).expect("a design");
     let write = rng.expand("{insert|upsert|upsert|upsert|with-offset|with-offset}");
     topology.apply(&Edit::Set(END, Setting::Write, write), &context).expect("an offered value");
+    let features =
+        [(topology.input(END), Feature::GroupType, "share"), (Some(NodeId::Topic(0)), Feature::RemoteStorage, "true")];
+    for (node, feature, value) in features.into_iter().filter(|_| rng.below(4) == 0) {
+        let edit = Edit::Set(node.expect("a box"), Setting::Feature(feature), value.to_owned());
+        topology.apply(&edit, &context).expect("an offered value");
+    }
     System::new(topology, context)
 }
 

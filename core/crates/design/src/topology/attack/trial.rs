@@ -5,6 +5,7 @@ use crate::application::Phase;
 use crate::command::{Command, Link};
 use crate::design::{Cluster, Group, Producer, Topic};
 use crate::ids::{BrokerId, MessageKind};
+use crate::topology::feature::Tiering;
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
 use crate::topology::{Chip, Context, Mark, NodeId, System, Topology};
 
@@ -68,18 +69,19 @@ pub(super) struct TrialResult {
 
 /// Most settings make no difference to a trial, and several promises use the same ones.
 #[derive(Debug, Default)]
-pub(crate) struct TrialCache(Vec<((Trial, Topology, Context), Option<TrialResult>)>);
+pub(crate) struct TrialCache(Vec<((Trial, Topology, Context), TrialResult)>);
 
 impl TrialCache {
     /// `None` if the engine can't play it.
     pub(super) fn play(&mut self, system: &System, trial: &Trial) -> Option<TrialResult> {
         let key = (trial.clone(), trial.topology(system), system.context.clone());
         if let Some((_, result)) = self.0.iter().find(|(known, _)| *known == key) {
-            return result.clone();
+            return Some(result.clone());
         }
         let result = trial.play(system).map(|run| TrialResult { harms: harms(&run, trial.end), events: run.events });
         self.0.drain(..self.0.len().saturating_sub(CACHED_MAX));
-        self.0.push((key, result.clone()));
+        // A run may only have failed because its features could not be downloaded.
+        self.0.extend(result.clone().map(|result| (key, result)));
         result
     }
 }
@@ -114,6 +116,8 @@ impl Trial {
         small.producer = Producer { linger_ms, compression, ..small.producer };
         small.cluster = Cluster { brokers: Cluster::spread(1, 1), ..Cluster::default() };
         small.topics.iter_mut().for_each(|it| *it = Topic { name: it.name.clone(), ..Topic::default() });
+        small.tiering.fill(Tiering::default());
+        small.follower_reads = false;
         for worker in &mut small.workers {
             worker.group = Group { commit: worker.group.commit, is_static: true, ..Group::named(&worker.group.name) };
             worker.producer = Producer { linger_ms, compression, ..worker.producer.clone() };
@@ -222,16 +226,22 @@ fn crash_worker(run: &mut Miniature, node: NodeId, phase: Phase) -> Option<()> {
 
 fn stall(run: &mut Miniature, worker: usize) -> Option<()> {
     let consumer = run.consumer(NodeId::Worker(worker))?;
-    let member = run.world.consumers.get(&consumer)?.settings.member?;
+    let member = *run.memberships.get(&worker)?;
+    let is_shared = run.topology.is_share_group(NodeId::Worker(worker));
     run.send(&Record::default());
     run.step_until(|run| {
         run.world.consumers.get(&consumer).and_then(|it| it.handler()).is_some_and(|it| it.phase == Phase::Processing)
     });
     run.execute(Command::Freeze { at: consumer.into() });
-    run.wait(member.session_ms);
+    if !is_shared {
+        run.wait(member.session_ms);
+    }
     run.start_consumer(worker, Some(member), None);
     run.wait(2 * Miniature::JOIN_MS);
-    run.mark("Its session expires, and another consumer takes over.");
+    run.mark(match is_shared {
+        true => "Another consumer has the same partition. Only #2 is locked, so it doesn't have to wait.",
+        false => "Its session expires, and another consumer takes over.",
+    });
     run.send(&Record::default());
     run.wait(QUIET_MS);
     run.execute(Command::Thaw { at: consumer.into() });

@@ -1,5 +1,6 @@
 //! Every box's configuration, as files that a real Kafka takes.
 
+use super::features::share_consumer;
 use crate::application::WriteMode;
 use crate::design::configuration::{
     JAVA_PRODUCERS, cluster_files, consumer, create_topic, java_producer, librdkafka_producer, sending,
@@ -14,12 +15,17 @@ impl System {
     /// The commands that create the topics, then the files for the brokers and for each connected client.
     #[must_use]
     pub fn configuration(&self) -> Vec<ConfigFile> {
-        let topics = self.sizings.iter().map(|hop| match self.sizings.len() {
-            1 => create_topic(&hop.design),
-            _ => ConfigFile { name: format!("create-topic-{}.sh", hop.design.topic.name), ..create_topic(&hop.design) },
+        let topics = self.hops().map(|(topic, hop)| {
+            let file = create_topic(&hop.design, &self.tiering_settings(NodeId::Topic(topic)));
+            match self.sizings.len() {
+                1 => file,
+                _ => ConfigFile { name: format!("create-topic-{}.sh", hop.design.topic.name), ..file },
+            }
         });
-        let workers = (0..self.topology.workers.len()).flat_map(|it| [self.consumer_file(it), self.producer_file(it)]);
-        let cluster = cluster_files(&self.topology.project(NodeId::Cluster));
+        let workers = (0..self.topology.workers.len())
+            .flat_map(|it| [self.share_group_script(it), self.consumer_file(it), self.producer_file(it)]);
+        let mut cluster = cluster_files(&self.topology.project(NodeId::Cluster));
+        cluster.iter_mut().filter(|file| file.name.starts_with("broker")).for_each(|file| self.enable_features(file));
         topics.chain(cluster).chain(self.source_files()).chain(workers.flatten()).collect()
     }
 
@@ -41,8 +47,13 @@ impl System {
     fn consumer_file(&self, index: usize) -> Option<ConfigFile> {
         let (topology, node, (hop, group)) = (&self.topology, NodeId::Worker(index), self.reading(index)?);
         let (worker, part) = (&topology.workers[index], Part::Group(hop.design.group_named(&group.name)?));
-        let mut file = consumer(&hop.design, part, group, hop.workload.reader(&group.name).sink);
-        if worker.reads_committed && !worker.is_transactional() {
+        let (sink, is_shared) = (hop.workload.reader(&group.name).sink, worker.sharing.is_enabled);
+        let mut file = if is_shared { share_consumer(group, sink) } else { consumer(&hop.design, part, group, sink) };
+        if topology.reads_from_followers(node) {
+            let why = "Example only. Each consumer needs the broker.rack of the zone that it runs in.";
+            file.explained("client.rack", &topology.cluster.brokers[0].zone, why);
+        }
+        if worker.reads_committed && !is_shared && !worker.is_transactional() {
             file.set(Scope::Consumer, Setting::Isolation.name(), "read_committed", Setting::Isolation.says());
         }
         if self.sizings.len() > 1 {

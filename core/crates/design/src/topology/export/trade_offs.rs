@@ -2,6 +2,7 @@
 
 use crate::application::WriteMode;
 use crate::design::decision::answered_trade_offs;
+use crate::design::units::time;
 use crate::design::{Knob, Promise, TradeOff, Verdict};
 use crate::topology::{NodeId, NodeKind, System};
 
@@ -9,13 +10,47 @@ impl System {
     /// The three choices that hurt most, each with a model answer.
     #[must_use]
     pub fn trade_offs(&self, verdicts: &[(Promise, Verdict)]) -> Vec<(TradeOff, String)> {
-        let hops = self.hops().filter(|(topic, _)| !self.topology.holds_dead_letters(NodeId::Topic(*topic)));
-        let structural = self.boxes().filter_map(|node| self.structural_trade_off(node));
+        let hops = || self.hops().filter(|(topic, _)| !self.topology.holds_dead_letters(NodeId::Topic(*topic)));
+        let structural =
+            self.boxes().filter_map(|node| self.structural_trade_off(node).or_else(|| self.feature_trade_off(node)));
         answered_trade_offs(
-            &hops.map(|(_, hop)| hop.clone()).collect::<Vec<_>>(),
+            self.load(),
+            |sizing| hops().any(|(_, hop)| hop == sizing),
             verdicts,
             structural.map(|(knob, question, answer)| (answer.to_owned(), (99, knob, question))).collect(),
         )
+    }
+
+    fn feature_trade_off(&self, node: NodeId) -> Option<(Knob, String, &'static str)> {
+        let name = self.name(node);
+        Some(match node {
+            NodeId::Worker(_) if self.topology.is_share_group(node) => (
+                Knob::Consumers,
+                format!(
+                    "The {name} share group can finish two records with the same key in either order. Why is that safe?"
+                ),
+                "It is only safe if no record depends on an earlier one, and a repeat does no harm. Also watch for \
+                 records that reach the delivery limit, because Kafka stops delivering them.",
+            ),
+            NodeId::Topic(_) if self.topology.local_retention_ms(node).is_some() && self.topology.is_reached(node) => (
+                Knob::Retention,
+                format!(
+                    "If the remote store goes down, old records in {name} can't be read, and a disk fills in {}. Who \
+                     notices first?",
+                    time(self.load().store_outage_ms())
+                ),
+                "An alert on the bytes that are waiting to be copied should. Producers and consumers that keep up \
+                 notice nothing until a disk is full, so leave room for the longest outage that you expect.",
+            ),
+            NodeId::Cluster if self.topology.follower_reads => (
+                Knob::Zones,
+                "A consumer that reads from a follower is only as current as that follower. How stale may it get?"
+                    .to_owned(),
+                "Normally it is milliseconds behind. But a slow follower holds up its consumers until they go back to \
+                 the leader, which can take minutes. Leave client.rack unset for a reader that can't wait.",
+            ),
+            _ => return None,
+        })
     }
 
     /// The knob only chooses the scene that the question belongs to.

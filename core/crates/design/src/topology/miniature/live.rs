@@ -33,13 +33,13 @@ impl System {
     /// Each worker's time per record, if it gets one every `interval_ms(worker)`.
     pub(in crate::topology) fn pace(&self, interval_ms: impl Fn(usize) -> u64) -> Options {
         let work_ms = (0..self.topology.workers.len()).filter_map(|worker| {
-            let (hop, group) = self.reading(worker)?;
+            let demand = self.demand(worker)?;
             // Commits and retries take time too.
             let retries = self.topology.meets_bad_records(NodeId::Worker(worker), &self.context);
             let most = if retries { MILLION * 7 / 10 } else { MILLION * 9 / 10 };
-            let busy = match hop.lag_growth(group) {
-                0 => hop.utilisation(group).min(most),
-                _ => hop.utilisation(group).clamp(OVERLOAD_MIN, 4 * MILLION),
+            let busy = match demand.lag_growth() {
+                0 => demand.utilisation().min(most),
+                _ => demand.utilisation().clamp(OVERLOAD_MIN, 4 * MILLION),
             };
             Some((worker, u32::try_from(scaled(interval_ms(worker), busy, MILLION)).ok()?))
         });
@@ -64,7 +64,7 @@ impl System {
         topology.workers.iter_mut().for_each(|it| it.group.max_poll_records = it.group.max_poll_records.min(10));
         // Few keys spread unevenly, so only a group that is meant to fall behind counts on all its consumers.
         let sharing = |worker| {
-            let lagging = self.reading(worker).filter(|(hop, group)| hop.lag_growth(group) > 0);
+            let lagging = self.demand(worker).filter(|demand| demand.lag_growth() > 0);
             lagging.map_or(1, |_| topology.workers[worker].group.consumers)
         };
         let pace = self.pace(|worker| u64::from(sharing(worker)) * u64::from(1_000 / PER_SECOND));

@@ -1,6 +1,7 @@
 //! Runs a scaled-down topology in the engine, from typed commands.
 
 mod cast;
+mod features;
 mod flow;
 mod live;
 mod setup;
@@ -15,7 +16,7 @@ pub(super) use trace::{Beat, Subject, Trace};
 use std::collections::BTreeMap;
 
 use super::{Context, NodeId, Topology};
-use crate::command::Command;
+use crate::command::{Command, Membership};
 use crate::design::{Cluster, Topic};
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
@@ -40,6 +41,8 @@ pub(super) struct Miniature {
     pub events: usize,
     /// The engine refused a command, so the run proves nothing.
     pub is_refused: bool,
+    /// The latest group of each worker.
+    pub memberships: BTreeMap<usize, Membership>,
     options: Options,
     statements: Vec<Statement>,
 }

@@ -1,5 +1,6 @@
 //! The commands that build a topology's cluster, topics and clients.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{BAD, Cast, Miniature, Options, Trace};
@@ -10,9 +11,7 @@ use crate::command::{
 };
 use crate::design::{Commit, Topic};
 use crate::ids::names::NAMED;
-use crate::ids::{
-    ConsumerIndex, GroupIndex, NameId, NameKind, PartitionId, ProducerIndex, Rack, TopicName, TransactionalId,
-};
+use crate::ids::{ConsumerIndex, GroupIndex, NameId, NameKind, PartitionId, ProducerIndex, TopicName, TransactionalId};
 use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 use crate::topology::{Context, NodeId, NodeKind, Topology};
 use crate::world::World;
@@ -45,6 +44,7 @@ impl Miniature {
             beats: Vec::new(),
             events: 0,
             is_refused: false,
+            memberships: BTreeMap::new(),
             options,
             statements: Vec::new(),
         };
@@ -90,6 +90,7 @@ impl Miniature {
             script_version: VERSION_WITHOUT_DEFAULT_TOPIC,
             ..ClusterSettings::of_brokers(cluster.brokers.len().try_into().unwrap_or(MAX_BROKERS))
         };
+        self.enable_features(&mut settings);
         settings.topic.min_in_sync = replicas.div_ceil(2);
         settings.broker.topic_defaults = true;
         settings.broker.default_replication_factor = Some(replicas);
@@ -98,8 +99,7 @@ impl Miniature {
         settings.broker.transaction_min_isr = replicas.div_ceil(2);
         let racks = settings.racks.iter_mut().chain(&mut settings.more_racks);
         for (rack, broker) in racks.zip(&cluster.brokers).filter(|_| cluster.rack_aware) {
-            let number = cluster.zones().iter().take_while(|zone| **zone != broker.zone).count() + 1;
-            *rack = Rack::read(&broker.zone).or_else(|| Rack::read(&format!("zone-{number}")));
+            *rack = self.rack(&broker.zone);
         }
         self.execute(Command::Cluster(settings));
         self.execute(Command::Network { latency_ms: 1, jitter_ms: 0 });
@@ -122,7 +122,8 @@ impl Miniature {
             max_message_bytes: None,
         };
         let (partitions, replication_factor) = (design.partitions, Some(design.replication_factor));
-        self.execute(Command::Topic { topic, partitions, replication_factor, settings });
+        let statement = self.with_tiering(Command::Topic { topic, partitions, replication_factor, settings }, node);
+        self.execute(statement);
     }
 
     fn declare(&mut self, kind: NameKind, name: &str) -> u8 {
@@ -184,10 +185,15 @@ impl Miniature {
         self.trace.cast.consumers.insert(id, node);
         let settings = ConsumerSettings { auto_offset_reset: OffsetReset::Earliest, ..settings };
         let command = Box::new(Command::Consumer { id, settings });
-        self.execute(match partition {
+        let command = match partition {
             Some(index) => Command::On { partition: PartitionId { topic, index }, command },
             None => Command::OnTopic { topic, command },
-        });
+        };
+        let statement = match settings.member.filter(|_| self.topology.is_share_group(node)) {
+            Some(member) => self.share_consumer(id, member.group, topic, settings),
+            None => self.with_rack(command, number),
+        };
+        self.execute(statement);
         Some(id)
     }
 
@@ -196,6 +202,10 @@ impl Miniature {
         let design = self.topology.workers[worker].group.clone();
         let member =
             Membership { group: GroupIndex(self.declare(NameKind::Group, &design.name)), ..design.membership() };
+        self.memberships.insert(worker, member);
+        if self.topology.is_share_group(NodeId::Worker(worker)) {
+            self.configure_share_group(worker, member.group);
+        }
         (0..design.consumers).for_each(|_| self.start_consumer(worker, Some(member), None));
     }
 

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cast::playing;
 use super::{BAD, Cast, Chip, Mark};
 use crate::application::{DatabaseEvent, Exception, HandlerEvent, RowWrite};
 use crate::command::Command;
 use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::features::{FeatureEvent, ShareCause, ShareEvent, TierEvent};
 use crate::groups::member::MemberTurn;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
 use crate::topology::NodeId;
@@ -73,6 +75,11 @@ impl Trace {
 
     pub(in crate::topology) fn push(&mut self, event: &Event) -> Option<Beat> {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
+        match event.kind.feature() {
+            Some(FeatureEvent::Share(_, event)) => return self.sharing(partition, event),
+            Some(FeatureEvent::Tier(event)) => return self.tiering(partition, event),
+            _ => {}
+        }
         let beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
         beat.or_else(|| {
             Subject::Faults.says(self.fault(&event.kind).or_else(|| self.in_cluster(partition, &event.kind))?)
@@ -191,6 +198,47 @@ impl Trace {
             }
             _ => None,
         }
+    }
+
+    fn sharing(&mut self, partition: PartitionId, event: &ShareEvent) -> Option<Beat> {
+        match event {
+            ShareEvent::Polled { consumer, records } => {
+                let (node, chips) =
+                    (*self.cast.consumers.get(consumer)?, self.chips_of(records.iter().map(|it| it.record)));
+                let (last, position) =
+                    (records.last()?, self.positions.entry((node, partition)).or_insert(Offset::ZERO));
+                *position = Offset(last.offset.0 + 1).max(*position);
+                let number = playing(&self.cast.consumers, node).position(|it| it == *consumer)? + 1;
+                let again = if last.delivery_count > 1 {
+                    format!(" (delivery {})", last.delivery_count)
+                } else {
+                    String::new()
+                };
+                let caption = format!("Consumer {number} in {} locks {}{again}.", self.cast.name(node), listed(&chips));
+                moving(self.cast.topology.input(node)?, node, chips, caption)
+            }
+            ShareEvent::RecordsChanged { cause, records, .. } => {
+                let records = listed(&self.chips_of(records.iter().filter_map(|it| it.record)));
+                match cause {
+                    ShareCause::Acknowledged(_) => {
+                        Subject::Commits.says(format!("The consumer acknowledges {records}."))
+                    }
+                    ShareCause::LockExpired(_) => Subject::Faults.says(format!("The lock on {records} expires.")),
+                    ShareCause::SessionClosed(_) => Subject::Faults.says(format!("The broker unlocks {records}.")),
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
+    }
+
+    fn tiering(&self, partition: PartitionId, event: &TierEvent) -> Option<Beat> {
+        let what = match event {
+            TierEvent::Copied { .. } => "copies a closed segment to the remote store",
+            TierEvent::LocalDeleted { .. } => "now has its oldest records only in the remote store",
+            _ => return None,
+        };
+        Subject::Faults.says(format!("Topic {} {what}.", self.cast.name(*self.cast.topics.get(&partition.topic)?)))
     }
 
     fn handling(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {

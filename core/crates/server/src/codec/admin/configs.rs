@@ -1,7 +1,7 @@
 //! Reading and changing settings.
 
 use crate::codec::fields::{code, reason, string, text};
-use crate::codec::lists::{Rejected, distinct_by, map, per_item};
+use crate::codec::lists::{Rejected, distinct, distinct_by, map, per_item};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_model::settings::value::Kind;
 use kafka_lab_sim::client::Errors;
@@ -9,15 +9,18 @@ use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 use std::iter::zip;
 
+const TOPIC: i8 = 2;
+const BROKER: i8 = 4;
+const GROUP: i8 = 32;
+
 fn resource(resource_type: i8, name: &str) -> api::AdminResult<api::ConfigResource> {
-    const TOPIC: i8 = 2;
-    const BROKER: i8 = 4;
     match (resource_type, name.parse()) {
         (TOPIC, _) => Ok(api::ConfigResource::Topic(name.to_owned())),
+        (GROUP, _) => Ok(api::ConfigResource::Group(name.to_owned())),
         (BROKER, _) if name.is_empty() => Ok(api::ConfigResource::BrokerDefaults),
         (BROKER, Ok(node)) => Ok(api::ConfigResource::Broker(node)),
         (BROKER, Err(_)) => Err(Errors::InvalidRequest.because(format!("'{name}' isn't a broker's id."))),
-        _ => Err(Errors::InvalidRequest.because("The lab only has settings for topics and brokers.")),
+        _ => Err(Errors::InvalidRequest.because("The lab only has settings for topics, groups and brokers.")),
     }
 }
 
@@ -28,6 +31,7 @@ pub(super) fn source_id(source: api::ConfigSource) -> i8 {
         api::ConfigSource::DynamicDefaultBroker => 3,
         api::ConfigSource::StaticBroker => 4,
         api::ConfigSource::Default => 5,
+        api::ConfigSource::DynamicGroup => 8,
     }
 }
 
@@ -42,6 +46,27 @@ fn type_id(kind: Kind) -> i8 {
         Kind::List(_) | Kind::FilledList(_) | Kind::Endpoints => 7,
         Kind::Class => 8,
     }
+}
+
+pub(in crate::codec) fn list(
+    request: wire::ListConfigResourcesRequest,
+    _: i16,
+) -> Converted<wire::ListConfigResourcesResponse> {
+    use wire::list_config_resources_response::ConfigResource;
+    let types = distinct(request.resource_types);
+    admin_call(api::ListConfigResourcesRequest, move |result, _| {
+        let resources = result.iter().flatten().filter_map(|resource| {
+            let (resource_type, resource_name) = match resource {
+                api::ConfigResource::Topic(name) => (TOPIC, text(name)),
+                api::ConfigResource::Broker(node) => (BROKER, text(&node.to_string())),
+                api::ConfigResource::Group(name) => (GROUP, text(name)),
+                _ => return None,
+            };
+            let is_wanted = types.is_empty() || types.contains(&resource_type);
+            is_wanted.then(|| message!(ConfigResource { resource_type, resource_name }))
+        });
+        message!(wire::ListConfigResourcesResponse { error_code: code(&result), config_resources: resources.collect() })
+    })
 }
 
 pub(in crate::codec) fn describe(

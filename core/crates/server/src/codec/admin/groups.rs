@@ -1,13 +1,12 @@
 //! Listing, describing and deleting groups.
 
 use crate::codec::fields::{code, named, reason, string, text};
-use crate::codec::lists::{distinct, flatten_indexes, map, nest, nest_indexes, per_item};
+use crate::codec::lists::{distinct, flatten_indexes, map, nest, nest_with_ids, per_item};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_sim::client::Errors;
 use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 use std::iter::zip;
-use uuid::Uuid;
 
 pub(in crate::codec) fn list(request: wire::ListGroupsRequest, _: i16) -> Converted<wire::ListGroupsResponse> {
     let filter =
@@ -77,12 +76,10 @@ pub(in crate::codec) fn describe_consumer(
                 return message!(DescribedGroup { group_id, error_code, error_message: reason(&result) });
             };
             let assignment = |partitions: &[api::PartitionName]| {
-                let topics = nest_indexes(partitions).into_iter().filter_map(|it| {
-                    let topic_id =
-                        Uuid::from_bytes(group.topic_ids.iter().find(|(name, _)| name == it.name.as_str())?.1);
-                    Some(message!(TopicPartitions { topic_id, topic_name: it.name, partitions: it.partitions }))
+                let topic_partitions = map(nest_with_ids(partitions, &group.topic_ids), |it| {
+                    message!(TopicPartitions { topic_id: it.id, topic_name: it.name, partitions: it.partitions })
                 });
-                message!(Assignment { topic_partitions: topics.collect() })
+                message!(Assignment { topic_partitions })
             };
             let members = map(group.members, |it| {
                 message!(Member {

@@ -3,7 +3,7 @@
 use crate::client::config::Properties;
 use crate::failure::{Outcome, unsupported};
 use crate::process::Process;
-use crate::tools::join;
+use crate::tools::text::{join, or_else};
 use kafka_lab_model::bytes::{Bytes, Record};
 
 const FIELDS: [&str; 8] = ["timestamp", "partition", "offset", "delivery", "epoch", "headers", "key", "value"];
@@ -45,13 +45,13 @@ impl Formatter {
         bytes.map_or_else(|| self.null_literal.clone(), |bytes| String::from_utf8_lossy(bytes).into_owned())
     }
 
-    pub(super) fn format(&self, partition: i32, record: &Record) -> String {
+    pub(super) fn format(&self, partition: i32, record: &Record, delivery_count: Option<i16>) -> String {
         let fields = self.fields.iter().map(|field| match *field {
             "timestamp" => format!("CreateTime:{}", record.timestamp_ms),
             "partition" => format!("Partition:{partition}"),
             "offset" => format!("Offset:{}", record.offset),
-            // Kafka's console consumer passes neither to its formatter.
-            "delivery" => "Delivery:NOT_PRESENT".into(),
+            "delivery" => format!("Delivery:{}", or_else(delivery_count, "NOT_PRESENT")),
+            // Kafka's console consumers don't pass it to their formatter.
             "epoch" => "Epoch:NOT_PRESENT".into(),
             "headers" if record.headers.is_empty() => "NO_HEADERS".into(),
             "headers" => join(

@@ -1,22 +1,20 @@
-//! `kafka-console-consumer.sh`.
+//! `kafka-console-consumer.sh`, and the flags that the share consumer has too.
 
 mod formatter;
+mod printer;
+pub(super) mod share;
 
 use super::text::{full_match, join};
 use super::{Args, Tool};
 use crate::client::admin::{EARLIEST, LATEST};
 use crate::client::config::Properties;
 use crate::client::consumer::{Consumer, Source};
-use crate::failure::{Exception, Failure, Outcome, terse, unsupported, usage};
-use crate::host::race;
+use crate::failure::{Failure, Outcome, terse, unsupported, usage};
 use crate::process::Process;
-use crate::terminal::SessionMode;
 use formatter::Formatter;
 use kafka_lab_model::bytes::Record;
-use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::client::Errors;
 use kafka_lab_sim::client::admin::PartitionName;
-use std::cell::Cell;
+use printer::Printer;
 use std::collections::BTreeSet;
 
 pub(super) const TOOL: Tool = Tool {
@@ -35,7 +33,7 @@ pub(super) const TOOL: Tool = Tool {
         isolation-level LEVEL: With read_committed, hides open and aborted transactions.
         formatter-property NAME=VALUE: What to print, as in print.key=true or print.offset=true.
         formatter-config FILE: Formatter properties.
-        command-property NAME=VALUE: A consumer property, such as group.protocol=consumer.
+        command-property NAME=VALUE: A consumer property, such as group.protocol=consumer or client.rack=a.
         formatter CLASS: Only DefaultMessageFormatter.
         key-deserializer CLASS: Only StringDeserializer.
         value-deserializer CLASS: Only StringDeserializer.
@@ -51,9 +49,6 @@ pub(super) const TOOL: Tool = Tool {
 };
 
 const LOGGER: &str = "tools.consumer.ConsoleConsumer";
-/// In a batch session: how long to read on after catching up, and how long to wait for a record at most.
-const FOLLOW_MS: i64 = 5_000;
-const IDLE_MS_MAX: i64 = 60_000;
 
 /// Whichever of a flag's two names was used.
 fn spelling(process: &Process, args: &Args, new: &'static str, old: &'static str) -> Outcome<&'static str> {
@@ -94,27 +89,33 @@ fn source(args: &Args) -> Outcome<Source> {
     Ok(Source::Partition(partition, start))
 }
 
-fn consumer_properties(process: &Process, args: &Args) -> Outcome<Properties> {
+/// They include `group.id` if it was given in any way.
+fn client_properties(process: &Process, args: &Args, old_file_flag: &'static str) -> Outcome<Properties> {
     let flag = spelling(process, args, "command-property", "consumer-property")?;
-    let mut properties =
-        args.properties(process, spelling(process, args, "command-config", "consumer.config")?, flag)?;
-    let groups: BTreeSet<_> =
-        properties.remove("group.id").into_iter().chain(args.value("group")?.map(String::from)).collect();
-    let group = match groups.first() {
-        _ if groups.len() > 1 => {
-            return usage(format!(
-                "The group ids provided in different places (directly using '--group', via '--consumer-property', or \
-                 via '--consumer.config') do not match. Detected group ids: '{}'",
-                join(groups, "', '")
-            ));
-        }
-        Some(_) if args.has("partition") => return usage("Options group and partition cannot be specified together."),
-        Some(group) => group.clone(),
-        None => {
-            properties.entry("enable.auto.commit".into()).or_insert("false".into());
-            format!("console-consumer-{}", process.host.random(100_000))
-        }
-    };
+    let file_flag = spelling(process, args, "command-config", old_file_flag)?;
+    let mut properties = args.properties(process, file_flag, flag)?;
+    let in_file = args.file_properties(process, file_flag)?.remove("group.id");
+    let given = [in_file, properties.remove("group.id"), args.value("group")?.map(String::from)];
+    let groups: BTreeSet<_> = given.into_iter().flatten().collect();
+    if groups.len() > 1 {
+        return usage(format!(
+            "The group ids provided in different places (directly using '--group', via '--consumer-property', or via \
+             '--{old_file_flag}') do not match. Detected group ids: '{}'",
+            join(groups, "', '")
+        ));
+    }
+    properties.extend(groups.into_iter().map(|group| ("group.id".into(), group)));
+    Ok(properties)
+}
+
+fn consumer_properties(process: &Process, args: &Args) -> Outcome<Properties> {
+    let mut properties = client_properties(process, args, "consumer.config")?;
+    if !properties.contains_key("group.id") {
+        properties.entry("enable.auto.commit".into()).or_insert("false".into());
+        properties.insert("group.id".into(), format!("console-consumer-{}", process.host.random(100_000)));
+    } else if args.has("partition") {
+        return usage("Options group and partition cannot be specified together.");
+    }
     if args.has("from-beginning")
         && let Some(other) = properties.insert("auto.offset.reset".into(), "earliest".into())
         && other != "earliest"
@@ -123,7 +124,6 @@ fn consumer_properties(process: &Process, args: &Args) -> Outcome<Properties> {
             "Can't simultaneously specify --from-beginning and 'auto.offset.reset={other}', please remove one option"
         ));
     }
-    properties.insert("group.id".into(), group);
     properties.extend(args.value("isolation-level")?.map(|level| ("isolation.level".into(), level.into())));
     properties.entry("client.id".into()).or_insert("console-consumer".into());
     Ok(properties)
@@ -142,10 +142,9 @@ fn formatter(process: &Process, args: &Args) -> Outcome<Formatter> {
 }
 
 async fn run(process: &Process, args: &Args) -> Outcome {
-    let (host, source, bootstrap) = (&process.host, source(args)?, args.required("bootstrap-server")?);
+    let (source, bootstrap) = (source(args)?, args.required("bootstrap-server")?);
     let (properties, formatter) = (consumer_properties(process, args)?, formatter(process, args)?);
-    let limit = args.number::<i32>("max-messages")?.filter(|limit| *limit != -1).map(i64::from);
-    let timeout_ms = args.number::<i64>("timeout-ms")?.filter(|ms| *ms >= 0);
+    let printer = Printer::new(process, args, formatter)?;
     let consumer = Consumer::new(process, &properties, bootstrap, source)?;
     if consumer.is_classic() && !args.has("partition") {
         errln!(
@@ -154,38 +153,9 @@ async fn run(process: &Process, args: &Args) -> Outcome {
              See https://kafka.apache.org/documentation/#consumer_rebalance_protocol"
         );
     }
-    process.traps_interrupt.set(true);
-    let (count, last_record) = (Cell::new(0), Cell::new(host.now()));
-    let is_done =
-        || limit.is_some_and(|limit| count.get() >= limit) || process.is_interrupted() || process.is_stdout_closed();
-    let print = |name: &PartitionName, record: &Record| {
-        process.print(&formatter.format(name.partition, record));
-        count.update(|count| count + 1);
-        last_record.set(host.now());
-        !is_done()
-    };
-    let is_idle_for = |ms| host.has_reached(Tick(last_record.get().0.saturating_add(ms)));
-    let give_up = async {
-        if timeout_ms.is_some() || process.terminal.mode == SessionMode::Live || process.job.is_background {
-            host.wait_until(|| timeout_ms.is_some_and(is_idle_for)).await;
-            return Err(Exception::with_message(Errors::RequestTimedOut, ""));
-        }
-        let caught_up = async {
-            host.wait_until(|| limit.is_none() && consumer.is_caught_up()).await;
-            host.sleep(FOLLOW_MS).await;
-        };
-        let why = host
-            .unless(|| is_idle_for(IDLE_MS_MAX), caught_up)
-            .await
-            .map_or("has had no record for a minute", |()| "has caught up");
-        process.note(&format!("The consumer {why}, so it stops here. To keep it running, end the command with &."));
-        Ok(())
-    };
-    if let Some(Err(exception)) = host.unless(is_done, race(Box::pin(consumer.run(&print)), give_up)).await {
-        process.log("ERROR", LOGGER, "Error processing message, terminating consumer process: ");
-        errln!(process, "{exception}");
-    }
+    let print = |name: &PartitionName, record: &Record| printer.print(name.partition, record, None);
+    printer.run(LOGGER, Box::pin(consumer.run(&print)), &|| consumer.is_caught_up()).await;
     consumer.close().await;
-    errln!(process, "Processed a total of {} messages", count.get());
+    printer.print_total();
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! The names and types of the settings that admin requests read and change (Kafka: `ConfigDef`).
 
 use super::ConfigResource;
+use crate::features::{GROUP_SETTINGS, TOPIC_SETTINGS};
 use crate::settings::value::{Kind, Limit, Value, Verdict, Words, judge_value};
 use crate::settings::{SETTINGS, Scope};
 
@@ -42,6 +43,39 @@ pub(crate) const TOPIC_DEFAULTS: [(&str, &str, bool); 28] = [
     ("unclean.leader.election.enable", "unclean.leader.election.enable", true),
 ];
 
+const fn at_least(min: i64) -> Kind {
+    Kind::Int(Limit::AtLeast(min))
+}
+
+/// A group's setting, its type and its default. Without one, it inherits the broker's `group.NAME`.
+pub(crate) const GROUP_CONFIGS: [(&str, Kind, Option<&str>); 17] = [
+    ("consumer.assignment.interval.ms", at_least(0), None),
+    ("consumer.heartbeat.interval.ms", at_least(1), None),
+    ("consumer.session.timeout.ms", at_least(1), None),
+    ("share.assignment.interval.ms", at_least(0), None),
+    ("share.auto.offset.reset", Kind::Text(Words::Free), Some("latest")),
+    ("share.delivery.count.limit", at_least(2), None),
+    ("share.heartbeat.interval.ms", at_least(1), None),
+    (
+        "share.isolation.level",
+        Kind::Text(Words::OneOf(&["read_committed", "read_uncommitted"])),
+        Some("read_uncommitted"),
+    ),
+    ("share.partition.max.record.locks", at_least(100), None),
+    ("share.record.lock.duration.ms", at_least(1000), None),
+    ("share.renew.acknowledge.enable", Kind::Boolean, Some("true")),
+    ("share.session.timeout.ms", at_least(1), None),
+    ("streams.assignment.interval.ms", at_least(0), None),
+    ("streams.heartbeat.interval.ms", at_least(1), None),
+    ("streams.initial.rebalance.delay.ms", at_least(0), None),
+    ("streams.num.standby.replicas", at_least(0), None),
+    ("streams.session.timeout.ms", at_least(1), None),
+];
+
+pub fn group_config_names() -> impl Iterator<Item = &'static str> {
+    GROUP_CONFIGS.iter().map(|(name, ..)| *name)
+}
+
 /// How the names of the other dynamic broker settings start (`DynamicBrokerConfig`).
 const OTHER_DYNAMIC: [&str; 16] = [
     "background.threads",
@@ -76,6 +110,8 @@ impl ConfigResource {
     pub fn simulates(&self, name: &str) -> bool {
         let mut simulated = TOPIC_DEFAULTS.iter().filter(|(.., is_simulated)| *is_simulated);
         match self {
+            Self::Group(_) => GROUP_SETTINGS.iter().any(|it| it.0 == name),
+            Self::Topic(_) if TOPIC_SETTINGS.iter().any(|it| it.0 == name) => true,
             Self::Topic(_) => [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) || simulated.any(|it| it.0 == name),
             Self::Broker(_) => [LEADER_RATE, FOLLOWER_RATE, "message.max.bytes"].contains(&name),
             Self::BrokerDefaults => [LEADER_RATE, FOLLOWER_RATE].contains(&name) || simulated.any(|it| it.1 == name),
@@ -97,20 +133,28 @@ pub(crate) fn config_defaults(scope: Scope) -> impl Iterator<Item = (&'static st
 /// A value as Kafka prints it, or the message of its `ConfigException`. `None` if there is no such setting.
 #[must_use]
 pub fn parse_config(scope: Scope, name: &str, text: &str) -> Option<Result<String, String>> {
-    let invalid = |value: &str, why: &str| Err(format!("Invalid value {value} for configuration {name}: {why}"));
     let kind = match scope {
         Scope::Broker if RATES.contains(&name) => Kind::Long(Limit::AtLeast(0)),
         Scope::Topic if [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) => {
             let is_replica = |item: &str| item.trim().split(':').map(|it| it.parse::<u32>().is_ok()).eq([true; 2]);
             if !["", "*"].contains(&text.trim()) && !text.split(',').all(is_replica) {
-                return Some(invalid(text, "Expected * or a list of partition:broker"));
+                return Some(invalid_value(name, text, "Expected * or a list of partition:broker"));
             }
             Kind::List(&[])
         }
         _ => SETTINGS.iter().find(|it| it.scope == scope && it.name == name)?.kind,
     };
+    Some(parse_value(kind, name, text))
+}
+
+fn invalid_value(name: &str, value: &str, why: &str) -> Result<String, String> {
+    Err(format!("Invalid value {value} for configuration {name}: {why}"))
+}
+
+pub(crate) fn parse_value(kind: Kind, name: &str, text: &str) -> Result<String, String> {
+    let invalid = |value: &str, why: &str| invalid_value(name, value, why);
     let one_of = |words: &[&str]| format!("String must be one of: {}", words.join(", "));
-    Some(match (judge_value(kind, text), kind) {
+    match (judge_value(kind, text), kind) {
         (Verdict::Accepted(Value::List(items)), _) => Ok(items.join(",")),
         (Verdict::Accepted(_), Kind::Class) => Ok(text.trim().to_owned()),
         (Verdict::Accepted(value), _) => Ok(value.to_string()),
@@ -121,7 +165,7 @@ pub fn parse_config(scope: Scope, name: &str, text: &str) -> Option<Result<Strin
             invalid(&format!("{ratio:?}"), why)
         }
         (Verdict::WrongType, _) => {
-            invalid(text, &format!("Not a number of type {}", kind.to_string().split(',').next()?))
+            invalid(text, &format!("Not a number of type {}", kind.to_string().split(',').next().unwrap_or_default()))
         }
         (_, Kind::Short(limit) | Kind::Int(limit) | Kind::Long(limit)) => invalid(text, &out_of_range(limit, text)),
         (_, Kind::Text(Words::OneOf(words) | Words::OneOfAnyCase(words))) => invalid(text, &one_of(words)),
@@ -130,7 +174,7 @@ pub fn parse_config(scope: Scope, name: &str, text: &str) -> Option<Result<Strin
             invalid(text.split(',').map(str::trim).find(|item| !words.contains(item)).unwrap_or(text), &one_of(words))
         }
         _ => invalid(text, "Values must not be empty"),
-    })
+    }
 }
 
 fn out_of_range(limit: Limit, text: &str) -> String {

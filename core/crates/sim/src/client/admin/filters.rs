@@ -7,7 +7,13 @@ use crate::ids::{ProducerId, Tick};
 impl GroupListing {
     #[must_use]
     pub fn group_type(&self) -> &'static str {
-        if self.is_classic { "classic" } else { "consumer" }
+        if self.is_classic {
+            "classic"
+        } else if self.protocol_type == "share" {
+            "share"
+        } else {
+            "consumer"
+        }
     }
 }
 

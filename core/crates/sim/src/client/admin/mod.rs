@@ -4,13 +4,17 @@ mod config_def;
 mod filters;
 mod request;
 mod response;
+mod share;
 mod state;
 
-pub use config_def::{FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, is_dynamic, parse_config};
-pub(crate) use config_def::{TOPIC_DEFAULTS, config_defaults};
+pub use config_def::{
+    FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, group_config_names, is_dynamic, parse_config,
+};
+pub(crate) use config_def::{GROUP_CONFIGS, TOPIC_DEFAULTS, config_defaults, parse_value};
 pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;
+pub use share::*;
 pub(crate) use state::{Awaited, ConfigMap, DynamicConfigs};
 pub use state::{ConfigUpdate, DelayedRequest};
 
@@ -128,12 +132,20 @@ admin_apis! {
     DescribeTransactions(DescribeTransactionsRequest) -> Vec<AdminResult<TransactionDescription>>;
     ElectLeaders(ElectLeadersRequest) -> Vec<(PartitionName, AdminResult<()>)>;
     IncrementalAlterConfigs(IncrementalAlterConfigsRequest) -> Vec<AdminResult<()>>;
+    ListConfigResources(ListConfigResourcesRequest) -> Vec<ConfigResource>;
     ListGroups(ListGroupsRequest) -> Vec<GroupListing>;
     ListPartitionReassignments(ListPartitionReassignmentsRequest) -> Vec<(PartitionName, Reassignment)>;
     ListTransactions(ListTransactionsRequest) -> Vec<TransactionDescription>;
     OffsetDelete(OffsetDeleteRequest) -> Vec<AdminResult<()>>;
     UpdateFeatures(UpdateFeaturesRequest) -> ();
     WriteTxnMarkers(WriteTxnMarkersRequest) -> ();
+    ShareGroupHeartbeat(ShareGroupHeartbeatRequest) -> super::MemberUpdate;
+    ShareGroupDescribe(ShareGroupDescribeRequest) -> Vec<AdminResult<GroupDescription>>;
+    ShareFetch(ShareFetchRequest) -> ShareResponse;
+    ShareAcknowledge(ShareAcknowledgeRequest) -> ShareResponse;
+    DescribeShareGroupOffsets(DescribeShareGroupOffsetsRequest) -> Vec<AdminResult<Vec<ShareOffset>>>;
+    AlterShareGroupOffsets(AlterShareGroupOffsetsRequest) -> Vec<AdminResult<super::Uuid>>;
+    DeleteShareGroupOffsets(DeleteShareGroupOffsetsRequest) -> Vec<AdminResult<super::Uuid>>;
 }
 
 impl AdminResponse {
@@ -149,7 +161,14 @@ impl AdminResponse {
             | Self::DeleteTopics(results)
             | Self::IncrementalAlterConfigs(results)
             | Self::OffsetDelete(results) => first(results),
-            Self::ConsumerGroupDescribe(results) | Self::DescribeGroups(results) => first(results),
+            Self::ConsumerGroupDescribe(results)
+            | Self::DescribeGroups(results)
+            | Self::ShareGroupDescribe(results) => first(results),
+            Self::AlterShareGroupOffsets(results) | Self::DeleteShareGroupOffsets(results) => first(results),
+            Self::DescribeShareGroupOffsets(results) => first(results),
+            Self::ShareFetch(it) | Self::ShareAcknowledge(it) => {
+                first(it.partitions.iter().flat_map(|it| [&it.acknowledge_result, &it.fetch_result]))
+            }
             Self::CreateTopics(results) => first(results),
             Self::DeleteRecords(results) => first(results),
             Self::DescribeConfigs(results) => first(results),

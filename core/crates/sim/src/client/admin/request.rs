@@ -62,7 +62,12 @@ pub enum ConfigResource {
     Topic(String),
     Broker(NodeId),
     BrokerDefaults,
+    Group(String),
 }
+
+/// Lists the topics, the live brokers and the groups that have settings.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ListConfigResourcesRequest;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DescribeConfigsRequest {

@@ -18,6 +18,7 @@ pub struct CreatedTopic {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigSource {
     DynamicTopic,
+    DynamicGroup,
     DynamicBroker,
     DynamicDefaultBroker,
     StaticBroker,

@@ -26,7 +26,11 @@ pub(crate) const PROCESS: OptionSet = untitled(&[
         Value(|| HandlerSettings::default().retry_backoff_ms.to_string()),
         "The pause before each retry, during which the consumer doesn't poll.",
     ),
-    option("on.error", Value(|| "crash".into()), "What to do after a record's last attempt."),
+    option(
+        "on.error",
+        Value(|| "crash".into()),
+        "What to do after a record's last attempt. `release` is for share consumers.",
+    ),
     option("dead.letter.topic", Described("none"), "Sends the record here after its last attempt instead."),
     option("output.topic", Described("none"), "Sends each record on to this topic, with the same value."),
 ]);

@@ -77,7 +77,8 @@ fn rekey(rest: &mut Arguments) -> Read<Option<Rekey>> {
 }
 
 fn on_error(rest: &mut Arguments) -> Read<Option<OnError>> {
-    let action = choice(rest, "on.error", &["crash", "skip"], &[OnError::Crash, OnError::Skip])?;
+    let action =
+        choice(rest, "on.error", &["crash", "skip", "release"], &[OnError::Crash, OnError::Skip, OnError::Release])?;
     match (action, topic(rest, "dead.letter.topic")?) {
         (Some(_), Some(_)) => {
             Err(rest.problem_at_verb(Expected::Rule("only one of `on.error` and `dead.letter.topic`")))

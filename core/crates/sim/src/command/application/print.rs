@@ -57,6 +57,7 @@ impl fmt::Display for HandlerSettings {
         match self.on_error {
             OnError::Crash => Ok(()),
             OnError::Skip => f.write_str(" on.error=skip"),
+            OnError::Release => f.write_str(" on.error=release"),
             OnError::DeadLetter(topic) => write!(f, " dead.letter.topic={topic}"),
         }
     }

@@ -3,6 +3,7 @@
 use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::topic::parse::PARTITIONS_MOST;
 use crate::command::{LogSettings, MAX_BROKERS};
+use crate::features::BrokerFeatures;
 use crate::fingerprint::HashedIfSet;
 use crate::ids::BrokerId;
 use crate::ids::names::NAMED_BROKERS;
@@ -53,6 +54,7 @@ pub struct BrokerConfig {
     pub(crate) forbids_auto_creation: HashedIfSet<bool>,
     /// Set when the cluster starts, if `node-ids` came first.
     pub(crate) has_named_brokers: HashedIfSet<bool>,
+    pub(crate) features: HashedIfSet<BrokerFeatures>,
 }
 
 impl Default for BrokerConfig {
@@ -77,6 +79,7 @@ impl Default for BrokerConfig {
             producer_id_check_ms: 600_000,
             forbids_auto_creation: HashedIfSet(false),
             has_named_brokers: HashedIfSet(false),
+            features: HashedIfSet::default(),
         }
     }
 }
@@ -105,6 +108,7 @@ impl BrokerConfig {
                 .number("transaction.state.log.min.isr", 1, max_replicas)?
                 .unwrap_or(default.transaction_min_isr),
             forbids_auto_creation: HashedIfSet(yes_or_no(rest, Self::AUTO_CREATE)? == Some(false)),
+            features: HashedIfSet(BrokerFeatures::parse(rest)?),
             ..default
         };
         for (name, min, value) in config.sizes_and_times() {
@@ -157,6 +161,7 @@ impl fmt::Display for BrokerConfig {
         if self.forbids_auto_creation.0 {
             write!(f, " {}=false", Self::AUTO_CREATE)?;
         }
+        self.features.0.changed().fmt(f)?;
         let defaults = BrokerConfig::default().numbers();
         let mut changed = self.numbers().into_iter().filter(|setting| !defaults.contains(setting));
         changed.try_for_each(|(name, value)| write!(f, " {name}={value}"))

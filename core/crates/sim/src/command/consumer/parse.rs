@@ -97,7 +97,7 @@ fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
 
 const RESETS: [&str; 4] = ["earliest", "latest", "none", "by_duration:P1D"];
 
-fn read_reset(word: &str) -> Option<OffsetReset> {
+pub(crate) fn read_reset(word: &str) -> Option<OffsetReset> {
     match word {
         "earliest" => Some(OffsetReset::Earliest),
         "latest" => Some(OffsetReset::Latest),

@@ -3,8 +3,9 @@
 use super::{Arguments, duration};
 
 /// A command, one of Kafka's names, and the option that it stands for.
-const SYNONYMS: [(&str, &str, &str); 4] = [
+const SYNONYMS: [(&str, &str, &str); 5] = [
     ("consumer", "group.id", "group"),
+    ("share-consumer", "group.id", "group"),
     ("cluster", "broker.rack", "racks"),
     ("cluster", ELR_VERSION, "elr"),
     ("add-broker", "broker.rack", "rack"),

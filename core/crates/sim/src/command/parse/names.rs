@@ -102,7 +102,7 @@ fn positional<T>(rest: &mut Arguments, expected: Expected, read: impl Fn(&NameSc
 
 /// Only the command that adds a client can introduce its name, so that a typo elsewhere is an error.
 fn client(rest: &mut Arguments, kind: NameKind, expected: Expected) -> Read<u8> {
-    if rest.verb().as_deref() != Some(kind.word()) {
+    if rest.verb().is_none_or(|verb| verb.trim_start_matches("share-") != kind.word()) {
         return positional(rest, expected, |names, text| names.find(kind, text)).map(|id| id.index);
     }
     let token = match rest.positional(expected) {
@@ -142,6 +142,13 @@ pub(crate) fn name_option(rest: &mut Arguments, option: &'static str, kind: Name
 
 pub(crate) fn group(rest: &mut Arguments) -> Read<Option<GroupIndex>> {
     Ok(name_option(rest, "group", NameKind::Group)?.map(|id| GroupIndex(id.index)))
+}
+
+/// A group as a positional argument.
+pub(crate) fn group_name(rest: &mut Arguments) -> Read<GroupIndex> {
+    let token = rest.positional(Expected::NewName(NameKind::Group))?;
+    let id = rest.names.declare(NameKind::Group, &token.text, None);
+    id.map(|id| GroupIndex(id.index)).map_err(|expected| rest.wrong(&token, expected))
 }
 
 pub(crate) fn transactional_id(rest: &mut Arguments) -> Read<Option<TransactionalId>> {

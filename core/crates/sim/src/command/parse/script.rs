@@ -15,7 +15,7 @@ use crate::text::{lines, without_mark};
 pub const LINES_MAX: usize = 20_000;
 
 /// Later lines depend on these, so they take effect even if an option is misspelled or misplaced.
-const SET_UP: [&str; 4] = ["cluster", "topic", "producer", "consumer"];
+const SET_UP: [&str; 5] = ["cluster", "topic", "producer", "consumer", "share-consumer"];
 
 /// What earlier lines have established.
 #[derive(Clone)]
@@ -175,10 +175,11 @@ impl Parser {
         }
         let group_options = GroupOptions::of(rest);
         let mut statement = statement(verb, rest, self.version)?;
-        if statement.as_command().is_none() && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
+        let needs_version_4 = statement.as_command().is_none() && !statement.uses_features();
+        if needs_version_4 && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
             return Err(rest.problem_at_verb(NEEDS_VERSION_4));
         }
-        if matches!(verb, "producer" | "consumer") {
+        if matches!(verb, "producer" | "consumer" | "share-consumer") {
             // Only a group member's `client.id` affects a run, and that one has been read by now.
             rest.text("client.id")?;
         }

@@ -2,6 +2,7 @@
 
 use super::{Arguments, Expected, Problem, aliases};
 use crate::command::BrokerConfig;
+use crate::command::features::is_unsupported;
 use crate::command::reference::{has_option, option_names};
 use crate::command::words::WORDS;
 use crate::scenario::VERSION_WITHOUT_DEFAULT_TOPIC;
@@ -16,7 +17,7 @@ fn kafka_settings(verb: &str) -> impl Iterator<Item = &'static str> {
         "cluster" => &['b', 't'],
         "topic" | "config" => &['t'],
         "producer" => &['p'],
-        "consumer" => &['c'],
+        "consumer" | "share-consumer" => &['c'],
         _ => &[],
     };
     let rows = if wanted.is_empty() { "" } else { KAFKA_SETTINGS }.lines().filter_map(|row| row.split_once(' '));
@@ -29,7 +30,8 @@ fn known_names(verb: &str) -> impl Iterator<Item = &'static str> {
 
 /// The commands that an option belongs on.
 pub(super) fn commands_with(name: &str) -> impl Iterator<Item = &'static str> {
-    WORDS.iter().copied().filter(move |verb| known_names(verb).any(|known| known == name))
+    let has = move |verb: &str| known_names(verb).any(|known| known == name);
+    WORDS.iter().copied().filter(move |verb| has(verb) && !(*verb == "share-consumer" && has("consumer")))
 }
 
 /// Removes the options that the command doesn't take, with a problem for each.
@@ -39,7 +41,7 @@ pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32) -> Vec<Prob
     for token in std::mem::take(&mut rest.tokens) {
         match token.name.as_deref() {
             // The value is left out of the message, because it could be a password.
-            Some(name) if !has_option(verb, name) || is_too_new(name) => {
+            Some(name) if !has_option(verb, name) || is_too_new(name) || is_unsupported(name, &token.text) => {
                 problems.push(Problem { found: name.to_owned(), ..*rest.wrong(&token, diagnose(verb, name)) });
             }
             Some(name) if rest.has(name) => problems.push(*rest.wrong(&token, Expected::SingleValue)),

@@ -5,6 +5,7 @@ use super::{OptionDoc, OptionSet};
 pub(crate) use crate::command::application::options::*;
 pub(crate) use crate::command::cluster::options::*;
 pub(crate) use crate::command::consumer::options::*;
+pub(crate) use crate::command::features::options::*;
 use crate::command::parse::DEFAULT_LATENCY_MS;
 pub(crate) use crate::command::producer::options::*;
 pub(crate) use crate::command::topic::options::*;

@@ -16,7 +16,7 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Opti
             settings: topic_change(rest)?,
         },
         "delete-topic" => Command::DeleteTopic { topic: rest.fits(Expected::TopicName, TopicName::read)? },
-        "config" => Command::Config(config(rest)?),
+        "config" => Command::Config(topic_change(rest)?),
         _ => return Ok(None),
     }))
 }
@@ -30,14 +30,6 @@ pub(in crate::command) fn topic(rest: &mut Arguments) -> Read<TopicSettings> {
         min_in_sync: rest.number("min.insync.replicas", 1, MAX_BROKERS.into())?.unwrap_or(default.min_in_sync),
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?.unwrap_or(default.unclean_elections),
     })
-}
-
-/// At least one of them.
-fn config(rest: &mut Arguments) -> Read<TopicChange> {
-    match topic_change(rest)? {
-        change if change == TopicChange::default() => Err(rest.problem_at_end(Expected::Option("min.insync.replicas"))),
-        change => Ok(change),
-    }
 }
 
 pub(super) fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {

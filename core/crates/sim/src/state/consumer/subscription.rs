@@ -1,5 +1,7 @@
 //! A consumer's assigned partitions, and its position in each (Kafka: `SubscriptionState`).
 
+use crate::features::ReadReplica;
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, TopicName};
 use crate::state::{Asked, LeaderKnown, StoredBatch};
 use litemap::LiteMap;
@@ -38,7 +40,7 @@ pub(crate) struct SubscriptionState {
     pub initializing: Partitions,
     /// Partitions with a position to commit.
     pub positioned: Partitions,
-    /// Partitions that are past initializing and have a known leader. No set is empty.
+    /// Partitions that are past initializing and have a known leader, by their fetch target. No set is empty.
     by_leader: LiteMap<BrokerId, Partitions>,
 }
 
@@ -104,6 +106,7 @@ pub struct Place {
     state: FetchState,
     /// Where the buffered response ends, including markers and aborted records.
     pub(crate) buffer_end: Offset,
+    pub(crate) preferred: HashedIfSet<Option<ReadReplica>>,
 }
 
 impl Place {
@@ -124,6 +127,7 @@ impl Place {
             unstable: false,
             state: FetchState::Unassigned,
             buffer_end: Offset::ZERO,
+            preferred: HashedIfSet(None),
         }
     }
 
@@ -149,6 +153,20 @@ impl Place {
     #[must_use]
     pub fn awaits_reset(&self) -> bool {
         matches!(self.state, FetchState::AwaitReset(_))
+    }
+
+    /// The follower that the current leader has sent it to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_replica(&self) -> Option<ReadReplica> {
+        self.preferred.0.filter(|it| it.leader_epoch == self.leader.epoch)
+    }
+
+    /// Where its next request goes. Only the leader can supply or validate a position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fetch_target(&self) -> Option<BrokerId> {
+        self.read_replica().filter(|_| self.state == FetchState::Fetching).map(|it| it.broker).or(self.leader.leader)
     }
 
     pub(crate) fn state(&self) -> FetchState {
@@ -186,7 +204,7 @@ impl Place {
 
     /// Whether this broker's fetch response is still wanted: no seek, rebalance or new leader has overtaken it.
     pub(crate) fn accepts_fetch_from(&self, broker: BrokerId) -> bool {
-        let is_current = self.last_asked == Some(self.position) && self.leader.leader == Some(broker);
+        let is_current = self.last_asked == Some(self.position) && self.fetch_target() == Some(broker);
         self.state == FetchState::Fetching && is_current
     }
 
@@ -202,6 +220,6 @@ impl Place {
     }
 
     pub(crate) fn index_key(&self) -> IndexKey {
-        (self.state, self.leader.leader.filter(|_| self.assigned && !self.unstable && !self.leader.stale))
+        (self.state, self.fetch_target().filter(|_| self.assigned && !self.unstable && !self.leader.stale))
     }
 }

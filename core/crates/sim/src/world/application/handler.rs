@@ -6,6 +6,7 @@ use crate::application::{
 };
 use crate::command::TransactionStep;
 use crate::event::{ConsumerEvent, EventKind, Refusal};
+use crate::features::FeatureRefusal;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick, TopicName};
 use crate::state::{Call, Consumer, Destination, Producer, TxnOffsets};
 use crate::transactions::ProducerStep;
@@ -50,7 +51,9 @@ impl World {
         use ProducerStep::{AbortableError, FatalError, InTransaction, Ready};
         let (handler, producer) = (consumer.handler()?, self.handler_producer(consumer.id));
         let transaction = producer.and_then(|it| it.transacting.as_ref()).map(|it| it.step());
-        let (commit, is_committing) = (handler.settings.commit, !consumer.commits.pending.is_empty());
+        let is_acknowledging = self.share_consumer(consumer.id).is_some_and(|it| !it.in_flight.is_empty());
+        let (commit, is_committing) =
+            (handler.settings.commit, is_acknowledging || !consumer.commits.pending.is_empty());
         let waits_for_output = transaction.is_some() || commit == CommitMode::After;
         Some(match (handler.phase, transaction) {
             _ if producer.is_some_and(|it| it.ended || it.is_closing()) => Step::Throw(Exception::ProducerGone),
@@ -102,6 +105,13 @@ impl Acting<'_> {
             if producer.settings.transactional_id.is_some() && settings.commit != CommitMode::After {
                 return Err(ApplicationRefusal::CommitsOutsideTransaction(producer.id).into());
             }
+        }
+        let share = self.world.share_consumer(id);
+        let is_transactional = settings.producer.is_some_and(|it| self.world.transacting(it).is_some());
+        if settings.on_error == OnError::Release && !share.is_some_and(|it| it.is_explicit) {
+            return Err(FeatureRefusal::Consumer(id, "isn't a share consumer with explicit acknowledgements").into());
+        } else if share.is_some() && (is_transactional || settings.offset_store().is_some()) {
+            return Err(FeatureRefusal::Consumer(id, "has no offsets for a transaction or a database").into());
         }
         if running.is_some_and(|it| it.settings.producer.is_some_and(|old| Some(old) != settings.producer)) {
             return Err(ApplicationRefusal::Busy(id).into());
@@ -187,6 +197,7 @@ impl Acting<'_> {
             _ if handler.failed_attempts < settings.retries => {
                 self.emit_handler(id, HandlerEvent::WillRetry { offset, failed_attempts: handler.failed_attempts + 1 });
             }
+            (OnError::Release, _) => self.world.hooks().into_iter().for_each(|hooks| (hooks.release_task)(self, id)),
             (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),
             (OnError::DeadLetter(topic), Some(record)) => {
                 self.emit_handler(id, HandlerEvent::DeadLettered { offset, output: (record, topic) });

@@ -10,7 +10,7 @@ use crate::world::World;
 use std::sync::Arc;
 
 impl World {
-    pub(super) fn at_handler(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Handler)) {
+    pub(in crate::world) fn at_handler(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Handler)) {
         if let Some(handler) = self.consumers.get_mut(&id).and_then(|consumer| consumer.handler.0.as_mut()) {
             change(Arc::make_mut(handler));
         }
@@ -62,7 +62,7 @@ impl World {
         }
     }
 
-    fn configure_handler(&mut self, id: ConsumerIndex, settings: &Arc<HandlerSettings>) {
+    pub(in crate::world) fn configure_handler(&mut self, id: ConsumerIndex, settings: &Arc<HandlerSettings>) {
         settings.database.into_iter().for_each(|(name, _)| _ = self.database_mut(name));
         let (assignment, failures) = (self.assignment(id), self.failures_of(settings.producer));
         self.at_consumer(id, |consumer| {
@@ -97,16 +97,20 @@ impl World {
     }
 
     fn schedule_attempt(&mut self, id: ConsumerIndex) {
-        let now = self.tick;
-        self.at_consumer(id, |consumer| {
-            if let Some(handler) = consumer.handler().filter(|it| !it.tasks.is_empty()) {
-                let backoff_ms = if handler.failed_attempts > 0 { handler.settings.retry_backoff_ms } else { 0 };
-                consumer.busy_until = now.plus_ms(i64::from(backoff_ms) + i64::from(consumer.settings.work_ms));
-            }
-        });
+        let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
+        let Some(Task { row, .. }) = handler.tasks.peek() else { return };
+        let backoff_ms = if handler.failed_attempts > 0 { handler.settings.retry_backoff_ms } else { 0 };
+        let work_ms = self.work_ms(id, [&row.key, &row.value].map(|text| text.as_deref().map(str::as_bytes)));
+        let busy_until = self.tick.plus_ms(i64::from(backoff_ms) + work_ms);
+        self.at_consumer(id, |consumer| consumer.busy_until = busy_until);
     }
 
-    fn finish_task(&mut self, id: ConsumerIndex, output: Option<RecordId>, row: Option<(DatabaseName, RowWrite)>) {
+    pub(in crate::world) fn finish_task(
+        &mut self,
+        id: ConsumerIndex,
+        output: Option<RecordId>,
+        row: Option<(DatabaseName, RowWrite)>,
+    ) {
         let mut finished = None;
         self.at_handler(id, |handler| finished = handler.finish_task().zip(Some(handler.settings.offset_store())));
         let Some((task, offset_store)) = finished else { return };

@@ -181,7 +181,12 @@ impl World {
     }
 
     /// Replaces a consumer whose process has ended, and does nothing if it is running.
-    fn create_consumer(&mut self, partition: PartitionId, id: ConsumerIndex, settings: ConsumerSettings) {
+    pub(in crate::world) fn create_consumer(
+        &mut self,
+        partition: PartitionId,
+        id: ConsumerIndex,
+        settings: ConsumerSettings,
+    ) {
         if self.is_consumer_id_free(id) {
             let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
             if let Some(ended) = self.consumers.get(&id) {
@@ -215,6 +220,7 @@ impl World {
         self.at_place(partition, id, |place| {
             place.seek(position);
             place.position_epoch = position_epoch;
+            place.preferred.0 = None;
             place.transition(state);
             if checks_epochs && position_epoch != Some(place.leader.epoch) {
                 place.request_validation();
@@ -249,7 +255,9 @@ impl World {
         self.set_process(id.into(), process);
         self.reset_requests(id);
         self.at_membership(id, |membership| membership.asked = None);
-        self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
+        if self.share_consumer(id).is_none() {
+            self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);
+        }
         if self.membership(id).is_some() {
             for partition in self.assignment(id) {
                 self.at_place(partition, id, |place| *place = Place::new(place.leader));
@@ -263,6 +271,8 @@ impl World {
         self.set_process(id.into(), Process::Up);
         self.reset_application(id);
         self.at_membership(id, |membership| membership.member.start(now));
-        self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);
+        if self.share_consumer(id).is_none() {
+            self.bootstrap_consumer(PartitionId { topic, index: 0 }, id);
+        }
     }
 }

@@ -19,7 +19,7 @@ mod transit;
 use super::broker::follower::back_off;
 use super::{History, Premise, World};
 use crate::command::Command;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, RoutineEvent};
 use crate::groups::GroupTurn;
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageKind, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
@@ -60,6 +60,12 @@ impl World {
             self.history.recorded_bytes += super::recording::retained_bytes(&event.kind);
         }
         let log_bytes = self.affected_log_bytes(partition, &event.kind);
+        if let EventKind::Routine(RoutineEvent::Feature(update)) = &event.kind {
+            self.features.0 = Some(update.state.clone());
+        }
+        if let Some(hooks) = self.hooks() {
+            (hooks.apply)(self, partition, &event.kind);
+        }
         self.apply_kind(partition, &event.kind);
         if let Some(before) = log_bytes
             && let Some(after) = self.affected_log_bytes(partition, &event.kind)
@@ -150,20 +156,18 @@ impl World {
                 }
             }
             EventKind::LogStartMoved { broker, to, .. } => self.start_log_at(partition, *broker, *to),
-            EventKind::SegmentRolled { broker, base, .. } => {
-                self.at_replica(partition, *broker, |at| {
-                    at.log.segments.roll(*base);
-                    at.producers.take_snapshot();
-                });
-            }
+            EventKind::SegmentRolled { broker, base, .. } => self.roll_segment(partition, *broker, *base),
             EventKind::SegmentsDeleted { broker, to, .. } => {
                 self.start_log_at(partition, *broker, (*to).max(self.log_start_of(partition, *broker)));
                 let state = self.partition_mut(partition);
                 state.deleted_below = state.deleted_below.max(*to);
-                self.at_replica(partition, *broker, |at| {
-                    at.log.segments.delete_below(*to);
-                    at.producers.delete_snapshots_before(*to);
-                });
+                // A tiered log's local files go separately.
+                if self.tier_config(partition.topic).is_none() {
+                    self.at_replica(partition, *broker, |at| {
+                        at.log.segments.delete_below(*to);
+                        at.producers.delete_snapshots_before(*to);
+                    });
+                }
             }
             EventKind::CleaningBegan { broker, cleaning, .. } => {
                 self.at_replica(partition, *broker, |at| at.compaction.running = Some(Arc::clone(cleaning)));
@@ -372,6 +376,13 @@ impl World {
                 at.sessions.insert(*broker, *session);
             }),
         }
+    }
+
+    pub(super) fn roll_segment(&mut self, partition: PartitionId, id: BrokerId, base: Offset) {
+        self.at_replica(partition, id, |at| {
+            at.log.segments.roll(base);
+            at.producers.take_snapshot();
+        });
     }
 
     fn replace_log(&mut self, partition: PartitionId, id: BrokerId, cleaned: &CleanedLog) {

@@ -8,6 +8,8 @@ impl World {
     pub(super) fn apply_routine(&mut self, event: &RoutineEvent) {
         match event {
             RoutineEvent::Postponed(postponement) => self.postpone(postponement),
+            // `World::apply` has passed it to the hooks.
+            RoutineEvent::Feature(_) => {}
             RoutineEvent::FollowerSeen { leader, follower, partitions } => {
                 for partition in partitions {
                     self.at_replica_now(*partition, *leader, |replica, now_ms| {

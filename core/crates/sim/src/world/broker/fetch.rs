@@ -13,6 +13,9 @@ const BULK_PARTITIONS_MIN: usize = 4;
 impl Acting<'_> {
     /// `Fetch`. It waits unless there are `min_bytes` to return, or a partition has an error.
     pub(super) fn handle_fetch(&mut self, id: BrokerId, request: MessageId, fetches: &[(PartitionId, PartitionData)]) {
+        if self.world.hooks().is_some_and(|hooks| (hooks.handle_fetch)(self, id, request, fetches)) {
+            return;
+        }
         let params = self.world.fetch_params(request).into_owned();
         let in_bulk = fetches.len() >= BULK_PARTITIONS_MIN;
         let unchanged = fetches.iter().map(|(partition, fetch)| {
@@ -118,12 +121,15 @@ impl Acting<'_> {
         self.send_fetch_response(id, request, results);
     }
 
-    fn send_fetch_response(
+    pub(in crate::world) fn send_fetch_response(
         &mut self,
         id: BrokerId,
         request: MessageId,
         mut results: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
     ) {
+        if let Some(hooks) = self.world.hooks() {
+            (hooks.withhold_remote)(self, id, request, &mut results);
+        }
         self.world.limit_response(id, &self.world.fetch_params(request), &mut results);
         let parts = results.into_iter().map(|(partition, answer)| {
             let routine =

@@ -60,6 +60,9 @@ impl Acting<'_> {
         request: MessageId,
         answer: &Result<Fetched, ErrorCode>,
     ) {
+        if self.world.hooks().is_some_and(|hooks| (hooks.rebuild_replica)(self, id, request)) {
+            return;
+        }
         let asked = self.view().following(id).and_then(|(_, following)| following.last_asked);
         let fetched = match answer {
             Ok(fetched) => fetched,

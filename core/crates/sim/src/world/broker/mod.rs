@@ -9,7 +9,7 @@ mod fetch;
 pub(super) mod follower;
 mod leader;
 pub(super) mod list_offsets;
-mod read;
+pub(super) mod read;
 mod retention;
 mod roles;
 mod session;

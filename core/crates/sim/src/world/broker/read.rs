@@ -11,7 +11,7 @@ use std::ops::Range;
 
 /// One partition of a fetch request.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct PartitionData {
+pub(in crate::world) struct PartitionData {
     pub offset: Offset,
     pub current_leader_epoch: Option<LeaderEpoch>,
     pub last_fetched_epoch: Option<LeaderEpoch>,
@@ -31,13 +31,13 @@ impl PartitionData {
         })
     }
 
-    pub(super) fn of_delayed(wants: Wants) -> Option<Self> {
+    pub(in crate::world) fn of_delayed(wants: Wants) -> Option<Self> {
         let Wants::Records { offset, most_records, leader_epoch, last_fetched } = wants else { return None };
         // The broker epoch was checked when the request arrived.
         Self::of(&Body::Fetch { offset, leader_epoch, last_fetched, broker_epoch: i64::MAX, most_records })
     }
 
-    pub(super) fn delayed(self) -> Wants {
+    pub(in crate::world) fn delayed(self) -> Wants {
         Wants::Records {
             offset: self.offset,
             most_records: self.max_records,
@@ -47,25 +47,25 @@ impl PartitionData {
     }
 }
 
-pub(super) struct LogReadResult {
+pub(in crate::world) struct LogReadResult {
     pub result: Result<Fetched, ErrorCode>,
     /// What counts towards `min_bytes`, including the partial batch that Kafka would send last.
     pub available_bytes: u64,
 }
 
 impl LogReadResult {
-    pub(super) fn error(error: ErrorCode) -> Self {
+    pub(in crate::world) fn error(error: ErrorCode) -> Self {
         LogReadResult { result: Err(error), available_bytes: 0 }
     }
 
     /// An error or a diverging epoch, which waiting wouldn't change.
-    pub(super) fn is_final(&self) -> bool {
+    pub(in crate::world) fn is_final(&self) -> bool {
         !matches!(self.result, Ok(Fetched { diverging: None, .. }))
     }
 }
 
 impl PartitionView<'_> {
-    pub(super) fn read(
+    pub(in crate::world) fn read(
         self,
         id: BrokerId,
         from: Endpoint,
@@ -73,26 +73,29 @@ impl PartitionView<'_> {
         fetch: PartitionData,
     ) -> LogReadResult {
         let PartitionData { offset, current_leader_epoch: leader_epoch, last_fetched_epoch: last_fetched, .. } = fetch;
-        let Some((leader, leading)) = self.leading(id) else {
+        let leading = self.leading(id);
+        let reads_followers = !matches!(from, Endpoint::Broker(_)) && self.world.has_rack_aware_selector();
+        let as_follower = || self.following(id).filter(|_| reads_followers).map(|(broker, it)| (broker, it.epoch));
+        let Some((replica, epoch)) = leading.map(|(broker, it)| (broker, it.epoch)).or_else(as_follower) else {
             return LogReadResult::error(self.refusal(id, leader_epoch));
         };
         let reader = match (from, params.isolation_level) {
             (Endpoint::Broker(follower), _) => Reader::Follower {
-                is_replica: leading.followers.contains_key(&follower),
+                is_replica: leading.is_some_and(|(_, it)| it.followers.contains_key(&follower)),
                 broker_epoch: fetch.broker_epoch,
-                alive_epoch: leader.node.image.brokers.get(&follower).filter(|it| !it.fenced).map(|it| it.epoch),
+                alive_epoch: replica.node.image.brokers.get(&follower).filter(|it| !it.fenced).map(|it| it.epoch),
             },
             (_, IsolationLevel::ReadCommitted) => Reader::ReadCommitted,
             (_, IsolationLevel::ReadUncommitted) => Reader::ReadUncommitted,
         };
-        let (high_watermark, log_start) = (leader.high_watermark, leader.log.log_start);
+        let (high_watermark, log_start) = (replica.high_watermark, replica.log.log_start);
         let log = FetchedLog {
-            leader_epoch: leading.epoch,
-            epochs: leader.epochs.entries(),
+            leader_epoch: epoch,
+            epochs: replica.epochs.entries(),
             log_start,
-            last_stable_offset: leader.last_stable_offset(),
+            last_stable_offset: replica.last_stable_offset(),
             high_watermark,
-            log_end: leader.log.log_end(),
+            log_end: replica.log.log_end(),
         };
         let empty = Fetched { batches: Vec::new(), high_watermark, log_start, diverging: None, aborted: Vec::new() };
         let result = match fetch_answer(log, FetchRequest { offset, leader_epoch, last_fetched, reader }) {
@@ -104,15 +107,15 @@ impl PartitionView<'_> {
             FetchAnswer::NothingYet => Ok(empty),
             FetchAnswer::Records { from, end } => {
                 let (end, available_bytes) = match params.max_bytes_of(self.id) {
-                    Some(max_bytes) => end_within(&leader.log, from..end, max_bytes),
+                    Some(max_bytes) => end_within(&replica.log, from..end, max_bytes),
                     None => (end, params.min_bytes),
                 };
                 // There are none if the high watermark is inside the first batch.
-                let batches = leader.log.read(from, end, fetch.max_records);
+                let batches = replica.log.read(from, end, fetch.max_records);
                 if !batches.is_empty() {
                     // Kafka lists them up to its next index entry, which in a short log is the log end
                     // (`LocalLog.addAbortedTransactions`).
-                    let aborted = (reader == Reader::ReadCommitted).then(|| leader.aborted(from, log.log_end));
+                    let aborted = (reader == Reader::ReadCommitted).then(|| replica.aborted(from, log.log_end));
                     let fetched = Fetched { batches, aborted: aborted.unwrap_or_default(), ..empty };
                     return LogReadResult { result: Ok(fetched), available_bytes };
                 }

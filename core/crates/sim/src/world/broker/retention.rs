@@ -12,7 +12,7 @@ use crate::world::{Acting, Broker, Replica, StoredBatch, World};
 
 impl World {
     /// Retention's settings, and where the log stands; at this time by the broker's own clock.
-    fn retention(replica: &Replica, settings: LogSettings, now_ms: i64) -> Retention {
+    pub(in crate::world) fn retention(replica: &Replica, settings: LogSettings, now_ms: i64) -> Retention {
         Retention {
             deletes: settings.cleanup.deletes(),
             retention_ms: settings.retention_ms,
@@ -81,6 +81,9 @@ impl Acting<'_> {
 
     /// Deletes the segments that are too old or too many.
     pub(in crate::world) fn check_retention(&mut self, id: BrokerId) {
+        if self.world.hooks().is_some_and(|hooks| (hooks.check_retention)(self, id)) {
+            return;
+        }
         let Some(broker) = self.view().broker(id) else { return };
         // A log that is being cleaned is skipped (`LogCleanerManager.deletableLogs`).
         let Some(settings) = broker.known.log.filter(|_| broker.compaction.running.is_none()) else { return };

@@ -125,7 +125,8 @@ impl Acting<'_> {
     /// Kills the process and starts a new one. If that can resume at once, the story shows only the restart.
     pub(in crate::world) fn restart(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         let consumer = self.world.consumer(id)?;
-        let is_plain = consumer.membership.is_none() && consumer.handler().is_none();
+        let is_plain =
+            consumer.membership.is_none() && consumer.handler().is_none() && self.world.share_consumer(id).is_none();
         if is_plain && consumer.process() == Process::Up && self.world.can_resume(consumer) {
             self.resume_reading(id);
             return Ok(());
@@ -172,6 +173,9 @@ impl Acting<'_> {
     }
 
     fn finish_close(&mut self, id: ConsumerIndex) {
+        if let Some(hooks) = self.world.hooks() {
+            (hooks.close)(self, id);
+        }
         self.step_member(id, Member::close);
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Closed));
         self.end_handler_producer(id, true);

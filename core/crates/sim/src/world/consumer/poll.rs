@@ -114,7 +114,12 @@ impl Acting<'_> {
         let Some(epoch) = batches.last().map(|batch| batch.leader_epoch()) else { return 0 };
         let (settings, returned) = (consumer.node.settings, consumer.position..=last);
         let count = u32::try_from(records.len()).unwrap_or(max_records);
-        let work_ms = i64::from(settings.work_ms).saturating_mul(count.into());
+        let work_ms = if self.world.client_options(id.into()).is_some() {
+            let polled = batches.iter().flat_map(|it| &it.batch.records).filter(|it| returned.contains(&it.offset));
+            polled.map(|record| self.world.work_ms(id, [record.key.as_deref(), record.value.as_deref()])).sum()
+        } else {
+            i64::from(settings.work_ms).saturating_mul(count.into())
+        };
         let busy_until = consumer.node.busy_until.max(self.world.tick).plus_ms(work_ms);
         self.emit_then(EventKind::RecordsRead { consumer: id, records, position: last.plus(1), epoch, busy_until });
         if let Some(program) = settings.program {

@@ -58,6 +58,9 @@ impl Acting<'_> {
         } else if request.kind == MessageKind::OffsetCommit {
             self.on_commit_error(id, error);
         } else {
+            if let Some(hooks) = self.world.hooks() {
+                (hooks.fetch_failed)(self, id, request);
+            }
             self.doubt_leader(id.into());
         }
     }

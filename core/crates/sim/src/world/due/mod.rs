@@ -128,6 +128,8 @@ pub(super) enum Due {
     Connection(ProducerIndex, ConnectionId),
     /// A supervisor restarts a crashed consumer.
     Restart(ConsumerIndex),
+    /// The next task of a share group, the remote store or a follower that serves reads.
+    Feature,
 }
 
 /// The soonest of what was offered; of what is due at one tick, the least.
@@ -191,6 +193,9 @@ impl World {
         self.due_offset_expiry(&mut soonest);
         #[cfg(test)]
         assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
+        if let Some(hooks) = self.hooks() {
+            soonest.offer_if((hooks.next_due)(self, soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at)), Due::Feature);
+        }
         soonest.next
     }
 
@@ -412,6 +417,7 @@ impl Acting<'_> {
                 }
             }
             Due::Restart(consumer) => _ = self.start(consumer.into()),
+            Due::Feature => self.world.hooks().into_iter().for_each(|hooks| (hooks.run_due)(self)),
             Due::TimeOut(request) => self.time_out(request),
         }
     }
@@ -467,6 +473,7 @@ impl PartitionView<'_> {
             Due::TransactionTime { id, .. } | Due::TransactionExpiry { id, .. } => Subject::Transaction(id),
             Due::OffsetStable(consumer) => Subject::Position(consumer),
             Due::Restart(consumer) => Subject::Process(consumer.into()),
+            Due::Feature => Subject::Cluster,
             Due::AskIsr(_) => Subject::Isr,
             Due::SessionOver { broker, .. } => Subject::Session(broker),
             Due::Elect(_) => Subject::Partition,

@@ -83,6 +83,7 @@ impl PartitionView<'_> {
     pub(super) fn check_due(self, due: Due, next_check: Tick) -> Option<Tick> {
         let world = self.world;
         match due {
+            Due::Retention(_) if world.tier_config(self.id.topic).is_some() => None,
             Due::Retention(id) => self.custom_retention_due(id, next_check).unwrap_or_else(|| {
                 self.broker(id).and_then(|at| world.retention_due(at.node, at.replica, at.known.log?))
             }),

@@ -139,7 +139,7 @@ impl Acting<'_> {
         let respond = |response| Ok(Dispatch::Respond(response));
         let forward = match &*envelope.request {
             Request::Admin(_, it) => {
-                let result = self.handle_admin(channel, it).transpose();
+                let result = self.handle_share_or_admin(channel, envelope.id, it).transpose();
                 return Ok(result.map(Response::admin).map_or(Dispatch::Delayed, Dispatch::Respond));
             }
             Request::Metadata(it) => {

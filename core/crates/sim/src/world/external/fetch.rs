@@ -5,11 +5,13 @@ use crate::client::{
     ApiError, Batch, Errors, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
     TimestampAndOffset,
 };
-use crate::ids::{BrokerId, LeaderEpoch, Offset};
+use crate::features::Remark;
+use crate::fingerprint::HashedIfSet;
+use crate::ids::{BrokerId, LeaderEpoch, Offset, Rack};
 use crate::rules::list_offsets::{Asked, TimedRecord, asked_by_timestamp};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::state::{Body, FetchParams, RequestContext, StoredBatch};
-use crate::world::World;
+use crate::world::{BrokerView, PartitionView, World};
 use std::sync::Arc;
 
 /// The broker's `fetch.max.bytes`.
@@ -24,6 +26,7 @@ impl World {
             max_wait_ms: request.max_wait_ms.into(),
             min_bytes: at_most_max(request.min_bytes),
             max_bytes: Some(max_bytes),
+            rack: HashedIfSet(request.rack_id.as_deref().and_then(Rack::read)),
             ..FetchParams::default()
         };
         let context = RequestContext { fetch, ..RequestContext::default() };
@@ -43,6 +46,11 @@ impl World {
         Response::Fetch(reply.by_partition(|partition, body| {
             let Body::FetchResponse { answer, .. } = body else { return None };
             let replica = self.replica(reply.broker, partition)?;
+            let preferred_read_replica = match self.remark(reply.envelope.id, partition) {
+                Some(Remark::RemoteReadFailed) => return Some(Err(Errors::UnknownServerError.into())),
+                Some(Remark::PreferredReadReplica(broker)) => Some(self.node_id(broker)),
+                _ => None,
+            };
             let batch = |stored: &Arc<StoredBatch>| Batch {
                 stored: Arc::clone(stored),
                 compressed: replica.log.compressed_records(stored).cloned(),
@@ -54,6 +62,7 @@ impl World {
                 diverging_epoch: fetched.diverging,
                 aborted_transactions: fetched.aborted.iter().map(|it| (it.producer, it.first_offset)).collect(),
                 batches: fetched.batches.iter().map(batch).collect(),
+                preferred_read_replica,
             }))
         }))
     }
@@ -65,6 +74,9 @@ impl World {
             let (leader, leading) = self.partition(partition).leader_in_epoch(broker, query.current_leader_epoch)?;
             let spec = match (query.timestamp_ms, version) {
                 (-2.., _) | (-3, 7..) => asked_by_timestamp(query.timestamp_ms),
+                (-4, 8..) | (-5, 9..) | (-6, 11..) if self.tier_config(partition.topic).is_some() => {
+                    return Ok(tier_offset(self.partition(partition), leader, query.timestamp_ms));
+                }
                 // Without tiered storage, the whole log is local.
                 (-4, 8..) => Asked::Earliest,
                 (-5, 9..) | (-6, 11..) => return Ok(None),
@@ -100,4 +112,14 @@ pub(super) fn epoch_end_response(reply: &HandlerReply) -> Response {
             LeaderAnswer::Undefined => (LeaderEpoch(-1), Offset(-1)),
         }))
     }))
+}
+
+fn tier_offset(view: PartitionView<'_>, leader: BrokerView<'_>, spec: i64) -> Option<TimestampAndOffset> {
+    let offset = match spec {
+        -4 => leader.log.local_start(),
+        -5 => view.remote_part(leader).next_back()?.end.plus(-1),
+        _ => view.copied_end(leader),
+    };
+    let entry = leader.epochs.entries().iter().rfind(|entry| entry.start <= offset);
+    Some(TimestampAndOffset { timestamp_ms: -1, offset, leader_epoch: entry.map_or(LeaderEpoch(-1), |it| it.epoch) })
 }

@@ -55,6 +55,9 @@ impl Acting<'_> {
         if !CLASSIC.allow_session_ms(request.session_timeout_ms.into()) {
             return Err(Errors::InvalidSessionTimeout.into());
         }
+        if self.world.is_share_group(&member.group_id) {
+            return Err(Errors::InconsistentGroupProtocol.into());
+        }
         let names = protocols.iter().map(|(name, _)| name).chain([protocol_type, &member.member_id]);
         if names.chain(&member.group_instance_id).any(|name| name.len() > STRING_BYTES_MAX) {
             return Err(Errors::InvalidRequest.with_message("a string can have at most 32,767 bytes"));

@@ -117,6 +117,9 @@ impl Acting<'_> {
     pub(super) fn bind_group(&mut self, channel: Channel, name: &str) -> ApiResult<GroupIndex> {
         check_name(name, Errors::InvalidGroupId)?;
         let home = self.world.coordinated_partition(channel.broker, TopicName::OFFSETS, name)?;
+        if self.world.is_share_group(name) {
+            return Err(Errors::GroupIdNotFound.with_message("this is a share group, not a consumer group"));
+        }
         if let Some(index) = self.world.names.index_of(NameKind::Group, name) {
             return Ok(GroupIndex(index));
         }

@@ -15,6 +15,7 @@ mod transactions;
 use crate::client::admin::DelayedRequest;
 use crate::client::{ConnectionError, ConnectionId, ExternalInput, Input};
 use crate::event::{ClusterRefusal, EventKind};
+use crate::features::SessionKey;
 use crate::groups::GroupTopics;
 use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
@@ -31,6 +32,7 @@ pub struct RequestHandler {
     submit: fn(&mut Acting<'_>, &Input) -> Result<(), ConnectionError>,
     pub(super) poll: fn(&mut Acting<'_>, ConnectionId),
     pub(super) respond: fn(&mut Acting<'_>, Body),
+    pub(super) answer_share_fetch: fn(&mut Acting<'_>, &SessionKey),
     pub(super) match_topics: fn(&World, &GroupTopics, &str) -> Option<BTreeSet<String>>,
     resume_time: fn(&World, BrokerId, &DelayedRequest) -> Option<Tick>,
     pub(super) max_message_bytes: fn(PartitionView<'_>, BrokerId) -> Option<u32>,
@@ -39,10 +41,12 @@ pub struct RequestHandler {
 
 impl RequestHandler {
     pub(crate) fn new() -> Self {
+        super::features::install();
         RequestHandler {
             submit: |acting, input| acting.submit(input),
             poll: |acting, id| acting.poll_connection(id),
             respond: |acting, body| acting.respond_externally(body),
+            answer_share_fetch: |acting, key| acting.answer_share_fetch(key),
             match_topics: World::match_topics,
             resume_time: World::resume_time,
             max_message_bytes: |view, broker| view.broker_max_message_bytes(broker),

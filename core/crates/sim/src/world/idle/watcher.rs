@@ -3,6 +3,7 @@
 use super::loops::{Loop, Loops};
 use super::period::{Cycle, Requests};
 use crate::event::{Appended, Event, EventKind, Postponed, Postponement};
+use crate::features::{FeatureEvent, Note};
 use crate::groups::GroupTurn;
 use crate::groups::member::MemberTurn;
 use crate::ids::{MessageKind, PartitionId, Tick, TopicName};
@@ -71,6 +72,7 @@ impl<'a> Watcher<'a> {
             EventKind::QuorumTurned { turn, .. } => {
                 matches!(turn, QuorumTurn::NotedFetch { .. } | QuorumTurn::HeardLeader | QuorumTurn::Reminded)
             }
+            kind if let Some(event) = kind.feature() => matches!(event, FeatureEvent::Noted(Note::Fetch(_))),
             EventKind::Routine(_)
             | EventKind::FollowerSeen { .. }
             | EventKind::RequestParked { .. }

@@ -3,7 +3,7 @@
 mod connections;
 mod delivery;
 mod listeners;
-mod request_context;
+pub(super) mod request_context;
 mod requests;
 mod sending;
 pub(super) mod who_leads;

@@ -1,5 +1,6 @@
 //! What simulated clients and followers put in their requests, and how a broker looks that up.
 
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, MessageId, Offset, PartitionId, TransactionalId};
 use crate::state::{
     Body, FetchParams, InTransaction, IsolationLevel, Message, OffsetAndMetadata, RequestContext, TopicId,
@@ -11,7 +12,7 @@ use std::borrow::Cow;
 /// `max.partition.fetch.bytes` and `replica.fetch.max.bytes`.
 const PARTITION_FETCH_MAX_BYTES: u64 = 1_048_576;
 /// `fetch.max.bytes`.
-const CONSUMER_FETCH_MAX_BYTES: u64 = 52_428_800;
+pub(in crate::world) const CONSUMER_FETCH_MAX_BYTES: u64 = 52_428_800;
 /// `replica.fetch.response.max.bytes`.
 const REPLICA_FETCH_MAX_BYTES: u64 = 10_485_760;
 
@@ -77,7 +78,8 @@ impl World {
 
     pub(in crate::world) fn fetch_context(&self, id: ConsumerIndex) -> RequestContext {
         let isolation_level = IsolationLevel::of(self.reads_committed(id));
-        let fetch = FetchParams { isolation_level, ..self.default_fetch_params(CONSUMER_FETCH_MAX_BYTES) };
+        let rack = HashedIfSet(self.client_options(id.into()).and_then(|it| it.rack));
+        let fetch = FetchParams { isolation_level, rack, ..self.default_fetch_params(CONSUMER_FETCH_MAX_BYTES) };
         RequestContext { fetch, ..RequestContext::default() }
     }
 

@@ -150,7 +150,7 @@ impl World {
     pub(in crate::world) fn metadata_max_age_ms(&self, client: Endpoint) -> i64 {
         match client {
             Endpoint::Producer(id) => self.producer_settings(id).map(|settings| settings.metadata_max_age_ms),
-            _ => None,
+            _ => self.client_options(client).and_then(|it| it.metadata_max_age_ms),
         }
         .map_or(METADATA_MAX_AGE_MS, i64::from)
     }

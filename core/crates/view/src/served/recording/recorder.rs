@@ -194,7 +194,7 @@ fn add_cards(source: Source<'_>, handle: ProducerIndex, client: &RealClient, sta
     if let Some((role, acks)) = &roles.producer {
         role.add_card(card(role, handle.into(), &[Note::Acks(*acks), Note::Produced(client.totals.sent)]), state);
     }
-    if roles.consumer != ClientState::default() {
+    if roles.consumer.is_active() {
         let consumer = ConsumerIndex(handle.0).into();
         let mut card = card(&roles.consumer, consumer, &[Note::Fetched(client.totals.fetched)]);
         add_lag(source, client, &mut card);

@@ -111,6 +111,15 @@ impl Batches {
         }
     }
 
+    /// A follower starts again at `end`, and can serve the leader's earlier batches from the remote store.
+    pub(super) fn adopt(&mut self, follower: BrokerId, leader: BrokerId, end: Offset) {
+        self.power_losses.remove(&follower);
+        for (_, written) in self.written.range_mut(..first_id_at(end)).filter(|(_, it)| it.holders.contains(leader)) {
+            written.holders.insert(follower);
+            written.removals.retain(|(broker, _)| *broker != follower);
+        }
+    }
+
     /// Whether this is the batch's first acknowledgement. `None` if there is no such batch.
     pub(super) fn acknowledge(&mut self, ack: &Acknowledgement<'_>) -> Option<bool> {
         let candidates = self.written.range_mut(first_id_at(ack.offsets.end.plus(-1))..first_id_at(ack.offsets.end));

@@ -10,6 +10,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_sim::features::{FeatureEvent, TierEvent};
+
 use self::batches::{Batches, Written};
 use self::losses::Losses;
 pub use self::losses::{Loss, RecordExcerpt};
@@ -98,6 +100,11 @@ impl Ledger {
             }
             EventKind::BatchCopied { broker, ref batch } if let Some(batches) = self.partitions.get_mut(&id) => {
                 batches.copy(broker, batch);
+            }
+            _ if let Some(&FeatureEvent::Tier(TierEvent::ReplicaRebuilt { broker, leader, to, .. })) =
+                event.kind.feature() =>
+            {
+                self.partitions.get_mut(&id).into_iter().for_each(|batches| batches.adopt(broker, leader, to));
             }
             _ => self.push_removal(event),
         }

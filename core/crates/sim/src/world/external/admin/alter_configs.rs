@@ -65,6 +65,7 @@ impl Acting<'_> {
     ) -> AdminResult<()> {
         let own = match resource {
             ConfigResource::Topic(_) => ConfigSource::DynamicTopic,
+            ConfigResource::Group(_) => ConfigSource::DynamicGroup,
             ConfigResource::Broker(_) => ConfigSource::DynamicBroker,
             ConfigResource::BrokerDefaults => ConfigSource::DynamicDefaultBroker,
         };
@@ -85,12 +86,15 @@ impl Acting<'_> {
         let world = &*self.world;
         let (mut configs, mut affected) = (world.dynamic_configs().into_owned(), Vec::new());
         let minimum = ops.iter().find(|(name, _)| world.topic.elr && name == "min.insync.replicas").map(|(_, op)| op);
+        let mut tiering = None;
         match resource {
+            ConfigResource::Group(name) => return self.alter_group_config(name, ops, validate_only),
             ConfigResource::Topic(name) => {
                 let missing = || Errors::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist."));
                 let (topic, known) = world.managed_topic(name).ok_or_else(missing)?;
-                let overrides = altered(Scope::Topic, configs.overrides(topic, known), ops)?;
-                configs.inherited().with(&overrides).validated()?;
+                let overrides = altered(Scope::Topic, world.topic_overrides(&configs, topic, known), ops)?;
+                let config = configs.inherited().with(&overrides).validated()?;
+                tiering = Some((topic, world.tier_settings(topic, &overrides, config.log)?));
                 affected.push((topic, known.topic_id, overrides));
             }
             ConfigResource::Broker(node) if *node != world.node_id(channel.broker) => {
@@ -127,6 +131,9 @@ impl Acting<'_> {
             configs.set_topic(topic, id, overrides);
         }
         self.store_configs(channel, configs);
+        if let Some((topic, settings)) = tiering {
+            self.configure_tiering(topic, settings);
+        }
         self.reschedule_fetches(channel, &throttled);
         Ok(())
     }

@@ -58,13 +58,13 @@ impl World {
     }
 
     /// Kafka 4.3's features. Those that aren't simulated are at level 0.
-    pub(super) fn features(&self, broker: BrokerId) -> Features {
+    pub(super) fn feature_levels(&self, broker: BrokerId) -> Features {
         let features = [
             ("eligible.leader.replicas.version", 0, 1, self.topic.elr.into()),
             ("group.version", 0, 1, 1),
             ("kraft.version", 0, 1, 0),
             ("metadata.version", 7, 30, 30),
-            ("share.version", 0, 1, 0),
+            ("share.version", 0, 1, 1),
             ("streams.version", 0, 1, 0),
             ("transaction.version", 0, 2, self.topic.transaction_version.level().into()),
         ];
@@ -82,7 +82,7 @@ impl World {
 
     /// Levels are fixed when a cluster starts, so a valid update is refused too, unless it changes nothing.
     pub(super) fn check_feature_update(&self, broker: BrokerId, request: &UpdateFeaturesRequest) -> AdminResult<()> {
-        let (features, node) = (self.features(broker).features, controller_node_id(self.controller()?.id));
+        let (features, node) = (self.feature_levels(broker).features, controller_node_id(self.controller()?.id));
         let mut result = Ok(());
         for (name, level) in &request.levels {
             let problem = match features.iter().find(|feature| feature.name == name) {

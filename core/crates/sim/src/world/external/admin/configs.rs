@@ -22,7 +22,7 @@ fn broker_default(name: &str) -> Option<&'static str> {
     config_defaults(Scope::Broker).find(|(other, _)| *other == name)?.1
 }
 
-fn synonym(source: ConfigSource, name: &str, value: Option<impl Into<String>>) -> Option<ConfigSynonym> {
+pub(super) fn synonym(source: ConfigSource, name: &str, value: Option<impl Into<String>>) -> Option<ConfigSynonym> {
     Some(ConfigSynonym { source, name: name.to_owned(), value: value?.into() })
 }
 
@@ -80,7 +80,7 @@ impl DynamicConfigs {
         config_defaults(Scope::Topic).map(describe).collect()
     }
 
-    fn synonyms(&self, broker: Option<BrokerId>, name: &str) -> Vec<ConfigSynonym> {
+    pub(super) fn synonyms(&self, broker: Option<BrokerId>, name: &str) -> Vec<ConfigSynonym> {
         let layers = [
             synonym(ConfigSource::DynamicBroker, name, broker.and_then(|id| self.brokers.get(&id)?.get(name))),
             synonym(ConfigSource::DynamicDefaultBroker, name, self.broker_defaults.get(name)),
@@ -120,11 +120,30 @@ impl World {
         let changed = defaults.difference(TopicConfig::default()).into_iter();
         static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
         static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation.0).to_string());
+        static_broker.extend(self.broker_features().changed().iter().map(|(name, value)| (name.into(), value.into())));
         static_broker.retain(|name, value| broker_default(name) != Some(value));
         // With ELR, the first controller copies the minimum into the dynamic defaults.
         let minimum = ("min.insync.replicas".to_owned(), defaults.replication.min_in_sync.to_string());
         let broker_defaults = self.topic.elr.then_some(minimum).into_iter().collect();
         Cow::Owned(DynamicConfigs { static_broker, broker_defaults, ..DynamicConfigs::default() })
+    }
+
+    /// Includes the settings of tiered storage that a script has made.
+    pub(super) fn topic_overrides(&self, configs: &DynamicConfigs, topic: TopicName, known: &Known) -> ConfigMap {
+        let of_tiers = self.feature_state().topic_settings.get(&topic).into_iter().flat_map(|it| it.iter());
+        let mut overrides = configs.overrides(topic, known);
+        overrides.extend(of_tiers.map(|(name, value)| (name.into(), value.into())));
+        overrides
+    }
+
+    pub(super) fn list_config_resources(&self, broker: BrokerId) -> Vec<ConfigResource> {
+        let cache = self.metadata_cache(broker);
+        let topics = cache.topics().filter(|it| self.is_listed(*it));
+        let groups = self.feature_state().group_settings.iter().filter(|(_, settings)| !settings.is_empty());
+        let mut all: Vec<_> = topics.map(|topic| ConfigResource::Topic(self.names.resolve(topic))).collect();
+        all.extend(self.describe_cluster(broker).brokers.into_iter().map(|(node, _)| ConfigResource::Broker(node)));
+        all.extend(groups.map(|(name, _)| ConfigResource::Group(name.to_string())));
+        all
     }
 
     pub(super) fn describe_configs(
@@ -136,9 +155,10 @@ impl World {
         match resource {
             ConfigResource::Topic(name) => {
                 let (id, replayed) = self.metadata_cache(broker).partition(&(&PartitionName::new(name, 0)).into())?;
-                let overrides = configs.overrides(id.topic, self.managed(id).unwrap_or(replayed));
+                let overrides = self.topic_overrides(&configs, id.topic, self.managed(id).unwrap_or(replayed));
                 Ok(configs.describe_topic(broker, node, &overrides))
             }
+            ConfigResource::Group(name) => self.describe_group_config(&configs, name),
             ConfigResource::BrokerDefaults => {
                 let synonyms =
                     |name, value| Vec::from_iter(synonym(ConfigSource::DynamicDefaultBroker, name, Some(value)));

@@ -17,7 +17,7 @@ use std::sync::Arc;
 /// The record key of each committed offset.
 type OffsetKeys = BTreeMap<PartitionId, Vec<u8>>;
 
-struct StoredGroup {
+pub(super) struct StoredGroup {
     home: PartitionId,
     group: Coordinated,
     offsets: OffsetKeys,
@@ -57,14 +57,17 @@ impl World {
         groups.collect()
     }
 
-    fn stored_group(&self, broker: BrokerId, name: &str) -> AdminResult<Option<StoredGroup>> {
+    pub(super) fn stored_group(&self, broker: BrokerId, name: &str) -> AdminResult<Option<StoredGroup>> {
         Ok(self.stored_groups(broker, self.coordinated_partition(broker, TopicName::OFFSETS, name)?).remove(name))
     }
 
     pub(super) fn list_groups(&self, broker: BrokerId) -> Vec<GroupListing> {
         let homes = self.partitions_of(TopicName::OFFSETS).filter(|home| self.leads(broker, *home).is_some());
         let groups = homes.flat_map(|home| self.stored_groups(broker, home));
-        groups.map(|(name, stored)| stored.group.describe(&name, &self.names).listing).collect()
+        groups
+            .map(|(name, stored)| stored.group.describe(&name, &self.names).listing)
+            .chain(self.list_share_groups(broker))
+            .collect()
     }
 
     pub(super) fn describe_group(
@@ -82,9 +85,9 @@ impl World {
                 };
                 return Ok(GroupDescription { topic_ids: topics.into_iter().filter_map(id).collect(), ..group });
             }
-            Some(_) if is_classic => "is not a classic group",
-            Some(_) => "is not a consumer group",
-            None => "not found",
+            None if !self.is_share_group(name) => "not found",
+            _ if is_classic => "is not a classic group",
+            _ => "is not a consumer group",
         };
         Err(Errors::GroupIdNotFound.because(format!("Group {name} {problem}.")))
     }
@@ -93,6 +96,9 @@ impl World {
 impl Acting<'_> {
     pub(super) fn delete_group(&mut self, channel: Channel, name: &str, writes: &mut Writes) -> AdminResult<()> {
         let broker = channel.broker;
+        if self.world.is_share_group(name) {
+            return self.delete_share_group(broker, name);
+        }
         let stored = self.world.stored_group(broker, name)?.ok_or(Errors::GroupIdNotFound)?;
         stored.group.empty_since().ok_or(Errors::NonEmptyGroup)?;
         // The last member's departure is still being replicated, and its response needs the group.

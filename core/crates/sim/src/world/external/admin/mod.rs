@@ -4,9 +4,12 @@
 mod alter_configs;
 mod cluster;
 mod configs;
+mod group_config;
 mod groups;
 mod logs;
 mod partitions;
+mod share_groups;
+mod share_sessions;
 mod throttle;
 mod topic_config;
 mod topics;
@@ -106,7 +109,7 @@ impl World {
     fn read_at_broker(&self, broker: BrokerId, request: &AdminRequest) -> Option<AdminResponse> {
         use {AdminRequest as In, AdminResponse as Out};
         Some(match request {
-            In::ApiVersions(_) => Out::ApiVersions(self.features(broker)),
+            In::ApiVersions(_) => Out::ApiVersions(self.feature_levels(broker)),
             In::ConsumerGroupDescribe(it) => {
                 Out::ConsumerGroupDescribe(each(&it.groups, |name| self.describe_group(broker, name, false)))
             }
@@ -125,6 +128,7 @@ impl World {
             In::DescribeTransactions(it) => {
                 Out::DescribeTransactions(each(&it.transactional_ids, |id| self.describe_transaction(broker, id)))
             }
+            In::ListConfigResources(_) => Out::ListConfigResources(self.list_config_resources(broker)),
             In::ListGroups(_) => Out::ListGroups(self.list_groups(broker)),
             In::ListTransactions(_) => Out::ListTransactions(self.list_transactions(broker)),
             _ => return None,

@@ -3,7 +3,10 @@
 use crate::client::Errors;
 use crate::client::admin::{AdminResult, ConfigMap};
 use crate::command::{BrokerConfig, CleanupPolicy, LogSettings, TopicSettings};
+use crate::features::{Settings, TOPIC_SETTINGS, TierProblem};
+use crate::ids::TopicName;
 use crate::state::Known;
+use crate::world::World;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct TopicConfig {
@@ -89,6 +92,54 @@ impl TopicConfig {
             )));
         }
         Ok(self)
+    }
+}
+
+impl World {
+    /// Those of a topic's overrides that are about tiered storage, validated.
+    pub(super) fn tier_settings(
+        &self,
+        topic: TopicName,
+        overrides: &ConfigMap,
+        log: LogSettings,
+    ) -> AdminResult<Settings> {
+        let mut settings = self.feature_state().topic_settings.get(&topic).cloned().unwrap_or_default();
+        for &(name, _) in TOPIC_SETTINGS {
+            if settings.get(name) != overrides.get(name).map(String::as_str) {
+                settings.set(name, overrides.get(name).cloned());
+            }
+        }
+        self.validate_tiering(topic, &settings, log).map_err(|it| Errors::InvalidConfig.because(message(it)))?;
+        Ok(settings)
+    }
+}
+
+fn message(problem: TierProblem) -> String {
+    match problem {
+        TierProblem::NoRemoteStorage => String::from(
+            "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
+             storage.",
+        ),
+        TierProblem::Compacted => String::from(
+            "Remote log storage only supports topics with cleanup.policy=delete or cleanup.policy being an empty list.",
+        ),
+        TierProblem::LocalExceedsTotal { unit, local, total } => {
+            let why = match local {
+                -1 => format!("-1 as retention.{unit} value is set as {total}."),
+                _ => format!("more than retention.{unit} property value: {total}"),
+            };
+            format!("Invalid value {local} for configuration local.retention.{unit}: Value must not be {why}")
+        }
+        TierProblem::LocalDiffersWithoutCopying { unit } => format!(
+            "When `remote.log.copy.disable` is set to true, the `local.retention.{unit}` and `retention.{unit}` must \
+             be set to the identical value because there will be no more logs copied to the remote storage."
+        ),
+        TierProblem::DisabledWithoutDeleting => String::from(
+            "It is invalid to disable remote storage without deleting remote data. If you want to keep the remote \
+             data and turn to read only, please set `remote.storage.enable=true,remote.log.copy.disable=true`. If you \
+             want to disable remote storage and delete all remote data, please set \
+             `remote.storage.enable=false,remote.log.delete.on.disable=true`.",
+        ),
     }
 }
 

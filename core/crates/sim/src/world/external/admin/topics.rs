@@ -185,6 +185,7 @@ impl Acting<'_> {
         let overrides = altered(Scope::Topic, ConfigMap::new(), &ops)?;
         let mut configs = world.dynamic_configs().into_owned();
         let config = configs.inherited().with(&overrides).validated()?;
+        let tiering = world.tier_settings(topic, &overrides, config.log)?;
         let (partitions, factor) = world.first_records(topic, new)?;
         let (controller, first) = (world.controller()?.id, PartitionId { topic, index: 0 });
         let topic_id = world.partition(first).active_controller().map_or(TopicId::FIRST, |it| it.known.topic_id);
@@ -208,6 +209,7 @@ impl Acting<'_> {
         configs.set_topic(topic, topic_id, overrides);
         self.store_configs(channel, configs);
         self.write_records(controller, records.into_iter().map(|record| (first, record)).chain(partitions).collect());
+        self.configure_tiering(topic, tiering);
         Ok(created)
     }
 

@@ -1,17 +1,17 @@
-//! `--reset-offsets` (Kafka: `OffsetsUtils`).
+//! `--reset-offsets`.
 
-use super::{describe_group, named_partitions};
+use super::describe_group;
 use crate::client::admin::{Admin, EARLIEST, LATEST, Route, non_member};
-use crate::datetime;
 use crate::failure::{Exception, Outcome, usage};
 use crate::process::Process;
 use crate::tools::Args;
-use crate::tools::text::Width::{AtLeast, Fixed};
-use crate::tools::text::{Table, join};
+use crate::tools::groups::offsets::{
+    check_altered, check_online, named_partitions, parse_datetime, print_new_offsets, warn_empty,
+};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_model::settings::value::duration_ms;
 use kafka_lab_sim::client::admin::PartitionName;
-use kafka_lab_sim::client::{Errors, OffsetAndMetadata, OffsetCommitRequest};
+use kafka_lab_sim::client::{Errors, OffsetAndMetadata, OffsetCommitRequest, Response};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const SCENARIOS: [&str; 8] =
@@ -48,9 +48,12 @@ pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, group
             let commit =
                 |offset| OffsetAndMetadata { offset: Offset(offset), leader_epoch: None, metadata: String::new() };
             let offsets = plan.iter().map(|(name, offset)| (name.into(), commit(*offset))).collect();
-            admin.succeed(Route::Group(group), OffsetCommitRequest { member: non_member(group), offsets }).await?;
+            let request = OffsetCommitRequest { member: non_member(group), offsets };
+            if let (_, Response::OffsetCommit(results)) = admin.send(Route::Group(group), request).await? {
+                check_altered(plan.keys().zip(results).filter_map(|(name, it)| Some((name, it.err()?.error))))?;
+            }
         }
-        rows.extend(plan.into_iter().map(|(name, offset)| (group, name, offset)));
+        rows.extend(plan.into_iter().map(|(name, offset)| (group.as_str(), name, offset)));
     }
     for (group, name, offset) in rows.iter().filter(|_| args.has("export")) {
         let group = if args.values("group").len() == 1 { String::new() } else { format!("{group},") };
@@ -58,12 +61,7 @@ pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, group
     }
     process.print("\n");
     if !args.has("export") && !groups.is_empty() {
-        Table::new(&rows)
-            .column("GROUP", AtLeast(15), |(group, ..)| group)
-            .column("TOPIC", AtLeast(15), |(_, name, _)| &name.topic)
-            .column("PARTITION", Fixed(10), |(_, name, _)| name.partition)
-            .column("NEW-OFFSET", Fixed(0), |(.., offset)| offset)
-            .print(process);
+        print_new_offsets(process, &rows);
     }
     Ok(())
 }
@@ -114,12 +112,7 @@ async fn plan(process: &Process, args: &Args, admin: &Admin<'_>, group: &str) ->
             }
             _ if let Some(offset) = found.get(&name) => clamp(*offset),
             _ => {
-                outln!(
-                    process,
-                    "\nWarn: Partition {} from topic {} is empty. Falling back to latest known offset.",
-                    name.partition,
-                    name.topic
-                );
+                warn_empty(process, &name);
                 end
             }
         };
@@ -128,33 +121,13 @@ async fn plan(process: &Process, args: &Args, admin: &Admin<'_>, group: &str) ->
     Ok(plan)
 }
 
-async fn check_online(admin: &Admin<'_>, partitions: &[PartitionName]) -> Outcome {
-    let all = admin.partitions().await?;
-    for (has_leader, error, problem) in [
-        (None, Errors::UnknownTopicOrPartition, "do not exist"),
-        (Some(false), Errors::LeaderNotAvailable, "have no leader"),
-    ] {
-        let names = join(partitions.iter().filter(|name| all.get(name).map(|it| it.leader.is_ok()) == has_leader), ",");
-        if !names.is_empty() {
-            return Err(Exception::with_message(error, format!("The partitions \"{names}\" {problem}")).into());
-        }
-    }
-    Ok(())
-}
-
 fn timestamp_ms(process: &Process, args: &Args) -> Outcome<Option<i64>> {
     if let Some(text) = args.value("by-duration")? {
         let invalid =
             || Exception::new("java.time.format.DateTimeParseException", "Text cannot be parsed to a Duration");
         return Ok(Some(process.host.now().0.saturating_sub_unsigned(duration_ms(text).ok_or_else(invalid)?)));
     }
-    let Some(text) = args.value("to-datetime")? else { return Ok(None) };
-    let problem = match datetime::parse(text) {
-        Some(time) => return Ok(Some(time.0)),
-        None if text.contains('T') => format!("Unparseable date: \"{text}\""),
-        None => "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format".into(),
-    };
-    Err(Exception::new("java.text.ParseException", problem).rethrown().into())
+    args.value("to-datetime")?.map(parse_datetime).transpose()
 }
 
 /// Reads lines of `topic,partition,offset`, which may start with a group.

@@ -1,27 +1,20 @@
 //! The three tables of `--describe`.
 
 use super::describe_group;
-use crate::client::address_of;
 use crate::client::admin::{Admin, LATEST};
 use crate::failure::Outcome;
 use crate::process::Process;
 use crate::tools::Args;
+use crate::tools::groups::{HOST, assignment, cell, coordinator};
 use crate::tools::text::Width::{AtLeast, Fixed};
-use crate::tools::text::{Table, join, or_else};
+use crate::tools::text::{Table, or_else};
 use kafka_lab_sim::client::NodeId;
-use kafka_lab_sim::client::admin::{GroupDescription, PartitionName};
+use kafka_lab_sim::client::admin::GroupDescription;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Clients have no addresses of their own.
-const HOST: &str = "/127.0.0.1";
-
-fn cell(value: Option<impl ToString>) -> String {
-    or_else(value, "-")
-}
 
 pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, groups: &BTreeSet<String>) -> Outcome {
     for name in groups {
-        let (group, coordinator) = describe_group(admin, name).await?;
+        let (group, node) = describe_group(admin, name).await?;
         match group.listing.state.as_str() {
             "Stable" => {}
             "Empty" => errln!(process, "\nConsumer group '{name}' has no active members."),
@@ -30,7 +23,7 @@ pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, group
         match args.among(&["members", "state"])[..] {
             [] => print_offsets(process, args, admin, &group).await?,
             ["members"] => print_members(process, args, &group),
-            _ => print_state(process, args, &group, coordinator),
+            _ => print_state(process, args, &group, node),
         }
     }
     Ok(())
@@ -69,13 +62,6 @@ async fn print_offsets(process: &Process, args: &Args, admin: &Admin<'_>, group:
     Ok(())
 }
 
-/// `orders:0,1;payments:0`.
-fn assignment(partitions: &[PartitionName]) -> String {
-    let topics = partitions.chunk_by(|one, next| one.topic == next.topic);
-    let topics = topics.map(|all| format!("{}:{}", all[0].topic, join(all.iter().map(|it| it.partition), ",")));
-    cell((!partitions.is_empty()).then(|| join(topics, ";")))
-}
-
 fn print_members(process: &Process, args: &Args, group: &GroupDescription) {
     let (members, mut table) = (&group.members, Table::new(&group.members));
     table
@@ -92,9 +78,9 @@ fn print_members(process: &Process, args: &Args, group: &GroupDescription) {
     if args.has("verbose") {
         table
             .column("CURRENT-EPOCH", Fixed(15), |it| cell(it.epoch))
-            .column("CURRENT-ASSIGNMENT", AtLeast(20), |it| assignment(&it.assignment))
+            .column("CURRENT-ASSIGNMENT", AtLeast(20), |it| cell(assignment(&it.assignment)))
             .column("TARGET-EPOCH", Fixed(15), |_| cell(group.epochs.map(|(_, target)| target)))
-            .column("TARGET-ASSIGNMENT", AtLeast(20), |it| assignment(&it.target_assignment));
+            .column("TARGET-ASSIGNMENT", AtLeast(20), |it| cell(assignment(&it.target_assignment)));
         if members.iter().any(|it| it.is_classic != members[0].is_classic) {
             table.column("UPGRADED", Fixed(0), |it| !it.is_classic);
         }
@@ -107,7 +93,7 @@ fn print_state(process: &Process, args: &Args, group: &GroupDescription, node: N
     let mut table = Table::new(std::slice::from_ref(group));
     table
         .column("GROUP", AtLeast(15), |it| &it.listing.group_id)
-        .column("COORDINATOR (ID)", AtLeast(25), |_| format!("{}  ({node})", address_of(&process.host, node)))
+        .column("COORDINATOR (ID)", AtLeast(25), |_| coordinator(process, node))
         .column("ASSIGNMENT-STRATEGY", Fixed(20), |it| cell(Some(&it.assignor).filter(|name| !name.is_empty())))
         .column("STATE", Fixed(20), |it| &it.listing.state);
     if args.has("verbose") {

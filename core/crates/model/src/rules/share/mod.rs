@@ -1,0 +1,6 @@
+//! Share groups.
+
+#[doc(hidden)]
+pub mod share_assignment;
+#[doc(hidden)]
+pub mod share_partition;

@@ -1,0 +1,138 @@
+//! Parses and prints the lines and options of share groups, tiered storage and fetching from followers.
+
+pub(super) mod options;
+
+use super::parse::{Arguments, Read, consumer, group, group_name, partition, topic_of, yes_or_no};
+use super::print::Value;
+use super::{Expected, OffsetReset, read_reset};
+use crate::features::{
+    Acknowledge, AcknowledgeType, BrokerFeatures, CONSUMER_SETTINGS, FeatureStatement, GROUP_SETTINGS,
+    PRODUCER_SETTINGS, SHARE_CONSUMER_SETTINGS, SettingTable, Settings, TOPIC_SETTINGS, Values,
+};
+use crate::ids::{Offset, Rack};
+use std::fmt;
+
+const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
+
+/// A value that Kafka accepts but the lab can't act on. It is skipped like a setting that isn't simulated.
+pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
+    match name {
+        "client.rack" => Rack::read(value).is_none(),
+        BrokerFeatures::SELECTOR => value != BrokerFeatures::RACK_AWARE && !SELECTORS.contains(&value),
+        _ => false,
+    }
+}
+
+/// Returns `None` if the line belongs to another subject.
+pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<FeatureStatement>> {
+    Ok(Some(match word {
+        "share-consumer" => FeatureStatement::ShareConsumer {
+            id: consumer(rest)?,
+            group: group(rest)?.ok_or_else(|| rest.lacks("group"))?,
+            topic: topic_of(rest)?,
+            settings: settings(rest, SHARE_CONSUMER_SETTINGS)?,
+        },
+        "share-group" => {
+            FeatureStatement::ShareGroup { group: group_name(rest)?, settings: settings(rest, GROUP_SETTINGS)? }
+        }
+        "acknowledge" => FeatureStatement::Acknowledge(Acknowledge {
+            consumer: consumer(rest)?,
+            kind: rest.word(&["accept", "release", "reject", "renew"], |word| {
+                AcknowledgeType::ALL[1..].iter().copied().find(|kind| kind.word() == word)
+            })?,
+            offset: rest.number("offset", 0, i64::MAX)?.map(Offset),
+            partition: partition(rest, None)?,
+            commits: yes_or_no(rest, "commit")?.unwrap_or(true),
+        }),
+        "remote-store" => FeatureStatement::RemoteStore {
+            is_up: rest.word(&["up", "down"], |word| matches!(word, "up" | "down").then_some(word == "up"))?,
+            latency_ms: rest.number("latency.ms", 1, 600_000)?,
+        },
+        _ => return Ok(None),
+    }))
+}
+
+/// The options of a released command that its `Command` has no room for.
+pub(super) fn added_settings(word: &str, rest: &mut Arguments) -> Read<Settings> {
+    let table = match word {
+        "topic" | "config" => TOPIC_SETTINGS,
+        "consumer" => CONSUMER_SETTINGS,
+        "producer" => PRODUCER_SETTINGS,
+        _ => &[],
+    };
+    settings(rest, table)
+}
+
+fn settings(rest: &mut Arguments, table: SettingTable) -> Read<Settings> {
+    let mut settings = Settings::default();
+    for &(name, values) in table {
+        let read = |text: &str| values.accepts(text).then(|| text.to_owned());
+        let value = match values {
+            Values::Between(least, most) => rest.number::<i64>(name, least, most)?.map(|it| it.to_string()),
+            Values::OneOf(words) => rest.option(name, words, read)?,
+            Values::Reset => rest.option(name, &["earliest", "latest", "by_duration:P1D"], read)?,
+            Values::Rack => rest.take(name, Expected::Rule("up to 8 letters, digits and dashes"), read)?,
+            Values::Text => rest.text(name)?,
+        };
+        settings.set(name, value);
+    }
+    if settings.get("slow.on").is_some() && settings.get("slow.ms").is_none() {
+        return Err(rest.lacks("slow.ms"));
+    }
+    Ok(settings)
+}
+
+impl Values {
+    pub(crate) fn accepts(self, text: &str) -> bool {
+        match self {
+            Values::Between(least, most) => text.parse().is_ok_and(|number: i64| (least..=most).contains(&number)),
+            Values::OneOf(words) => words.contains(&text),
+            Values::Reset => read_reset(text).is_some_and(|reset| reset != OffsetReset::None),
+            Values::Rack => Rack::read(text).is_some(),
+            Values::Text => true,
+        }
+    }
+}
+
+impl BrokerFeatures {
+    pub(super) fn parse(rest: &mut Arguments) -> Read<Self> {
+        let mut features = BrokerFeatures {
+            has_remote_storage: yes_or_no(rest, Self::REMOTE_STORAGE)? == Some(true),
+            is_rack_aware: rest.option(Self::SELECTOR, SELECTORS, |_| Some(()))?.is_some(),
+            ..Self::default()
+        };
+        for (name, least, most, value) in features.numbers() {
+            *value = rest.number(name, least.into(), most.into())?.unwrap_or(*value);
+        }
+        Ok(features)
+    }
+}
+
+impl fmt::Display for Settings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.iter().try_for_each(|(name, value)| write!(f, " {name}={}", Value(Some(value))))
+    }
+}
+
+/// What follows the line's first word.
+impl fmt::Display for FeatureStatement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::ShareConsumer { id, group, topic, settings } => {
+                write!(f, "{id} group={group}{settings}")?;
+                topic.map_or(Ok(()), |topic| write!(f, " topic={topic}"))
+            }
+            Self::ShareGroup { group, settings } => write!(f, "{group}{settings}"),
+            Self::Acknowledge(Acknowledge { consumer, kind, offset, partition, commits }) => {
+                write!(f, "{consumer} {}", kind.word())?;
+                offset.map_or(Ok(()), |offset| write!(f, " offset={offset}"))?;
+                partition.map_or(Ok(()), |partition| write!(f, " partition={partition}"))?;
+                f.write_str(if *commits { "" } else { " commit=false" })
+            }
+            Self::RemoteStore { is_up, latency_ms } => {
+                f.write_str(if *is_up { "up" } else { "down" })?;
+                latency_ms.map_or(Ok(()), |ms| write!(f, " latency.ms={ms}"))
+            }
+        }
+    }
+}

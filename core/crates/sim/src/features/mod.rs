@@ -1,0 +1,49 @@
+//! Share groups, tiered storage and fetching from followers: their settings, state and events.
+//!
+//! The handlers are in `world/features/`. `kafka-lab` doesn't re-export this module.
+
+mod event;
+mod settings;
+mod share;
+mod statement;
+mod tier;
+mod zone;
+
+pub use crate::rules::share_partition::{
+    AcknowledgeType, AcquireMode, ArchiveReason, Checkpoint, InFlightRecord, MemberId, RecordState, ShareLimits,
+    SharePartition,
+};
+pub use crate::world::features::{install, is_installed};
+pub use event::*;
+pub use settings::*;
+pub use share::*;
+pub use statement::*;
+pub use tier::*;
+pub use zone::*;
+
+use crate::ids::{ConsumerIndex, Endpoint, MessageId, PartitionId, TopicName};
+use rpds::RedBlackTreeMapSync as Map;
+
+/// What the three features add to a world. A copy shares all of its maps.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct FeatureState {
+    pub share_groups: Map<GroupName, ShareGroup>,
+    pub share_partitions: Map<(GroupName, PartitionId), ShareProgress>,
+    pub share_consumers: Map<ConsumerIndex, ShareConsumer>,
+    pub(crate) share_sessions: Map<SessionKey, ShareSession>,
+    /// Only the settings that were set. A group needn't exist to have some.
+    pub group_settings: Map<GroupName, Settings>,
+    /// Likewise.
+    pub topic_settings: Map<TopicName, Settings>,
+    pub store: RemoteStore,
+    /// Has every topic with `remote.storage.enable`.
+    pub tiered_topics: Map<TopicName, TierConfig>,
+    /// A partition has no entry until its first copy.
+    pub remote_logs: Map<PartitionId, RemoteLog>,
+    pub clients: Map<Endpoint, ClientOptions>,
+    /// Consumers' fetches that wait at a follower, or for the remote store.
+    pub delayed_fetches: Map<MessageId, DelayedFetch>,
+    pub(crate) remarks: Map<(Endpoint, PartitionId), (MessageId, Remark)>,
+    pub cross_zone: ZoneBytes,
+    pub same_zone: ZoneBytes,
+}

@@ -1,0 +1,40 @@
+//! Where consumers read from, and the bytes that cross zones (KIP-392).
+
+use crate::ids::{BrokerId, LeaderEpoch, Offset, PartitionId, Tick};
+use crate::state::Wants;
+
+/// Bytes of the batches of users' topics, between two ends whose zones are known.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct ZoneBytes {
+    pub produce: u64,
+    pub replication: u64,
+    pub consume: u64,
+}
+
+/// A consumer's preferred read replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ReadReplica {
+    pub broker: BrokerId,
+    /// When the consumer asks the leader again.
+    pub until: Tick,
+    pub(crate) leader_epoch: LeaderEpoch,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DelayedFetch {
+    pub broker: BrokerId,
+    pub since: Tick,
+    pub until: Tick,
+    /// What it is reading from the remote store. If nothing, it waits for records.
+    pub remote_reads: Vec<(PartitionId, Offset)>,
+    pub(crate) partitions: Vec<(PartitionId, Wants)>,
+}
+
+/// What a fetch response without records says, for which the released `Fetched` has no room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Remark {
+    PreferredReadReplica(BrokerId),
+    OffsetMovedToTieredStorage,
+    RemoteReadFailed,
+    RemoteReadTimedOut,
+}

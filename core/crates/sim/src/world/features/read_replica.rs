@@ -1,0 +1,92 @@
+//! A consumer's preferred read replicas (Kafka: `AbstractFetch.selectReadReplica`, `FetchCollector`).
+
+use crate::command::Polls;
+use crate::features::{FeatureEvent, ReadReplica, Remark, ReturnCause, ZoneEvent};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, Tick};
+use crate::state::{Body, ErrorCode, Message};
+use crate::world::{Acting, World};
+
+impl World {
+    fn read_replicas(&self, id: ConsumerIndex) -> Vec<(PartitionId, ReadReplica)> {
+        self.places(id).filter_map(|(partition, place)| Some((partition, place.preferred.0?))).collect()
+    }
+
+    /// A lease is only checked before a fetch, so no timer would stop idle time from being skipped past its end.
+    pub(super) fn next_lease_end(&self) -> Option<Tick> {
+        let leases = self.consumers.keys().flat_map(|id| self.read_replicas(*id));
+        leases.map(|(_, replica)| replica.until).filter(|until| *until >= self.tick).min()
+    }
+
+    pub(super) fn can_connect(&self, broker: BrokerId) -> bool {
+        self.accepts_connections(broker) && self.unreachable_address(broker).is_none()
+    }
+}
+
+impl Acting<'_> {
+    fn return_to_leader(&mut self, consumer: ConsumerIndex, partition: PartitionId, from: BrokerId, why: ReturnCause) {
+        let event = FeatureEvent::Zone(ZoneEvent::ReturnedToLeader { consumer, from, why });
+        self.on(partition, |acting| acting.emit_feature(event, |_| {}));
+    }
+
+    /// The broker that gets the next request for this partition, if one can be sent now.
+    pub(super) fn choose_fetch_target(&mut self, id: ConsumerIndex) -> Option<BrokerId> {
+        let mut backs_off = false;
+        for (partition, replica) in self.world.read_replicas(id) {
+            let consumer = self.world.partition(partition).consumer(id)?;
+            let why = match consumer.read_replica() {
+                None => ReturnCause::NewLeader,
+                Some(_) if consumer.node.fetcher.in_flight.contains_key(&replica.broker) => continue,
+                Some(_) if self.world.tick > replica.until => ReturnCause::Expired,
+                Some(_) if !self.world.can_connect(replica.broker) => ReturnCause::Unreachable,
+                Some(_) => continue,
+            };
+            backs_off |= why == ReturnCause::Unreachable && consumer.node.settings.polls == Polls::InALoop;
+            self.return_to_leader(id, partition, replica.broker, why);
+        }
+        match self.view().place(id).filter(|place| !place.leader.stale && place.fetch_target() != place.leader.leader) {
+            _ if backs_off => None,
+            Some(place) => place.fetch_target(),
+            None => self.connected_leader(id.into()),
+        }
+    }
+
+    /// After an error from a follower, even an offset out of range, the leader is asked before anything is reset.
+    pub(super) fn update_read_replicas(&mut self, id: ConsumerIndex, broker: BrokerId, message: &Message) {
+        let mut redirected = Vec::new();
+        for (partition, body) in message.parts() {
+            let Body::FetchResponse { request, answer } = body else { continue };
+            let Some(place) = self.world.place(id, partition).filter(|it| it.accepts_fetch_from(broker)) else {
+                continue;
+            };
+            match (answer, self.world.remark(*request, partition)) {
+                (Ok(_), Some(Remark::PreferredReadReplica(broker))) => {
+                    let until = self.world.tick.plus_ms(self.world.metadata_max_age_ms(id.into()));
+                    let replica = ReadReplica { broker, until, leader_epoch: place.leader.epoch };
+                    let event = FeatureEvent::Zone(ZoneEvent::ReplicaPreferred { consumer: id, replica });
+                    self.on(partition, |acting| acting.emit_feature(event, |_| {}));
+                    redirected.extend(self.world.can_connect(broker).then_some(partition));
+                }
+                (&Err(error), _) if error != ErrorCode::UnknownLeaderEpoch && place.read_replica().is_some() => {
+                    self.return_to_leader(id, partition, broker, ReturnCause::Error(error));
+                    if error != ErrorCode::OffsetOutOfRange {
+                        self.on(partition, |acting| acting.doubt_leader(id.into()));
+                    }
+                }
+                _ => {}
+            }
+        }
+        // A `poll` command that has nothing to return yet follows the redirect.
+        let consumer = self.world.consumers.get(&id).filter(|it| it.settings.polls == Polls::ByHand);
+        if consumer.is_some_and(|it| it.fetcher.buffer.is_empty() && it.fetcher.poll_capacity > 0) {
+            redirected.into_iter().for_each(|partition| self.on(partition, |acting| acting.send_to_leader(id)));
+        }
+    }
+
+    pub(super) fn leave_read_replica(&mut self, id: ConsumerIndex, failed: Endpoint) {
+        for (partition, replica) in self.world.read_replicas(id) {
+            if failed == replica.broker.into() {
+                self.return_to_leader(id, partition, replica.broker, ReturnCause::Unreachable);
+            }
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or across zones.
+//!
+//! Each also shows a world without its feature, so that the two can stand side by side.
+
+mod queue;
+mod tiers;
+mod zones;
+
+use std::sync::Arc;
+
+pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+pub use tiers::{Reader, Segment, Shelf, Tiers};
+pub use zones::{Flow, Resident, Tail, Zone, Zones};
+
+use crate::cluster::features::has_zoned_clients;
+use crate::cluster::{Entity, Health, Note, ReplicaRole, Source, Tone, metadata};
+use crate::fold::{Fold, FoldedRun};
+use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
+use crate::menu::Target;
+use crate::timeline::{Moment, Run};
+use crate::words::sentence_case;
+use crate::world::{Consumer, PartitionView, World};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Queue,
+    Tiers,
+    Zones,
+}
+
+/// What a close-up shows. `None` means the first there is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Focus {
+    pub kind: Kind,
+    pub partition: Option<PartitionId>,
+    pub group: Option<GroupIndex>,
+}
+
+impl Focus {
+    /// The close-ups of the features that a world uses, ordered by kind.
+    #[must_use]
+    pub fn all(world: &World) -> Vec<Focus> {
+        let has_shares = world.features().is_some_and(|it| !it.share_consumers.is_empty());
+        let has_zones = world.has_rack_aware_selector() || has_zoned_clients(world);
+        let kinds = [(Kind::Queue, has_shares), (Kind::Tiers, world.has_remote_storage()), (Kind::Zones, has_zones)];
+        let mut all = Vec::new();
+        for (kind, _) in kinds.into_iter().filter(|(_, is_used)| *is_used) {
+            for id in world.partitions_of_users() {
+                let focus = |group| Focus { kind, partition: Some(id), group };
+                match kind {
+                    Kind::Queue => all.extend(queue::groups(world.partition(id)).into_iter().map(Some).map(focus)),
+                    _ => all.push(focus(None)),
+                }
+            }
+        }
+        all
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CloseUp {
+    pub now: Tick,
+    pub content: Content,
+    pub caption: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    Queue(Queue),
+    Tiers(Tiers),
+    Zones(Zones),
+}
+
+/// A box that can be selected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Body {
+    pub target: Target,
+    pub name: String,
+    pub health: Health,
+    pub status: String,
+    pub tone: Tone,
+}
+
+impl Body {
+    fn new(target: Target, name: String) -> Self {
+        Body { target, name, health: Health::Up, status: String::new(), tone: Tone::Quiet }
+    }
+
+    /// A fault keeps its place as the status.
+    fn saying(self, status: impl Into<String>, tone: Tone) -> Self {
+        if self.status.is_empty() { Body { status: status.into(), tone, ..self } } else { self }
+    }
+
+    /// Its kind and name, such as "producer checkout".
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        match self.target {
+            Target::Entity(Entity::Partition(_)) => format!("partition {}", self.name),
+            Target::Entity(entity) => crate::cluster::full_name(entity, &self.name),
+            _ => self.name.clone(),
+        }
+    }
+
+    fn describe(&self, details: impl IntoIterator<Item = String>) -> String {
+        let details: Vec<_> = [self.status.clone()].into_iter().chain(details).filter(|it| !it.is_empty()).collect();
+        format!("{}: {}.", sentence_case(self.full_name()), details.join(", "))
+    }
+}
+
+/// What a close-up is built from.
+#[derive(Clone, Copy)]
+struct Scene<'a> {
+    world: &'a World,
+    view: PartitionView<'a>,
+    fold: &'a Fold,
+    now: Tick,
+}
+
+impl<'a> Scene<'a> {
+    fn source(self) -> Source<'a> {
+        let Scene { world, fold, now, .. } = self;
+        Source { world, activity: &fold.activity, records: &fold.summarizer, now, partitions: &[] }
+    }
+
+    fn body(self, process: impl Into<Endpoint>) -> Body {
+        let node = self.source().node(process.into());
+        let body = Body { health: node.health, ..Body::new(Target::Entity(node.entity), node.name) };
+        match node.notes.first() {
+            Some(note @ Note::Health(_)) => body.saying(note.to_string(), note.tone()),
+            _ => body,
+        }
+    }
+
+    fn log(self) -> Body {
+        let log = Body::new(Target::Entity(Entity::Partition(self.view.id)), self.world.names().resolve(self.view.id));
+        match self.leader() {
+            Some(id) => log.saying(format!("on {}", self.body(id).name), Tone::Quiet),
+            None => log.saying("no leader", Tone::Danger),
+        }
+    }
+
+    fn replicas(self) -> &'a [BrokerId] {
+        metadata(self.view).map_or(&[], |known| &known.partition.replicas)
+    }
+
+    fn leader(self) -> Option<BrokerId> {
+        self.view.leader().map(|(leader, _)| leader.id)
+    }
+
+    fn broker(self, id: BrokerId) -> Body {
+        let is_in_sync = metadata(self.view).is_some_and(|known| known.partition.isr.contains(&id));
+        let (role, tone) = match () {
+            () if self.leader() == Some(id) => (ReplicaRole::Leader, Tone::Notice),
+            () if is_in_sync => (ReplicaRole::InSync, Tone::Quiet),
+            () if self.replicas().contains(&id) => (ReplicaRole::OutOfSync, Tone::Warning),
+            () => return self.body(id).saying("no replica", Tone::Quiet),
+        };
+        self.body(id).saying(Note::Role(role).to_string(), tone)
+    }
+}
+
+/// The consumers of a partition's topic that haven't closed.
+fn consumers(view: PartitionView<'_>) -> impl Iterator<Item = &Consumer> {
+    view.world.consumers.values().filter(move |it| {
+        let topic = view.world.share_consumer(it.id).map_or(it.topic(), |share| share.topic);
+        !crate::menu::is_removed(it) && (topic == view.id.topic || view.place(it.id).is_some_and(|at| at.assigned))
+    })
+}
+
+impl CloseUp {
+    pub const LABEL: &'static str = "The partition from up close";
+
+    pub(crate) fn new(focus: Focus, world: &World, fold: &Fold, now: Tick) -> Self {
+        let partition = focus.partition.or_else(|| world.partitions_of_users().first().copied());
+        let (view, now) = (world.partition(partition.unwrap_or(PartitionId::FIRST)), now.max(world.tick));
+        let scene = Scene { world, view, fold, now };
+        let content = match focus.kind {
+            Kind::Queue => Content::Queue(scene.queue(focus.group)),
+            Kind::Tiers => Content::Tiers(scene.tiers()),
+            Kind::Zones => Content::Zones(scene.zones()),
+        };
+        let caption = match &content {
+            _ if scene.leader().is_none() => "The partition has no running leader.".into(),
+            Content::Queue(queue) => queue.caption(),
+            Content::Tiers(_) => scene.tiers_caption(),
+            Content::Zones(zones) => zones.caption(),
+        };
+        CloseUp { now, content, caption }
+    }
+
+    /// A still picture of one moment.
+    #[must_use]
+    pub fn at(kind: Kind, run: &Arc<Run>, moment: Moment, partition: Option<PartitionId>) -> Self {
+        FoldedRun::new(Arc::clone(run)).close_up(Focus { kind, partition, group: None }, moment, None)
+    }
+
+    /// The picture as text, with one line for each thing in it.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let lines = match &self.content {
+            Content::Queue(queue) => queue.describe(),
+            Content::Tiers(tiers) => tiers.describe(),
+            Content::Zones(zones) => zones.describe(),
+        };
+        lines.join("\n")
+    }
+}
+
+/// "612 B", "1.2 kB".
+#[must_use]
+pub fn size(bytes: u64) -> String {
+    match bytes {
+        ..1_000 => format!("{bytes} B"),
+        1_000..1_000_000 => format!("{}.{} kB", bytes / 1_000, bytes / 100 % 10),
+        _ => format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
+    }
+}

@@ -1,0 +1,143 @@
+//! What share groups, tiered storage and follower reads change in a cluster's picture.
+
+use kafka_lab_sim::features::{ShareConsumer, ShareProgress};
+
+use super::records::records_from;
+use super::{
+    Backlog, Client, ClusterState, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX, ReplicaRole,
+    ReplicaRow, Source, abbreviate, readable_replica, zone_label,
+};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, PartitionId};
+use crate::world::{Consumer, PartitionView, World};
+
+/// A share group's simulated consumers, including those that have closed.
+pub(crate) fn share_members<'a>(
+    world: &'a World,
+    group: &str,
+) -> impl Iterator<Item = (&'a Consumer, &'a ShareConsumer)> {
+    let all = world.consumers.values().filter_map(|consumer| Some((consumer, world.share_consumer(consumer.id)?)));
+    all.filter(move |(_, share)| *share.group == *group)
+}
+
+pub(crate) fn share_assignment<'a>(world: &'a World, share: &ShareConsumer) -> &'a [PartitionId] {
+    let group = world.features().and_then(|it| it.share_groups.get(&share.group));
+    group.and_then(|it| it.members.iter().find(|member| member.id == share.member)).map_or(&[], |it| &it.assignment)
+}
+
+/// The broker that a consumer gets this partition's records from.
+pub(crate) fn read_source(view: PartitionView<'_>, id: ConsumerIndex) -> Option<BrokerId> {
+    match view.world.share_consumer(id) {
+        Some(share) => share_assignment(view.world, share).contains(&view.id).then_some(view.leader()?.0.id),
+        None => view.place(id).filter(|place| place.assigned).and_then(|it| it.fetch_target().or(it.leader.leader)),
+    }
+}
+
+pub(crate) fn has_zoned_clients(world: &World) -> bool {
+    world.features().is_some_and(|it| it.clients.keys().any(|client| world.zone_of(*client).is_some()))
+}
+
+/// How far a share group is in one partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ShareLag {
+    pub partition: PartitionId,
+    pub start_offset: i64,
+    pub locked: i64,
+    /// The offsets below the high watermark that it hasn't finished.
+    pub lag: i64,
+}
+
+impl ShareLag {
+    pub(crate) fn new(world: &World, partition: PartitionId, ShareProgress { window, .. }: &ShareProgress) -> Self {
+        let end = readable_replica(world.partition(partition)).map_or(0, |(_, replica)| replica.high_watermark.0);
+        let finished = window.records().filter(|(_, it)| it.is_finished()).count() as i64;
+        let locked = window.records().filter(|(_, it)| it.lock().is_some()).count() as i64;
+        let start_offset = window.start_offset().0;
+        ShareLag { partition, start_offset, locked, lag: (end - start_offset - finished).max(0) }
+    }
+
+    #[must_use]
+    pub fn of_group(world: &World, group: &str) -> Vec<ShareLag> {
+        let row = |id| Some(ShareLag::new(world, id, world.share_progress(group, id)?));
+        world.partitions_of_users().into_iter().filter_map(row).collect()
+    }
+}
+
+pub(crate) fn share_lag(world: &World) -> i64 {
+    let groups = world.features().into_iter().flat_map(|it| it.share_groups.keys());
+    groups.flat_map(|group| ShareLag::of_group(world, group)).map(|row| row.lag).sum()
+}
+
+pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
+    let world = source.world;
+    for broker in &mut state.brokers {
+        let Entity::Broker(id) = broker.node.entity else { continue };
+        broker.replicas.iter_mut().for_each(|row| _ = annotate_replica(world, id, row));
+    }
+    let zone = |client: Endpoint| world.zone_of(client).map(|zone| Note::Detail(zone_label(zone)));
+    for producer in &mut state.producers {
+        let Entity::Producer(id) = producer.node.entity else { continue };
+        producer.node.notes.extend(zone(id.into()));
+    }
+    let mut shared: Vec<(GroupIndex, Vec<Client>)> = Vec::new();
+    for group in &mut state.groups {
+        for mut member in std::mem::take(&mut group.members) {
+            let Entity::Member(id) = member.node.entity else { continue };
+            let connection = |at: &PartitionId| Some((*at, read_source(world.partition(*at), id)?));
+            member.connections = source.partitions.iter().filter_map(connection).collect();
+            member.node.notes.extend(zone(id.into()));
+            let Some((share, of)) = world.share_consumer(id).and_then(|it| Some((it, world.names().group(&it.group)?)))
+            else {
+                group.members.push(member);
+                continue;
+            };
+            annotate_share_member(world, share, &mut member);
+            match shared.iter_mut().find(|(other, _)| *other == of) {
+                Some((_, members)) => members.push(member),
+                None => shared.push((of, vec![member])),
+            }
+        }
+    }
+    state.groups.retain(|group| !group.members.is_empty());
+    state.groups.extend(shared.into_iter().map(|(id, members)| share_group(world, id, members)));
+}
+
+fn annotate_replica(world: &World, broker: BrokerId, row: &mut ReplicaRow) -> Option<()> {
+    world.tier_config(row.partition.topic)?;
+    let local_start = world.partition(row.partition).broker(broker)?.log.local_start().0;
+    row.tail.retain(|cell| cell.offset >= local_start);
+    let note = match world.features()?.store.is_up {
+        true => Note::Detail(format!("{} only remote", abbreviate(local_start - row.log_start))),
+        false => Note::Finding("store is down".into()),
+    };
+    if row.role == ReplicaRole::Leader {
+        row.notes.insert(row.notes.iter().take_while(|it| it.tone() != super::Tone::Quiet).count(), note);
+    }
+    Some(())
+}
+
+fn annotate_share_member(world: &World, share: &ShareConsumer, member: &mut Client) {
+    for note in member.node.notes.iter_mut().filter(|note| matches!(note, Note::Assigned(_))) {
+        *note = Note::Assigned(share_assignment(world, share).to_vec());
+    }
+    let held = || share.held.iter().filter(|(_, answer)| answer.is_none()).map(|(it, _)| it).chain(&share.buffer);
+    let records = held().filter_map(|it| it.batch.batch.records.iter().find(|record| record.offset == it.offset));
+    member.backlog.keys = records.take(RECORDS_MAX.into()).map(KeyHash::of).collect();
+    member.backlog.records = held().count() as i64;
+}
+
+fn share_group(world: &World, id: GroupIndex, members: Vec<Client>) -> Group {
+    let (name, mut lag) = (world.names().resolve(id), Backlog { counter: LagCounter::Lag, ..Backlog::default() });
+    let rows = ShareLag::of_group(world, &name);
+    for row in &rows {
+        let (progress, view) = (world.share_progress(&name, row.partition), world.partition(row.partition));
+        let Some((ShareProgress { window, .. }, (_, replica))) = progress.zip(readable_replica(view)) else { continue };
+        let records = records_from(&replica.log, window.start_offset()).map(|(_, record)| record);
+        let open = records.filter(|record| window.record(record.offset).is_none_or(|it| !it.is_finished()));
+        lag.add(row.partition, row.lag, open.take_while(|record| record.offset < replica.high_watermark), 0);
+    }
+    let locked: i64 = rows.iter().map(|row| row.locked).sum();
+    let notes = vec![Note::Detail("share group".into()), Note::Detail(format!("{locked} locked"))];
+    let name = format!("group {name}");
+    let node = Node { entity: Entity::Group(id), name, health: Health::Up, notes, session: None };
+    Group { node: Some(node), members, lag }
+}

@@ -1,0 +1,209 @@
+//! The account of share groups: how each delivery ended, and which records were processed twice or never.
+
+use std::ops::Range;
+
+use kafka_lab_sim::application::{HandlerEvent, RowWrite};
+use kafka_lab_sim::features::{
+    ArchiveReason, GroupName, RecordChange, RecordState, ShareCause, ShareEvent, ShareProgress,
+};
+use rpds::RedBlackTreeMapSync;
+
+use super::account::ShareCounts;
+use super::finding::{Findings, Reason, Stamp};
+use super::log::{Cleanup, Log, OFFSET_MAX, ids};
+use super::obstacles::is_overdue;
+use super::progress::Repeats;
+use super::{Cause, Client, FindingKind, Summarizer};
+use crate::cluster::readable_replica;
+use crate::command::Polls;
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId};
+use crate::world::{Process, World};
+
+/// A record that has been acquired.
+#[derive(Clone, Debug)]
+struct Attempts {
+    record: Option<RecordId>,
+    processed: Repeats,
+    lock_ms: i64,
+    /// Why it last became available again.
+    returned: Option<Reason>,
+    given_up: Option<Reason>,
+}
+
+/// One group in one partition.
+#[derive(Clone, Debug)]
+pub(super) struct Tally {
+    pub group: GroupName,
+    pub partition: PartitionId,
+    /// Without the records that are locked or waiting, which the world knows.
+    pub counts: ShareCounts,
+    attempts: RedBlackTreeMapSync<Offset, Attempts>,
+    /// They name no client yet, because only the world has the group's id.
+    findings: Findings,
+    changed: Stamp,
+    /// When the log start offset last moved.
+    pub trimmed: Stamp,
+}
+
+impl Tally {
+    pub(super) fn new(group: GroupName, partition: PartitionId, changed: Stamp) -> Self {
+        let (counts, attempts, findings) = Default::default();
+        Tally { group, partition, counts, attempts, findings, changed, trimmed: changed }
+    }
+
+    pub(super) fn push(&mut self, event: &ShareEvent, log: &Log, at: Stamp) {
+        self.changed = at;
+        let ShareEvent::RecordsChanged { cause, records, start_offset, .. } = event else { return };
+        records.iter().for_each(|change| self.change(cause, change, at));
+        if let ShareCause::LogStartMoved { from } = *cause {
+            let is_deleted = |it: &&RecordChange| it.after.state == RecordState::Archived(ArchiveReason::Deleted);
+            let untouched = self.attempts.last().map_or(from, |(last, _)| last.plus(1).max(from));
+            let in_flight = records.iter().filter(is_deleted).filter(|it| it.offset < untouched).count();
+            self.delete(
+                log,
+                from..*start_offset,
+                in_flight + usize::try_from(start_offset.0 - untouched.0).unwrap_or(0),
+            );
+        }
+    }
+
+    /// Counts records among these offsets that were deleted unfinished.
+    fn delete(&mut self, log: &Log, offsets: Range<Offset>, records: usize) {
+        let reason = match log.entries.range(ids(offsets)).find_map(|(id, _)| log.cleanup(id)) {
+            Some(Cleanup::Deleted(reason)) => **reason,
+            _ => Cause::DeletedBeforeDelivery.at(self.trimmed),
+        };
+        self.counts.deleted += records;
+        if records > 0 {
+            self.findings.entry(FindingKind::Skipped, None, reason).records += records;
+        }
+    }
+
+    fn change(&mut self, cause: &ShareCause, &RecordChange { offset, record, ref after }: &RecordChange, at: Stamp) {
+        if let (ShareCause::Acquired(_), Some((_, until))) = (cause, after.lock()) {
+            let earlier = self.attempts.get(&offset).filter(|it| it.record == record);
+            self.counts.redelivered += usize::from(earlier.is_some());
+            let (processed, returned) = earlier.map_or((Repeats::Never, None), |it| (it.processed, it.returned));
+            let attempts = Attempts { record, processed, lock_ms: until.0 - at.tick.0, returned, given_up: None };
+            return self.attempts.insert_mut(offset, attempts);
+        }
+        let Some(attempts) = self.attempts.get_mut(&offset) else { return };
+        match after.state {
+            RecordState::Acknowledged => self.counts.accepted += 1,
+            RecordState::Archived(ArchiveReason::Rejected) => {
+                self.counts.rejected += 1;
+                attempts.given_up = Some(Cause::RecordRejected.at(at));
+            }
+            RecordState::Archived(ArchiveReason::DeliveryLimit) => {
+                self.counts.at_limit += 1;
+                attempts.given_up = Some(Cause::DeliveryLimit { deliveries: after.delivery_count }.at(at));
+            }
+            RecordState::Available => {
+                let cause = match cause {
+                    ShareCause::LockExpired(_) => Cause::LockExpired { lock_ms: attempts.lock_ms },
+                    ShareCause::Unloaded => Cause::LocksForgotten,
+                    _ => Cause::RecordReleased,
+                };
+                attempts.returned = Some(cause.at(at));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns whether this makes the record a duplicate. An upsert has no second effect.
+    pub(super) fn handle(&mut self, consumer: ConsumerIndex, event: &HandlerEvent, at: Stamp) -> bool {
+        let (offset, has_output, row) = match *event {
+            HandlerEvent::Processed { offset, output, row, .. } => (offset, output.is_some(), row.map(|it| it.1)),
+            HandlerEvent::DeadLettered { offset, output: (_, topic) } => {
+                self.findings.warn(None, Cause::DeadLettered { topic }.at(at), None);
+                (offset, true, None)
+            }
+            _ => return false,
+        };
+        let Some(attempts) = self.attempts.get_mut(&offset) else { return false };
+        let cause = match row {
+            _ if attempts.processed == Repeats::Several => None,
+            Some(RowWrite::Duplicated { .. }) => Some(Cause::InsertedAgain { consumer }),
+            _ if attempts.processed == Repeats::Never || row.is_some() && !has_output => None,
+            _ => Some(attempts.returned.map_or(Cause::Unexplained, |it| it.cause)),
+        };
+        attempts.processed.add(true);
+        if let Some(cause) = cause {
+            attempts.processed = Repeats::Several;
+            let reason = cause.at(attempts.returned.map_or(at, |it| it.at));
+            self.findings.entry(FindingKind::Reprocessed, None, reason).records += 1;
+        }
+        cause.is_some()
+    }
+
+    /// Keeps only the findings of the records before `end`.
+    pub(super) fn settle(&mut self, end: Offset) {
+        for (offset, attempts) in self.attempts.clone().range(..end) {
+            match (attempts.given_up, attempts.processed) {
+                (Some(why), Repeats::Never) => self.findings.entry(FindingKind::Skipped, None, why).records += 1,
+                (Some(why), _) => self.findings.warn(None, why, None),
+                (None, _) => {}
+            }
+            self.attempts.remove_mut(offset);
+        }
+    }
+}
+
+impl Summarizer {
+    pub(super) fn balance_share(&self, world: &World, tally: &Tally, findings: &mut Findings) -> ShareCounts {
+        let (mut tally, log) = (tally.clone(), self.cluster.log(tally.partition));
+        tally.settle(OFFSET_MAX);
+        if let Some(progress) = world.share_progress(&tally.group, tally.partition) {
+            let (window, skips_aborted) = (&progress.window, world.share_config(&tally.group).reads_committed);
+            let mut waiting = log.entries.range(ids(window.start_offset()..OFFSET_MAX)).filter(|(id, _)| {
+                let is_due = log.cleanup(id).is_none() && !(skips_aborted && log.is_aborted(id));
+                is_due && window.record(id.0).is_none_or(|it| it.state == RecordState::Available)
+            });
+            // The leader only notices a deletion at the group's next fetch.
+            let gone = window.start_offset()
+                ..readable_replica(world.partition(tally.partition)).map_or(Offset::ZERO, |(_, it)| it.log.log_start);
+            let taken =
+                window.records().filter(|(at, it)| gone.contains(at) && it.state != RecordState::Available).count();
+            tally.delete(log, gone.clone(), usize::try_from(gone.end.0 - gone.start.0).unwrap_or(0) - taken);
+            tally.counts.locked = window.records().filter(|(_, it)| it.lock().is_some()).count();
+            if let Some((_, first)) = waiting.next() {
+                tally.counts.waiting = 1 + waiting.count();
+                let since = Some(first.written.max(tally.changed)).filter(|since| is_overdue(world, *since));
+                if let Some(reason) = since.and_then(|since| self.why_undelivered(world, &tally, progress, since)) {
+                    tally.findings.entry(FindingKind::Stuck, None, reason).records += tally.counts.waiting;
+                }
+            }
+        }
+        if let Some(group) = world.names().group(&tally.group) {
+            for it in tally.findings.into_sorted() {
+                let reason = it.cause.at(Stamp { event: it.event, tick: it.tick });
+                findings.add(it.kind, Client::Group(GroupId::Named(group)), reason, (tally.partition, it.records));
+            }
+        }
+        tally.counts
+    }
+
+    /// `None` if the members are only busy, or aren't simulated.
+    fn why_undelivered(&self, world: &World, tally: &Tally, progress: &ShareProgress, since: Stamp) -> Option<Reason> {
+        let (view, config) = (world.partition(tally.partition), world.share_config(&tally.group));
+        let members = crate::cluster::features::share_members(world, &tally.group);
+        let members = members.filter(|(_, share)| share.topic == view.id.topic).map(|(consumer, _)| consumer);
+        let best = members.min_by_key(|it| (it.process() != Process::Up, it.settings.polls == Polls::ByHand))?;
+        let next = progress.window.next_fetch_offset();
+        let needs_replication = view.leader().is_some_and(|(leader, _)| next >= leader.high_watermark);
+        let obstacle = self
+            .process_fault(best.id.into())
+            .or_else(|| self.partition_blocker(view, best.id.into(), needs_replication, since))
+            .or_else(|| self.open_transaction(view).filter(|_| config.reads_committed).map(|(_, reason)| reason))
+            .or_else(|| self.remote_blocker(view, next));
+        let cause = match () {
+            () if obstacle.is_some() => return obstacle,
+            () if best.process() != Process::Up => Cause::NoConsumer,
+            () if progress.window.is_full(config.limits) => Cause::WindowFull { locks: config.limits.max_record_locks },
+            () if best.settings.polls == Polls::ByHand => Cause::NotPolling { consumer: best.id },
+            () if best.is_handling() || !is_overdue(world, Stamp { tick: best.busy_until, ..since }) => return None,
+            () => Cause::Unexplained,
+        };
+        Some(cause.at(since))
+    }
+}

@@ -1,0 +1,276 @@
+//! Sentences for share groups, tiered storage and fetching from followers.
+
+use super::names::{broker, endpoint, offset, offsets};
+use super::{Sentence, duration};
+use crate::ids::{BrokerId, ConsumerIndex, Offset};
+use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::features::{
+    ArchiveReason, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment, ReturnCause,
+    ShareCause, ShareEvent, TierEvent, ZoneEvent,
+};
+use std::sync::OnceLock;
+
+static INSTALLED: OnceLock<fn(&FeatureEvent) -> Sentence> = OnceLock::new();
+
+/// Links in the three features' handlers and sentences. A page calls it from code that is loaded late.
+#[doc(hidden)]
+pub fn install_features() {
+    crate::features::install();
+    kafka_lab_sim::features::install();
+    INSTALLED.get_or_init(|| sentence);
+}
+
+pub(super) fn story(event: &FeatureEvent) -> Sentence {
+    #[cfg(not(target_family = "wasm"))]
+    install_features();
+    INSTALLED.get().map(|sentence| sentence(event)).unwrap_or_default()
+}
+
+pub(super) fn refusal(refusal: FeatureRefusal) -> String {
+    match refusal {
+        FeatureRefusal::NotInstalled => "this page hasn't loaded that feature; try it in the sandbox".into(),
+        FeatureRefusal::Invalid(problem) => problem.into(),
+        FeatureRefusal::Consumer(id, problem) => format!("consumer {id} {problem}"),
+    }
+}
+
+fn at(id: BrokerId) -> Sentence {
+    Sentence::new().span(broker(id))
+}
+
+fn consumer(id: ConsumerIndex) -> Sentence {
+    Sentence::new().span(endpoint(id.into()))
+}
+
+fn plain(text: impl Into<String>) -> Sentence {
+    Sentence::new().say(text)
+}
+
+fn sentence(event: &FeatureEvent) -> Sentence {
+    match *event {
+        FeatureEvent::Share(ref group, ref event) => share(group, event),
+        FeatureEvent::Tier(ref event) => tier(event),
+        FeatureEvent::Zone(event) => zone(event),
+        FeatureEvent::Noted(Note::Settings) => plain("the change takes effect."),
+        FeatureEvent::Noted(Note::Fetch(id)) => at(id).say(" works on a fetch."),
+        FeatureEvent::Noted(Note::Session(id)) => at(id).say(" updates a share session."),
+        FeatureEvent::Noted(Note::Heartbeat(client)) => {
+            plain("the coordinator notes when it last heard from ").span(endpoint(client)).say(".")
+        }
+        FeatureEvent::Noted(Note::Client(id)) => consumer(id).say(" keeps track of its requests."),
+    }
+}
+
+fn listed(mut items: Vec<String>) -> String {
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
+}
+
+fn offset_list(all: &[Offset]) -> String {
+    match *all {
+        [] => "nothing".into(),
+        [only] => offsets(only, only),
+        [first, .., last] if last.0 - first.0 + 1 == all.len() as i64 => offsets(first, last),
+        [first, .., last] if all.len() > 5 => format!("{} records between offsets {first} and {last}", all.len()),
+        _ => format!("offsets {}", listed(all.iter().map(Offset::to_string).collect())),
+    }
+}
+
+/// The offsets with each label, in the order in which the labels first appear.
+fn grouped<T: PartialEq>(items: impl Iterator<Item = (T, Offset)>) -> Vec<(T, Vec<Offset>)> {
+    let mut groups: Vec<(T, Vec<Offset>)> = Vec::new();
+    for (label, offset) in items {
+        match groups.iter_mut().find(|(other, _)| *other == label) {
+            Some((_, all)) => all.push(offset),
+            None => groups.push((label, vec![offset])),
+        }
+    }
+    groups
+}
+
+fn deliveries(records: impl Iterator<Item = (u16, Offset)>) -> String {
+    listed(grouped(records).iter().map(|(count, all)| format!("{} (delivery {count})", offset_list(all))).collect())
+}
+
+fn share(group: &str, event: &ShareEvent) -> Sentence {
+    let client = |member: &kafka_lab_sim::features::MemberId| Sentence::new().span(endpoint(member.client));
+    match event {
+        ShareEvent::Configured(settings) if settings.is_empty() => plain(format!("group {group} has the defaults.")),
+        ShareEvent::Configured(settings) => plain(format!("group {group} now has{settings}.")),
+        ShareEvent::ConsumerStarted { consumer: id, .. } => consumer(*id).say(" starts as a share consumer."),
+        ShareEvent::Joined { member } => client(member).say(format!(" joins share group {group}.")),
+        ShareEvent::Assigned { member, partitions } => client(member).say(match partitions.len() {
+            0 => " has no partition to read.".into(),
+            1..=4 => {
+                format!(" can now take records from {}.", listed(partitions.iter().map(ToString::to_string).collect()))
+            }
+            count => format!(" can now take records from {count} partitions."),
+        }),
+        ShareEvent::Left { member, timed_out: false } => client(member).say(format!(" leaves share group {group}.")),
+        ShareEvent::Left { member, timed_out: true } => {
+            plain("a session of ").then(client(member)).say(format!(" times out, and share group {group} drops it."))
+        }
+        ShareEvent::Loaded { broker, start_offset, is_reset } => at(*broker)
+            .say(match is_reset {
+                true => format!(" finds no saved state for {group}, so share.auto.offset.reset starts it at offset "),
+                false => format!(" loads the saved state of {group}, which starts at offset "),
+            })
+            .span(offset(*start_offset))
+            .say("."),
+        ShareEvent::RecordsChanged { broker, cause, records, start_offset } => {
+            records_changed(group, *broker, cause, records, *start_offset)
+        }
+        ShareEvent::Polled { consumer: id, records } if records.is_empty() => {
+            consumer(*id).say(" polls and gets nothing.")
+        }
+        ShareEvent::Polled { consumer: id, records } => {
+            consumer(*id).say(format!(" gets {}.", deliveries(records.iter().map(|it| (it.delivery_count, it.offset)))))
+        }
+        ShareEvent::HandlerFailed { consumer: id, offset: failed } => {
+            consumer(*id).say(" fails to process offset ").span(offset(*failed)).say(".")
+        }
+        ShareEvent::AcknowledgementSent { consumer: id, records, .. } => {
+            let kinds = grouped(records.iter().map(|(offset, kind)| (kind.word(), *offset)));
+            let clauses = kinds.iter().map(|(verb, all)| format!("{verb}s {}", offset_list(all)));
+            consumer(*id).say(format!(" {}.", listed(clauses.collect())))
+        }
+        ShareEvent::AcknowledgementFailed { consumer: id, offsets, error } => consumer(*id)
+            .say(format!(" fails to acknowledge {} ({})", offset_list(offsets), error.name()))
+            .say(match error {
+                Errors::NotLeaderOrFollower | Errors::UnknownTopicOrPartition => {
+                    ", because the delivering broker has lost the partition."
+                }
+                _ => ".",
+            }),
+        ShareEvent::OffsetAltered { to: Some(to) } => {
+            plain(format!("an operator moves share group {group} to offset ")).span(offset(*to)).say(".")
+        }
+        ShareEvent::OffsetAltered { to: None } => {
+            plain(format!("share group {group}'s state in a partition is deleted."))
+        }
+        ShareEvent::Deleted => plain(format!("share group {group} is deleted.")),
+    }
+}
+
+fn records_changed(group: &str, id: BrokerId, cause: &ShareCause, records: &[RecordChange], start: Offset) -> Sentence {
+    let outcome = |record: &RecordChange| match record.after.state {
+        RecordState::Available => ("makes", " available again"),
+        RecordState::Acquired { .. } => ("restarts the lock on", ""),
+        RecordState::Acknowledged => ("marks", " as done"),
+        RecordState::Archived(ArchiveReason::DeliveryLimit) => ("archives", " at the delivery limit"),
+        RecordState::Archived(_) => ("archives", ""),
+    };
+    let outcomes = grouped(records.iter().map(|record| (outcome(record), record.offset)));
+    let clauses = outcomes.iter().map(|((verb, rest), all)| format!("{verb} {}{rest}", offset_list(all)));
+    let mut result = at(id).say(format!(" {}.", listed(clauses.collect())));
+    if records.first().is_some_and(|record| record.offset < start) {
+        result = result.say(" The group's start offset moves to ").span(offset(start)).say(".");
+    }
+    let all = offset_list(&records.iter().map(|record| record.offset).collect::<Vec<_>>());
+    let locked =
+        || records.iter().filter(|it| it.after.lock().is_some()).map(|it| (it.after.delivery_count, it.offset));
+    match cause {
+        ShareCause::Acquired(_) if locked().next().is_none() => {
+            at(id).say(format!(" skips {all}, where there is nothing to deliver."))
+        }
+        ShareCause::Acquired(member) => {
+            at(id).say(format!(" locks {} for ", deliveries(locked()))).span(endpoint(member.client)).say(".")
+        }
+        ShareCause::Acknowledged(_) => result,
+        ShareCause::LockExpired(member) => {
+            Sentence::new().span(endpoint(member.client)).say("'s lock expires, so ").then(result)
+        }
+        ShareCause::SessionClosed(member) => {
+            Sentence::new().span(endpoint(member.client)).say(" has disconnected, so ").then(result)
+        }
+        ShareCause::Unloaded if records.is_empty() => at(id).say(format!(" no longer has {group}'s state in memory.")),
+        ShareCause::Unloaded => {
+            at(id).say(format!(" loses its locks on {all}. Locks aren't saved, so the delivery doesn't count."))
+        }
+        ShareCause::LogStartMoved { from } => at(id)
+            .say(format!(" moves {group}'s start offset from {from} to "))
+            .span(offset(start))
+            .say(", because the log no longer has the oldest records."),
+    }
+}
+
+fn segments(count: usize) -> String {
+    if count == 1 { "a segment".into() } else { format!("{count} segments") }
+}
+
+fn tier(event: &TierEvent) -> Sentence {
+    let named = |segment: RemoteSegment| format!("the segment with {}", offsets(segment.base, segment.end.plus(-1)));
+    match *event {
+        TierEvent::Configured { topic, ref settings } if settings.is_empty() => {
+            plain(format!("topic {topic} isn't tiered."))
+        }
+        TierEvent::Configured { topic, ref settings } => plain(format!("topic {topic} now has{settings}.")),
+        TierEvent::StoreChanged(store) if store.is_up => {
+            plain(format!("the remote store is up, and answers in {}.", duration(store.latency_ms.into())))
+        }
+        TierEvent::StoreChanged(_) => plain("the remote store is down."),
+        TierEvent::CopyStarted { broker, segment } => {
+            at(broker).say(format!(" starts copying {} to the remote store.", named(segment)))
+        }
+        TierEvent::Copied { broker, segment } => {
+            at(broker).say(format!(" has copied {} to the remote store.", named(segment)))
+        }
+        TierEvent::CopyFailed { broker, segment, is_store_down } => {
+            at(broker).say(format!(" can't copy {}, because ", named(segment))).say(match is_store_down {
+                true => "the remote store is down. Segments stay on disk until they are copied.",
+                false => "it has stopped working as the leader.",
+            })
+        }
+        TierEvent::Rolled { broker, base } => at(broker)
+            .say(" starts a new segment at offset ")
+            .span(offset(base))
+            .say(", because the previous one is past local retention and has to be closed to be copied."),
+        TierEvent::LocalDeleted { broker, ref files, to, .. } => at(broker)
+            .say(format!(" deletes {} from its disk. Its local log now starts at offset ", segments(files.len())))
+            .span(offset(to))
+            .say("."),
+        TierEvent::RemoteDeleted { broker, segments: ref gone } => {
+            at(broker).say(format!(" removes {} from the remote store.", segments(gone.len())))
+        }
+        TierEvent::RemoteRead { broker, client, from, to, took_ms } => at(broker)
+            .say(format!(" reads {} from the remote store for ", offsets(from, to.plus(-1))))
+            .span(endpoint(client))
+            .say(format!(", which takes {}.", duration(took_ms))),
+        TierEvent::RemoteReadFailed { broker, client, offset, is_store_down } => at(broker)
+            .say(format!(" can't read offset {offset} for "))
+            .span(endpoint(client))
+            .say(", because the remote store is ")
+            .say(if is_store_down { "down." } else { "slower than remote.fetch.max.wait.ms." }),
+        TierEvent::OffsetMoved { leader, follower, is_store_down } => at(leader)
+            .say(" tells ")
+            .span(broker(follower))
+            .say(" that its next offset is only in the remote store (OFFSET_MOVED_TO_TIERED_STORAGE).")
+            .say(if is_store_down { " The follower can't catch up until the store is back." } else { "" }),
+        TierEvent::ReplicaRebuilt { broker, from, to, .. } => at(broker)
+            .say(format!(" leaves {} in the remote store, and only copies from offset ", offsets(from, to.plus(-1))))
+            .span(offset(to))
+            .say("."),
+    }
+}
+
+fn zone(event: ZoneEvent) -> Sentence {
+    match event {
+        ZoneEvent::Redirected { leader, client, replica } => at(leader)
+            .say(" sends no records, and points ")
+            .span(endpoint(client))
+            .say(" to ")
+            .span(broker(replica))
+            .say(", an in-sync replica in its client.rack."),
+        ZoneEvent::ReplicaPreferred { consumer: id, replica } => {
+            consumer(id).say(" now fetches from ").span(broker(replica.broker)).say(", its preferred read replica.")
+        }
+        ZoneEvent::ReturnedToLeader { consumer: id, from, why } => {
+            consumer(id).say(" goes back to the leader, because ").then(match why {
+                ReturnCause::Expired => plain("metadata.max.age.ms has passed."),
+                ReturnCause::NewLeader => plain("there has been an election."),
+                ReturnCause::Unreachable => plain("it can't reach ").span(broker(from)).say("."),
+                ReturnCause::Error(error) => at(from).say(format!(" answered {}.", error.name())),
+            })
+        }
+    }
+}

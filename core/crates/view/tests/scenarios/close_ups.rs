@@ -1,0 +1,107 @@
+//! What the close-ups, the cluster's picture and the menus make of share groups, tiered storage and follower reads.
+
+use expect_test::expect;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_view::close_up::{CloseUp, Kind};
+use kafka_lab_view::cluster::ClusterFrame;
+use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::menu::{Target, menu, parse_lines};
+
+use super::play;
+
+const QUEUE: &str = include_str!("scripts/summary/steady-share-group.lab");
+const TIERS: &str = include_str!("scripts/summary/steady-tiered-storage.lab");
+const ZONES: &str = include_str!("scripts/summary/steady-follower-reads.lab");
+
+fn close_up(kind: Kind, script: &str) -> String {
+    let run = play(script);
+    assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{script}");
+    let close_up = CloseUp::at(kind, &run, run.len(), None);
+    format!("{}\n{}", close_up.describe(), close_up.caption)
+}
+
+fn cluster(script: &str) -> ClusterFrame {
+    let mut folded = FoldedRun::new(play(script));
+    let now = folded.seek(usize::MAX, |_| None).tick;
+    folded.frame(now, None)
+}
+
+/// The script after choosing an item from a menu, all of whose items must parse.
+fn choose(script: &str, owner: &str, label: &str) -> String {
+    let (run, entity) = (play(script), cluster(script).state.nodes().find(|it| it.name == owner).expect(owner).entity);
+    let items: Vec<_> = menu(run.end(), Target::Entity(entity)).rows.into_iter().flat_map(|row| row.items).collect();
+    items.iter().for_each(|it| assert!(parse_lines(&run.scenario(), run.end(), &it.script).is_some(), "{}", it.script));
+    format!("{script}{}\nwait 6s\n", items.iter().find(|it| it.label == label).expect(label).script)
+}
+
+#[test]
+fn a_slow_job_stays_in_view_while_a_share_group_moves_on() {
+    let script =
+        choose(&choose(QUEUE, "group workers", "Add a member"), "group workers", "Send a job that always fails");
+    expect![[r#"
+        Partition jobs-0: on broker 1, start offset 2.
+        Offset 2, job slow: locked by workers-3 for another 16 s, delivery count 1.
+        Offset 12, job bad: locked by workers-1 for another 29 s, delivery count 4.
+        Offset 14, k5 #15: done, delivery count 1.
+        Offset 15, k4 #16: done, delivery count 1.
+        Offset 16, k18 #17: done, delivery count 1.
+        Offset 17, k11 #18: locked by workers-2 for another 29 s, delivery count 1.
+        Offset 18, k2 #19: locked by workers-4 for another 30 s, delivery count 1.
+        Share group workers: 15 done, 0 waiting, 0 archived.
+        Consumer workers-1: offset 12.
+        Consumer workers-2: offset 17.
+        Consumer workers-3: offset 2.
+        Consumer workers-4: offset 18.
+        Each record in progress has a lock of its own."#]]
+    .assert_eq(&close_up(Kind::Queue, &script));
+    assert!(cluster(QUEUE).describe().contains("Group workers: share group"));
+}
+
+#[test]
+fn a_slow_job_holds_up_a_consumer_group() {
+    let script = "version 4\ncluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1\n\
+        topic jobs\nwait 200\nproducer p1\n\
+        consumer c1 group.id=g1 work.ms=100 slow.on=slow slow.ms=20s\n\
+        consumer c2 group.id=g1 slow.on=slow slow.ms=20s\n\
+        wait 8s\nsend p1 value=a\nsend p1 value=slow\nsend p1 value=b\nwait 5s";
+    expect![[r#"
+        Partition jobs-0: on broker 1.
+        Offset 0, a: done.
+        Offset 1, slow: in progress at c1.
+        Offset 2, b: waiting its turn.
+        Consumer group g1: 1 done, 1 waiting.
+        Consumer c1: holds 2.
+        Consumer c2: unassigned.
+        Offset 1 is holding up 1 record."#]]
+    .assert_eq(&close_up(Kind::Queue, script));
+}
+
+#[test]
+fn a_new_replica_gets_only_the_local_tail() {
+    let empty = cluster(TIERS).state.brokers.into_iter().find(|it| it.replicas.is_empty()).unwrap();
+    let script = choose(TIERS, &empty.node.name, "orders-0") + "remote-store down\n";
+    expect![[r#"
+        Broker 1: leader, 662 B, offsets 25 to 33 in 2 segments, offsets 0 to 24 left to the store.
+        Broker 2: follower, 662 B, offsets 25 to 33 in 2 segments, offsets 0 to 24 left to the store.
+        Broker 3: follower, 662 B, offsets 25 to 33 in 2 segments, offsets 0 to 24 left to the store.
+        Remote store: down, 1.8 kB, offsets 0 to 24 in 5 segments.
+        Consumer billing-1: needs the store, position 0.
+        The store is down, so new segments have to stay on the disks."#]]
+    .assert_eq(&close_up(Kind::Tiers, &choose(&script, "billing-1", "Read again from the start")));
+}
+
+#[test]
+fn a_consumer_keeps_its_zone_and_rack_through_restarts() {
+    let script = choose(&choose(ZONES, "reports-1", "c"), "group fraud", "Rolling restart");
+    expect![[r#"
+        Broker 1: leader, in zone a, high watermark 46.
+        Consumer search-1: same zone, in zone a, fetches from broker 1, position 46.
+        Producer website: writes, in zone b.
+        Broker 2: follower, in zone b, fetches from broker 1, high watermark 45.
+        Consumer fraud-1: same zone, in zone b, fetches from broker 2, position 45.
+        Broker 3: follower, in zone c, fetches from broker 1, high watermark 45.
+        Consumer reports-1: same zone, in zone c, fetches from broker 3, position 45.
+        Bytes across zones: reads 364 B, replication 6.7 kB, writes 882 B.
+        No consumer reads from another zone."#]]
+    .assert_eq(&close_up(Kind::Zones, &choose(&script, "website", "b")));
+}

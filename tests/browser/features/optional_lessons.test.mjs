@@ -1,0 +1,46 @@
+// The optional lessons' place beside the course. The scene walk covers their steps.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { OPTIONAL_LESSONS, closeClean, useLab } from "../harness.mjs";
+import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
+
+const lab = await useLab();
+const open = (route) => lab.open(route, { reducedMotion: true, inside: false });
+
+test("a scene's claim leads to a lesson, and finishing that leaves the course where it was", async () => {
+  const page = await open("#/07/agree");
+  await page.locator('.beat.open a[href="#/share-groups"]').click();
+  await page.locator("h1", { hasText: "Share groups" }).waitFor();
+  for (const route of await stepRoutes(page)) {
+    await goToStep(page, route);
+    await readOn(page);
+  }
+  assert.equal(await page.locator(".beat-controls .primary").getAttribute("href"), "#/tiered-storage");
+  await page.goto(`${lab.address}#/contents`);
+  assert.match(await page.locator(".contents [data-state=finished]").innerText(), /Share groups/);
+  await page.getByText("You have finished 0 of 13 scenes.").waitFor();
+  assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/07/agree");
+  await page.goto(`${lab.address}#/review`);
+  for (const slug of OPTIONAL_LESSONS) await page.locator(`.review-next a[href="#/${slug}"]`).waitFor();
+  await closeClean(page);
+});
+
+test("an embedded challenge is solved with its own buttons", async () => {
+  const page = await open("#/embed/v1/follower-reads?beat=challenge-two");
+  for (const name of ["replicas: move to brokers 2 and 3", "consumer c2: restart with client.rack=c"]) {
+    await page.getByRole("button", { name }).click();
+  }
+  await page.locator(".verdict.right", { hasText: "2 moves" }).waitFor();
+  await closeClean(page);
+});
+
+test("the package builder lists them apart from the scenes", async () => {
+  const page = await open("#/teachers");
+  await page.getByRole("button", { name: "Build a package" }).click();
+  await page.getByRole("group", { name: "Scenes", exact: true }).getByLabel("Select all").check();
+  await page.locator(".package summary", { hasText: "Optional lessons" }).click();
+  for (const slug of OPTIONAL_LESSONS) await page.locator(`[value="${slug}"]:not(:checked)`).click();
+  await page.getByText("15 items count").waitFor();
+  await closeClean(page);
+});
