@@ -7,7 +7,7 @@ mod words;
 
 use leptos::prelude::*;
 
-use crate::platform::late::{chunk, late_or_prerendered};
+use crate::platform::late::{chunk, prerendered};
 use crate::widgets::contents::Contents;
 use crate::widgets::navigation::site_map;
 
@@ -20,7 +20,7 @@ pub(crate) fn FrontPage() -> impl IntoView {
                 <p>{words::LEAD}</p>
                 {cfg!(feature = "ssr").then(|| view! { <noscript>{words::NEEDS_SCRIPT}</noscript> })}
             </div>
-            {late_or_prerendered("hero-late", running_cluster)}
+            <div class="hero-late">{prerendered(running_cluster)}</div>
         </div>
         <div class="front-contents">{contents()}</div>
     }
