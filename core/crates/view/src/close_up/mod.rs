@@ -107,6 +107,9 @@ impl Body {
     }
 }
 
+/// In a larger cluster, brokers without a replica are left out.
+const BROKERS_MAX: usize = 5;
+
 /// What a close-up is built from.
 #[derive(Clone, Copy)]
 struct Scene<'a> {
@@ -141,6 +144,11 @@ impl<'a> Scene<'a> {
 
     fn replicas(self) -> &'a [BrokerId] {
         metadata(self.view).map_or(&[], |known| &known.partition.replicas)
+    }
+
+    fn shown_brokers(self) -> impl Iterator<Item = BrokerId> {
+        let is_shown = move |id: &BrokerId| self.world.brokers.len() <= BROKERS_MAX || self.replicas().contains(id);
+        self.world.brokers.keys().copied().filter(is_shown)
     }
 
     fn leader(self) -> Option<BrokerId> {

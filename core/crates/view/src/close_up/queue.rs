@@ -272,7 +272,9 @@ impl Queue {
     pub(super) fn caption(&self) -> String {
         let late = self.workers.iter().filter(|it| it.has_lost_lock).find_map(|it| Some((&it.body, it.job.as_ref()?)));
         if let Some((Body { name, .. }, job)) = late {
-            return format!("Consumer {name} still has offset {}, but its lock is gone.", job.offset);
+            let is_archived = self.jobs.iter().any(|it| it.offset == job.offset && it.state == JobState::AtLimit);
+            let loss = if is_archived { "the group has given up on it" } else { "its lock is gone" };
+            return format!("Consumer {name} still has offset {}, but {loss}.", job.offset);
         }
         if let Some(start) = self.start_offset.filter(|_| self.is_window_full) {
             return format!("The window is full, so no new record is delivered until offset {start} is finished.");

@@ -14,8 +14,6 @@ use crate::world::{Consumer, ReplicaLog};
 /// The ruler grows by this many offsets at a time, and leaves out the oldest beyond its maximum.
 const RULER_STEP: i64 = 6;
 const RULER_MAX: i64 = 180;
-/// In a larger cluster, brokers without a replica are left out.
-const BROKERS_MAX: usize = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tiers {
@@ -70,13 +68,11 @@ impl Scene<'_> {
         let start = readable_replica(self.view).map_or(0, |(_, replica)| replica.log.log_start.0);
         // A short log keeps the place of what retention has deleted.
         let first = (start / RULER_STEP * RULER_STEP).min(end - RULER_MAX / 3).max(end - RULER_MAX).max(0);
-        let is_shown = |id: &BrokerId| self.world.brokers.len() <= BROKERS_MAX || self.replicas().contains(id);
-        let ids = || self.world.brokers.keys().copied().filter(is_shown);
         Tiers {
             log: self.log(),
             ruler: first..end.max(first + 2 * RULER_STEP),
-            brokers: ids().map(|id| self.disk(id, first)).collect(),
-            leader: ids().position(|id| Some(id) == self.leader()),
+            brokers: self.shown_brokers().map(|id| self.disk(id, first)).collect(),
+            leader: self.shown_brokers().position(|id| Some(id) == self.leader()),
             store: self.store(first),
             readers: consumers(self.view).filter_map(|consumer| self.reader(consumer)).collect(),
         }

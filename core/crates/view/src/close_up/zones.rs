@@ -68,7 +68,8 @@ impl Scene<'_> {
             let id = Endpoint::from(producer.id);
             if producer.traffic().is_none_or(|traffic| traffic.to.topic == view.id.topic) {
                 residents.push(Resident { id, body: self.body(id).saying("writes", Tone::Quiet), tail: None });
-                let leader = view.leader_known(id).and_then(|known| known.leader);
+                // A producer whose metadata is stale finds the leader with its next write.
+                let leader = self.leader().or_else(|| view.leader_known(id)?.leader);
                 flows.extend(leader.map(|leader| self.flow(id, leader.into())));
             }
         }
@@ -76,6 +77,8 @@ impl Scene<'_> {
             residents.push(Resident { id: id.into(), body: self.broker(id), tail: self.tail(id, None) });
             flows.extend(self.leader().filter(|leader| *leader != id).map(|it| self.flow(it.into(), id.into())));
         }
+        let unused = self.shown_brokers().filter(|id| !self.replicas().contains(id));
+        residents.extend(unused.map(|id| Resident { id: id.into(), body: self.broker(id), tail: None }));
         for id in consumers(view).map(|consumer| consumer.id) {
             let source = read_source(view, id);
             let flow = source.map(|broker| self.flow(broker.into(), id.into()));
