@@ -169,6 +169,42 @@ fn a_released_script_still_skips_the_new_options_with_a_warning() {
 }
 
 #[test]
+fn before_version_4_the_settings_of_a_disabled_feature_are_ignored() {
+    for version in 1..=3 {
+        let script = |topic, consumer| {
+            format!(
+                "version {version}\ncluster brokers=1 controllers=1\ntopic a partitions=1 {topic}\n\
+                     consumer c1 {consumer}"
+            )
+        };
+        let parsed = Scenario::parse(&script("remote.storage.enable=true", "client.rack=a metadata.max.age.ms=0"));
+        assert_eq!(parsed.scenario, parse(&script("", "")));
+        assert!(parsed.problems.len() == 3 && parsed.problems.iter().all(|problem| problem.is_warning()));
+        assert!(parsed.problems[0].to_string().contains("remote.log.storage.system.enable=true"));
+    }
+}
+
+#[test]
+fn a_follower_that_serves_a_consumer_isnt_coloured_as_the_leader() {
+    use kafka_lab::words::{Noun, Span, story_in};
+    let run = parse(
+        "cluster brokers=2 racks=a,b replica.selector.class=RackAwareReplicaSelector\n\
+         consumer c1 client.rack=b\nwait 2s",
+    )
+    .play();
+    let stories = run.events().iter().map(|event| story_in(&run, event));
+    let nouns: Vec<_> = stories
+        .filter(|story| story.to_string().contains("c1"))
+        .flat_map(|story| story.spans)
+        .filter_map(|span| match span {
+            Span::Noun(noun, text) if text.eq_ignore_ascii_case("broker 2") => Some(noun),
+            _ => None,
+        })
+        .collect();
+    assert!(!nouns.is_empty() && !nouns.contains(&Noun::Leader), "{nouns:?}");
+}
+
+#[test]
 fn a_rack_or_selector_that_isnt_simulated_is_only_a_warning() {
     let parsed = Scenario::parse("cluster brokers=1 replica.selector.class=my.Own\nconsumer c1 client.rack=us-east-1a");
     assert_eq!(parsed.scenario, parse("cluster brokers=1\nconsumer c1"));

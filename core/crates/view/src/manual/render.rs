@@ -84,10 +84,12 @@ fn command_row(command: &CommandDoc) -> [String; 3] {
     if !command.options().all(is_required) {
         syntax.push("[…]".to_owned());
     }
-    let link = |title: &str| format!("[{}](#{})", title.to_lowercase(), title.to_lowercase().replace(' ', "-"));
+    let link = |title: &str| {
+        format!("[{}](#{})", title.to_lowercase(), title.to_lowercase().replace(',', "").replace(' ', "-"))
+    };
     let links: Vec<_> = command.option_sets.iter().filter_map(|set| set.title).map(link).collect();
     if !links.is_empty() {
-        description.push(format!("See {}.", links.join(" and ")));
+        description.push(format!("See {}.", links.join(if links.len() > 2 { "; " } else { " and " })));
     }
     description.retain(|sentence| !sentence.is_empty());
     [code(&syntax.join(" ")), description.join(" "), code(command.help.usage)]

@@ -2,17 +2,20 @@
 //! from the world.
 
 use super::names::{broker, brokers_listed, capital};
+use super::roles::roles_in_run;
+use super::story::story_with_roles;
 use super::time::duration;
-use super::{Noun, Sentence, story};
+use super::{Noun, Sentence};
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::timeline::Run;
 use crate::world::{MetadataRecord, SESSION_TIMEOUT_MS};
 
-/// The event's [`story`], with what only its run can tell.
+/// The event's [`story`](super::story()), with what only its run can tell.
 #[must_use]
 pub fn story_in(run: &Run, event: &Event) -> Sentence {
-    lag_check(run, event).unwrap_or_else(|| story(event).then(shortcut(run, event)))
+    lag_check(run, event)
+        .unwrap_or_else(|| story_with_roles(event, &roles_in_run(run, event)).then(shortcut(run, event)))
 }
 
 /// The `fence` command skips the session timeout, which no real controller does.

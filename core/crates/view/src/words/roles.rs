@@ -1,8 +1,9 @@
 //! Which colour a broker wears: that of its role in the moment that a sentence is about.
 
 use super::{Noun, Sentence, Span};
-use crate::event::EventKind;
+use crate::event::{Event, EventKind};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind};
+use crate::timeline::Run;
 use crate::world::PartitionView;
 
 impl Sentence {
@@ -35,15 +36,35 @@ pub(super) fn roles_in(kind: &EventKind) -> impl Fn(BrokerId) -> Option<Noun> {
     }
 }
 
+/// Like [`roles_in`], but without a role for the broker of a consumer's fetch if that could be a follower.
+pub(super) fn roles_in_run(run: &Run, event: &Event) -> impl Fn(BrokerId) -> Option<Noun> {
+    let is_consumer_fetch = |id: MessageId| {
+        matches!(
+            (id.kind, id.from, id.to),
+            (MessageKind::Fetch, Endpoint::Consumer(_), _) | (MessageKind::FetchResponse, _, Endpoint::Consumer(_))
+        )
+    };
+    let is_unknown = run.end().has_rack_aware_selector() && message_of(&event.kind).is_some_and(is_consumer_fetch);
+    let roles = roles_in(&event.kind);
+    move |id| roles(id).filter(|_| !is_unknown)
+}
+
+fn message_of(kind: &EventKind) -> Option<MessageId> {
+    match kind {
+        EventKind::MessageSent { message, .. }
+        | EventKind::MessageDelivered { message }
+        | EventKind::MessageDropped { message } => Some(message.id),
+        EventKind::RequestParked { waiting, .. } => Some(waiting.request),
+        EventKind::RequestGivenUp { request, .. } | EventKind::AskLater { request, .. } => Some(*request),
+        _ => None,
+    }
+}
+
 /// The one that leads and the one that follows, as far as it can be told.
 fn pair(kind: &EventKind) -> (Option<BrokerId>, Option<BrokerId>) {
     match kind {
         EventKind::ClusterStarted(_) => (Some(BrokerId(1)), None),
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => between(message.id),
-        EventKind::RequestParked { waiting, .. } => between(waiting.request),
-        EventKind::RequestGivenUp { request, .. } | EventKind::AskLater { request, .. } => between(*request),
+        _ if let Some(message) = message_of(kind) => between(message),
         EventKind::FollowerNoted { leader, follower, .. } | EventKind::FollowerSeen { leader, follower, .. } => {
             (Some(*leader), Some(*follower))
         }

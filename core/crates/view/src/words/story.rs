@@ -18,6 +18,10 @@ use crate::world::{Body, ErrorCode, Message, NoOffset, Part, StoredBatch, Waitin
 /// What happened, in one or two sentences.
 #[must_use]
 pub fn story(event: &Event) -> Sentence {
+    story_with_roles(event, &roles_in(&event.kind))
+}
+
+pub(super) fn story_with_roles(event: &Event, roles: &dyn Fn(BrokerId) -> Option<Noun>) -> Sentence {
     let say = Sentence::new();
     let sentence = match &event.kind {
         EventKind::Commanded(command) => commanded(command),
@@ -45,7 +49,7 @@ pub fn story(event: &Event) -> Sentence {
             .or_else(|| super::quorum::in_quorum(kind))
             .unwrap_or_default(),
     };
-    let sentence = capital(sentence).with_roles(roles_in(&event.kind)).with_names(&event.names);
+    let sentence = capital(sentence).with_roles(roles).with_names(&event.names);
     match event.partition.filter(|_| event.kind.is_of_partition()) {
         Some(PartitionId { topic: TopicName::FIRST, index }) => {
             Sentence::new().say("Partition ").noun(Noun::Data, index).say(": ").then(sentence)

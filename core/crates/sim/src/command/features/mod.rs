@@ -23,6 +23,28 @@ pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
     }
 }
 
+/// Whether the option belongs to a feature that the brokers haven't enabled. Scripts before version 4 have always
+/// played with these ignored.
+pub(super) fn is_dormant(verb: &str, name: &str, brokers: BrokerFeatures) -> bool {
+    match (verb, name) {
+        ("consumer", "client.rack" | "metadata.max.age.ms") => !brokers.is_rack_aware,
+        _ => is_tier_setting(name) && !brokers.has_remote_storage,
+    }
+}
+
+fn is_tier_setting(name: &str) -> bool {
+    TOPIC_SETTINGS.iter().any(|(known, _)| *known == name)
+}
+
+/// What it would take for a skipped setting to act.
+pub(super) fn requirement(name: &str) -> Option<&'static str> {
+    match name {
+        "client.rack" => Some("up to 8 characters on a `consumer` line, and a cluster with `replica.selector.class`"),
+        _ => is_tier_setting(name)
+            .then_some("a `topic` or `config` line, and a cluster with `remote.log.storage.system.enable=true`"),
+    }
+}
+
 /// Returns `None` if the line belongs to another subject.
 pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<FeatureStatement>> {
     Ok(Some(match word {

@@ -118,6 +118,9 @@ impl Problem {
     pub fn advice(&self) -> Option<String> {
         let found = &self.found;
         Some(match self.expected {
+            Expected::SimulatedSetting if let Some(needs) = crate::command::features::requirement(found) => {
+                format!("`{found}` is ignored here; it needs {needs}")
+            }
             Expected::SimulatedSetting => {
                 format!("`{found}` is a Kafka setting that isn't simulated, so it is ignored")
             }

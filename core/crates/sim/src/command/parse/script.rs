@@ -7,6 +7,7 @@ use crate::client::NodeIds;
 use crate::command::reference::Parameter;
 use crate::command::words::WORDS;
 use crate::command::{Command, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
+use crate::features::BrokerFeatures;
 use crate::ids::{ConsumerIndex, NameKind, Names};
 use crate::scenario::{Line, ParsedScenario, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 use crate::text::{lines, without_mark};
@@ -30,7 +31,8 @@ pub(crate) struct Parser {
     /// The script was saved by a version that accepted group settings which Kafka rejects.
     is_saved: bool,
     has_statements: bool,
-    has_cluster: bool,
+    /// Set by the `cluster` line.
+    brokers: Option<BrokerFeatures>,
 }
 
 impl Scenario {
@@ -61,7 +63,7 @@ impl Parser {
             warned: Vec::new(),
             is_saved: false,
             has_statements: false,
-            has_cluster: false,
+            brokers: None,
         }
     }
 
@@ -80,12 +82,12 @@ impl Parser {
     /// Takes note of a statement that is now part of the script.
     pub(crate) fn observe(&mut self, statement: &Statement) {
         self.has_statements = true;
-        if let (Statement::NodeIds(ids), false) = (statement, self.has_cluster) {
+        if let (Statement::NodeIds(ids), None) = (statement, self.brokers) {
             ids.declare_in(&mut self.names.declared);
         }
         let Some(command) = statement.unscoped() else { return };
         match command {
-            Command::Cluster(_) => self.has_cluster = true,
+            Command::Cluster(cluster) => self.brokers = self.brokers.or(Some(cluster.broker.features.0)),
             Command::Name { id, name } => self.names.declared.insert(*id, name),
             Command::Consumer { id, settings } if settings.member.is_none() && !self.standalone.contains(id) => {
                 self.standalone.push(*id);
@@ -125,7 +127,7 @@ impl Parser {
         }
         rest.names = self.names.clone();
         aliases::translate(&verb, rest);
-        let mut found = unknown::remove(&verb, rest, self.version);
+        let mut found = unknown::remove(&verb, rest, self.version, self.brokers);
         let has_error = found.iter().any(|problem| !problem.is_warning());
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
         let result = self.statement(&verb, rest);

@@ -2,9 +2,10 @@
 
 use super::{Arguments, Expected, Problem, aliases};
 use crate::command::BrokerConfig;
-use crate::command::features::is_unsupported;
+use crate::command::features::{is_dormant, is_unsupported};
 use crate::command::reference::{has_option, option_names};
 use crate::command::words::WORDS;
+use crate::features::BrokerFeatures;
 use crate::scenario::VERSION_WITHOUT_DEFAULT_TOPIC;
 
 /// Every setting of Kafka 4.3.1, followed by its scopes: `b`roker, `c`onsumer, `p`roducer and `t`opic. The table in
@@ -35,8 +36,11 @@ pub(super) fn commands_with(name: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Removes the options that the command doesn't take, with a problem for each.
-pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32) -> Vec<Problem> {
-    let is_too_new = |name: &str| name == BrokerConfig::AUTO_CREATE && version < VERSION_WITHOUT_DEFAULT_TOPIC;
+pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32, brokers: Option<BrokerFeatures>) -> Vec<Problem> {
+    let is_too_new = |name: &str| {
+        version < VERSION_WITHOUT_DEFAULT_TOPIC
+            && (name == BrokerConfig::AUTO_CREATE || brokers.is_some_and(|it| is_dormant(verb, name, it)))
+    };
     let mut problems = Vec::new();
     for token in std::mem::take(&mut rest.tokens) {
         match token.name.as_deref() {
