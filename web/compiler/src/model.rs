@@ -1,8 +1,7 @@
 //! The words of a scene as data. Written by the compiler, read by the page.
 
 use kafka_lab::frame::Terms;
-use kafka_lab::goal::{Quantity, Sight};
-use kafka_lab::words;
+use kafka_lab::goal::{Measure, Quantity, Sight};
 use serde::{Deserialize, Serialize};
 
 use crate::glossary::StepLink;
@@ -110,7 +109,7 @@ pub struct PracticeText {
 /// Something that must be so, and how it is said.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalText {
-    /// As [`kafka_lab::goal::Condition`] reads it.
+    /// As [`kafka_lab::goal::Criterion`] reads it.
     pub condition: String,
     /// Its numbers are those of the moment that is shown.
     pub says: Vec<Inline>,
@@ -430,12 +429,15 @@ impl ChallengeText {
 
 impl WrongText {
     /// The answers that it is said to, in words; none, if it is said to any.
-    pub fn answers(&self, quantity: &Quantity, asked: &Sight) -> Vec<String> {
+    pub fn answers(&self, measure: &Measure, asked: &Sight) -> Vec<String> {
         // "failed" is what comes of a record, and also how many failed.
-        let is_number = !matches!(quantity.unscoped(), Quantity::Fate(_) | Quantity::InSync | Quantity::Leader);
+        let is_number = !matches!(
+            measure.quantity().map(Quantity::unscoped),
+            Some(Quantity::Fate(_) | Quantity::InSync | Quantity::Leader)
+        );
         let answer = |kind: &str| {
-            let meant = Quantity::parse(kind).filter(|_| is_number).and_then(|kind| kind.read(asked));
-            meant.map_or_else(|| kind.to_owned(), |number| words::value(quantity, number))
+            let meant = Measure::parse(kind).filter(|_| is_number).and_then(|kind| kind.read(asked));
+            meant.map_or_else(|| kind.to_owned(), |number| measure.format_value(number))
         };
         self.answer.iter().flat_map(|kinds| kinds.split(" or ")).map(answer).collect()
     }

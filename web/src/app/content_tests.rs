@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::decided;
 use kafka_lab::frame::{Term, Terms};
-use kafka_lab::goal::{Condition, Goal, Quantity, Sight};
+use kafka_lab::goal::{Criteria, Criterion, Measure, Sight};
 use kafka_lab::parts::attack::{Attack, Verdict};
 use kafka_lab::parts::{Code, Part, Question};
 use kafka_lab::timeline::Run;
@@ -65,11 +65,11 @@ fn end_of(run: &Arc<Run>) -> Sight {
     Sight::new(run, run.len())
 }
 
-fn goal_of(lines: &[String]) -> Goal {
-    Goal::parse(lines).expect("the content compiler read it")
+fn goal_of(lines: &[String]) -> Criteria {
+    Criteria::parse(lines).expect("the content compiler read it")
 }
 
-fn goals_of(texts: &[GoalText]) -> Goal {
+fn goals_of(texts: &[GoalText]) -> Criteria {
     goal_of(&texts.iter().map(|text| text.condition.clone()).collect::<Vec<_>>())
 }
 
@@ -128,13 +128,13 @@ fn in_words(spans: &[Inline], sight: &Sight) -> String {
         Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text.clone(),
         Inline::Noun { .. } | Inline::Term { .. } | Inline::Link { .. } => span.text().to_owned(),
         Inline::Value(subject) => {
-            let quantity = Quantity::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
+            let quantity = Measure::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
             let value = quantity.read(sight).unwrap_or_else(|| panic!("{subject} has no value there"));
-            words::value(&quantity, value)
+            quantity.format_value(value)
         }
         Inline::Number { subject, text, .. } => {
-            let quantity = Quantity::parse(subject).expect("the content compiler read it");
-            let value = quantity.read(sight).map(|value| words::value(&quantity, value));
+            let quantity = Measure::parse(subject).expect("the content compiler read it");
+            let value = quantity.read(sight).map(|value| quantity.format_value(value));
             assert_eq!(value.as_ref(), Some(text), "{subject}");
             text.clone()
         }
@@ -197,10 +197,10 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
 }
 
 fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> String {
-    let quantity = Quantity::parse(&ask.subject).expect("a quantity");
+    let quantity = Measure::parse(&ask.subject).expect("a quantity");
     assert!(stage_question(&quantity, asked).is_some(), "{}: it can't be answered there", ask.at);
     let right = quantity.read(answered).unwrap_or_else(|| panic!("{}: it has no answer", ask.at));
-    let said = |answer: i64| words::value(&quantity, answer);
+    let said = |answer: i64| quantity.format_value(answer);
     let mut told = format!("? {}\n", in_words(&ask.question, asked));
     let event = run.event(ask.because).expect("the content compiler found it");
     told.push_str(&format!("= {}, because: {}\n", said(right), words::story_in(run, event)));
@@ -341,7 +341,7 @@ fn every_myth_is_refuted_by_its_run() {
             let run = run_of(&myth.id, &myth.script);
             let goal = goal_of(&myth.shows);
             let outcomes = goal.outcomes(&end_of(&run), &end_of(&run));
-            let fails: Vec<&Condition> = goal
+            let fails: Vec<&Criterion> = goal
                 .0
                 .iter()
                 .zip(&outcomes)

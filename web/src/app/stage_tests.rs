@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kafka_lab::frame::{Frame, Terms};
-use kafka_lab::goal::{Quantity, Sight};
+use kafka_lab::goal::{Measure, Sight};
 use kafka_lab::timeline::Run;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::close_up::CloseUp;
@@ -49,7 +49,7 @@ fn no_label_overlaps_another_or_is_clipped() {
                 let ask = step.ask.as_ref().filter(|_| index < step.text.len());
                 let asked = ask.filter(|ask| run.moment_of_mark(&ask.at) == Some(picture.moments.end));
                 let question = asked.and_then(|ask| {
-                    stage_question(&Quantity::parse(&ask.subject)?, &Sight::new(&run, picture.moments.end))
+                    stage_question(&Measure::parse(&ask.subject)?, &Sight::new(&run, picture.moments.end))
                 });
                 let place = format!("{}/{}", scene.slug, step.id);
                 check(

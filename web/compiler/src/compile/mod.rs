@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use kafka_lab::command::Command;
 use kafka_lab::frame::{Term, Terms};
-use kafka_lab::goal::{Quantity, Sight};
+use kafka_lab::goal::{Measure, Sight};
 use kafka_lab::timeline::Run;
 use kafka_lab::words;
 use kafka_lab_sim::scenario::Scenario;
@@ -219,7 +219,7 @@ fn beats(sources: &Sources, run: &Arc<Run>, asks: &mut BTreeMap<String, AskSetti
         tell(beat, run, end).map_err(|problem| in_step(&beat.id, &problem))?;
         let Some(ask) = &mut beat.ask else { continue };
         // The app reads it without the script's names.
-        let quantity = Quantity::parse_with_names(&ask.subject, run.end().names());
+        let quantity = Measure::parse_with_names(&ask.subject, run.end().names());
         let quantity = quantity.ok_or_else(|| in_ask(&beat.id, &format!("`{}` isn't a quantity", ask.subject)))?;
         ask.subject = quantity.to_string();
         if let Some(because) = because {

@@ -4,7 +4,7 @@
 //! behind the rule (`---`) of a challenge is the list of its hints.
 
 use kafka_lab::command::Command;
-use kafka_lab::goal::Goal;
+use kafka_lab::goal::Criteria;
 use kafka_lab::ids::Names;
 use kafka_lab::worst_case::{Asked, Knob};
 use kafka_lab_sim::scenario::Scenario;
@@ -275,8 +275,8 @@ fn goals(goals: Vec<GoalSettings>, names: &Names) -> Result<Vec<GoalText>, Strin
 
 /// Checks the conditions, and replaces names with ids so that the app can read them without the script.
 fn goal(lines: Vec<String>, names: &Names) -> Result<Vec<String>, String> {
-    let goal = Goal::parse_with_names(&lines, names).map_err(|problem| {
-        let takes_number = |(start, _)| Goal::parse_with_names(&[format!("{start} 0")], names).is_ok();
+    let goal = Criteria::parse_with_names(&lines, names).map_err(|problem| {
+        let takes_number = |(start, _)| Criteria::parse_with_names(&[format!("{start} 0")], names).is_ok();
         match problem.found.rsplit_once(' ').is_some_and(takes_number) {
             true => format!("practice.toml: the goal `{}` needs a whole number, such as 5", problem.found),
             false => format!("practice.toml: {problem}"),

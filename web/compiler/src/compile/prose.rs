@@ -9,9 +9,8 @@
 //! `[broker 1](leader)` is a noun in its colour, `[](=high-watermark.1)` a number of the run,
 //! `[](setting:topic/retention.ms)` a setting with its default, `[](time:topic/retention.ms)` the time that this is.
 
-use kafka_lab::goal::{Quantity, Sight};
+use kafka_lab::goal::{Measure, Sight};
 use kafka_lab::settings::Setting;
-use kafka_lab::words;
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use crate::model::{Block, Inline, PieceText, WrongText};
@@ -48,11 +47,11 @@ pub(crate) fn still(pieces: Vec<PieceText>) -> Result<Vec<Block>, String> {
 pub(crate) fn tell(spans: &mut [Inline], sight: &Sight) -> Result<(), String> {
     for span in spans {
         if let Inline::Value(subject) = span {
-            let quantity = Quantity::parse_with_names(subject, sight.world.names())
+            let quantity = Measure::parse_with_names(subject, sight.world.names())
                 .ok_or_else(|| format!("`{subject}` isn't a quantity"))?;
             let number = quantity.read(sight).ok_or_else(|| format!("`{subject}` has no value there"))?;
             let role = noun_class(quantity.noun()).trim_start_matches("noun ").to_owned();
-            let text = sight.world.names().resolve(words::value(&quantity, number));
+            let text = sight.world.names().resolve(quantity.format_value(number));
             *span = Inline::Number { subject: std::mem::take(subject), role, text };
         }
     }

@@ -3,8 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use kafka_lab::goal::Quantity;
-use kafka_lab::words;
+use kafka_lab::goal::Measure;
 use leptos::prelude::*;
 
 use super::attempt::{Bookmark, work_key};
@@ -110,11 +109,12 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps,
             let response = answer.value().map(|value| value.to_string());
             let grade = if ask.is_guess { Grade::UNSCORED } else { Grade::binary(answer.is_right()) };
             book.record("answered", &question, grade, response);
-            let in_words = |(quantity, value)| lab.lesson().end().names().resolve(words::value(&quantity, value));
+            let in_words =
+                |(quantity, value): (Measure, i64)| lab.lesson().end().names().resolve(quantity.format_value(value));
             book.host.tell(&Report::Answer {
                 scene: book.name.clone(),
                 beat: beat.id.clone(),
-                response: Quantity::parse(&ask.subject).zip(answer.value()).map(in_words),
+                response: Measure::parse(&ask.subject).zip(answer.value()).map(in_words),
                 right: answer.is_right(),
                 scored: !ask.is_guess && (is_single_step || !beat.is_deeper),
             });

@@ -131,7 +131,7 @@ fn split(condition: &str) -> [&str; 3] {
 
 #[cfg(test)]
 mod tests {
-    use kafka_lab::goal::Goal;
+    use kafka_lab::goal::Criteria;
     use kafka_lab_content::lesson::Runs;
 
     use super::*;
@@ -149,7 +149,7 @@ mod tests {
         offers.sort_by_key(|offer| offer.choice.value != "group-lag billing");
         add_goal(&mut challenge, &offers);
         let conditions: Vec<_> = challenge.goals.into_iter().map(|goal| goal.condition).collect();
-        let goal = Goal::parse_with_names(&conditions, start.world.names()).unwrap();
+        let goal = Criteria::parse_with_names(&conditions, start.world.names()).unwrap();
         assert!(goal.is_reached(&start, &solved));
         for commands in ["crash checkout", "crash billing-1\ncrash billing-2"] {
             assert!(!goal.is_reached(&start, &after(commands)), "{commands}");

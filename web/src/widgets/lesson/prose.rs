@@ -1,7 +1,6 @@
 //! Prose: blocks of spans, its numbers read from a moment of a run.
 
-use kafka_lab::goal::{Quantity, Sight};
-use kafka_lab::words;
+use kafka_lab::goal::{Measure, Sight};
 use leptos::prelude::*;
 
 use crate::drawing::sentence::unbroken;
@@ -78,12 +77,12 @@ fn stays_whole(text: &str) -> bool {
 fn inline(span: &Inline, sight: &Sight) -> AnyView {
     match span.clone() {
         Inline::Value(subject) => {
-            let quantity = Quantity::parse_with_names(&subject, sight.world.names());
+            let quantity = Measure::parse_with_names(&subject, sight.world.names());
             let value = quantity.as_ref().and_then(|quantity| Some((quantity, quantity.read(sight)?)));
             // As what a leader lacks, while nobody leads.
             let text = value.map_or_else(
                 || UNKNOWN.to_owned(),
-                |(quantity, number)| sight.world.names().resolve(words::value(quantity, number)),
+                |(quantity, number)| sight.world.names().resolve(quantity.format_value(number)),
             );
             let class = quantity.map_or("noun data", |quantity| noun_class(quantity.noun()));
             view! { <span class=class>{text}</span> }.into_any()

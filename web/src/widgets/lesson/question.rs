@@ -3,7 +3,7 @@
 use kafka_lab::event::Event;
 use kafka_lab::frame::picture::Host;
 use kafka_lab::frame::{Frame, ReplicaRole, Tape, TapeId, Window, of_world};
-use kafka_lab::goal::{Fate, Quantity, Sight};
+use kafka_lab::goal::{Fate, Measure, Quantity, Sight};
 use kafka_lab::ids::{Endpoint, PartitionId};
 use kafka_lab::timeline::Run;
 use kafka_lab::words;
@@ -26,7 +26,7 @@ use crate::widgets::controls::choice_button;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Verdict {
     /// What was asked.
-    quantity: Quantity,
+    measure: Measure,
     /// None if the learner asked to be shown.
     answer: Option<i64>,
     actual: i64,
@@ -45,25 +45,26 @@ impl Verdict {
     pub(crate) fn of(
         run: &Run,
         ask: &Ask,
-        quantity: &Quantity,
+        measure: &Measure,
         asked: &Sight,
         answered: &Sight,
         answer: Option<i64>,
     ) -> Option<Self> {
-        let actual = quantity.read(answered)?;
-        let wrong = answer.filter(|answer| *answer != actual).map(|answer| words::value(quantity, answer));
+        let actual = measure.read(answered)?;
+        let wrong = answer.filter(|answer| *answer != actual).map(|answer| measure.format_value(answer));
         let fits = |wrong: &&WrongText, answer: &String| {
-            let answers = wrong.answers(quantity, asked);
+            let answers = wrong.answers(measure, asked);
             answers.is_empty() || answers.contains(answer)
         };
         let said = wrong.and_then(|answer| ask.wrong.iter().find(|wrong| fits(wrong, &answer)));
-        let is_exclusive = matches!(quantity, Quantity::HighWatermark(_) | Quantity::LogEnd(_) | Quantity::End(_));
+        let is_exclusive =
+            matches!(measure.quantity(), Some(Quantity::HighWatermark(_) | Quantity::LogEnd(_) | Quantity::End(_)));
         let is_off_by_one = answer == Some(actual - 1) && is_exclusive;
         let off_by_one = || is_off_by_one.then(|| vec![Inline::Text(say::OFF_BY_ONE.to_owned())]);
         let said = said.map(|wrong| wrong.text.clone()).or_else(off_by_one);
         let because = run.event(ask.because).cloned();
         let is_earlier = run.moment_of_mark(&ask.at).is_some_and(|asked_at| ask.because < asked_at);
-        Some(Verdict { quantity: quantity.clone(), answer, actual, said, because, is_earlier, is_new: false })
+        Some(Verdict { measure: measure.clone(), answer, actual, said, because, is_earlier, is_new: false })
     }
 
     pub(crate) fn is_right(&self) -> bool {
@@ -73,7 +74,11 @@ impl Verdict {
 
 /// What the stage is asked: which mark of which tape is moved, or which row, and from where; or which brokers. None for
 /// what is on no tape and in no table.
-pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Question> {
+pub(crate) fn stage_question(measure: &Measure, asked_at: &Sight) -> Option<Question> {
+    let Some(quantity) = measure.quantity() else {
+        let place = if measure.brokers(0).is_some() { Place::AtBrokers { set: false } } else { Place::Count };
+        return Some(Question { place, start: 0 });
+    };
     if is_yes_or_no(quantity) {
         let choices = [1, 0].map(|number| (number, yes_or_no(number).to_owned()));
         return Some(Question { place: Place::OneOf(choices.into()), start: -1 });
@@ -90,7 +95,6 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         }
         // A share consumer has no position to start from, and a close-up no tape to drag on.
         Quantity::Got(_) if asked_at.world.features().is_some() => (Place::Count, 0),
-        Quantity::OfFeature(_) if quantity.brokers(0).is_some() => (Place::AtBrokers { set: false }, 0),
         // It may be given the same record again.
         Quantity::Got(consumer) => (on_tape(Asks::Cell)?, Quantity::Position(*consumer).read(asked_at)?),
         // Where it stands now may be the answer: the border begins at the log's start.
@@ -101,7 +105,9 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         // Nobody is chosen at first: who is in sync or leads now may be the answer.
         Quantity::InSync => (Place::AtBrokers { set: true }, 0),
         Quantity::Leader => (Place::AtBrokers { set: false }, 0),
-        Quantity::In(_, inner) if inner.brokers(0).is_some() => return stage_question(inner, asked_at),
+        Quantity::In(_, inner) if inner.brokers(0).is_some() => {
+            return stage_question(&(**inner).clone().into(), asked_at);
+        }
         Quantity::Partition(_) => (Place::AtPartitions, -1),
         // What it is now may be the answer.
         Quantity::Lag(_)
@@ -115,7 +121,6 @@ pub(crate) fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Qu
         | Quantity::Visible(_)
         | Quantity::VisibleOf(..)
         | Quantity::ReadAborted(_)
-        | Quantity::OfFeature(_)
         | Quantity::Stored
         | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {
@@ -326,12 +331,12 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
     let right = verdict.is_right();
     // What comes of a record is a sentence, all else a number.
     let fate = Fate::ALL.into_iter().find(|fate| fate.number() == verdict.actual);
-    let fate = fate.filter(|_| matches!(verdict.quantity, Quantity::Fate(_))).map(words::fate_sentence);
+    let fate = fate.filter(|_| matches!(verdict.measure.quantity(), Some(Quantity::Fate(_)))).map(words::fate_sentence);
     let number = |number: i64| {
-        let word = fate.or_else(|| is_yes_or_no(&verdict.quantity).then(|| yes_or_no(number)));
-        let said = word.map_or_else(|| words::value(&verdict.quantity, number), str::to_owned);
+        let word = fate.or_else(|| verdict.measure.quantity().is_some_and(is_yes_or_no).then(|| yes_or_no(number)));
+        let said = word.map_or_else(|| verdict.measure.format_value(number), str::to_owned);
         let said = lab.lesson().end().names().resolve(said);
-        let (noun, said) = match (verdict.quantity.brokers(number), said.rsplit_once(", ")) {
+        let (noun, said) = match (verdict.measure.brokers(number), said.rsplit_once(", ")) {
             (Some(_), Some((others, last))) => (say::BROKERS, format!("{others} and {last}")),
             (Some(brokers), None) if !brokers.is_empty() => (say::BROKER, said),
             _ => ("", said),
@@ -344,7 +349,7 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         Some(_) if fate.is_some() => if right { say::YES } else { say::NO }.into_any(),
         None if fate.is_some() => ().into_any(),
         Some(_) if right => say::RIGHT.into_any(),
-        Some(_) if is_yes_or_no(&verdict.quantity) => say::WRONG_YES_OR_NO.into_any(),
+        Some(_) if verdict.measure.quantity().is_some_and(is_yes_or_no) => say::WRONG_YES_OR_NO.into_any(),
         Some(_) => say::WRONG.into_any(),
         None => say::SHOWN.into_any(),
     };

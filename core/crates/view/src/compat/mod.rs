@@ -2,6 +2,8 @@
 
 #![cfg_attr(clippy, expect(deprecated, reason = "this module implements them"))]
 
+pub(crate) mod goal;
+
 use crate::frame::TapeId;
 use crate::ids::BrokerId;
 use crate::words::{Sentence, controller_lines_in};

@@ -1,24 +1,25 @@
 //! Goals: conditions over numbers of a run, all of which must hold.
 
-use super::{OfGroup, Quantity, Sight};
+use super::{Measure, OfFeature, OfGroup, Quantity, Sight};
 use crate::ids::{ConsumerIndex, Names};
 use crate::rules::fold::Program;
 use std::fmt;
 
 /// One thing that must be so: `wrong-rows c1 = 0`, `log-end 1 = at-start`, `runs c1 balances-v2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Condition {
+#[non_exhaustive]
+pub enum Criterion {
     /// A number stands so to another.
-    Number { left: Quantity, comparison: Comparison, right: Right },
+    Number { left: Measure, comparison: Comparison, right: Target },
     /// The consumer runs this program now.
     Runs { consumer: ConsumerIndex, program: Program },
 }
 
 /// What a number is compared with.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Right {
+pub enum Target {
     Number(i64),
-    Quantity(Quantity),
+    Measure(Measure),
     /// What it was where the challenge began.
     AtStart,
 }
@@ -70,32 +71,38 @@ impl Comparison {
 
 /// Conditions that must all hold.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Goal(pub Vec<Condition>);
+pub struct Criteria(pub Vec<Criterion>);
 
-impl Condition {
+impl Criterion {
     /// Whether it can hold again once it no longer does. What is counted over the whole run only grows.
     #[must_use]
     pub fn can_return(&self) -> bool {
-        let Condition::Number { left, comparison, .. } = self else { return true };
+        let Criterion::Number { left, comparison, .. } = self else { return true };
         let is_upper = matches!(comparison, Comparison::Equal | Comparison::Less | Comparison::AtMost);
         let only_grows = matches!(
             left,
-            Quantity::Crashes
-                | Quantity::Killed
-                | Quantity::Failed
-                | Quantity::MarkStood
-                | Quantity::WrongRules
-                | Quantity::Read(_)
-                | Quantity::Acknowledged
-                | Quantity::Requests(_)
-                | Quantity::Vanished
-                | Quantity::OfGroup(
-                    OfGroup::Generation
-                        | OfGroup::Rebalances
-                        | OfGroup::Starts(_)
-                        | OfGroup::Refused
-                        | OfGroup::DoneTwice
-                )
+            Measure::Feature(
+                OfFeature::Archived(_) | OfFeature::Copied(_) | OfFeature::Done(_) | OfFeature::Redelivered(_),
+                _
+            ) | Measure::Quantity(
+                Quantity::LogStart(_)
+                    | Quantity::Crashes
+                    | Quantity::Killed
+                    | Quantity::Failed
+                    | Quantity::MarkStood
+                    | Quantity::WrongRules
+                    | Quantity::Read(_)
+                    | Quantity::Acknowledged
+                    | Quantity::Requests(_)
+                    | Quantity::Vanished
+                    | Quantity::OfGroup(
+                        OfGroup::Generation
+                            | OfGroup::Rebalances
+                            | OfGroup::Starts(_)
+                            | OfGroup::Refused
+                            | OfGroup::DoneTwice
+                    )
+            )
         );
         !(is_upper && only_grows)
     }
@@ -122,22 +129,22 @@ pub struct Outcome {
     pub right: Option<i64>,
 }
 
-impl Goal {
+impl Criteria {
     /// Reads one condition a line; the first line that is none stops it.
     ///
     /// # Errors
     /// The line that is no condition.
-    pub fn parse(lines: &[String]) -> Result<Goal, GoalProblem> {
-        Goal::parse_with_names(lines, &Names::default())
+    pub fn parse(lines: &[String]) -> Result<Criteria, GoalProblem> {
+        Criteria::parse_with_names(lines, &Names::default())
     }
 
-    /// Like [`Goal::parse`], for a run that has these names.
+    /// Like [`Criteria::parse`], for a run that has these names.
     ///
     /// # Errors
     /// The first line that isn't a condition.
-    pub fn parse_with_names(lines: &[String], names: &Names) -> Result<Goal, GoalProblem> {
-        let read = |line: &String| Condition::parse(line, names).ok_or_else(|| GoalProblem { found: line.clone() });
-        lines.iter().map(read).collect::<Result<_, _>>().map(Goal)
+    pub fn parse_with_names(lines: &[String], names: &Names) -> Result<Criteria, GoalProblem> {
+        let read = |line: &String| Criterion::parse(line, names).ok_or_else(|| GoalProblem { found: line.clone() });
+        lines.iter().map(read).collect::<Result<_, _>>().map(Criteria)
     }
 
     /// How each condition stands now, in a run that was handed over at `start`.
@@ -153,43 +160,43 @@ impl Goal {
     }
 }
 
-impl Condition {
-    fn parse(line: &str, names: &Names) -> Option<Condition> {
+impl Criterion {
+    pub(crate) fn parse(line: &str, names: &Names) -> Option<Criterion> {
         if let Some(rest) = line.strip_prefix("runs ") {
             let (consumer, program) = rest.split_once(' ')?;
             let consumer = names.consumer(consumer)?;
             let program = Program::ALL.into_iter().find(|other| other.word() == program)?;
-            return Some(Condition::Runs { consumer, program });
+            return Some(Criterion::Runs { consumer, program });
         }
         let split = |comparison: Comparison| {
             let (left, right) = line.split_once(&format!(" {} ", comparison.sign()))?;
             Some((comparison, left, right))
         };
         let (comparison, left, right) = Comparison::ALL.into_iter().find_map(split)?;
-        let left = Quantity::parse_with_names(left, names)?;
-        let is_member = matches!(left, Quantity::OfGroup(OfGroup::Reader(_) | OfGroup::Assigner));
+        let left = Measure::parse_with_names(left, names)?;
+        let is_member = matches!(left.quantity(), Some(Quantity::OfGroup(OfGroup::Reader(_) | OfGroup::Assigner)));
         let right = match (right, names.consumer(right)) {
-            ("at-start", _) => Right::AtStart,
-            (_, Some(member)) if is_member => Right::Number(member.0.into()),
+            ("at-start", _) => Target::AtStart,
+            (_, Some(member)) if is_member => Target::Number(member.0.into()),
             (other, _) => match other.parse() {
-                Ok(number) => Right::Number(number),
-                Err(_) => Right::Quantity(Quantity::parse_with_names(other, names)?),
+                Ok(number) => Target::Number(number),
+                Err(_) => Target::Measure(Measure::parse_with_names(other, names)?),
             },
         };
-        Some(Condition::Number { left, comparison, right })
+        Some(Criterion::Number { left, comparison, right })
     }
 
     fn outcome(&self, start: &Sight, now: &Sight) -> Outcome {
         match self {
-            Condition::Runs { consumer, program } => {
+            Criterion::Runs { consumer, program } => {
                 let runs = now.world.consumers.get(consumer).and_then(|consumer| consumer.settings.program);
                 Outcome { holds: runs == Some(*program), left: None, right: None }
             }
-            Condition::Number { left, comparison, right } => {
+            Criterion::Number { left, comparison, right } => {
                 let right = match right {
-                    Right::Number(number) => Some(*number),
-                    Right::Quantity(quantity) => quantity.read(now),
-                    Right::AtStart => left.read(start),
+                    Target::Number(number) => Some(*number),
+                    Target::Measure(quantity) => quantity.read(now),
+                    Target::AtStart => left.read(start),
                 };
                 let left = left.read(now);
                 let holds = left.zip(right).is_some_and(|(left, right)| comparison.holds(left, right));
@@ -199,16 +206,16 @@ impl Condition {
     }
 }
 
-impl fmt::Display for Condition {
+impl fmt::Display for Criterion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Condition::Runs { consumer, program } => write!(f, "runs {consumer} {}", program.word()),
-            Condition::Number { left, comparison, right } => {
+            Criterion::Runs { consumer, program } => write!(f, "runs {consumer} {}", program.word()),
+            Criterion::Number { left, comparison, right } => {
                 write!(f, "{left} {} ", comparison.sign())?;
                 match right {
-                    Right::Number(number) => write!(f, "{number}"),
-                    Right::Quantity(quantity) => write!(f, "{quantity}"),
-                    Right::AtStart => f.write_str("at-start"),
+                    Target::Number(number) => write!(f, "{number}"),
+                    Target::Measure(quantity) => write!(f, "{quantity}"),
+                    Target::AtStart => f.write_str("at-start"),
                 }
             }
         }
@@ -237,19 +244,19 @@ mod tests {
     fn reached(more: &str, lines: &[&str]) -> bool {
         let lines: Vec<String> = lines.iter().map(|line| (*line).to_owned()).collect();
         let (start, now) = sights(more);
-        Goal::parse(&lines).expect("a goal").is_reached(&start, &now)
+        Criteria::parse(&lines).expect("a goal").is_reached(&start, &now)
     }
 
     #[test]
     fn what_is_written_is_read_again() {
         for line in ["wrong-rows c1 = 0", "log-end 1 = at-start", "position c1 >= parted c1.c2", "runs c2 orders"] {
             assert_eq!(
-                Condition::parse(line, &Names::default()).map(|condition| condition.to_string()).as_deref(),
+                Criterion::parse(line, &Names::default()).map(|condition| condition.to_string()).as_deref(),
                 Some(line)
             );
         }
         for line in ["", "wrong-rows c1", "wrong-rows c1 = many", "runs c1 excel", "lag 1 = 0", "1 = 1"] {
-            assert_eq!(Condition::parse(line, &Names::default()), None, "{line}");
+            assert_eq!(Criterion::parse(line, &Names::default()), None, "{line}");
         }
     }
 
@@ -281,7 +288,7 @@ mod tests {
         let run = Arc::new(Run::play(&parsed.script));
         let (start, now) = (Sight::new(&run, 0), Sight::new(&run, usize::MAX));
         for line in lines {
-            let goal = Goal::parse(&[(*line).to_owned()]).expect("a goal");
+            let goal = Criteria::parse(&[(*line).to_owned()]).expect("a goal");
             assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));
         }
     }
@@ -366,6 +373,13 @@ mod tests {
             deliver fetch-metadata-response.k1-2.1\nproducer p2 acks=1 linger.ms=0\nsend p2 value=+2\n\
             deliver produce.p2-2.1\n";
         of_cluster(parted, &["leader = 2", "agree-to 1.2 = 0", "log-end 2 = 1"]);
+    }
+
+    #[test]
+    fn an_upper_limit_on_a_growing_count_cant_be_met_again() {
+        let can_return = |line| Criterion::parse(line, &Names::default()).expect(line).can_return();
+        assert_eq!(["copied 3 <= 8", "log-start 1 = 0", "done g1 = 1"].map(can_return), [false; 3]);
+        assert_eq!(["copied 3 >= 8", "local-records 1 <= 8"].map(can_return), [true; 2]);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::fmt;
 
 use kafka_lab_sim::features::{FeatureEvent, TierEvent};
 
-use super::{Quantity, Sight, reference};
+use super::{Sight, reference};
 use crate::cluster::features::{ShareLag, read_source};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset};
@@ -141,7 +141,7 @@ impl fmt::Display for OfFeature {
             OfFeature::RemoteReads(id) => ("remote-reads", id),
             OfFeature::FetchMs(id) => ("fetch-ms", id),
             OfFeature::ReadsFrom(id) => ("reads-from", id),
-            alone => return f.write_str(reference::name_of(&Quantity::OfFeature(*alone))),
+            alone => return f.write_str(reference::name_of(&(*alone).into())),
         };
         write!(f, "{word} {argument}")
     }

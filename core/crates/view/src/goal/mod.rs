@@ -7,6 +7,7 @@ mod cluster;
 mod condition;
 mod features;
 mod groups;
+mod measure;
 mod partitions;
 mod quantity;
 #[doc(hidden)]
@@ -17,11 +18,17 @@ mod tests;
 pub(crate) mod transactions;
 pub(crate) mod work;
 
-pub use condition::{Comparison, Condition, Goal, GoalProblem, Outcome, Right};
-#[doc(hidden)]
-pub use features::OfFeature;
+#[cfg_attr(clippy, expect(deprecated, reason = "their released paths"))]
+pub use crate::compat::goal::{Condition, Goal, Right};
+pub use condition::{Comparison, GoalProblem, Outcome};
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
+#[doc(hidden)]
+pub use {
+    condition::{Criteria, Criterion, Target},
+    features::OfFeature,
+    measure::Measure,
+};
 
 use crate::event::Event;
 use crate::ids::{PartitionId, TopicName};
@@ -70,6 +77,12 @@ impl Sight {
             [topic] => Some(PartitionId { topic, ..id }),
             ref topics => topics.contains(&id.topic).then_some(id),
         }
+    }
+
+    /// The same moment, for reading from another partition. `None` if it doesn't exist.
+    fn scoped(&self, id: PartitionId) -> Option<Sight> {
+        let id = self.resolve(id).filter(|id| self.world.partitions_of_users().contains(id))?;
+        Some(Sight { scope: Some(id), ..self.clone() })
     }
 
     /// The events that have happened.

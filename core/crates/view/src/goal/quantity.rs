@@ -1,6 +1,6 @@
 //! Something in a run that has a number.
 
-use super::{OfFeature, OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
+use super::{Measure, OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
 use crate::command::Acks;
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
@@ -136,8 +136,6 @@ pub enum Quantity {
     /// How many running producers have traffic.
     #[doc(hidden)]
     Senders,
-    #[doc(hidden)]
-    OfFeature(OfFeature),
 }
 
 impl Quantity {
@@ -150,7 +148,7 @@ impl Quantity {
     /// Like [`Quantity::parse`], for a run that has these names.
     #[must_use]
     pub fn parse_with_names(text: &str, names: &Names) -> Option<Quantity> {
-        reference::parse(text, names)
+        Measure::parse_with_names(text, names)?.quantity().cloned()
     }
 
     /// The quantity without its `@PARTITION`.
@@ -161,15 +159,13 @@ impl Quantity {
     }
 
     fn read_in(&self, partition: PartitionId, sight: &Sight) -> Option<i64> {
-        let scope = sight.world.partitions_of_users().into_iter().find(|id| *id == partition)?;
-        let value = self.read(&Sight { scope: Some(scope), ..sight.clone() });
+        let value = self.read(&sight.scoped(partition)?);
         // "Nobody" is an answer too.
         value.or((*self == Quantity::Leader).then_some(0))
     }
 
     /// Its value at this moment; none if the moment has no such thing.
     #[must_use]
-    #[expect(clippy::too_many_lines, reason = "a table with one row per quantity")]
     pub fn read(&self, sight: &Sight) -> Option<i64> {
         let (world, view) = (&sight.world, sight.partition());
         let broker = |id: &BrokerId| view.broker(*id);
@@ -239,8 +235,7 @@ impl Quantity {
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
-            Quantity::OfFeature(of) => (crate::features::views()?.read)(*of, sight),
-            Quantity::In(partition, quantity) => quantity.read_in(sight.resolve(*partition)?, sight),
+            Quantity::In(partition, quantity) => quantity.read_in(*partition, sight),
         }
     }
 
@@ -283,9 +278,7 @@ impl Quantity {
         match self.unscoped() {
             Quantity::InSync => Some(cluster::of_number(value)),
             Quantity::Leader if value == 0 => Some(BrokerSet::EMPTY),
-            Quantity::Leader | Quantity::OfFeature(OfFeature::ReadsFrom(_)) => {
-                u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id)))
-            }
+            Quantity::Leader => u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id))),
             _ => None,
         }
     }
@@ -379,9 +372,8 @@ impl fmt::Display for Quantity {
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),
-            Quantity::OfFeature(of) => of.fmt(f),
             Quantity::In(partition, quantity) => write!(f, "{quantity}@{partition}"),
-            alone => f.write_str(reference::name_of(alone)),
+            alone => f.write_str(reference::name_of(&alone.clone().into())),
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
 
-use super::{OfFeature, OfGroup, Quantity};
+use super::{Measure, OfFeature, OfGroup, Quantity};
 use crate::command::read_partition;
 use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
 
@@ -17,19 +17,19 @@ pub struct QuantityDoc {
 
 /// What follows a quantity's name, and how to build the quantity from it.
 enum Argument {
-    None(fn() -> Quantity),
-    Broker(fn(BrokerId) -> Quantity),
-    Producer(fn(ProducerIndex) -> Quantity),
-    Consumer(fn(ConsumerIndex) -> Quantity),
-    Group(fn(GroupIndex) -> Quantity),
-    GroupOffset(fn(GroupIndex, Offset) -> Quantity),
-    Partition(fn(PartitionId) -> Quantity),
-    Key(fn(String) -> Quantity),
-    TwoBrokers(fn(BrokerId, BrokerId) -> Quantity),
-    BrokerEpoch(fn(BrokerId, LeaderEpoch) -> Quantity),
-    TwoConsumers(fn(ConsumerIndex, ConsumerIndex) -> Quantity),
-    ConsumerKey(fn(ConsumerIndex, String) -> Quantity),
-    PartitionKey(fn(PartitionId, String) -> Quantity),
+    None(fn() -> Measure),
+    Broker(fn(BrokerId) -> Measure),
+    Producer(fn(ProducerIndex) -> Measure),
+    Consumer(fn(ConsumerIndex) -> Measure),
+    Group(fn(GroupIndex) -> Measure),
+    GroupOffset(fn((GroupIndex, Offset)) -> Measure),
+    Partition(fn(PartitionId) -> Measure),
+    Key(fn(String) -> Measure),
+    TwoBrokers(fn((BrokerId, BrokerId)) -> Measure),
+    BrokerEpoch(fn((BrokerId, LeaderEpoch)) -> Measure),
+    TwoConsumers(fn((ConsumerIndex, ConsumerIndex)) -> Measure),
+    ConsumerKey(fn((ConsumerIndex, String)) -> Measure),
+    PartitionKey(fn((PartitionId, String)) -> Measure),
 }
 
 impl Argument {
@@ -51,7 +51,7 @@ impl Argument {
         }
     }
 
-    fn parse(&self, text: Option<&str>, names: &Names) -> Option<Quantity> {
+    fn parse(&self, text: Option<&str>, names: &Names) -> Option<Measure> {
         let Some(text) = text else {
             return if let Argument::None(build) = self { Some(build()) } else { None };
         };
@@ -66,48 +66,55 @@ impl Argument {
             Argument::Group(build) => build(names.group(text)?),
             Argument::GroupOffset(build) => {
                 let (group, offset) = text.rsplit_once('.')?;
-                build(names.group(group)?, Offset(offset.parse().ok()?))
+                build((names.group(group)?, Offset(offset.parse().ok()?)))
             }
             Argument::Partition(build) => build(read_partition(text)?),
             Argument::Key(build) => build(text.to_owned()),
-            Argument::TwoBrokers(build) => build(broker(left?)?, broker(right?)?),
-            Argument::BrokerEpoch(build) => build(broker(left?)?, LeaderEpoch(right?.parse().ok()?)),
-            Argument::TwoConsumers(build) => build(consumer(left?)?, consumer(right?)?),
-            Argument::ConsumerKey(build) => build(consumer(left?)?, right?.to_owned()),
+            Argument::TwoBrokers(build) => build((broker(left?)?, broker(right?)?)),
+            Argument::BrokerEpoch(build) => build((broker(left?)?, LeaderEpoch(right?.parse().ok()?))),
+            Argument::TwoConsumers(build) => build((consumer(left?)?, consumer(right?)?)),
+            Argument::ConsumerKey(build) => build((consumer(left?)?, right?.to_owned())),
             Argument::PartitionKey(build) => {
                 // A topic's name can contain dots.
                 let (partition, key) = text.rsplit_once('.')?;
-                build(read_partition(partition)?, key.to_owned())
+                build((read_partition(partition)?, key.to_owned()))
             }
         })
     }
 }
 
-pub(super) fn parse(text: &str, names: &Names) -> Option<Quantity> {
+pub(super) fn parse(text: &str, names: &Names) -> Option<Measure> {
     let scoped = text.split_once('@').and_then(|(quantity, partition)| {
-        Some(Quantity::In(
-            read_partition(partition)?,
-            Box::new(parse_in(&SYNTAX[..SECTION_SIZES[0]], quantity, names)?),
-        ))
+        Some(parse_in(&SYNTAX[..SECTION_SIZES[0]], quantity, names)?.in_partition(read_partition(partition)?))
     });
     scoped.or_else(|| parse_in(SYNTAX, text, names))
 }
 
-fn parse_in(syntax: &[(&str, Argument)], text: &str, names: &Names) -> Option<Quantity> {
+fn parse_in(syntax: &[(&str, Argument)], text: &str, names: &Names) -> Option<Measure> {
     let (word, rest) = text.split_once(' ').map_or((text, None), |(word, rest)| (word, Some(rest)));
     syntax.iter().filter(|(name, _)| *name == word).find_map(|(_, argument)| argument.parse(rest, names))
 }
 
 /// The name of a quantity that takes no argument.
-pub(super) fn name_of(quantity: &Quantity) -> &'static str {
+pub(super) fn name_of(quantity: &Measure) -> &'static str {
     let entry = SYNTAX.iter().find(|(_, argument)| argument.parse(None, &Names::default()).as_ref() == Some(quantity));
     entry.map_or("", |(name, _)| name)
+}
+
+/// An [`Argument`] whose constructor's result is converted to a [`Measure`].
+macro_rules! argument {
+    (None, $build:expr) => {
+        Argument::None(|| $build().into())
+    };
+    ($kind:ident, $build:expr) => {
+        Argument::$kind(|value| $build(value).into())
+    };
 }
 
 /// Expands to two tables, so that the parser doesn't link the descriptions.
 macro_rules! quantities {
     ($($section:literal { $($word:literal, $argument:ident($build:expr), $meaning:literal;)+ })+) => {
-        const SYNTAX: &[(&str, Argument)] = &[$($(($word, Argument::$argument($build)),)+)+];
+        const SYNTAX: &[(&str, Argument)] = &[$($(($word, argument!($argument, $build)),)+)+];
         /// Only the first section's quantities can take `@PARTITION`.
         const SECTION_SIZES: &[usize] = &[$([$($word),+].len()),+];
 
@@ -115,7 +122,7 @@ macro_rules! quantities {
         pub const QUANTITIES: &[QuantityDoc] = &[$($(QuantityDoc {
             section: $section,
             word: $word,
-            argument: Argument::$argument($build).placeholder(),
+            argument: argument!($argument, $build).placeholder(),
             meaning: $meaning,
         },)+)+];
     };
@@ -135,23 +142,25 @@ quantities! {
         "in-sync", None(|| Quantity::InSync), "The ISR as a bit set, with bit n for broker n: brokers 1 and 2 make 6.";
         "in-sync", Broker(Quantity::IsInSync), "1 if the broker is in the ISR, otherwise 0.";
         "last-epoch", Broker(Quantity::LastEpoch), "The latest leader epoch that the replica's log knows.";
-        "epoch-end", BrokerEpoch(Quantity::EpochEnd), "The offset where the epoch ends, according to the broker.";
-        "agree-to", TwoBrokers(Quantity::AgreeTo), "The offset where two logs diverge, or where the shorter one ends.";
-        "local-start", Broker(|id| Quantity::OfFeature(OfFeature::LocalStart(id))),
+        "epoch-end", BrokerEpoch(|(a, b)| Quantity::EpochEnd(a, b)),
+            "The offset where the epoch ends, according to the broker.";
+        "agree-to", TwoBrokers(|(a, b)| Quantity::AgreeTo(a, b)),
+            "The offset where two logs diverge, or where the shorter one ends.";
+        "local-start", Broker(OfFeature::LocalStart),
             "The first offset on the broker's disk. `log-start` and `records` include the remote store.";
-        "local-records", Broker(|id| Quantity::OfFeature(OfFeature::LocalRecords(id))),
+        "local-records", Broker(OfFeature::LocalRecords),
             "Records on the broker's disk.";
-        "copied", Broker(|id| Quantity::OfFeature(OfFeature::Copied(id))),
+        "copied", Broker(OfFeature::Copied),
             "Records that the broker has fetched as a follower.";
-        "remote-records", None(|| Quantity::OfFeature(OfFeature::RemoteRecords)),
+        "remote-records", None(|| OfFeature::RemoteRecords),
             "The log's records that are in the remote store.";
-        "remote-segments", None(|| Quantity::OfFeature(OfFeature::RemoteSegments)),
+        "remote-segments", None(|| OfFeature::RemoteSegments),
             "Segments in the remote store.";
-        "reads-from", Consumer(|id| Quantity::OfFeature(OfFeature::ReadsFrom(id))),
+        "reads-from", Consumer(OfFeature::ReadsFrom),
             "The number of the broker that the consumer fetches from.";
-        "share-start", Group(|id| Quantity::OfFeature(OfFeature::ShareStart(id))),
+        "share-start", Group(OfFeature::ShareStart),
             "The share group's start offset, as the leader has it.";
-        "deliveries", GroupOffset(|id, at| Quantity::OfFeature(OfFeature::Deliveries(id, at))),
+        "deliveries", GroupOffset(|(a, b)| OfFeature::Deliveries(a, b)),
             "The record's delivery count in the share group.";
     }
     "The cluster" {
@@ -168,11 +177,11 @@ quantities! {
              `fencing` does.";
         "mark-stood", None(|| Quantity::MarkStood),
             "The longest time, in ms, that any partition's high watermark was stuck behind its log end.";
-        "cross-zone-writes", None(|| Quantity::OfFeature(OfFeature::CrossZoneWrites)),
+        "cross-zone-writes", None(|| OfFeature::CrossZoneWrites),
             "Bytes of batches that producers have sent to another zone. Give each client a `zone`.";
-        "cross-zone-replication", None(|| Quantity::OfFeature(OfFeature::CrossZoneReplication)),
+        "cross-zone-replication", None(|| OfFeature::CrossZoneReplication),
             "The same, from leaders to followers.";
-        "cross-zone-reads", None(|| Quantity::OfFeature(OfFeature::CrossZoneReads)),
+        "cross-zone-reads", None(|| OfFeature::CrossZoneReads),
             "The same, from brokers to consumers.";
     }
     "Partitions" {
@@ -220,20 +229,20 @@ quantities! {
         "in-hand", Consumer(Quantity::InHand), "Records that it has polled but not finished processing.";
         "repeated", Consumer(Quantity::Repeated), "Records that it has processed more than once.";
         "skipped", Consumer(Quantity::Skipped), "Records that it has moved past without processing them.";
-        "remote-reads", Consumer(|id| Quantity::OfFeature(OfFeature::RemoteReads(id))),
+        "remote-reads", Consumer(OfFeature::RemoteReads),
             "Records that brokers have read from the remote store for it.";
-        "fetch-ms", Consumer(|id| Quantity::OfFeature(OfFeature::FetchMs(id))),
+        "fetch-ms", Consumer(OfFeature::FetchMs),
             "How long its last fetch with records waited for the remote store, or 0.";
     }
     "Tables built by `program=`" {
-        "row", ConsumerKey(Quantity::Row), "The key's value in the consumer's table.";
+        "row", ConsumerKey(|(a, b)| Quantity::Row(a, b)), "The key's value in the consumer's table.";
         "rows", Consumer(Quantity::Rows), "Rows in its table.";
         "wrong-rows", Consumer(Quantity::WrongRows),
             "Rows that differ from what a bug-free program makes of all acknowledged records in its partitions.";
         "miscounted", Consumer(Quantity::Miscounted),
             "Rows that differ from what its program makes of reading each of its partitions once, up to its position.";
-        "differing-rows", TwoConsumers(Quantity::DifferingRows), "Rows that differ between two tables.";
-        "parted", TwoConsumers(Quantity::Parted),
+        "differing-rows", TwoConsumers(|(a, b)| Quantity::DifferingRows(a, b)), "Rows that differ between two tables.";
+        "parted", TwoConsumers(|(a, b)| Quantity::Parted(a, b)),
             "The first position in `t1-0` at which the two programs' tables differ.";
     }
     "Groups" {
@@ -265,18 +274,18 @@ quantities! {
              from its committed offset. No value if that is missing too, or if every member has closed.";
         "missed", None(|| Quantity::OfGroup(OfGroup::Missed)),
             "Offsets before a group's committed offset that no consumer has processed.";
-        "done", Group(|id| Quantity::OfFeature(OfFeature::Done(id))),
+        "done", Group(OfFeature::Done),
             "Records that a consumer group has processed, or that a share group has accepted.";
-        "locked", Group(|id| Quantity::OfFeature(OfFeature::Locked(id))),
+        "locked", Group(OfFeature::Locked),
             "Records that a share group's members have locked now.";
-        "archived", Group(|id| Quantity::OfFeature(OfFeature::Archived(id))),
+        "archived", Group(OfFeature::Archived),
             "Records that a share group has rejected, or given up on at the delivery limit.";
-        "redelivered", Group(|id| Quantity::OfFeature(OfFeature::Redelivered(id))),
+        "redelivered", Group(OfFeature::Redelivered),
             "A share group's deliveries after each record's first.";
     }
     "Transactions" {
         "visible", Partition(Quantity::Visible), "Records that a `read_committed` consumer can read.";
-        "visible-of", PartitionKey(Quantity::VisibleOf), "The same, counting only this key.";
+        "visible-of", PartitionKey(|(a, b)| Quantity::VisibleOf(a, b)), "The same, counting only this key.";
         "duplicates", None(|| Quantity::Duplicates),
             "Visible records with the same key and value as an earlier one in their partition.";
         "undecided", None(|| Quantity::Undecided),
@@ -305,11 +314,9 @@ mod tests {
         for QuantityDoc { word, argument, .. } in QUANTITIES {
             let syntax = format!("{word} {argument}").trim_end().to_owned();
             let text = samples.iter().fold(syntax, |text, (placeholder, sample)| text.replace(placeholder, sample));
-            let quantity = Quantity::parse(&text).expect(&text);
+            let quantity = Measure::parse(&text).expect(&text);
             assert_eq!(quantity.to_string(), text);
-            if let Quantity::OfGroup(quantity) = quantity {
-                assert!(!quantity.words().is_empty(), "{text}");
-            }
+            assert!(!quantity.describe().is_empty(), "{text}");
         }
     }
 }

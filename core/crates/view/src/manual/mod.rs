@@ -4,7 +4,7 @@ mod render;
 
 use crate::command::COMMANDS;
 use crate::event::EventKind;
-use crate::goal::{Goal, Sight};
+use crate::goal::{Criteria, Sight};
 use crate::scenario::Scenario;
 use crate::timeline::Run;
 use crate::words::story;
@@ -37,7 +37,7 @@ fn check_goals(script: &str, run: &Arc<Run>) {
     for (number, line) in (1..).zip(script.lines()) {
         let Some((_, conditions)) = line.split_once("# goal: ") else { continue };
         let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
-        let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
+        let goal = Criteria::parse_with_names(&conditions, run.end().names()).expect(line);
         let last = run.executed().iter().rfind(|executed| executed.line.number <= number).expect(line);
         let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
         assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));

@@ -3,7 +3,7 @@
 use super::names::{broker, endpoint, high_watermark};
 use super::time::duration;
 use super::{Noun, Sentence, Span};
-use crate::goal::{Comparison, Condition, Fate, Outcome, Quantity, Right};
+use crate::goal::{Comparison, Criterion, Fate, Outcome, Quantity, Target};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
 
 /// What a number counts: "consumer c1's position".
@@ -109,7 +109,6 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::Senders => say("producers that are sending"),
         Quantity::Vanished => say("records that were silently lost"),
         Quantity::OfGroup(of) => of.words(),
-        Quantity::OfFeature(of) => of.words(),
         // All others are worded above.
         _ => Sentence::new(),
     }
@@ -160,15 +159,16 @@ pub fn value(quantity: &Quantity, value: i64) -> String {
 }
 
 /// What must be so, and what is so now: "wrong rows in consumer c1's table: 2, should be 0".
+#[doc(hidden)]
 #[must_use]
-pub fn condition(condition: &Condition, outcome: Outcome) -> Sentence {
+pub fn criterion(condition: &Criterion, outcome: Outcome) -> Sentence {
     match condition {
-        Condition::Runs { consumer, program } => {
+        Criterion::Runs { consumer, program } => {
             let who = Sentence::new().span(endpoint(Endpoint::Consumer(*consumer)));
             who.say(if outcome.holds { " runs " } else { " should run " }).noun(Noun::Data, program.word())
         }
-        Condition::Number { left, comparison, right } => {
-            let so_far = quantity(left).say(": ").noun(Noun::Data, number(outcome.left));
+        Criterion::Number { left, comparison, right } => {
+            let so_far = left.describe().say(": ").noun(Noun::Data, number(outcome.left));
             if outcome.holds {
                 return so_far;
             }
@@ -177,14 +177,14 @@ pub fn condition(condition: &Condition, outcome: Outcome) -> Sentence {
     }
 }
 
-fn compared(sentence: Sentence, right: &Right, value: Option<i64>) -> Sentence {
+fn compared(sentence: Sentence, right: &Target, value: Option<i64>) -> Sentence {
     let sentence = sentence.noun(Noun::Data, number(value));
     match right {
-        Right::Number(_) => sentence,
-        Right::AtStart => sentence.say(" (its value at the start)"),
-        Right::Quantity(other) => {
+        Target::Number(_) => sentence,
+        Target::AtStart => sentence.say(" (its value at the start)"),
+        Target::Measure(other) => {
             let mut sentence = sentence.say(" (");
-            sentence.spans.extend(quantity(other).spans);
+            sentence.spans.extend(other.describe().spans);
             sentence.say(")")
         }
     }
@@ -211,11 +211,11 @@ fn number(value: Option<i64>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::goal::Goal;
+    use crate::goal::Criteria;
 
     fn said(line: &str, holds: bool, left: Option<i64>, right: Option<i64>) -> String {
-        let goal = Goal::parse(&[line.to_owned()]).expect("a goal");
-        condition(&goal.0[0], Outcome { holds, left, right }).to_string()
+        let goal = Criteria::parse(&[line.to_owned()]).expect("a goal");
+        criterion(&goal.0[0], Outcome { holds, left, right }).to_string()
     }
 
     #[test]

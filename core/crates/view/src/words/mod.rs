@@ -37,6 +37,8 @@ mod why;
 
 #[cfg_attr(clippy, expect(deprecated, reason = "its released path"))]
 pub use crate::compat::controller_lines;
+#[cfg_attr(clippy, expect(deprecated, reason = "its released path"))]
+pub use crate::compat::goal::condition;
 pub use aging::dirty_words;
 pub(crate) use captions::caption_in;
 pub use captions::{caption, caption_of_partitions, differs_caption};
@@ -47,7 +49,7 @@ pub use features::install_features;
 pub use folding::{Fold, Passage, folded_story};
 pub(crate) use frames::{actor_line_term, consumer_lines_in, controller_lines_in, producer_lines_in};
 pub use frames::{consumer_lines, describe, describe_cell, describe_table, endpoint_name, producer_lines};
-pub use goals::{comparison, condition, fate, fate_sentence, quantity, value};
+pub use goals::{comparison, criterion, fate, fate_sentence, quantity, value};
 pub use lag_check::{lag_check, story_in};
 pub use limits::describe_limit;
 pub(crate) use members::{caption_of_groups, coordinator_lines};

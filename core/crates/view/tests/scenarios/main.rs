@@ -26,7 +26,7 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_view::frame::{Window, of_world};
-use kafka_lab_view::goal::{Goal, Sight};
+use kafka_lab_view::goal::{Criteria, Sight};
 use kafka_lab_view::summary::Summary;
 use kafka_lab_view::words::{describe, describe_summary, story};
 use std::path::{Path, PathBuf};
@@ -78,7 +78,7 @@ fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
             Some(describe(&of_world(&run.world_at(last.to), Window::ALL))).filter(|frame| !frame.contains(text))
         } else if let Some(conditions) = after("# goal: ") {
             let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
-            let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
+            let goal = Criteria::parse_with_names(&conditions, run.end().names()).expect(line);
             let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
             (!goal.is_reached(&start, &now)).then(|| format!("{:?}", goal.outcomes(&start, &now)))
         } else {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab::goal::{Goal, Sight};
+use kafka_lab::goal::{Criteria, Sight};
 use kafka_lab::ideas::loss_account;
 use leptos::prelude::*;
 
@@ -101,11 +101,12 @@ fn result(
     lab: Lab,
     ways: Ways,
     challenge: &ChallengeText,
-    goal: Goal,
+    goal: Criteria,
     was_shown: RwSignal<bool>,
 ) -> impl Fn() -> Option<AnyView> + Send + use<> {
     let (id, par) = (challenge.id.clone(), challenge.par);
-    let goals: Vec<Goal> = challenge.ways.iter().map(|way| Goal::parse(&way.goal).unwrap_or_default()).collect();
+    let goals: Vec<Criteria> =
+        challenge.ways.iter().map(|way| Criteria::parse(&way.goal).unwrap_or_default()).collect();
     let aim = goal.clone();
     // Which way was gone, by its place; 0 where there is one. What comes true for a moment only, while an act is shown,
     // is no result.
@@ -204,7 +205,7 @@ fn record_results(
 }
 
 /// Whether all is as it should be while an act is still shown: it counts once that has been.
-fn goal_is_near(stage: Stage, lab: Lab, goal: Goal) -> Memo<bool> {
+fn goal_is_near(stage: Stage, lab: Lab, goal: Criteria) -> Memo<bool> {
     Memo::new(move |_| !lab.is_settled() && stage.sights().is_some_and(|(start, now)| goal.is_reached(&start, &now)))
 }
 
