@@ -85,3 +85,12 @@ fn redeploying_and_scaling_keep_the_other_settings_and_the_traffic() {
     assert_eq!(lab.enter("settings billing"), expected);
     assert_eq!(lab.live.summarizer().counts().acknowledged, 89);
 }
+
+#[test]
+fn settings_shows_a_consumers_rack_and_a_share_consumers_defaults() {
+    let mut lab = Lab::start();
+    lab.enter("redeploy billing client.rack=b; share-consumer worker group.id=workers topic=orders; sleep 1");
+    assert!(lab.enter("settings billing").contains("client.rack=b"));
+    let defaults = "max.poll.records=500\nshare.acquire.mode=batch_optimized\nshare.acknowledgement.mode=implicit";
+    assert!(lab.enter("settings workers").contains(defaults));
+}

@@ -1,11 +1,11 @@
 //! The options of the lab's commands, with their default or current values, for `help` and completion.
 
-use kafka_lab_model::ids::{Endpoint, PartitionId};
+use kafka_lab_model::ids::PartitionId;
 use kafka_lab_sim::client::Gateway;
 use kafka_lab_sim::command::reference::{CLUSTER_DEFAULTS, CommandDoc, DefaultValue, OptionDoc};
 use kafka_lab_sim::command::{Command, ProducerSettings, TopicChange};
 use kafka_lab_sim::scenario::example;
-use kafka_lab_sim::world::World;
+use kafka_lab_view::menu::settings::client_options;
 use kafka_lab_view::words::sentence_case;
 
 /// Which of a command's options can change on a running cluster, and how.
@@ -89,17 +89,6 @@ fn defaults(gateway: &Gateway, verb: &str) -> String {
 
 fn producer_values(settings: &ProducerSettings) -> String {
     format!("{settings} retries={} enable.idempotence={}", settings.retries, settings.idempotence)
-}
-
-fn client_options(world: &World, client: Endpoint) -> String {
-    let Some(options) = world.features().and_then(|it| it.clients.get(&client)) else { return String::new() };
-    let pairs = [
-        options.rack.map(|rack| format!(" client.rack={rack}")),
-        options.zone.map(|zone| format!(" zone={zone}")),
-        options.metadata_max_age_ms.map(|ms| format!(" metadata.max.age.ms={ms}")),
-        options.slow.as_ref().map(|(text, ms)| format!(" slow.on={text} slow.ms={ms}")),
-    ];
-    pairs.into_iter().flatten().collect()
 }
 
 /// The settings of a client or a topic, as `name=value` pairs.

@@ -7,6 +7,7 @@ use crate::world::World;
 
 use super::clients::{start_consumer, start_producer};
 use super::lines;
+pub use super::zones::options as client_options;
 
 const PRODUCER: &str = "acks enable.idempotence retries linger.ms batch.size max.request.size buffer.memory \
                         max.block.ms request.timeout.ms delivery.timeout.ms";
@@ -71,7 +72,8 @@ pub fn current(world: &World, client: Endpoint) -> Vec<Setting> {
             let (line, member) = (start_consumer(world, id, it, it.settings), it.settings.member);
             let classic = member.filter(|member| member.protocol == GroupProtocol::Classic);
             let own = if world.share_consumer(id).is_some() { SHARE_CONSUMER } else { CONSUMER };
-            let names = [Some(own), member.map(|_| MEMBER), classic.map(|_| CLASSIC_MEMBER)];
+            let rack = value_in(&line, "client.rack").map(|_| "client.rack");
+            let names = [Some(own), rack, member.map(|_| MEMBER), classic.map(|_| CLASSIC_MEMBER)];
             settings.extend(names.into_iter().flatten().flat_map(|names| read(&line, names)));
             settings.extend(it.handler().iter().flat_map(|it| read(&format!("process{}", it.settings), HANDLER)));
         }

@@ -8,7 +8,8 @@ use crate::ids::{Endpoint, Rack};
 use crate::world::{Process, World};
 
 /// The options of a client's line that its settings don't hold, each after a space.
-pub(super) fn options(world: &World, client: Endpoint) -> String {
+#[must_use]
+pub fn options(world: &World, client: Endpoint) -> String {
     let Some(options) = world.features().and_then(|it| it.clients.get(&client)) else { return String::new() };
     let options = [
         options.rack.map(|rack| format!(" client.rack={rack}")),

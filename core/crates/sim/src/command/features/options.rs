@@ -92,11 +92,11 @@ pub(crate) const SHARE_CONSUMER: OptionSet = titled(
     &[
         option("group", Required, "The share group to join (Kafka's `group.id`)."),
         option("poll", Described("`loop`"), "Whether it polls continuously, or only on a `poll` command."),
-        option("max.poll.records", Described("`500`"), "How many records it asks for."),
-        option("share.acquire.mode", Described("`batch_optimized`"), "Only `record_limit` stops inside a batch."),
+        option("max.poll.records", Value(|| "500".into()), "How many records it asks for."),
+        option("share.acquire.mode", Value(|| "batch_optimized".into()), "Only `record_limit` stops inside a batch."),
         option(
             "share.acknowledgement.mode",
-            Described("`implicit`"),
+            Value(|| "implicit".into()),
             "With `implicit`, a poll or commit accepts all of the last poll's records.",
         ),
         option("work.ms", Described("`0`"), "Time that it takes to process each record."),
