@@ -78,7 +78,7 @@ async function round(address) {
   return { nothing: median(nothing), picture: median(picture) - busy, running: median(running) - busy };
 }
 
-for (const folder of ["", "01", "02", "07"]) {
+for (const folder of ["", "01", "02", "06", "07", "share-groups", "tiered-storage"]) {
   test(`/${folder} is seen and answers soon on a slow phone`, async (t) => {
     const best = { picture: Infinity, running: Infinity };
     for (let n = 1; n <= ROUNDS; n += 1) {

@@ -8,10 +8,13 @@ use crate::platform::course::SceneId;
 use crate::platform::features;
 use crate::platform::late::chunk;
 use crate::platform::route::{EmbedTarget, Route};
-use crate::widgets::lesson_close_up::load_close_up;
 
 chunk! { lesson:
 fn load_opener() -> () {}
+}
+
+chunk! { close_up:
+fn load_close_up() -> () {}
 }
 
 chunk! { steps:
@@ -31,11 +34,12 @@ pub async fn preload(route: &Route) {
     if *scene == SceneId::CANVAS {
         return;
     }
-    let _ = load_opener().await;
     if scene.is_optional() {
         features::prefetch();
+        leptos::task::spawn_local(async { _ = load_opener().await });
         let _ = load_close_up().await;
     }
+    let _ = load_opener().await;
     if beat.is_some() || !scene.has_opener() {
         let _ = load_steps().await;
     }

@@ -24,11 +24,6 @@ pub(crate) fn stage_or_close_up(lab: Lab) -> AnyView {
 }
 
 chunk! { close_up:
-/// Fetches the code in advance.
-pub(crate) fn load_close_up() -> () {}
-}
-
-chunk! { close_up:
 fn lesson_close_up(lab: Lab) -> AnyView {
     view! { <LessonCloseUp lab/> }.into_any()
 }

@@ -88,7 +88,8 @@ fn route(places: &Places<'_>, (from, to): (Endpoint, Endpoint), channel: f64) ->
     let bounds = |id| places.iter().find(|(it, _)| it.id == id).map(|(_, bounds)| *bounds);
     let (source, target) = (bounds(from)?, bounds(to)?);
     let distance = target.center().x - source.center().x;
-    let lean = (distance / 8.0).clamp(-source.width / 2.5, source.width / 2.5);
+    // With variable bounds, `clamp` would add float formatting to the front page for its panic message.
+    let lean = (distance / 8.0).max(-source.width / 2.5).min(source.width / 2.5);
     let (x, end) = (source.center().x + lean, point(target.center().x, target.y - 6.0));
     Some(if rank(from) == rank(to) {
         let rise = channel * (0.45 + distance.abs() / source.width / 5.0).min(1.05);
