@@ -119,6 +119,17 @@ describe("messages", () => {
     await page.context().close();
   });
 
+  test("can bring a script with a share group", async () => {
+    const { page, frame } = await bareHost("tracer");
+    await bareUntil(page, { type: "ready" });
+    await say(page, ours("load", { script: "version 3\ncluster brokers=1\nshare-consumer c7 group=g1\nwait 1s" }));
+    await bareUntil(page, { type: "state", forked: true });
+    await say(page, ours("play"));
+    await frame.locator(".stage-words", { hasText: "c7" }).waitFor({ state: "attached" });
+    assert.deepEqual(await bareHeard(page, "error"), []);
+    await closeClean(page);
+  });
+
   test("to pause stop two runs that are compared", async () => {
     const { page, frame } = await bareHost("tracer?panels=drawer", { clock: "manual" });
     await frame.locator(".acts summary").first().click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, partsLoaded, useLab } from "../harness.mjs";
-import { moment, openFork } from "../support/stage.mjs";
+import { moment, openFork, runCommand, seekToEnd } from "../support/stage.mjs";
 
 const lab = await useLab();
 
@@ -46,6 +46,18 @@ test("a link to a run of one's own plays that run, and stands where it was made"
   assert.equal(await words(other), await words(page));
   await other.keyboard.press("f");
   await other.locator(".forked").waitFor({ state: "detached" });
+  await closeClean(page);
+  await closeClean(other);
+});
+
+test("a link whose run has a share group loads the code for it", async () => {
+  const page = await lab.open("#/share-groups/challenge-give-up", { reducedMotion: true });
+  await runCommand(page, "poll c1");
+  await runCommand(page, "wait 700");
+  await seekToEnd(page);
+  const other = await lab.open(`#/sandbox?${(await linkOf(page)).split("?")[1]}`);
+  await other.locator(".stage-words", { hasText: "c3" }).last().waitFor({ state: "attached" });
+  assert.equal(await other.locator(".share-notes").count(), 0);
   await closeClean(page);
   await closeClean(other);
 });

@@ -1,7 +1,5 @@
 //! Loads the stage's code before a route is shown, so that the page appears in one piece.
 
-use kafka_lab::link::RUN;
-
 use crate::pages::{front, incidents};
 use crate::platform::content::{Content, SceneText};
 use crate::platform::course::SceneId;
@@ -23,10 +21,6 @@ fn load_steps() -> () {}
 
 /// Errors are ignored here: the page tries again, and reports them.
 pub async fn preload(route: &Route) {
-    // A link can contain any script.
-    if route.query().is_some_and(|query| query.get(RUN).is_some()) {
-        let _ = features::load().await;
-    }
     if matches!(route, Route::Checker { .. }) {
         let _ = load_steps().await;
     }

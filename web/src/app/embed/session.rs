@@ -79,7 +79,7 @@ fn uses_features(order: &Order) -> bool {
     let Order::Load(Load { given: Some(given), .. }) = order else { return false };
     match given {
         Given::Script(script) => Scenario::parse(script).scenario.uses_features(),
-        Given::Run(link) => shared_run::read(link).shared.is_some_and(|shared| shared.scenario.uses_features()),
+        Given::Run(link) => shared_run::read(link).shared.is_some_and(|shared| shared.uses_features()),
     }
 }
 
