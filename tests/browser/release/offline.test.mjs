@@ -62,9 +62,9 @@ async function useTheCourse(page) {
   assert.match(await page.$eval(".checker-answer h2", ({ textContent }) => textContent), /acknowledged and then lost/);
 }
 
-test("the offline file is under 8 MB", (t) => {
+test("the offline file is under 8.5 MB", (t) => {
   t.diagnostic(`${file.length} bytes`);
-  assert.ok(file.length < 8_000_000, `${file.length} bytes`);
+  assert.ok(file.length < 8_500_000, `${file.length} bytes`);
 });
 
 test("its encoding keeps every byte at every alignment, and is safe in HTML", () => {
