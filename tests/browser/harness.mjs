@@ -37,6 +37,12 @@ export const THEMES = ["light", "dark"];
 /** Where every width in every theme would take too long: a phone in one theme, a desktop in the other. */
 export const LOOKS = [{ width: 390, theme: "light" }, { width: 1440, theme: "dark" }];
 
+/** `./lab test full` sets LAB_FULL. */
+export const IS_FULL = "LAB_FULL" in process.env;
+
+/** For a slow check that is repeated over scenes, sizes or input devices: every nth case, or all in a full run. */
+export const everyNth = (n, cases) => cases.filter((_, index) => IS_FULL || index % n === 0);
+
 /** Serves the site on a free port, under `base`. Close it when done. */
 export function startSite({ base = "/" } = {}) {
   if (!existsSync(join(SITE, "index.html"))) throw new Error(`no site in ${SITE}; run ./lab build or set LAB_SITE`);

@@ -78,6 +78,9 @@ fn large_models_have_as_many_states_as_they_should() {
         (Spec::TruncateToHighWatermark, false, 1_988_158),
         (Spec::TruncateToHighWatermark, true, 332_037),
     ] {
+        if expected > 1_000_000 && std::env::var_os("LAB_FULL").is_none() {
+            continue;
+        }
         let constants = Constants { replicas: 3, log_size: 2, max_records: 2, max_leader_epoch: 2, symmetry };
         let mut search = Search::new(Protocol::new(spec, constants), 0);
         while search.visit_next().is_some() {}

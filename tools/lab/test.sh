@@ -4,14 +4,16 @@
 # Without a part, the everyday checks:
 #   rust       every Rust test
 #   scenes     every scene in Chromium, and live reload, on the development build
-#   lint       rustfmt, Clippy (native and wasm), ESLint, tsc, ShellCheck and Ruff
+#   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
 # 'release' stands for:
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 #   trunk      the lab as a stock Trunk builds it, in Chromium
-#   site       builds dist/ and prints the sizes of its parts
+#   site       lints the app as wasm, builds dist/ and prints the sizes of its parts
 #   browser    the hosted site in Chromium, Firefox and WebKit
 # Also:
 #   all        the everyday checks, then 'release'
+#   full       doesn't sample: slow tests try all of their seeds, scenes, sizes and input devices. It applies to the
+#              other parts that you name, or else to all
 #   native     lint and rust
 #   features   the Chromium tests of single features, on the development build ('browser' runs them on the hosted site)
 #   FILE       one tests/browser/…/*.test.mjs, on the development build
@@ -27,9 +29,11 @@ source tools/lib/report.sh
 asked_for_help "$@" && { usage; exit; }
 everyday=(rust scenes lint) release=(interop trunk site browser) parts=()
 (($#)) || set -- "${everyday[@]}"
+[[ $* != full ]] || set -- full all
 for word in "$@"; do
   case $word in
     all) parts+=("${everyday[@]}" "${release[@]}") ;;
+    full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(rust lint) ;;
     lint | rust | scenes | features | site | browser | trunk | interop | fuzz) parts+=("$word") ;;
@@ -48,7 +52,6 @@ test_lint() {
   need_ruff
   check "rustfmt" cargo fmt --all --check
   check "Clippy" clippy_native
-  check "Clippy, as the browser gets the app" clippy_wasm
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
@@ -90,7 +93,11 @@ test_scenes() { on_dev_build "scenes in Chromium" tests/browser/{scenes,dev}/*.t
 
 test_features() { on_dev_build "features in Chromium" tests/browser/features/*.test.mjs; }
 
-test_site() { check "the hosted site" bash tools/lab/build.sh; }
+test_site() {
+  need_dev_tools
+  check "Clippy, as the browser gets the app" clippy_wasm
+  check "the hosted site" bash tools/lab/build.sh
+}
 
 test_browser() {
   need_build_tools
@@ -124,24 +131,35 @@ test_interop() {
 
 test_fuzz() { check "fuzzing" bash tools/lab/fuzz.sh --seconds 60; }
 
-# Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds start now, at
-# the lowest priority. Each part still runs its own build, which finds the work done or reports its errors.
-precompile() {
-  local later=" ${parts[*]:1} " builds=()
-  [[ $later != *" lint "* ]] || builds+=(clippy_native clippy_wasm)
-  [[ $later != *" site "* ]] || site_is_cached || builds+=(compile_app compile_worker)
-  ((${#builds[@]})) || return 0
+# in_background BUILD… — runs these functions in turn, at the lowest priority.
+in_background() {
   need_dev_tools
   need_crates
   set -m
   # shellcheck disable=SC2016 # the inner shell expands it
   nice -n 19 bash -c 'source tools/lib/common.sh; source tools/lib/build.sh; for build; do "$build" || true; done' \
-    precompile "${builds[@]}" </dev/null >/dev/null 2>&1 &
+    precompile "$@" </dev/null >/dev/null 2>&1 &
   set +m
 }
 
-precompile
-for part in "${parts[@]}"; do
+# Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds fill the gaps.
+# Each part still runs its own build, which finds the work done or reports its errors.
+precompile() {
+  local current=$1 later=" ${*:2} "
+  if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
+  if [[ $current == lint && $later == *" trunk site "* ]]; then
+    if site_is_cached; then
+      in_background compile_trunk_hook clippy_wasm
+    else
+      in_background compile_app
+      in_background compile_trunk_hook clippy_wasm compile_worker
+    fi
+  fi
+}
+
+for index in "${!parts[@]}"; do
+  part=${parts[index]}
+  precompile "${parts[@]:index}"
   if [[ $part == /* ]]; then on_dev_build "${part##*/}" "$part"; else "test_$part"; fi
 done
 summarize

@@ -95,6 +95,8 @@ compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web -
 
 compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
 
+compile_trunk_hook() { cargo build --quiet --locked --profile tool --package kafka-lab-pack; }
+
 # Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
 clippy() { cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- -D warnings; }
 clippy_native() { clippy --workspace --all-targets --keep-going; }

@@ -8,6 +8,10 @@ target=${CARGO_TARGET_DIR:-target}
 [[ $target == /* ]] || target=$PWD/$target
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/kafka-lab
 export PATH="$PATH:$HOME/.cargo/bin"
+# Huge pages for rustc's allocator (docs/performance.md).
+if [[ -d /sys/kernel/mm/transparent_hugepage ]]; then
+  export MALLOC_CONF=${MALLOC_CONF-thp:always,metadata_thp:always}
+fi
 
 say() { printf '%s\n' "· $*"; }
 

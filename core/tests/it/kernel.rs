@@ -282,11 +282,12 @@ fn printing_and_parsing_are_inverse() {
 }
 
 #[test]
-fn ten_thousand_damaged_scripts_are_read_or_refused_with_a_place() {
+fn damaged_scripts_are_read_or_refused_with_a_place() {
+    let trials = crate::sample_size(1_000, 10_000);
     let letters: Vec<char> = "abcpdk019=-.+ \"\\\n#\u{e9}\u{1f600}".chars().collect();
     let mut problems_found = 0;
     let scripts: Vec<Vec<char>> = (0..50).map(|seed| sample::script(seed, 20).to_string().chars().collect()).collect();
-    for (trial, script) in (0..10_000u64).zip(scripts.iter().cycle()) {
+    for (trial, script) in (0..trials).zip(scripts.iter().cycle()) {
         let pick = |count, bound: usize| {
             usize::try_from(draw(trial, count, Purpose::Script, 0, bound as u64)).expect("below the bound")
         };
@@ -311,7 +312,7 @@ fn ten_thousand_damaged_scripts_are_read_or_refused_with_a_place() {
         problems_found += parsed.problems.len();
         assert!(Run::play_at_most(&parsed.script, 400).len() <= 2_000, "trial {trial}");
     }
-    assert!(problems_found > 5_000, "{problems_found} problems");
+    assert!(problems_found as u64 > trials / 2, "{problems_found} problems");
 }
 
 #[test]

@@ -43,3 +43,8 @@ use proptest::test_runner::{Config, RngSeed};
 fn seeded() -> Config {
     Config { rng_seed: RngSeed::Fixed(0), failure_persistence: None, ..Config::default() }
 }
+
+/// `./lab test full` sets `LAB_FULL`, which makes the slowest tests try all of their cases.
+fn sample_size<T>(usual: T, full: T) -> T {
+    if std::env::var_os("LAB_FULL").is_some() { full } else { usual }
+}

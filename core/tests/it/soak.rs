@@ -138,18 +138,19 @@ fn the_mark_goes_back_with_a_batch_that_is_cut() {
 
 /// A million is what `./lab soak` is for; so many are played at each change.
 #[test]
-fn five_thousand_runs_keep_every_promise_inside_its_premises() {
+fn random_runs_keep_every_promise_inside_its_premises() {
     let mut tally = Tally::default();
-    for seed in 0..5_000 {
+    let thousands: u16 = crate::sample_size(1, 5);
+    for seed in 0..u64::from(thousands) * 1_000 {
         let soaked = soak(seed, 200);
         assert!(soaked.broken().is_none(), "seed {seed}: {:?}\n{}", soaked.broken(), soaked.script);
         tally.add(&soaked);
     }
     let reached = tally.reached;
-    assert!(tally.steps > 950_000, "{} steps", tally.steps);
+    assert!(tally.steps / 190_000 >= thousands.into(), "{} steps", tally.steps);
     let counts =
         [reached.leaders, reached.acknowledged, reached.read, reached.truncated, reached.isr_changes, reached.assigned];
-    assert!(counts.iter().all(|count| *count > 250), "{reached:?}");
+    assert!(counts.iter().all(|count| *count > (50 * thousands).into()), "{reached:?}");
     // What is given up does break something, so that the checks are known to see it.
     let named = |premise: Premise| tally.counts.iter().any(|count| count.because == [premise]);
     for premise in [Premise::AcksAll, Premise::KafkasCommitRule, Premise::KafkasTruncation] {
@@ -161,7 +162,7 @@ fn five_thousand_runs_keep_every_promise_inside_its_premises() {
 #[test]
 fn the_watch_sees_what_the_whole_check_sees() {
     let mut seen = 0;
-    for seed in 0..600 {
+    for seed in 0..crate::sample_size(200, 600) {
         let script = soak(seed, 200).script;
         let (mut world, mut watch) = (World::new(seed), Watch::default());
         let mut recording = Recording::at_most(usize::MAX);
@@ -199,7 +200,7 @@ fn the_watch_sees_what_the_whole_check_sees() {
             }
         }
     }
-    assert!(seen > 20, "{seen} violations compared");
+    assert!(seen > crate::sample_size(6, 20), "{seen} violations compared");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 // axe-core on every page, and on every step of the scenes that phone.test.mjs doesn't cover.
 import { test } from "node:test";
 
-import { LESSONS, LOOKS, OPTIONAL_LESSONS, PAGES, closeClean, useLab } from "../harness.mjs";
+import { LESSONS, LOOKS, OPTIONAL_LESSONS, PAGES, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { LAYOUT_SCENES } from "../support/layout.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
@@ -18,7 +18,7 @@ for (const [index, name] of OTHER_PAGES.entries()) {
     await axeFindsNothing(page, page.url());
     // The canvas lists its briefs.
     const briefs = await page.locator('main a[href*="#/09/"]').evaluateAll((all) => all.map((link) => link.hash));
-    for (const route of new Set(briefs)) {
+    for (const route of everyNth(4, [...new Set(briefs)])) {
       await page.evaluate((hash) => { location.hash = hash; }, route);
       await page.locator(`[aria-current][href$="${route}"]`).waitFor({ state: "attached" });
       await axeFindsNothing(page, route);
@@ -27,7 +27,7 @@ for (const [index, name] of OTHER_PAGES.entries()) {
   });
 }
 
-for (const scene of WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene))) {
+for (const scene of everyNth(4, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene)))) {
   for (const [turn, { width, theme }] of LOOKS.entries()) {
     // All steps of an optional lesson have the same picture and controls.
     if (OPTIONAL_LESSONS.includes(scene) && turn > 0) continue;

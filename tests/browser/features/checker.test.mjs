@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { LONG_SEARCH, headline, search, searchFinished, searchResult } from "../support/checker.mjs";
 import { startsPlaying } from "../support/stage.mjs";
@@ -223,7 +223,7 @@ test("scene 06 has the question for each rule of truncation", async () => {
   await closeClean(page);
 });
 
-for (const { width, theme } of LOOKS) {
+for (const { width, theme } of everyNth(2, LOOKS)) {
   test(`axe finds nothing in an answer, and nothing is wider than the page: ${theme}, ${width}`, async () => {
     const page = await open("#/checker", { theme, width, reducedMotion: true });
     await page.locator("summary", { hasText: "Search limits" }).click();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { isStill, openFork, startsPlaying } from "../support/stage.mjs";
 
@@ -194,7 +194,7 @@ test("on a phone it is A, B or the difference, one at a time, by touch", async (
   await closeClean(page);
 });
 
-for (const { width, theme } of LOOKS) {
+for (const { width, theme } of everyNth(2, LOOKS)) {
   test(`axe finds nothing on both panels, ${theme}, ${width}`, async () => {
     const page = await compared({ theme, width });
     await page.keyboard.press("End");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { button } from "../support/canvas.mjs";
 import { check, groupOf, solveDrill } from "../support/drills.mjs";
@@ -12,7 +12,7 @@ import { enter, settled } from "../support/terminal.mjs";
 const lab = await useLab();
 const PAUSED = { reducedMotion: true, clock: "real" };
 
-for (const look of LOOKS) {
+for (const look of everyNth(2, LOOKS)) {
   test(`a bad record is found in the logs and set aside with a setting at ${look.width}`, async () => {
     const page = await lab.open("#/drills", { ...PAUSED, ...look });
     await page.getByRole("link", { name: "Some invoices are late" }).click();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
 import { runCommand } from "../support/stage.mjs";
@@ -40,7 +40,7 @@ function controls(page, press) {
   };
 }
 
-for (const [device, press, theme] of [["mouse", click, "light"], ["keyboard", tabAndEnter, "dark"]]) {
+for (const [device, press, theme] of everyNth(2, [["mouse", click, "light"], ["keyboard", tabAndEnter, "dark"]])) {
   test(`build, break, rewind, compare and share a cluster with the ${device} alone`, async () => {
     const page = await openPaused("#/sandbox", { theme });
     const { choose, skip } = controls(page, press);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { enter, settled } from "../support/terminal.mjs";
 
@@ -34,7 +34,7 @@ async function openSandbox(options = {}) {
   return page;
 }
 
-for (const look of LOOKS) {
+for (const look of everyNth(2, LOOKS)) {
   test(`a record is sent, marked and read at ${look.width}, and its text stays text`, async () => {
     const page = await openSandbox(look);
     const value = '<b>"x"</b> \\ # é';

@@ -1,7 +1,7 @@
 // Whole scenes on a phone, by touch alone: every step passes axe, and its controls are at most one tap away.
 import { test } from "node:test";
 
-import { THEMES, closeClean, useLab } from "../harness.mjs";
+import { THEMES, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { tap } from "../support/input.mjs";
 import { LAYOUT_SCENES, controlsAreInReach, isOneTapAway } from "../support/layout.mjs";
@@ -16,7 +16,7 @@ async function answer(page) {
   await showAnswer(page, tap);
 }
 
-for (const scene of LAYOUT_SCENES) {
+for (const scene of everyNth(5, LAYOUT_SCENES)) {
   test(`scene ${scene} on a phone, from its opening to its card`, async () => {
     const page = await lab.open(`#/${scene}`, { width: 390, reducedMotion: true });
     await axeFindsNothing(page, page.url());

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { goToStep } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
@@ -41,7 +41,7 @@ async function assertReadable(t, page, what) {
   assert.ok(overflow <= 2, `${what}: ${overflow} px are out of view`);
 }
 
-for (const [width, height] of [[1920, 1080], [1024, 768]]) {
+for (const [width, height] of everyNth(2, [[1920, 1080], [1024, 768]])) {
   test(`labels grow with a projector of ${width} by ${height}`, async (t) => {
     const page = await open("#/contents");
     await page.setViewportSize({ width, height });

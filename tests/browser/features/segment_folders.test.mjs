@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { LOOKS, ROOT, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import {
@@ -149,7 +149,7 @@ test("of many hundred partitions one is found by a part of its name", async () =
   await closeClean(page);
 });
 
-for (const { width, theme } of LOOKS) {
+for (const { width, theme } of everyNth(2, LOOKS)) {
   test(`axe has nothing to say of two logs and of a data folder: ${theme}, ${width}`, async () => {
     const page = await openSegments(lab, "#/segments?example=diverged", { theme, width, reducedMotion: true });
     const assertFine = async (what) => {

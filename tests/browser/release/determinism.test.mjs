@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 
-import { launch, openPage } from "../harness.mjs";
+import { IS_FULL, launch, openPage } from "../harness.mjs";
 import { measures, startMeasures } from "../support/measures.mjs";
 
-const SCRIPTS = 1000;
+const SCRIPTS = IS_FULL ? 1000 : 100;
 const QUESTIONS = 50;
 
 let browser, site, core;

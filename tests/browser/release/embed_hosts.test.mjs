@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { ROOT, closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { assertInView, labFrame, lastMessage, messages, openHost, validStatements } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { readOn } from "../support/steps.mjs";
@@ -72,7 +72,7 @@ async function finishScene(page, frame) {
 
 const [site, deck] = [buildMkDocs(), buildDeck()];
 
-for (const reducedMotion of [false, true]) {
+for (const reducedMotion of everyNth(2, [false, true])) {
   const motion = reducedMotion ? "with reduced motion" : "with motion";
 
   test(`a scene is finished in MkDocs ${motion}, and follows its dark switch`, async (t) => {

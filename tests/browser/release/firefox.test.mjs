@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { ROOT, TIMEOUT_MS, startSite } from "../harness.mjs";
+import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { launchFirefox, skip } from "../support/firefox.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
@@ -22,7 +22,7 @@ async function newPage() {
   return page;
 }
 
-for (const folder of pagesOfEachKind()) {
+for (const folder of everyNth(3, pagesOfEachKind())) {
   test(`/${folder} starts in Firefox without a complaint`, { skip }, async () => {
     const page = await newPage();
     const errors = [];

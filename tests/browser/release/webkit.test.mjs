@@ -7,7 +7,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
-import { ROOT, TIMEOUT_MS, findProgram, startSite } from "../harness.mjs";
+import { ROOT, TIMEOUT_MS, everyNth, findProgram, startSite } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
 import { until } from "../support/waiting.mjs";
@@ -80,7 +80,7 @@ describe("in WebKit", () => {
     await site?.close();
   });
 
-  for (const folder of pagesOfEachKind()) {
+  for (const folder of everyNth(3, pagesOfEachKind())) {
     test(`/${folder} starts`, { skip }, async () => {
       await go(folder && `${folder}/`);
       assert.ok((await run(() => document.querySelector("h1").textContent)).length > 3);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
   act, add, assertLegible, attack, button, configure, connect, dragWire, openCanvas, row, select, setting,
@@ -32,7 +32,7 @@ const areInView = (page, ...selectors) => page.waitForFunction((all) => all.ever
   return box?.height > 0 && box.top >= -1 && box.bottom <= innerHeight + 1;
 }), selectors);
 
-for (const [name, input] of Object.entries(INPUTS)) {
+for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
   const { press, join, look } = input;
   const broken = (page, label = "Attack this design") => attack(page, label, press);
   const audit = (page, what) => Promise.all([assertLegible(page), name === "keyboard" || axeFindsNothing(page, what)]);

@@ -17,11 +17,19 @@ fn drills() -> Vec<Drill> {
     }
     let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/incidents")).expect("the folder");
     let texts = files.flatten().map(|file| fs::read_to_string(file.path()).expect("a text file"));
-    texts.filter_map(|text| toml::from_str::<File>(&text).expect("an incident").drill).collect()
+    let mut drills: Vec<_> =
+        texts.filter_map(|text| toml::from_str::<File>(&text).expect("an incident").drill).collect();
+    drills.sort_by_key(|drill| drill.slug.clone());
+    drills
 }
 
 fn chosen_drills() -> impl Iterator<Item = Drill> {
     drills().into_iter().filter(|drill| std::env::var("DRILL").ok().is_none_or(|slugs| slugs.contains(&drill.slug)))
+}
+
+/// Whether to play more than a sample: in `./lab test full`, and for a single drill.
+fn is_full() -> bool {
+    ["LAB_FULL", "DRILL"].into_iter().any(|name| std::env::var_os(name).is_some())
 }
 
 fn take_call(case: &Case, idle_ms: i64) -> LiveCluster {
@@ -74,7 +82,8 @@ fn is_judged(passes: bool, case: &Case, live: &LiveCluster, (label, input): (&st
 fn two_fixes_pass_while_doing_nothing_and_shortcuts_fail() {
     let mut is_right = true;
     for drill in chosen_drills() {
-        for seed in 1..=5 {
+        let seeds = if is_full() { 5 } else { 1 };
+        for seed in 1..=seeds {
             println!("{}, seed {seed}", drill.slug);
             let case = drill.case(seed);
             let live = take_call(&case, 0);
@@ -83,8 +92,9 @@ fn two_fixes_pass_while_doing_nothing_and_shortcuts_fail() {
                 is_right &= is_judged(true, &case, &live, (&fix.label, &fix.input));
             }
             is_right &= is_judged(false, &case, &live, ("Do nothing", ""));
-            let shortcut = &case.shortcuts[seed as usize % case.shortcuts.len()];
-            is_right &= is_judged(false, &case, &live, (&shortcut.label, &shortcut.input));
+            for shortcut in &case.shortcuts {
+                is_right &= is_judged(false, &case, &live, (&shortcut.label, &shortcut.input));
+            }
         }
     }
     assert!(is_right, "look for UNEXPECTED in the output");
@@ -93,7 +103,7 @@ fn two_fixes_pass_while_doing_nothing_and_shortcuts_fail() {
 #[test]
 fn ten_idle_minutes_neither_solve_a_drill_nor_spoil_its_fix() {
     let mut is_right = true;
-    for drill in chosen_drills() {
+    for drill in chosen_drills().step_by(if is_full() { 1 } else { 4 }) {
         println!("{}", drill.slug);
         let case = drill.case(0);
         let live = take_call(&case, 600_000);

@@ -82,12 +82,13 @@ fn a_client_survives_failovers_and_its_events_rebuild_the_run() {
 }
 
 #[test]
-fn so_does_one_with_the_longest_topic_name_after_a_thousand_others() {
+fn so_does_one_with_the_longest_topic_name_after_more_clients_than_there_are_handles() {
+    let visitors = crate::sample_size(300, 1_000);
     let topic = "n".repeat(249);
     let mut client = TestClient::new(&format!("network latency.ms=1\ntopic {topic} partitions=2"));
     let other = partition(&topic, 1);
     let mut producers = Vec::new();
-    for index in 0..1_000 {
+    for index in 0..visitors {
         let name = format!("visitor-{index}");
         client.restart_as(&name);
         let producer = client.next_epoch(&name, init(Some(&name)));
@@ -100,8 +101,8 @@ fn so_does_one_with_the_longest_topic_name_after_a_thousand_others() {
     client.restart_as("app");
     process_across_failovers(&mut client, &topic);
 
-    assert_eq!(client.read(&other, ReadCommitted).len(), 1_000);
-    // Its handles have been reused many times since.
+    assert_eq!(client.read(&other, ReadCommitted).len(), producers.len());
+    // Its handles have been reused since.
     assert_eq!(client.committed("visitor-7", &other), Ok(Some(position(7))));
     let resumed = client.next_epoch("visitor-7", init(Some("visitor-7")));
     assert_eq!((resumed.id, resumed.epoch.0), (producers[7].id, producers[7].epoch.0 + 1));

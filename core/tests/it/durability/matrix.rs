@@ -112,12 +112,16 @@ fn next_by_itself(question: &Question, run: &[(Action, State)]) -> Option<(Actio
 
 fn check(is_asked: impl Fn(&Knobs) -> bool, expected: &ExpectFile) {
     let mut text = String::new();
-    for knobs in rows().into_iter().filter(is_asked) {
+    let stride = crate::sample_size(3, 1);
+    for knobs in rows().into_iter().filter(is_asked).step_by(stride) {
         let said =
             fill(knobs).map_or_else(|| format!("no loss among {MOST_STATES} states, and more"), |row| told(&row));
         text.push_str(&format!("{}: {said}\n", name(&knobs)));
     }
-    expected.assert_eq(&text);
+    match stride {
+        1 => expected.assert_eq(&text),
+        _ => assert_eq!(text, expected.data().split_inclusive('\n').step_by(stride).collect::<String>()),
+    }
 }
 
 #[test]

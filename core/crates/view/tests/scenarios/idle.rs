@@ -62,7 +62,7 @@ fn assert_same(skipped: &[String], played: &[String], context: &str) {
 /// `IDLE_SEEDS=1000` tries more.
 #[test]
 fn skipped_and_played_idle_time_have_the_same_outcome() {
-    let seeds = std::env::var("IDLE_SEEDS").map_or(30, |seeds| seeds.parse().expect("a number"));
+    let seeds = std::env::var("IDLE_SEEDS").map_or(12, |seeds| seeds.parse().expect("a number"));
     let mut shortened = 0;
     for seed in 0..seeds {
         // Later gaps in sparse traffic reuse the periods that earlier ones found.
