@@ -56,7 +56,8 @@ fn starts(run: &Run, broker: u8) -> (i64, i64) {
 #[test]
 fn random_runs_keep_the_invariants() {
     let mut reached = Reached::new();
-    (0..60).for_each(|seed| assert_eq!(soak(seed, &mut reached), Ok(()), "{}", script(seed)));
+    // In seed 9781, both workers are still closing when the script ends.
+    (0..60).chain([9781]).for_each(|seed| assert_eq!(soak(seed, &mut reached), Ok(()), "{}", script(seed)));
     assert_eq!(reached.len(), 13, "something that is checked never happened: {reached:?}");
 }
 

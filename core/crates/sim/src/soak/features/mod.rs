@@ -67,8 +67,9 @@ impl Checked {
         }
         while !self.is_drained() {
             self.wait(250)?;
-            // A `stop` can take until now.
-            for at in self.world.brokers.keys().map(|id| (*id).into()).collect::<Vec<_>>() {
+            // A `stop` or a `close` can take until now.
+            let workers = [1, 2].map(|id| ConsumerIndex(id).into());
+            for at in self.world.brokers.keys().map(|id| (*id).into()).chain(workers).collect::<Vec<_>>() {
                 self.step(&Command::Start { at }.into())?;
             }
             if self.world.tick.0 > 400_000 {
