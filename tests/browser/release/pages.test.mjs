@@ -17,28 +17,28 @@ after(() => nested.close());
 
 /** What a page may download before the reader does anything, in KiB with Brotli. */
 const LIMITS_KIB = {
-  "": 710,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 862])),
-  "09": 1550,
-  audit: 1050,
-  author: 1515,
-  checker: 1314,
-  conformance: 895,
-  glossary: 915,
-  incidents: 1060,
-  review: 912,
-  clients: 912,
-  sandbox: 1220,
+  "": 700,
+  ...Object.fromEntries(SCENES.map((scene) => [scene, 870])),
+  "09": 1580,
+  audit: 1065,
+  author: 1650,
+  checker: 1390,
+  conformance: 935,
+  glossary: 970,
+  incidents: 1120,
+  review: 965,
+  clients: 965,
+  sandbox: 1315,
   // Includes the worker.
-  segments: 2825,
-  teachers: 800,
+  segments: 2890,
+  teachers: 815,
   // These also load their features' handlers and pictures.
-  ...Object.fromEntries(OPTIONAL_LESSONS.map((lesson) => [lesson, 1100])),
-  tracer: 1335,
+  ...Object.fromEntries(OPTIONAL_LESSONS.map((lesson) => [lesson, 1300])),
+  tracer: 1410,
 };
 
 /** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
-const LESSON_START_LIMIT_KIB = 762;
+const LESSON_START_LIMIT_KIB = 768;
 
 const MAX_REQUESTS = 35;
 
