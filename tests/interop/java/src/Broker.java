@@ -1,6 +1,7 @@
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -84,10 +85,17 @@ final class Broker implements AutoCloseable {
         return properties;
     }
 
-    /** A port that nobody listens on at the moment. */
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
+    /** Below the ephemeral range, so that the kernel can't give a port away before its broker binds it. */
+    private static int nextPort = 20_000 + (int) (ProcessHandle.current().pid() % 100) * 100;
+
+    /** An unused port, and never the same one twice. */
+    static synchronized int freePort() throws IOException {
+        while (true) {
+            try (var socket = new ServerSocket(nextPort++, 1, InetAddress.getByName("127.0.0.1"))) {
+                return socket.getLocalPort();
+            } catch (BindException taken) {
+                if (nextPort >= 32_768) throw taken;
+            }
         }
     }
 }
