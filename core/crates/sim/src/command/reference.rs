@@ -114,7 +114,8 @@ pub struct Parameter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::{Command, TopicChange};
+    use crate::command::{Command, ConsumerSettings, TopicChange};
+    use crate::features::ShareConsumer;
     use crate::scenario::{Scenario, Statement};
     use std::collections::BTreeSet;
     use std::sync::Arc;
@@ -153,6 +154,13 @@ mod tests {
         Some(statement)
     }
 
+    /// A share consumer's statement only has the options that were given, so its defaults show in the world.
+    fn started_consumer(line: &str) -> (ConsumerSettings, ShareConsumer) {
+        let run = Scenario::parse(&format!("version 3\ncluster brokers=1\n{line}")).scenario.play();
+        let consumer = run.end().consumers.values().next().expect(line);
+        (consumer.settings, run.end().share_consumer(consumer.id).expect(line).clone())
+    }
+
     #[test]
     fn omitting_an_option_has_the_documented_effect() {
         // `config` has no defaults: it only changes the settings that it names.
@@ -163,8 +171,12 @@ mod tests {
                     let line = others.chain([set.requires]).collect::<Vec<_>>().join(" ");
                     let omitted = parse_with_defaults(&line);
                     assert_eq!(omitted.is_none(), matches!(default, DefaultValue::Required), "{line}: {name}");
-                    if let DefaultValue::Value(value) = default {
-                        assert_eq!(parse_with_defaults(&format!("{line} {name}={}", value())), omitted, "{name}");
+                    let DefaultValue::Value(value) = default else { continue };
+                    let explicit = format!("{line} {name}={}", value());
+                    if command.help.word == "share-consumer" {
+                        assert_eq!(started_consumer(&explicit), started_consumer(&line), "{name}");
+                    } else {
+                        assert_eq!(parse_with_defaults(&explicit), omitted, "{name}");
                     }
                 }
             }
