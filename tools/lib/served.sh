@@ -45,8 +45,8 @@ served_streams() {
 }
 
 served_transcripts() {
-  # share-options needs a record limit, which the served version of ShareFetch lacks.
-  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v share-options)
+  # These two need ShareFetch v2 and ListOffsets v11, which the protocol library lacks.
+  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v -e share-options -e tiered-storage)
   record_transcripts "$program"
   LAB_SERVED=1 compare_transcripts
   save_result "Kafka 4.3.1's command-line tools" "$(cat "${more[@]}" | grep -c '^\$ .*kafka-') commands printed the \
