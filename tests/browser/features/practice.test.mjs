@@ -39,6 +39,7 @@ describe("a challenge", () => {
     assert.match(await reached(page).innerText(), /Solved in 2 moves /);
     await announces(page, /^Solved in 2 moves .+ The log still had every record/);
     await page.goto(`${lab.address}#/02/myths`);
+    await page.locator(".myth").first().waitFor();
     await page.goto(`${lab.address}#/02/challenge-repair`);
     await page.getByText("You have solved this before.").waitFor();
     await closeClean(page);
