@@ -1,12 +1,13 @@
 // Work survives reloads, navigation, other tabs and bad storage, and Back closes replays.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 
 import { appRuns, closeClean, useLab } from "../harness.mjs";
 import { button, configure, readSetting, showOnCanvas } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { openFork } from "../support/stage.mjs";
-import { animationFrames } from "../support/waiting.mjs";
+import { animationFrames, until } from "../support/waiting.mjs";
 import { editor } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -47,6 +48,10 @@ async function crash(page, broker) {
   return cluster(page);
 }
 
+/** After a change of address, the previous cluster is shown until the router has run. */
+const clusterBecomes = (page, expected) =>
+  until(async () => isDeepStrictEqual(await cluster(page), expected), `the sandbox shows ${expected}`);
+
 async function reloaded(page) {
   await page.reload();
   return cluster(page);
@@ -79,13 +84,13 @@ test("a link's changes are kept apart from one's own cluster, and a long restore
   await page.keyboard.press("Escape");
   const mine = await crash(page, 1);
   await page.goto(link);
-  assert.deepEqual(await cluster(page), shared);
+  await clusterBecomes(page, shared);
   const changed = await crash(page, 2);
   assert.deepEqual(await reloaded(page), changed);
   await page.goBack();
-  assert.deepEqual(await cluster(page), mine);
+  await clusterBecomes(page, mine);
   await page.goto(link);
-  assert.deepEqual(await cluster(page), shared);
+  await clusterBecomes(page, shared);
   await press(page, "Restore my changes");
   assert.deepEqual(await cluster(page), changed);
   await button(page, "+10 s").evaluate((skip) => Array.from({ length: 1_000 }, () => skip.click()));
