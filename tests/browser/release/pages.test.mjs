@@ -19,8 +19,8 @@ after(() => nested.close());
 const LIMITS_KIB = {
   "": 700,
   ...Object.fromEntries(SCENES.map((scene) => [scene, 870])),
-  "09": 1580,
-  audit: 1065,
+  "09": 1550,
+  audit: 1050,
   author: 1650,
   checker: 1390,
   conformance: 935,
@@ -31,7 +31,7 @@ const LIMITS_KIB = {
   sandbox: 1315,
   // Includes the worker.
   segments: 2890,
-  teachers: 815,
+  teachers: 800,
   // These also load their features' handlers and pictures.
   ...Object.fromEntries(OPTIONAL_LESSONS.map((lesson) => [lesson, 1300])),
   tracer: 1410,
