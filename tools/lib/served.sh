@@ -45,8 +45,12 @@ served_streams() {
 }
 
 served_transcripts() {
-  # These two need ShareFetch v2 and ListOffsets v11, which the protocol library lacks.
-  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v -e share-options -e tiered-storage)
+  # One transcript needs ShareFetch v2 and one command needs ListOffsets v11, which the protocol library lacks.
+  cp -R "$transcripts" "$work/supported"
+  sed '/^\$ .*--time earliest-pending-upload/{N;d;}' "$transcripts/tiered-storage.txt" \
+    >"$work/supported/tiered-storage.txt"
+  local transcripts=$work/supported
+  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v share-options)
   record_transcripts "$program"
   LAB_SERVED=1 compare_transcripts
   save_result "Kafka 4.3.1's command-line tools" "$(cat "${more[@]}" | grep -c '^\$ .*kafka-') commands printed the \

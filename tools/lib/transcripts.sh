@@ -9,7 +9,7 @@ record_transcripts() {
   ((${#more[@]})) || more=("$transcripts"/*.txt)
   cp "$transcripts"/*.txt "$work"
   for file in "${more[@]}"; do
-    step "recording $file" record_transcript "$work/${file##*/}" "$@"
+    step "recording ${file##*/}" record_transcript "$work/${file##*/}" "$@"
   done
 }
 
@@ -22,5 +22,7 @@ record_transcript() (
 
 # Compares the recordings with the output of 'kafka-lab shell', which the Rust tests compare with Kafka's.
 compare_transcripts() {
-  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --package kafka-lab --test it shell::transcripts
+  local chosen=(--package kafka-lab --test it)
+  [[ -z ${as_tested:-} ]] || chosen=(--workspace)
+  LAB_TRANSCRIPTS=$work cargo test --quiet --locked "${chosen[@]}" -- shell::transcripts
 }
