@@ -112,8 +112,13 @@ run_java() {
   timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log" \
     -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" "$@"
 }
-step "compiling the part with the broker" \
-  javac -Xlint:all,-path,-processing,-classfile -d "$work/classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
+classes=$target/lab-java/$({ javac -version 2>&1; cat tests/interop/java/{pom.xml,src/*.java}; } | digest)
+if [[ ! -e $classes/done ]]; then
+  step "compiling the part with the broker" \
+    javac -Xlint:all,-path,-processing,-classfile -d "$classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
+  touch "$classes/done"
+fi
+cp -R "$classes" "$work/classes"
 if [[ $verb == Served ]]; then
   "served_$served"
   say "passed in $((SECONDS - began)) s"
