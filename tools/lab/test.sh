@@ -142,11 +142,24 @@ in_background() {
   set +m
 }
 
+# The app's last crate compiles on one core, so it starts early, at normal priority. It waits for the first test to run,
+# because it would otherwise take Cargo's lock from the tests' build.
+compile_dev_app_during_tests() {
+  need_dev_tools
+  set -m
+  {
+    until grep -q '^running ' "$check_log"; do sleep 1; done
+    compile_dev_app
+  } </dev/null >/dev/null 2>&1 &
+  set +m
+}
+
 # Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds fill the gaps.
 # Each part still runs its own build, which finds the work done or reports its errors.
 precompile() {
   local current=$1 later=" ${*:2} "
   if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
+  if [[ $current == rust && $later == *" scenes "* ]]; then compile_dev_app_during_tests; fi
   if [[ $current == lint && $later == *" trunk site "* ]]; then
     if site_is_cached; then
       in_background compile_trunk_hook clippy_wasm

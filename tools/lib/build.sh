@@ -95,6 +95,8 @@ compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web -
 
 compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
 
+compile_dev_app() { cargo build --quiet --locked --target wasm32-unknown-unknown -p kafka-lab-web --features dev; }
+
 compile_trunk_hook() { cargo build --quiet --locked --profile tool --package kafka-lab-pack; }
 
 # Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
