@@ -1,19 +1,12 @@
 //! Saved lessons, parts, briefs and designs open with all their content, from files and from links.
 
 use kafka_lab::design::{Brief, Design};
-use kafka_lab::link::read_document;
 use kafka_lab::parts::{Code, Part, split};
 use kafka_lab::timeline::EVENTS_MOST;
 use kafka_lab_content::lesson::{Document, Runs};
+use kafka_lab_design::topology::{NodeKind, Topology};
 
-use super::{address, outline, sample};
-
-/// The document in one parameter of a saved address.
-fn linked(name: &str, parameter: &str) -> String {
-    let address = address(name);
-    let packed = address.split(['?', '&']).find_map(|pair| pair.strip_prefix(parameter)?.strip_prefix('='));
-    read_document(packed.expect("the parameter")).expect("a whole document")
-}
+use super::{address, linked, outline, sample};
 
 #[test]
 fn lessons_have_their_steps_questions_and_challenges() {
@@ -57,8 +50,37 @@ fn designs_keep_every_setting() {
         let file = sample(&format!("43066f8/{name}.design.txt"));
         assert_eq!(linked(name, "design"), file);
         let printed = Design::parse(&file, &Brief::parse(brief).unwrap().workload(false)).unwrap().to_string();
-        // New settings may appear between the saved ones.
-        let mut lines = printed.lines();
-        assert_eq!(file.lines().find(|saved| !lines.any(|line| line == *saved)), None, "{printed}");
+        assert_has_lines(&printed, &file);
+    }
+}
+
+/// New settings may appear between the saved ones.
+fn assert_has_lines(printed: &str, file: &str) {
+    let mut lines = printed.lines();
+    assert_eq!(file.lines().find(|saved| !lines.any(|line| line == *saved)), None, "{printed}");
+}
+
+#[test]
+fn a_brief_of_version_2_has_its_structure_and_its_start() {
+    let file = sample("62dffd37/returns.brief.toml");
+    assert_eq!(linked("returns brief", "brief"), file);
+    let brief = Brief::parse(&file).unwrap();
+    assert_eq!((&*brief.title, brief.difficulty(), brief.workload(false).groups.len()), ("Returned parcels", 3, 3));
+    assert!(brief.context(false).palette().contains(&NodeKind::Relay));
+    assert_ne!(brief.context(true), brief.context(false), "the surprise changes how many records are bad");
+    let start = brief.start_topology().to_string();
+    for section in ["[relay]\nfrom=destination depot\n", "[topic returns]\nfrom=relay\n"] {
+        assert!(start.contains(section), "{start}");
+    }
+}
+
+#[test]
+fn systems_keep_every_box_connection_and_setting() {
+    assert_eq!(linked("returns", "design"), sample("62dffd37/returns.design.txt"));
+    let outbox = include_str!("../../web/content/briefs/12-outbox.toml");
+    for (name, brief) in [("outbox", outbox), ("returns", &linked("returns", "brief"))] {
+        let file = sample(&format!("62dffd37/{name}.design.txt"));
+        let system = Topology::parse(&file, &Brief::parse(brief).unwrap().context(false)).unwrap();
+        assert_has_lines(&system.to_string(), &file);
     }
 }

@@ -6,7 +6,7 @@ use kafka_lab::timeline::Run;
 use kafka_lab::world::FETCH_WAIT_MS;
 use std::sync::Arc;
 
-use super::{address, outline, sample};
+use super::{address, outline, rows};
 
 /// This link was saved at an empty fetch that Kafka's consumer wouldn't have sent, because it already had one in flight
 /// to that broker. A link opens at an event, so it now opens at the previous fetch.
@@ -40,13 +40,6 @@ fn difference([name, ms, conditions, text]: &[String; 4]) -> Option<String> {
 fn saved_links_open_at_their_moment() {
     let differences: Vec<_> = rows("earlier/format-2.txt").iter().filter_map(difference).collect();
     assert!(differences.is_empty(), "{}", differences.join("\n"));
-}
-
-fn rows<const COLUMNS: usize>(file: &str) -> Vec<[String; COLUMNS]> {
-    let cells = |row: &str| row.split('\t').map(str::to_owned).collect::<Vec<_>>().try_into().expect("every column");
-    let rows: Vec<_> = sample(file).lines().filter(|row| !row.starts_with('#')).map(cells).collect();
-    assert!(!rows.is_empty(), "{file}");
-    rows
 }
 
 /// The checksum that a new link to this moment would carry.
