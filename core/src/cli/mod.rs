@@ -10,12 +10,14 @@ mod dump;
 mod inspect;
 mod java_text;
 mod live;
+mod open;
 mod parts_file;
 mod pipeline;
 mod progress;
 mod run;
 mod serve;
 mod shell;
+mod site;
 mod soak;
 mod verify;
 
@@ -87,6 +89,8 @@ enum Command {
     Dump(DumpArgs),
     /// Show the contents and problems of a partition's folder or a broker's data folder, or compare two partitions.
     Inspect(InspectArgs),
+    /// Show the lab in your browser.
+    Open(open::OpenArgs),
     /// Search for runs that break a transactional pipeline, with or without Kafka's fences.
     Pipeline(PipelineArgs),
     /// Play a script and print what happened.
@@ -115,6 +119,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
         Command::Clean(args) => clean::run(args, &mut streams),
         Command::Dump(args) => dump::run(args, &mut streams),
         Command::Inspect(args) => inspect::run(args, &mut streams),
+        Command::Open(args) => open::run(args, &mut streams),
         Command::Run(args) => run::run(args, &mut streams),
         Command::Pipeline(args) => pipeline::run(args, &mut streams),
         Command::Serve(args) => serve::run(args, &mut streams),

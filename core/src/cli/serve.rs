@@ -1,10 +1,10 @@
 //! `kafka-lab serve`: a simulated cluster that real clients connect to.
 
-use super::{Exit, Streams, live, parts_file};
+use super::{Exit, Streams, live, parts_file, site};
 use clap::Args;
 use kafka_lab_server::{Config, HttpConfig, Server, Shutdown, unix_time};
 use kafka_lab_sim::client::{Gateway, ServeOptions};
-use std::io;
+use std::io::{self, IsTerminal};
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
@@ -37,21 +37,19 @@ pub(super) struct ServeArgs {
     /// Keeps a recording of the last five minutes, at /v1/recording.
     #[arg(long)]
     record: bool,
-    /// Serves this build of the lab's site, with its sandbox attached to the cluster. Implies --record.
-    #[arg(long, value_name = "FOLDER", value_parser = parse_site)]
+    /// Serves this build of the lab's site, with its sandbox attached to the cluster. Implies --record. By default,
+    /// the site beside the program is served, if there is one, and recording starts when its sandbox is opened.
+    #[arg(long, value_name = "FOLDER", value_parser = site::parse)]
     site: Option<PathBuf>,
 }
 
 impl ServeArgs {
     fn http(&self) -> HttpConfig {
         let port = self.http_port.or((self.port == 0).then_some(0));
-        HttpConfig { port, records: self.record || self.site.is_some(), site: self.site.clone() }
+        // A site that was only found may never be looked at, and recording costs time and memory.
+        let records = self.record || self.site.is_some();
+        HttpConfig { port, records, site: self.site.clone().or_else(site::find) }
     }
-}
-
-fn parse_site(text: &str) -> Result<PathBuf, &'static str> {
-    let folder = Some(PathBuf::from(text)).filter(|it| it.join("index.html").is_file());
-    folder.ok_or("it has no index.html; name the dist folder of ./lab build, or use ./lab watch")
 }
 
 fn parse_host(text: &str) -> Result<String, &'static str> {
@@ -84,18 +82,22 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
     };
     let options = ServeOptions { rules, memory_bytes_max: args.max_memory << 20 };
     let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), options)).map_err(io::Error::other);
-    let mut server =
-        match gateway.and_then(|it| Server::bind(it, &Config { listen, port, advertised_host, http: args.http() })) {
-            Ok(server) => server,
-            Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
-        };
+    let config = Config { listen, port, advertised_host, http: args.http() };
+    let mut server = match gateway.and_then(|it| Server::bind(it, &config)) {
+        Ok(server) => server,
+        Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
+    };
     let mut ready = format!("bootstrap.servers={}\nhttp=http://{}\n", server.bootstrap_servers(), server.http_address);
-    if args.site.is_some() {
+    if config.http.site.is_some() {
         ready += &format!("sandbox=http://{}/#/sandbox?view=attached\n", server.http_address);
     }
     // One write, because a caller may close the pipe after the first line.
     streams.out.write_all(ready.as_bytes())?;
     streams.out.flush()?;
+    // Only for a person: programs read standard error for warnings about the cluster.
+    if config.http.site.is_none() && io::stderr().is_terminal() {
+        writeln!(streams.err, "kafka-lab: there is no sandbox to watch the cluster in. {}", site::how_to_get())?;
+    }
     let shutdown = server.run(streams.err);
     write!(streams.out, "\n{}", server.report())?;
     match shutdown {

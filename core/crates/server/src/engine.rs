@@ -74,8 +74,8 @@ impl Engine {
         let (sender, jobs) = mpsc::unbounded_channel();
         let (handle, mut listeners) = (EngineHandle(sender), Listeners::new(config));
         listeners.update(&gateway, &handle)?;
-        let (observer, recorder) =
-            (Observer::new(gateway.now()), config.http.records.then(|| Recorder::new(gateway.now())));
+        let observer = Observer::new(gateway.now());
+        let recorder = config.http.records.then(|| Recorder::new(&observer, gateway.world()));
         Ok(Engine {
             gateway,
             handle,
@@ -146,6 +146,16 @@ impl Engine {
         if let Some(recorder) = &mut self.recorder {
             events.iter().for_each(|event| recorder.push(event));
             recorder.poll(&mut self.observer, self.gateway.world(), self.gateway.now());
+        }
+    }
+
+    /// Does nothing if it is recording already.
+    pub(crate) fn start_recording(&mut self) {
+        if self.recorder.is_none() {
+            self.observe();
+            self.recorder = Some(Recorder::new(&self.observer, self.gateway.world()));
+            // Takes the first sample.
+            self.observe();
         }
     }
 

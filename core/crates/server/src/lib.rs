@@ -18,6 +18,7 @@ use kafka_lab_sim::client::Gateway;
 use kafka_lab_view::served::Report;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddr};
+use std::path::PathBuf;
 use std::pin::Pin;
 use tokio::runtime::{self, Runtime};
 
@@ -79,6 +80,29 @@ impl Server {
                 }
             }
         })
+    }
+}
+
+/// Serves a built site on loopback, without a cluster.
+#[expect(missing_debug_implementations, reason = "it holds a future")]
+pub struct SiteServer {
+    pub address: SocketAddr,
+    signal: Pin<Box<dyn Future<Output = ()>>>,
+    runtime: Runtime,
+}
+
+impl SiteServer {
+    /// # Errors
+    /// If the port can't be opened. The message says what to do about it.
+    pub fn bind(site: PathBuf, port: u16) -> io::Result<SiteServer> {
+        let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
+        let _context = runtime.enter();
+        Ok(SiteServer { address: http::start_site(site, port)?, signal: Box::pin(shutdown_signal()?), runtime })
+    }
+
+    /// Serves until the process is signalled.
+    pub fn run(self) {
+        self.runtime.block_on(self.signal);
     }
 }
 

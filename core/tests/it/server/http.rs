@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 impl Server {
     /// The status, the head and the body. A `Host` is added unless the headers have one.
-    fn http(&self, target: &str, headers: &str, body: &[u8]) -> io::Result<(u16, String, Vec<u8>)> {
+    pub(super) fn http(&self, target: &str, headers: &str, body: &[u8]) -> io::Result<(u16, String, Vec<u8>)> {
         let Client(mut socket) = Client::connect(&self.http)?;
         let host = if headers.contains("Host:") { String::new() } else { format!("Host: {}\r\n", self.http) };
         let head = format!("{target} HTTP/1.1\r\n{host}{headers}Content-Length: {}\r\n\r\n", body.len());

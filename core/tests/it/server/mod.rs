@@ -4,6 +4,8 @@ mod faults;
 mod http;
 mod limits;
 mod options;
+#[cfg(unix)]
+mod site;
 mod versions;
 
 use bytes::Bytes;
@@ -16,6 +18,8 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
+
+const PROGRAM: &str = env!("CARGO_BIN_EXE_kafka-lab");
 
 /// The only broker leads and coordinates everything.
 const ONE_BROKER: &str = "version 4
@@ -31,7 +35,7 @@ struct Server {
 }
 
 fn serve_command(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kafka-lab"));
+    let mut command = Command::new(PROGRAM);
     command.arg("serve").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     command
 }

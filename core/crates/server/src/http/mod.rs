@@ -29,23 +29,34 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 pub struct HttpConfig {
     /// Without one, it takes the default port, or any other if that is in use.
     pub port: Option<u16>,
+    /// Whether the recording begins with the cluster.
     pub records: bool,
-    /// The folder of a built site.
+    /// The folder of a built site. Its attached page starts the recording if there is none yet.
     pub site: Option<PathBuf>,
 }
 
-/// It only ever listens on loopback, wherever the brokers do.
 pub(crate) fn start(config: &HttpConfig, engine: EngineHandle) -> io::Result<SocketAddr> {
-    let bind = |port| std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-    let listener = match config.port {
-        None => bind(DEFAULT_PORT).or_else(|_| bind(0))?,
-        Some(port) => bind(port).map_err(|error| {
-            io::Error::other(format!("can't listen on port {port}: {error}. Choose another with --http-port"))
-        })?,
-    };
+    let bind = |port| bind(port, "--http-port");
+    let listener = config.port.map_or_else(|| bind(DEFAULT_PORT).or_else(|_| bind(0)), bind)?;
+    spawn(listener, Routes { engine: Some(engine), site: config.site.clone() })
+}
+
+/// Serves a built site without a cluster.
+pub(crate) fn start_site(site: PathBuf, port: u16) -> io::Result<SocketAddr> {
+    spawn(bind(port, "--port")?, Routes { engine: None, site: Some(site) })
+}
+
+/// It only ever listens on loopback, wherever the brokers do.
+fn bind(port: u16, port_flag: &str) -> io::Result<std::net::TcpListener> {
+    std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {
+        io::Error::other(format!("can't listen on port {port}: {error}. Choose another with {port_flag}"))
+    })
+}
+
+fn spawn(listener: std::net::TcpListener, routes: Routes) -> io::Result<SocketAddr> {
     listener.set_nonblocking(true)?;
     let address = listener.local_addr()?;
-    tokio::spawn(accept(TcpListener::from_std(listener)?, Routes { engine, site: config.site.clone() }));
+    tokio::spawn(accept(TcpListener::from_std(listener)?, routes));
     Ok(address)
 }
 

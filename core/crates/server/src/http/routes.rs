@@ -51,13 +51,14 @@ fn bad_request(message: impl Display) -> Error {
 
 #[derive(Clone)]
 pub(super) struct Routes {
-    pub engine: EngineHandle,
+    /// Without one, there are only the site's files.
+    pub engine: Option<EngineHandle>,
     pub site: Option<PathBuf>,
 }
 
 impl Routes {
     pub(super) async fn respond(&self, request: Request) -> Response {
-        let route = ROUTES.iter().find(|(_, path, _)| *path == request.uri().path());
+        let route = ROUTES.iter().find(|(_, path, _)| self.engine.is_some() && *path == request.uri().path());
         let forbid = |message: &str| Err(Error(StatusCode::FORBIDDEN, message.into()));
         let result = match route {
             _ if !guard::is_for_loopback(request.headers()) => forbid("the host must be 127.0.0.1 or localhost"),
@@ -93,6 +94,10 @@ impl Routes {
             Route::Recording => {
                 let after = request.uri().query().map_or(Some(0), |it| it.strip_prefix("after=")?.parse().ok());
                 let after = Tick(after.ok_or_else(|| bad_request("the only parameter is after=UNIX_MILLISECONDS"))?);
+                // The page always sends `after`. A test that forgot --record is told so, and gets no empty file.
+                if self.site.is_some() && request.uri().query().is_some() {
+                    self.call(Engine::start_recording).await?;
+                }
                 let file = self.call(move |engine| Some(engine.recorder.as_ref()?.recording.encode(after))).await?;
                 let missing = || Error(StatusCode::NOT_FOUND, "there is no recording without --record".into());
                 Ok(response("application/octet-stream", file.ok_or_else(missing)?))
@@ -107,14 +112,14 @@ impl Routes {
     }
 
     async fn file(&self, request: Request) -> Result<Response, Error> {
-        let not_found =
-            || Error(StatusCode::NOT_FOUND, "no such path; try GET /v1/summary or POST /v1/commands".into());
+        let paths = if self.engine.is_some() { "GET /v1/summary or POST /v1/commands" } else { "GET /" };
+        let not_found = || Error(StatusCode::NOT_FOUND, format!("no such path; try {paths}"));
         let response = ServeDir::new(self.site.as_ref().ok_or_else(not_found)?).try_call(request).await.ok();
         Ok(response.filter(|it| it.status() != StatusCode::NOT_FOUND).ok_or_else(not_found)?.map(BodyExt::boxed_unsync))
     }
 
     async fn call<T: Send + 'static>(&self, job: impl FnOnce(&mut Engine) -> T + Send + 'static) -> Result<T, Error> {
-        self.engine.call(job).await.ok_or_else(stopped)
+        self.engine.as_ref().ok_or_else(stopped)?.call(job).await.ok_or_else(stopped)
     }
 }
 

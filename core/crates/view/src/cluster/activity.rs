@@ -24,7 +24,7 @@ pub struct Activity {
     pub history: History,
     pub(super) log_changes: LogChanges,
     changes: Vec<(Tick, Change)>,
-    leaders: BTreeMap<PartitionId, BrokerId>,
+    pub(crate) leaders: BTreeMap<PartitionId, BrokerId>,
     trends: Vec<(Entity, Vec<i64>)>,
 }
 

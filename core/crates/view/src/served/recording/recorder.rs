@@ -57,9 +57,13 @@ pub struct Recorder {
 }
 
 impl Recorder {
+    /// Records from `world` onwards. It must be given every later event.
     #[must_use]
-    pub fn new(started: Tick) -> Self {
+    pub fn new(&Observer { started, .. }: &Observer, world: &World) -> Self {
         let mut activity = Activity::default();
+        // An election is only described if the previous leader is known.
+        let leader = |id| Some((id, world.partition(id).leader()?.0.id));
+        activity.leaders.extend(world.partitions_of_users().into_iter().filter_map(leader));
         activity.thin_transfers(Recording::INTERVAL_MS.into());
         Recorder {
             recording: Recording::new(started),
