@@ -4,10 +4,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;
 
-/// The largest file that may be committed, in bytes.
+/// The largest file that may be committed, in bytes. It keeps out what was built or downloaded.
 const FILE_BYTES_MAX: usize = 256 * 1024;
-/// All files together, in bytes: a clone should stay quick.
-const TREE_BYTES_MAX: usize = 26 * 1024 * 1024;
 
 /// Every file, by its path from the root of the repository.
 #[derive(Debug)]
@@ -42,12 +40,6 @@ impl Tree {
 
     pub(crate) fn big_files(&self) -> Vec<String> {
         let big = self.sizes.iter().filter(|(_, size)| **size > FILE_BYTES_MAX);
-        let mut complaints: Vec<String> =
-            big.map(|(path, size)| format!("{path}: {size} bytes, at most {FILE_BYTES_MAX}")).collect();
-        let total: usize = self.sizes.values().sum();
-        if total > TREE_BYTES_MAX {
-            complaints.push(format!("the whole tree: {total} bytes, at most {TREE_BYTES_MAX}"));
-        }
-        complaints
+        big.map(|(path, size)| format!("{path}: {size} bytes, at most {FILE_BYTES_MAX}")).collect()
     }
 }

@@ -3,6 +3,9 @@
 // An empty page from the same server is loaded in the same turn. What it takes longer than where nothing else runs is
 // the machine's part, and is taken off. A busy machine slows a full page more than an empty one, and never makes one
 // faster: so a miss is measured again, and the best of three medians counts.
+//
+// It runs alone against any hosted build. Without the pattern, it measures every page:
+//   LAB_SITE=FOLDER node --test --test-name-pattern='^/(|04) ' tests/browser/bench/loading.test.mjs
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,7 +13,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
-import { launch, openPage, startSite } from "../harness.mjs";
+import { PAGES, launch, openPage, startSite } from "../harness.mjs";
 
 const FIRST_PICTURE_MS = 1000;
 const INTERACTIVE_MS = 2500;
@@ -78,7 +81,7 @@ async function round(address) {
   return { nothing: median(nothing), picture: median(picture) - busy, running: median(running) - busy };
 }
 
-for (const folder of ["", "01", "02", "06", "07", "share-groups", "tiered-storage"]) {
+for (const folder of PAGES) {
   test(`/${folder} is seen and answers soon on a slow phone`, async (t) => {
     const best = { picture: Infinity, running: Infinity };
     for (let n = 1; n <= ROUNDS; n += 1) {

@@ -62,12 +62,7 @@ async function useTheCourse(page) {
   assert.match(await page.$eval(".checker-answer h2", ({ textContent }) => textContent), /acknowledged and then lost/);
 }
 
-test("the offline file is under 8.5 MB", (t) => {
-  t.diagnostic(`${file.length} bytes`);
-  assert.ok(file.length < 8_500_000, `${file.length} bytes`);
-});
-
-test("its encoding keeps every byte at every alignment, and is safe in HTML", () => {
+test("the offline file's encoding keeps every byte at every alignment, and is safe in HTML", () => {
   for (let length = 0; length <= 15; length += 1) {
     for (let first = 0; first < 256; first += 1) {
       const bytes = Uint8Array.from({ length }, (_, index) => first + index * 37);

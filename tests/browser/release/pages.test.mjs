@@ -1,12 +1,10 @@
-// One visit to each page of the hosted site: it starts, loads only its own hashed files, and stays under its limit.
+// One visit to each page of the hosted site: it starts, and loads only its own hashed files.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import {
-  LESSONS, OPTIONAL_LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, startSite, useLab,
-} from "../harness.mjs";
+import { LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, startSite, useLab } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
@@ -15,31 +13,11 @@ const lab = await useLab();
 const nested = await startSite({ base: "/some/sub/path/" });
 after(() => nested.close());
 
-/** What a page may download before the reader does anything, in KiB with Brotli. */
-const LIMITS_KIB = {
-  "": 700,
-  ...Object.fromEntries(SCENES.map((scene) => [scene, 870])),
-  "09": 1550,
-  audit: 1050,
-  author: 1650,
-  checker: 1390,
-  conformance: 935,
-  glossary: 970,
-  incidents: 1120,
-  review: 965,
-  clients: 965,
-  sandbox: 1315,
-  // Includes the worker.
-  segments: 2890,
-  teachers: 800,
-  // These also load their features' handlers and pictures.
-  ...Object.fromEntries(OPTIONAL_LESSONS.map((lesson) => [lesson, 1300])),
-  tracer: 1410,
-};
-
-/** How much of that a lesson may download before it responds. The budget is 700 (docs/performance.md). */
-const LESSON_START_LIMIT_KIB = 768;
-
+/**
+ * What a page may download before the reader does anything, with Brotli. It is twice what the largest page needs, so it
+ * only catches accidents. The budget is a time, which bench/loading.test.mjs measures.
+ */
+const MAX_DOWNLOAD_KIB = 6 * 1024;
 const MAX_REQUESTS = 35;
 
 const downloadedBytes = (addresses, site) => [...new Set(addresses)]
@@ -52,14 +30,6 @@ function recordStartDownloads() {
   new MutationObserver(() => {
     window.startDownloads ??= [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
   }).observe(document, { attributeFilter: ["data-app"], subtree: true });
-}
-
-async function checkLessonStart(t, page, site) {
-  const addresses = await page.evaluate(() => window.startDownloads);
-  assert.ok(addresses.some((address) => address.includes("/pack_")), addresses.join("\n"));
-  const size = Math.ceil(downloadedBytes(addresses, site) / 1024);
-  t.diagnostic(`${size} of ${LESSON_START_LIMIT_KIB} KiB before it responds`);
-  assert.ok(size <= LESSON_START_LIMIT_KIB, `${size} KiB before it responds:\n${addresses.join("\n")}`);
 }
 
 async function visit(t, site, folder) {
@@ -76,15 +46,15 @@ async function visit(t, site, folder) {
   const extraFonts = requests.filter((address) => address.includes("-more-"));
   // Only the canvas and the audit need characters that the main font files lack (tools/fonts.py), such as "$".
   assert.ok(extraFonts.length <= (["09", "audit"].includes(folder) ? 1 : 0), `extra fonts: ${extraFonts}`);
-  const limit = LIMITS_KIB[folder.split("/")[0]];
   const size = Math.ceil(downloadedBytes(requests, site) / 1024);
-  t.diagnostic(`/${folder}: ${size} of ${limit} KiB, ${requests.length} requests`);
+  t.diagnostic(`/${folder}: ${size} KiB, ${requests.length} requests`);
   assert.ok(requests.length <= MAX_REQUESTS, requests.join("\n"));
-  assert.ok(size <= limit, `${size} KiB:\n${requests.join("\n")}`);
+  assert.ok(size <= MAX_DOWNLOAD_KIB, `${size} KiB:\n${requests.join("\n")}`);
   const heading = await page.locator("h1").first().innerText();
 
   if (isLesson) {
-    if (SCENES.includes(folder)) await checkLessonStart(t, page, site);
+    const atStart = await page.evaluate(() => window.startDownloads);
+    if (SCENES.includes(folder)) assert.ok(atStart.some((address) => address.includes("/pack_")), atStart.join("\n"));
     const routes = await stepRoutes(page);
     await goToStep(page, routes[0]);
     await page.locator(".drawer").waitFor();
@@ -105,7 +75,7 @@ async function visit(t, site, folder) {
 }
 
 for (const folder of new Set([...PAGES, ...pagesOfEachKind()])) {
-  test(`/${folder} starts from its own hashed files, within its download limit`, (t) => visit(t, lab, folder));
+  test(`/${folder} starts from its own hashed files`, (t) => visit(t, lab, folder));
 }
 
 // All pages build their addresses in the same way, so a few are enough here.
