@@ -1,8 +1,8 @@
 // The server behind `./lab serve`. With --target it builds SITE there and keeps it up to date.
 // usage: node tools/serve.mjs --site SITE --port N [--open] [--target CARGO-TARGET-FOLDER]
-import { spawn } from "node:child_process";
 import { parseArgs } from "node:util";
 
+import { launch } from "./launch.mjs";
 import { serve } from "./server.mjs";
 
 const { site, port, open, target } = parseArgs({
@@ -24,22 +24,4 @@ async function start() {
   return address;
 }
 
-/** @param {string} address */
-function openBrowser(address) {
-  const opener = process.platform === "darwin" ? "open" : "xdg-open";
-  const browser = spawn(opener, [address], { stdio: "ignore", detached: true });
-  browser.on("error", () => console.error(`lab: '${opener}' was not found; open the address by hand`));
-  browser.unref();
-}
-
-// A regular exit also stops a compiler that is still running.
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit());
-try {
-  const address = await start();
-  console.log(`\n  The lab is at ${address}     (Ctrl-C ends it)\n`);
-  if (open) openBrowser(address);
-} catch (error) {
-  if (/** @type {NodeJS.ErrnoException} */ (error).code !== "EADDRINUSE") throw error;
-  console.error(`lab: port ${port} is taken. Name another: ./lab serve --port ${Number(port) + 1}`);
-  process.exit(1);
-}
+await launch(start, { open });

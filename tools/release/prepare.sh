@@ -1,0 +1,8 @@
+# The npm package's `prepare` script, which builds dist/ when the package is installed from Git.
+set -euo pipefail
+
+# npm passes its flags on as variables. These are meant for this package, and would break the installation of the
+# build's own tools, or leave it incomplete in the cache. Those for registries and proxies still apply.
+unset npm_config_{global,location,prefix,dry_run,omit,bin_links,package_lock,package_lock_only,install_strategy}
+# Standard output is npm's: `npm pack` prints the tarball's name there.
+exec bash lab build >&2
