@@ -1,5 +1,6 @@
 // Prints the licences of everything in the hosted site: the lab, its fonts, and the crates that its wasm depends on.
-// usage: node tools/licences.mjs      from the root of the repository
+// With --program, it prints those of the native program instead.
+// usage: node tools/licences.mjs [--program]      from the root of the repository
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -14,19 +15,24 @@ import { dirname, join } from "node:path";
  * @property {string} manifest_path
  */
 
-const TARGET = "wasm32-unknown-unknown";
+const IS_PROGRAM = process.argv.includes("--program");
+const TARGET = IS_PROGRAM
+  ? execFileSync("rustc", ["--print", "host-tuple"], { encoding: "utf8" }).trim()
+  : "wasm32-unknown-unknown";
+const PACKAGES = IS_PROGRAM ? ["kafka-lab"] : ["kafka-lab-web", "kafka-lab-worker"];
+const FEATURES = IS_PROGRAM ? "kafka-lab/cli" : "kafka-lab-web/csr";
 const FONTS = "web/assets/fonts";
 /** Licences whose standard terms are printed once, for crates that are published without a licence file. */
 const STANDARD_TERMS = /\b(MIT|Apache-2\.0)\b/;
 
 /** @param {string[]} words */
-const cargo = (...words) => execFileSync("cargo", [...words, "--locked", "--quiet", "--features=kafka-lab-web/csr"],
+const cargo = (...words) => execFileSync("cargo", [...words, "--locked", "--quiet", `--features=${FEATURES}`],
   { encoding: "utf8", maxBuffer: Infinity });
 
 /** @returns {Crate[]} */
 function bundledCrates() {
   // Only `cargo tree` resolves features for the chosen packages, and only `cargo metadata` says where a crate is.
-  const tree = cargo("tree", "--package=kafka-lab-web", "--package=kafka-lab-worker", `--target=${TARGET}`,
+  const tree = cargo("tree", ...PACKAGES.map((name) => `--package=${name}`), `--target=${TARGET}`,
     "--edges=normal,no-proc-macro", "--prefix=none");
   const used = new Set(tree.match(/^\S+ v\S+/gm));
   /** @type {{ packages: Crate[] }} */
@@ -74,12 +80,16 @@ function crateSections(crates) {
   return [...texts.values()].map(({ text, users }) => section([...users].join("\n"), text));
 }
 
+const siteSections = () => [
+  ...licenceFiles(FONTS).map((file) => section(`Font: ${file.replace(/^LICENCE-|\.txt$/g, "")}`, read(FONTS, file))),
+  section("fflate, in SCORM packages and their builder", read("tools/node_modules/fflate/LICENSE")),
+];
+
 const crates = bundledCrates();
 const standardLibrary = "The Rust standard library (MIT OR Apache-2.0)\n  by The Rust Project Developers";
 console.log([
   section("Build Kafka: the visual lab", read("LICENSE")),
-  ...licenceFiles(FONTS).map((file) => section(`Font: ${file.replace(/^LICENCE-|\.txt$/g, "")}`, read(FONTS, file))),
-  section("fflate, in SCORM packages and their builder", read("tools/node_modules/fflate/LICENSE")),
+  ...IS_PROGRAM ? [] : siteSections(),
   section("Rust crates, followed by their licences", [standardLibrary, ...crates.map(credit)].join("\n\n")),
   ...crateSections(crates),
 ].join("\n"));
