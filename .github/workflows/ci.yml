@@ -1,22 +1,25 @@
-# Runs both test tiers, then publishes the site that they tested. See docs/hosting.md.
-name: Pages
+# Runs both test tiers. On main it then publishes the site, and for a tag it attaches the files of ./lab release.
+# It passes actionlint, but hasn't been run on GitHub. See docs/hosting.md.
+name: CI
 
 on:
   push:
     branches: [main]
+    tags: ["v*"]
+  pull_request:
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: pages
-  cancel-in-progress: false
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  build:
+  test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 150
     container:
       # Debian 12 as root, so ./lab can install the browsers and ShellCheck with apt.
       image: rust:1.95-bookworm
@@ -42,14 +45,24 @@ jobs:
           # The runner's user owns the home folder and the checkout. Firefox rejects the former, and git the latter.
           export HOME=~root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          export CARGO_TARGET_DIR=$PWD/target
           .ci/run
+          if [[ $GITHUB_REF_TYPE == tag ]]; then ./lab release; fi
         shell: bash
-      - uses: actions/upload-pages-artifact@v4
+      - if: github.ref == 'refs/heads/main'
+        uses: actions/upload-pages-artifact@v4
         with:
           path: dist
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: release
+          if-no-files-found: error
 
-  deploy:
-    needs: build
+  pages:
+    if: github.ref == 'refs/heads/main'
+    needs: test
     runs-on: ubuntu-24.04
     permissions:
       pages: write
@@ -60,3 +73,26 @@ jobs:
     steps:
       - id: deployment
         uses: actions/deploy-pages@v4
+
+  # A job of its own, so that nothing that builds or tests can write to the repository.
+  release:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+          path: release
+      - name: Attach the files
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" release/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" release/* --verify-tag --generate-notes
+          fi
