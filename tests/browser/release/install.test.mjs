@@ -142,14 +142,16 @@ test("a course embeds a scene from its own copy of the site, which can be update
 });
 
 test("an installation from Git builds the site, and packs it although Git ignores it", () => {
-  const user = userWith("node", "npm", "git", "sh", "bash", "mkdir");
+  const user = userWith("node", "npm", "git", "sh", "bash", "basename", "mkdir", "sed", "uname");
   const clone = join(user.home, "clone");
   for (const path of [...files.filter((path) => path !== "dist"), "package.json", ".gitignore", "tools/release"]) {
     cpSync(join(ROOT, path), join(clone, path), { recursive: true });
   }
   // Stands in for the build, which takes minutes. Like the build, it runs npm for a folder of tools.
   writeFileSync(join(clone, "lab"), `set -e; [[ $1 == build ]]; mkdir -p dist tools/own
-    echo {} >tools/own/package.json; npm install --prefix tools/own; npm ci --prefix tools/own
+    echo {} >tools/own/package.json
+    echo '{"lockfileVersion": 3, "packages": {"": {}}}' >tools/own/package-lock.json
+    npm ci --prefix tools/own
     echo '<meta name="kafka-lab-files">' >dist/index.html`);
   for (const words of [["init"], ["add", "."], ["commit", "--message=The package"]]) {
     user.run("git", "-C", clone, "-c", "user.name=Test", "-c", "user.email=test@example.org", ...words);
