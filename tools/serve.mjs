@@ -18,9 +18,13 @@ const { site, port, open, target } = parseArgs({
 async function start() {
   if (!target) return (await serve(site, { port: Number(port) })).address;
   const { startDevServer } = await import("./dev/server.mjs");
+  const { SCENE_STEPS } = await import("./dev/steps.mjs");
   const { address, builder } = await startDevServer({ root: process.cwd(), target, site }, Number(port));
-  await builder.buildAll();
-  if (builder.status.error) console.error("\nlab: the build failed. Fix the error above and save to build again.");
+  builder.buildAll();
+  await builder.settled(SCENE_STEPS);
+  const { error, building } = builder.status;
+  if (error) console.error("\nlab: the build failed. Fix the error above and save to build again.");
+  else if (building.includes("worker")) console.log("· still building the worker; searches and log files wait for it");
   return address;
 }
 

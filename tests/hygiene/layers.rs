@@ -1,42 +1,46 @@
-//! The app's imports point down its layers, no page imports another, and no two modules import each other.
+//! The app's crates depend only on lower layers, no page depends on another, and the modules of a shared crate form no
+//! cycle. Cargo enforces whatever the manifests say, so this checks the manifests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::{regex, without_comments};
 
-/// From the bottom up.
-const LAYERS: [&str; 6] = ["platform", "drawing", "playback", "widgets", "pages", "app"];
+/// The crates in `web/crates`, from the bottom up. The pages are above them all.
+const LAYERS: [&str; 6] = ["platform", "drawing", "playback", "widgets", "sandbox", "lesson"];
+/// The modules of the others belong to one component, and may refer to each other.
+const ACYCLIC: [&str; 4] = ["platform", "drawing", "playback", "widgets"];
 
-/// A layer, and one of its modules. The name is empty for the layer's own file.
-type Module = (usize, String);
+/// A module, and one that it imports.
+type Edge = (String, String);
 
 pub(crate) fn check(files: &BTreeMap<String, String>) -> Vec<String> {
-    let mut complaints = Vec::new();
-    let mut graph = BTreeSet::new();
-    for (path, text) in files {
-        let Some(name) = path.strip_prefix("web/src/").and_then(|name| name.strip_suffix(".rs")) else { continue };
-        let segments: Vec<_> = name.trim_end_matches("/mod").split('/').collect();
-        let Some(from) = module_of(&segments) else {
-            complaints.extend((!["lib", "main"].contains(&name)).then(|| format!("{path} is in no layer")));
-            continue;
-        };
-        for import in imports(&segments, &without_comments(path, text)) {
-            let Some(to) = module_of(&import).filter(|to| *to != from) else { continue };
-            if to.0 > from.0 || (to.0 == from.0 && LAYERS[to.0] == "pages") {
-                complaints.push(format!("{path} imports {}", import.join("::")));
-            } else {
-                graph.insert((from.clone(), to));
-            }
-        }
-    }
-    let cycles = cyclic_edges(graph).into_iter();
-    complaints.extend(cycles.map(|(from, to)| format!("a cycle in {}: {} imports {}", LAYERS[to.0], from.1, to.1)));
-    complaints
+    let manifests = files.iter().flat_map(|(path, text)| upward_dependencies(path, text));
+    manifests.chain(ACYCLIC.iter().flat_map(|layer| cycles(files, layer))).collect()
 }
 
-fn module_of(segments: &[&str]) -> Option<Module> {
-    let layer = LAYERS.iter().position(|layer| segments.first() == Some(layer))?;
-    Some((layer, segments.get(1).copied().unwrap_or_default().to_owned()))
+fn upward_dependencies(path: &str, manifest: &str) -> Vec<String> {
+    let Some(found) = regex(r"^web/(crates|pages)/([^/]+)/Cargo\.toml$").captures(path) else { return Vec::new() };
+    let below = match (&found[1], LAYERS.iter().position(|layer| *layer == &found[2])) {
+        ("pages", _) => &LAYERS[..],
+        (_, Some(layer)) => &LAYERS[..layer],
+        (_, None) => return vec![format!("{path} is in no layer")],
+    };
+    let dependencies = regex(r"(?m)^kafka-lab-(web|page)-([\w-]+)");
+    let upward = dependencies.captures_iter(manifest).filter(|it| &it[1] == "page" || !below.contains(&&it[2]));
+    upward.map(|dependency| format!("{path} depends on {}", &dependency[0])).collect()
+}
+
+fn cycles(files: &BTreeMap<String, String>, layer: &str) -> Vec<String> {
+    let folder = format!("web/crates/{layer}/src/");
+    let mut graph = BTreeSet::new();
+    for (path, text) in files {
+        let Some(name) = path.strip_prefix(&folder).and_then(|name| name.strip_suffix(".rs")) else { continue };
+        let segments: Vec<_> = name.trim_end_matches("/mod").split('/').collect();
+        let code = without_comments(path, text);
+        let imported = imports(&segments, &code).into_iter().filter_map(|import| import.first().copied());
+        graph.extend(imported.filter(|to| *to != segments[0]).map(|to| (segments[0].to_owned(), to.to_owned())));
+    }
+    cyclic_edges(graph).into_iter().map(|(from, to)| format!("a cycle in {layer}: {from} imports {to}")).collect()
 }
 
 /// The absolute form of every path that starts with `crate` or `super`.
@@ -56,7 +60,7 @@ fn imports<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
                     name => path.push(name),
                 }
             }
-            // `pub(super)` names a layer, but imports nothing.
+            // `pub(super)` names a module, but imports nothing.
             if found.as_str().contains("::") {
                 imports.push(path);
             }
@@ -66,7 +70,7 @@ fn imports<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
 }
 
 /// Removes edges that lead from a source or to a sink, until there are none.
-fn cyclic_edges(edges: BTreeSet<(Module, Module)>) -> BTreeSet<(Module, Module)> {
+fn cyclic_edges(edges: BTreeSet<Edge>) -> BTreeSet<Edge> {
     let (importers, imported): (BTreeSet<_>, BTreeSet<_>) = edges.iter().cloned().unzip();
     let count = edges.len();
     let kept: BTreeSet<_> =
@@ -75,15 +79,18 @@ fn cyclic_edges(edges: BTreeSet<(Module, Module)>) -> BTreeSet<(Module, Module)>
 }
 
 #[test]
-fn each_kind_of_wrong_import_is_found() {
+fn each_kind_of_wrong_dependency_is_found() {
     let check = |files: &[(&str, &str)]| {
-        check(&files.iter().map(|(name, code)| (format!("web/src/{name}.rs"), (*code).to_owned())).collect())
+        check(&files.iter().map(|(name, text)| (format!("web/{name}"), (*text).to_owned())).collect())
     };
-    assert!(check(&[("pages/a/b", "use crate::widgets::c; pub(super) use super::d;\n// crate::app")]).is_empty());
-    for code in ["crate::pages::b::f()", "use crate::{platform::b, app};", "use super::super::app::App;"] {
-        assert_eq!(check(&[("widgets/a", code)]).len(), 1, "{code}");
-    }
-    assert_eq!(check(&[("pages/a/mod", "use super::b::Page;")]), ["web/src/pages/a/mod.rs imports pages::b::Page"]);
-    assert_eq!(check(&[("widgets/a", "use super::b;"), ("widgets/b/c", "use crate::widgets::{a, d};")]).len(), 2);
-    assert_eq!(check(&[("misc", "")]), ["web/src/misc.rs is in no layer"]);
+    assert!(check(&[("pages/a/Cargo.toml", "name = \"kafka-lab-page-a\"\nkafka-lab-web-lesson.workspace")]).is_empty());
+    assert_eq!(
+        check(&[("pages/a/Cargo.toml", "kafka-lab-page-sandbox.workspace = true")]),
+        ["web/pages/a/Cargo.toml depends on kafka-lab-page-sandbox"]
+    );
+    assert_eq!(check(&[("crates/drawing/Cargo.toml", "kafka-lab-web-platform\nkafka-lab-web-widgets")]).len(), 1);
+    assert_eq!(check(&[("crates/misc/Cargo.toml", "")]), ["web/crates/misc/Cargo.toml is in no layer"]);
+    let (a, b) = ("crates/widgets/src/a.rs", "crates/widgets/src/b/c.rs");
+    assert!(check(&[(a, "use super::b;"), (b, "pub(super) use super::d;\n// crate::a")]).is_empty());
+    assert_eq!(check(&[(a, "use super::b;"), (b, "use crate::{a, d};")]).len(), 2);
 }

@@ -11,6 +11,7 @@ mod floors;
 mod layers;
 mod packages;
 mod portable_hash;
+mod shared_builds;
 mod tests;
 mod text;
 pub(crate) mod tree;

@@ -1,4 +1,5 @@
-// Runs the steps whose sources have changed, one at a time, and reports the state of the build.
+// Runs the steps whose sources have changed, each as soon as those before it are done, and reports the build's state.
+import { EventEmitter, once } from "node:events";
 
 /**
  * @import { Step } from "./steps.mjs"
@@ -6,20 +7,21 @@
  * @typedef {object} Status
  * @property {number} page Changes when open pages have to reload.
  * @property {number} style Changes when they have to reload their style sheets.
- * @property {string} [building] The step that is running.
+ * @property {string[]} building The steps that are running.
  * @property {string} [error] The output of a step that failed and hasn't succeeded since.
  */
 
 export class Builder {
   /** @type {Status} */
-  status = { page: Date.now(), style: Date.now() };
-  /** @type {Set<Step>} */
+  status = { page: Date.now(), style: Date.now(), building: [] };
+  /** @type {Set<string>} */
   #stale = new Set();
-  /** @type {Map<Step, string>} */
+  /** @type {Set<string>} */
+  #running = new Set();
+  /** @type {Map<string, string>} */
   #errors = new Map();
-  #queue = Promise.resolve();
+  #events = new EventEmitter().setMaxListeners(0);
   #steps;
-  #onStatus;
 
   /**
    * @param {Step[]} steps
@@ -27,7 +29,7 @@ export class Builder {
    */
   constructor(steps, onStatus) {
     this.#steps = steps;
-    this.#onStatus = onStatus;
+    this.#events.on("status", onStatus);
   }
 
   /** Runs every step. Resolves when nothing is left to run. */
@@ -40,35 +42,53 @@ export class Builder {
     return this.#enqueue(this.#steps.filter((step) => step.inputs.some((pattern) => pattern.test(path))));
   }
 
+  /**
+   * Resolves when none of these steps is running or waiting to run.
+   * @param {string[]} names
+   */
+  async settled(names) {
+    while (this.#isAnyPending(names)) await once(this.#events, "status");
+  }
+
+  /** @param {string[]} names */
+  #isAnyPending(names) {
+    return names.some((name) => this.#stale.has(name) || this.#running.has(name));
+  }
+
   /** @param {Step[]} steps */
   #enqueue(steps) {
-    for (const step of steps) this.#stale.add(step);
-    this.#queue = this.#queue.then(async () => {
-      let step;
-      while ((step = this.#steps.find((step) => this.#stale.has(step)))) await this.#run(step);
-    });
-    return this.#queue;
+    for (const step of steps) this.#stale.add(step.name);
+    this.#startReadySteps();
+    return this.settled(this.#steps.map((step) => step.name));
+  }
+
+  #startReadySteps() {
+    for (const step of this.#steps) {
+      const isDue = this.#stale.has(step.name) && !this.#running.has(step.name);
+      if (isDue && !this.#isAnyPending(step.after ?? [])) this.#run(step);
+    }
+    this.status.building = [...this.#running];
+    [this.status.error] = this.#errors.values();
+    this.#events.emit("status");
   }
 
   /** @param {Step} step */
-  async #run(step) {
+  async #run({ name, run }) {
     // Cleared first, so that a save during the step runs it again.
-    this.#stale.delete(step);
-    this.status.building = step.name;
-    this.#onStatus();
+    this.#stale.delete(name);
+    this.#running.add(name);
     const started = performance.now();
     try {
-      const reload = await step.run();
-      this.#errors.delete(step);
+      const reload = await run();
+      this.#errors.delete(name);
       if (reload) this.status[reload] += 1;
-      console.log(`· ${step.name}: ${((performance.now() - started) / 1000).toFixed(1)} s`);
+      console.log(`· ${name}: ${((performance.now() - started) / 1000).toFixed(1)} s`);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      this.#errors.set(step, message);
-      console.error(`· ${step.name} failed:\n${message}`);
+      this.#errors.set(name, message);
+      console.error(`· ${name} failed:\n${message}`);
     }
-    this.status.building = undefined;
-    [this.status.error] = this.#errors.values();
-    this.#onStatus();
+    this.#running.delete(name);
+    this.#startReadySteps();
   }
 }

@@ -4,6 +4,12 @@ import { basename, join } from "node:path";
 
 const TRUNK_ELEMENT = /<link data-trunk[^>]*>|<script data-trunk[^>]*><\/script>/g;
 
+/** The app starts the worker by the name that Trunk gives this file. */
+export const WORKER_LOADER = {
+  name: "dev-worker_loader.js",
+  script: 'import init from "./dev-worker.js";\nawait init();\n',
+};
+
 /**
  * @param {string} root The repository.
  * @param {string} site The output folder.
@@ -47,7 +53,5 @@ export function writePage(root, site) {
     .replace("{wasm}", "kafka-lab-web_bg.wasm");
   writeFileSync(join(site, "index.html"), page);
   writeFileSync(join(site, "boot.js"), boot);
-  // The app starts the worker by the name that Trunk gives this file.
-  const workerLoader = 'import init from "./dev-worker.js";\nawait init();\n';
-  writeFileSync(join(site, "dev-worker_loader.js"), workerLoader);
+  writeFileSync(join(site, WORKER_LOADER.name), WORKER_LOADER.script);
 }

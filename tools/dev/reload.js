@@ -15,7 +15,8 @@ function show({ page, style, building, error }) {
       if (link.rel === "stylesheet") link.href = new URL(`?${style}`, link.href).href;
     }
   }
-  banner.textContent = [building && `Building the ${building}…`, error].filter(Boolean).join("\n\n");
+  const progress = building.length > 0 && `Building the ${building.join(" and the ")}…`;
+  banner.textContent = [progress, error].filter(Boolean).join("\n\n");
 }
 
 // A browser opens only six connections to a server, so hidden tabs and frames don't hold one.

@@ -7,6 +7,7 @@ import { watch } from "chokidar";
 
 import { serve } from "../server.mjs";
 import { Builder } from "./builder.mjs";
+import { WORKER_LOADER } from "./page.mjs";
 import { SOURCES, createSteps } from "./steps.mjs";
 
 /** @import { ServerResponse } from "node:http" */
@@ -52,12 +53,22 @@ export async function startDevServer(paths, port) {
   const sendFile = (name, type) => (response) =>
     response.setHeader("content-type", type).end(readFileSync(new URL(name, import.meta.url)));
 
+  /**
+   * The lab is shown before its worker is built, so a search that starts early waits here.
+   * @param {ServerResponse} response
+   */
+  async function sendWorkerLoader(response) {
+    await builder.settled(["worker"]);
+    response.setHeader("content-type", "text/javascript").end(WORKER_LOADER.script);
+  }
+
   const routes = {
     "/": sendPage,
     "/index.html": sendPage,
     "/dev/reload.js": sendFile("reload.js", "text/javascript"),
     "/dev/reload.css": sendFile("reload.css", "text/css"),
     "/dev/status": subscribe,
+    [`/${WORKER_LOADER.name}`]: sendWorkerLoader,
   };
   const server = await serve(paths.site, { port, routes });
   const watcher = watch(SOURCES, {

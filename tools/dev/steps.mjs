@@ -1,8 +1,9 @@
 // The steps of the development build, and the sources that each depends on.
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 
 import { run } from "./command.mjs";
+import { Packer } from "./packer.mjs";
 import { writePage } from "./page.mjs";
 
 /**
@@ -10,11 +11,11 @@ import { writePage } from "./page.mjs";
  * @property {string} root The repository.
  * @property {string} target Cargo's target folder.
  * @property {string} site The output folder.
- * @property {string} [prebuiltPacker] A content compiler to use instead of building one.
  *
  * @typedef {object} Step
  * @property {string} name
  * @property {RegExp[]} inputs Match the step's sources, by their paths in the repository.
+ * @property {string[]} [after] The steps that have to finish first, if they are due too.
  * @property {() => Promise<"page" | "style" | undefined>} run Resolves with what an open page has to reload.
  */
 
@@ -23,51 +24,69 @@ export const SOURCES = [
   "core", "web", "index.html", "Cargo.toml", "Cargo.lock", "tests/results", "tests/interop/scripts",
 ];
 
-const SHARED_CRATES = /^core\/(src|crates)\/|^web\/compiler\/|(^|\/)Cargo\.(toml|lock)$/;
-const APP = /^web\/(src|worker)\/|^web\/content\/[^/]+\.(rs|lab)$/;
+/** A scene can run once these steps are done. */
+export const SCENE_STEPS = ["styles", "page", "content", "app"];
+
+const MANIFESTS = /(^|\/)Cargo\.(toml|lock)$/;
+const CORE = /^core\/crates\//;
+const COMPILER = /^web\/compiler\//;
 const PACKER = /^web\/pack\//;
+const WORKER = /^web\/worker\//;
+const APP = /^web\/(src|crates|pages)\/|^web\/content\/[^/]+\.(rs|lab|rhai)$/;
 const CONTENT = /^web\/content\/|^tests\//;
+
+/** Every wasm is built with the features that these packages select together, so the core is compiled once. */
+const WASM = "--target wasm32-unknown-unknown --features kafka-lab-web/dev " +
+  "-p kafka-lab-web -p kafka-lab-pack -p kafka-lab-worker";
 
 /** @param {string} path */
 const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 /**
- * Returns the steps, most urgent first: after a change to a rule, the page reloads before the content is refreshed.
  * @param {Paths} paths
  * @returns {Step[]}
  */
-export function createSteps({ root, target, site, prebuiltPacker }) {
+export function createSteps({ root, target, site }) {
+  const packerFolder = join(target, "lab-packer");
+  const packer = new Packer(root, packerFolder);
+
   /** @param {string} args */
-  const cargoBuild = (args) => run(root, ["cargo", "build", ...args.split(" ")], (text) => process.stderr.write(text));
-
-  const packer = () => prebuiltPacker || join(target, "tool/kafka-lab-pack");
-
-  /** The first build compiles these beside the app, whose largest crates keep only one core busy. */
-  async function buildTools() {
-    await cargoBuild("--quiet --profile tool -p kafka-lab-bindgen");
-    if (!existsSync(packer())) await buildPacker();
-  }
-
-  /** @type {(name: string) => Step["run"]} */
-  const buildWasm = (name) => async () => {
-    const compiled = cargoBuild(`--target wasm32-unknown-unknown -p kafka-lab-web --features dev --bin ${name}`);
-    await Promise.all([compiled, buildTools()]);
-    const wasm = join(target, `wasm32-unknown-unknown/debug/${name}.wasm`);
-    if (modifiedAt(wasm) < modifiedAt(join(site, `${name}_bg.wasm`))) return undefined;
-    await run(root, [join(target, "tool/kafka-lab-bindgen"), "--no-demangle", `--out-dir=${site}`, wasm]);
-    return "page";
-  };
-
-  /** @type {Step["run"]} */
-  async function buildPacker() {
-    if (!prebuiltPacker) await cargoBuild("--profile tool -p kafka-lab-pack");
+  async function cargoBuild(args) {
+    await run(root, ["cargo", "build", ...args.split(" ")], (text) => process.stderr.write(text));
     return undefined;
   }
 
+  /**
+   * Runs wasm-bindgen unless its output is up to date, and resolves with whether it ran.
+   * @param {string} binary
+   * @param {string} folder
+   */
+  async function bind(binary, folder, name = binary) {
+    const wasm = join(target, `wasm32-unknown-unknown/debug/${binary}.wasm`);
+    if (modifiedAt(wasm) < modifiedAt(join(folder, `${name}_bg.wasm`))) return false;
+    const flags = ["--no-demangle", `--out-dir=${folder}`, `--out-name=${name}`];
+    await run(root, [join(target, "tool/kafka-lab-bindgen"), ...flags, wasm]);
+    return true;
+  }
+
   /** @type {Step["run"]} */
-  async function packContent() {
-    const changed = await run(root, [packer(), join(site, "content"), `${site}-cache`]);
-    return changed ? "page" : undefined;
+  async function buildContent() {
+    await bind("kafka-lab-pack", packerFolder, "packer");
+    return (await packer.pack(join(site, "content"))) ? "page" : undefined;
+  }
+
+  /** @type {Step["run"]} */
+  async function buildApp() {
+    await cargoBuild(`${WASM} --bin kafka-lab-web`);
+    return (await bind("kafka-lab-web", site)) ? "page" : undefined;
+  }
+
+  /** @type {Step["run"]} */
+  async function buildWorker() {
+    // A page that asks for the first worker waits for it, so that page needs no reload.
+    const existed = modifiedAt(join(site, "dev-worker_bg.wasm")) > 0;
+    await cargoBuild(`${WASM} --bin kafka-lab-worker`);
+    return (await bind("kafka-lab-worker", site, "dev-worker")) && existed ? "page" : undefined;
   }
 
   /** @param {"page" | "style"} reload */
@@ -76,12 +95,22 @@ export function createSteps({ root, target, site, prebuiltPacker }) {
     return reload;
   };
 
+  const tools = ["bindings tool", "content compiler"];
   return [
     { name: "styles", inputs: [/^web\/style\//], run: copyAssets("style") },
     { name: "page", inputs: [/^index\.html$|^web\/(assets\/|embed\/|site\/boot\.js$)/], run: copyAssets("page") },
-    { name: "app", inputs: [SHARED_CRATES, APP], run: buildWasm("kafka-lab-web") },
-    { name: "worker", inputs: [SHARED_CRATES, /^web\/worker\//], run: buildWasm("dev-worker") },
-    { name: "content compiler", inputs: [SHARED_CRATES, PACKER], run: buildPacker },
-    { name: "content", inputs: [SHARED_CRATES, PACKER, CONTENT], run: packContent },
+    {
+      name: "bindings tool",
+      inputs: [MANIFESTS, /^web\/bindgen\//],
+      run: () => cargoBuild("--quiet --profile tool -p kafka-lab-bindgen"),
+    },
+    {
+      name: "content compiler",
+      inputs: [MANIFESTS, CORE, COMPILER, PACKER],
+      run: () => cargoBuild(`${WASM} --bin kafka-lab-pack`),
+    },
+    { name: "app", inputs: [MANIFESTS, CORE, COMPILER, WORKER, APP], after: tools, run: buildApp },
+    { name: "content", inputs: [MANIFESTS, CORE, COMPILER, PACKER, CONTENT], after: tools, run: buildContent },
+    { name: "worker", inputs: [MANIFESTS, CORE, WORKER], after: ["app"], run: buildWorker },
   ];
 }

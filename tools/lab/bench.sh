@@ -25,13 +25,13 @@ if [[ $name == serve ]]; then
   need_rust
   need_jdk
   need_kafka_jars
-  cargo build --locked --profile cli --package kafka-lab --bin kafka-lab
+  compile_optimised_program
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   javac -proc:none -d "$work/classes" -cp "$kafka_jars/*" -sourcepath tests/interop/java/src \
     tests/interop/java/src/{ServeBench,Node}.java
   java -Xmx512m -Dinterop.log="$work/client.log" -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties \
-    -cp "$work/classes:$kafka_jars/*" ServeBench "$work" "$target/cli/kafka-lab" "${1:-}"
+    -cp "$work/classes:$kafka_jars/*" ServeBench "$work" "$target/native/kafka-lab" "${1:-}"
   exit
 fi
 if [[ -n $name && $name != browser ]]; then

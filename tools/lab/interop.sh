@@ -100,7 +100,7 @@ need_kafka_jars
 if [[ $verb == Programs ]] && has_python_client; then need_python_venv; fi
 
 [[ $verb == Transcript ]] || step "compiling the lab's part (a minute, once)" \
-  cargo_native kafka-lab-tests --package kafka-lab --features kafka-lab/cli --example interop --bin kafka-lab
+  cargo_native --example interop --bin kafka-lab
 work=$(mktemp -d)
 finish() {
   local code=$?

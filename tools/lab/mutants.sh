@@ -15,7 +15,7 @@ source tools/lib/tools.sh
 asked_for_help "$@" && { usage; exit; }
 if [[ $* == --parts ]]; then
   need_rust
-  EXHAUSTIVE=1 exec cargo test --locked --profile cli --package kafka-lab-parts --lib -- --nocapture \
+  EXHAUSTIVE=1 exec cargo test --locked --profile native --package kafka-lab-parts --lib -- --nocapture \
     mutants:: solutions:: generated_inputs
 fi
 listed=tests/mutants/survivors.md

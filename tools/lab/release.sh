@@ -35,8 +35,7 @@ if [[ -z $site ]]; then
   site=$PWD/dist
 fi
 if [[ -z $program ]]; then
-  step "compiling the optimised program (several minutes)" \
-    cargo build --locked --profile native --package kafka-lab --bin kafka-lab
+  step "compiling the optimised program (several minutes)" compile_optimised_program
   program=$target/native/kafka-lab
 fi
 node tools/release/assemble.mjs "$site" "$program" "$out"

@@ -16,6 +16,7 @@
 # the script and exits with 1.
 source tools/lib/common.sh
 source tools/lib/tools.sh
+source tools/lib/build.sh
 
 asked_for_help "$@" && { usage; exit; }
 (($#)) || wrong "which seeds? --seeds 0..10000"
@@ -29,6 +30,8 @@ if [[ " $* " == *" --designs "* ]]; then
   [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--designs only takes --seeds A..B"
   export DESIGN_SEEDS=${BASH_REMATCH[1]}
   need_rust
-  exec cargo test --quiet --locked --package kafka-lab-design --lib -- --nocapture random_designs
+  exec cargo test --quiet --locked --workspace --lib -- --nocapture random_designs
 fi
-exec bash tools/lab/cli.sh soak "$@"
+need_rust
+step "compiling an optimised program (minutes, once)" compile_optimised_program >&2
+exec "$target/native/kafka-lab" soak "$@"

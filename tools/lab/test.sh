@@ -55,26 +55,25 @@ test_lint() {
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
-    web/content/clients/*/*.sh
+    tools/release/*.sh web/content/clients/*/*.sh
   check "Ruff" ruff check --quiet --no-cache tests tools web
 }
 
 test_rust() {
   need_rust
   check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast
-  export as_tested=yes
 }
 
 # browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.
 browser_tests() {
-  LAB_TARGET=$target LAB_SITE=$1 LAB_PACKER=${as_tested:+$target/debug/kafka-lab-pack} \
+  LAB_TARGET=$target LAB_SITE=$1 \
     node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
 }
 
 # The attached page's test starts a cluster and real clients.
 need_served_cluster() {
   need_kcat
-  check "the command-line program" cargo_native kafka-lab --bin kafka-lab
+  check "the command-line program" cargo_native --bin kafka-lab
 }
 
 # on_dev_build WHAT FILE…
@@ -85,6 +84,8 @@ on_dev_build() {
   want_headless_shell
   [[ $2 != */embed_hosts.test.mjs ]] || need_mkdocs
   [[ $* != */attached.test.mjs* ]] || need_served_cluster
+  [[ -z ${dev_site_job:-} ]] || wait "$dev_site_job" || true
+  dev_site_job=""
   check "the development build" build_dev_site
   if last_check_passed; then check "$1" browser_tests "$dev_site" "${@:2}"; fi
 }
@@ -111,6 +112,7 @@ test_browser() {
     test_site
     last_check_passed || return 0
   fi
+  check "the development build, to compare its content" build_dev_site
   check "the bare core, natively and as wasm" build_test_measures
   need_served_cluster
   need_npm_packages tools
@@ -142,15 +144,16 @@ in_background() {
   set +m
 }
 
-# The app's last crate compiles on one core, so it starts early, at normal priority. It waits for the first test to run,
+# Parts of this build use only one core, so it starts early, at normal priority. It waits for the first test to run,
 # because it would otherwise take Cargo's lock from the tests' build.
-compile_dev_app_during_tests() {
+build_dev_site_during_tests() {
   need_dev_tools
   set -m
   {
     until grep -q '^running ' "$check_log"; do sleep 1; done
-    compile_dev_app
+    build_dev_site
   } </dev/null >/dev/null 2>&1 &
+  dev_site_job=$!
   set +m
 }
 
@@ -159,13 +162,13 @@ compile_dev_app_during_tests() {
 precompile() {
   local current=$1 later=" ${*:2} "
   if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
-  if [[ $current == rust && $later == *" scenes "* ]]; then compile_dev_app_during_tests; fi
+  if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == lint && $later == *" trunk site "* ]]; then
     if site_is_cached; then
-      in_background compile_trunk_hook clippy_wasm
+      in_background clippy_wasm
     else
       in_background compile_app
-      in_background compile_trunk_hook clippy_wasm compile_worker
+      in_background clippy_wasm compile_worker
     fi
   fi
 }

@@ -18,7 +18,7 @@ if site_is_fresh; then
   site=$PWD/dist
 else
   need_dev_tools
-  say "building the lab (a few minutes the first time, then seconds)"
+  say "building the lab"
   build_dev_site
   site=$dev_site
 fi

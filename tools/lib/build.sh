@@ -1,25 +1,23 @@
 # The builds. For dist/, cargo compiles, web/site bundles the wasm and writes the pages, and tools/sizes.mjs compresses.
 # tools/package adds the downloads. tools/dev makes the development build.
+#
+# Cargo compiles a crate again for each profile, target and set of features, so every command uses one of these:
+#   the development wasm       serve, watch, test, Trunk     tools/dev/steps.mjs
+#   native                     test, cli, watch, build       cargo_native
+#   the hosted app and worker  build                         compile_app, compile_worker
+#   the optimised program      release, soak, bench          compile_optimised_program
 # shellcheck shell=bash disable=SC2154
 
 dev_site=$target/lab-dev
 
-build_dev_site() {
-  local build=(env CARGO_TERM_QUIET=true node tools/dev/build.mjs "$target" "$dev_site")
-  if [[ -n ${as_tested:-} ]]; then
-    # The content compiler only has to be linked, because the Rust tests have compiled its crates.
-    cargo_native kafka-lab-pack --bin kafka-lab-pack
-    build+=("$target/debug/kafka-lab-pack")
-  fi
-  "${build[@]}"
-}
+build_dev_site() { CARGO_TERM_QUIET=true node tools/dev/build.mjs "$dev_site"; }
 
 # One line that changes when anything does that the site is made of, including the compiler.
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock LICENSE index.html tools/lib/{build,tools}.sh \
       tools/{licences,server,sizes}.mjs tools/package-lock.json docs/teaching.md
-    find core/src core/crates core/Cargo.toml web tools/package tests/{fixtures,results,interop/scripts} -type f
+    find core/crates web tools/package tests/{fixtures,results,interop/scripts} -type f
   } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; rustc --version 2>/dev/null || true; } | digest
 }
 
@@ -62,7 +60,8 @@ make_site() {
   need_wasm_opt
   export WASM_OPT_CACHE=$target/lab-wasm-opt-$binaryen_version
   need_esbuild
-  step "compiling what makes the site of it, beside it" compile_site_program
+  need_wasm_bindgen
+  step "compiling the page renderer" cargo_native --bin kafka-lab-site
   step "compiling the worker, too" compile_worker
   step "bundling the worker" gather_late
   trap - EXIT
@@ -91,18 +90,18 @@ write_package() {
 write_downloads() { write_package scorm "$1" "$1/downloads/" && write_package offline "$1" "$1/downloads/"; }
 
 # Without the worker: together with it the app would get the codecs that the worker is for.
-compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web --features csr,split; }
+compile_app() { cargo_wasm release --package kafka-lab-web --bin kafka-lab-web --features split; }
 
 compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
 
-compile_dev_app() { cargo build --quiet --locked --target wasm32-unknown-unknown -p kafka-lab-web --features dev; }
-
-compile_trunk_hook() { cargo build --quiet --locked --profile tool --package kafka-lab-pack; }
+compile_optimised_program() { cargo build --quiet --locked --profile native --package kafka-lab --bin kafka-lab; }
 
 # Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
 clippy() { cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- -D warnings; }
 clippy_native() { clippy --workspace --all-targets --keep-going; }
-clippy_wasm() { clippy --package kafka-lab-web --features csr,split --target wasm32-unknown-unknown; }
+clippy_wasm() {
+  clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
+}
 
 # What is loaded late besides the app's own files: the worker that reads log files and searches.
 gather_late() {
@@ -110,19 +109,8 @@ gather_late() {
   "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker worker)" "$target/lab-late"
 }
 
-# Natively: it renders the pages with the app's own views.
-compile_site_program() { cargo_native kafka-lab-site --bin kafka-lab-site; }
-
-# cargo_native PACKAGE WHAT… — Cargo compiles a crate again for each set of features, and the chosen packages decide
-# that set. `./lab test` sets as_tested once the Rust tests are compiled, so that their crates are used again.
-# That only works with the site program among the targets; without it, the core is compiled once more.
-cargo_native() {
-  local package=$1 chosen
-  shift
-  chosen=(--package "$package")
-  [[ -z ${as_tested:-} ]] || chosen=(--profile test --workspace --example interop --bin kafka-lab-site)
-  cargo build --quiet --locked "${chosen[@]}" "$@"
-}
+# cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test --workspace`.
+cargo_native() { cargo build --quiet --locked --profile test --workspace "$@"; }
 
 # cargo_wasm PROFILE WHAT… — compiles for the browser, to the same bytes wherever the clone and cargo's folders lie:
 # messages of panics name source files, and a place on this machine is nobody's business. RUSTFLAGS would take the
@@ -157,23 +145,27 @@ release_flags() {
 # What the browser tests compare: the bare core as wasm and as a native program. Naming the development build's packages
 # selects its features, so its copy of the core is used again.
 build_test_measures() {
-  cargo_native kafka-lab-measures --bin sample-hashes
-  compile_site_program
+  cargo_native --bin sample-hashes
   cargo build --quiet --locked --target wasm32-unknown-unknown --features kafka-lab-web/dev \
     -p kafka-lab-web -p kafka-lab-measures --lib
-  "$target/debug/kafka-lab-site" bind "$(wasm_of kafka_lab_measures debug)" "$target/lab-measures"
+  bind_measures debug lab-measures
 }
 
 # The same for benchmarks, compiled as the hosted app is.
 build_measures() {
-  cargo_native kafka-lab-measures --bin sample-hashes
-  compile_site_program
+  cargo_native --bin sample-hashes
   cargo_wasm release --package kafka-lab-measures --lib
-  "$target/debug/kafka-lab-site" bind "$(wasm_of kafka_lab_measures)" "$target/lab-measures"
+  bind_measures release lab-measures
 }
 
 # The same, compiled as the worker is: what a search costs there.
 build_worker_measures() {
   cargo_wasm worker --package kafka-lab-measures --lib
-  "$target/debug/kafka-lab-site" bind "$(wasm_of kafka_lab_measures worker)" "$target/lab-worker-measures"
+  bind_measures worker lab-worker-measures
+}
+
+# bind_measures PROFILE FOLDER
+bind_measures() {
+  need_wasm_bindgen
+  wasm-bindgen --out-dir="$target/$2" "$(wasm_of kafka_lab_measures "$1")"
 }

@@ -27,9 +27,9 @@ served_franz-go() {
   command -v go >/dev/null || lacks "Go is missing: https://go.dev/doc/install"
   source=$(go mod download -json "github.com/twmb/franz-go@v$franz_go_version" | sed -n 's/.*"Dir": "\(.*\)".*/\1/p')
   step "compiling franz-go's tests (2 minutes, once)" go -C "$source" test -vet=off -c -o "$work/kgo.test" ./pkg/kgo
-  step "compiling an optimised program (minutes, once)" ./lab cli --version
+  step "compiling an optimised program (minutes, once)" compile_optimised_program
   export KGO_TEST_RECORDS=${KGO_TEST_RECORDS:-20000}
-  run_java FranzGo "$target/cli/kafka-lab" "$work/kgo.test" | tee "$work/output"
+  run_java FranzGo "$target/native/kafka-lab" "$work/kgo.test" | tee "$work/output"
   ! grep -q -e '--- SKIP' "$work/output" || fail "franz-go skipped a test"
   save_result "franz-go $franz_go_version" "Its own TestGroupETL and TestTxnEtl passed unmodified: \
 $(grep -c -e '--- PASS: .*/' "$work/output") subtests with $KGO_TEST_RECORDS records each."

@@ -169,13 +169,18 @@ want_webkit() {
     say "the tests in WebKit are skipped"
 }
 
-# The version that Trunk.toml names. It calls wasm-bindgen, for which the development build's own program stands in.
+# The version that Trunk.toml names.
 need_trunk() {
   local version
   version=$(sed -n 's/^trunk-version = "=\(.*\)"/\1/p' Trunk.toml)
   want_prebuilt trunk "$version"
   need_cargo_tool trunk "$version" "Trunk (5 minutes on two cores, once)" --no-default-features --features rustls trunk
   rm -rf "$cache/building"
+  need_wasm_bindgen
+}
+
+# Puts web/bindgen at the head of PATH, under the name of the program that it stands in for.
+need_wasm_bindgen() {
   step "compiling wasm-bindgen" cargo build --locked --profile tool --package kafka-lab-bindgen
   mkdir -p "$target/lab-bin"
   ln -sf ../tool/kafka-lab-bindgen "$target/lab-bin/wasm-bindgen"

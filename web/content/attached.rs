@@ -3,11 +3,11 @@
 use std::fmt::Display;
 
 pub(super) const CONNECTING: &str = "Connecting to the cluster…";
-pub(super) const NO_SERVER: &str = "No cluster is attached to this page. To start one, run ./lab watch in a clone of \
-    the lab, and open the address that it prints.";
+pub(super) const NO_SERVER: &str = "No cluster is attached to this page. To start one, run kafka-lab serve, or \
+    ./lab watch in a clone of the lab, and open the address that it prints.";
 pub(super) const DISCONNECTED: &str = "The cluster isn't answering. You can still look back and save the recording.";
-pub(super) const NO_FILE: &str = "With ./lab watch, real Kafka clients connect to the lab on your machine, and you can \
-    save a recording of what they did. Open one here to replay it. The file stays in your browser.";
+pub(super) const NO_FILE: &str = "With kafka-lab serve, real Kafka clients connect to the lab on your machine, and you \
+    can save a recording of what they did. Open one here to replay it. The file stays in your browser.";
 pub(super) const IN_THE_PAST: &str = "You are looking back, while the cluster runs on. Changes apply to the present.";
 pub(super) const DAMAGED_SAMPLE: &str = "This moment of the recording is damaged, or needs a newer version of the lab.";
 pub(super) const READ_ONLY: &str = "A recording can't be changed.";

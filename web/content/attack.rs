@@ -1,6 +1,6 @@
 //! The strings for diagnosing an attack on the design canvas.
 
-use kafka_lab::design::Effect;
+use kafka_lab_design::design::Effect;
 use kafka_lab_design::topology::Fix;
 
 pub(super) const HINT: &str = "Hint";

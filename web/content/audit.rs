@@ -1,11 +1,11 @@
 //! The strings of the audit. Its findings are the core's.
 
-use kafka_lab::words::count;
+use kafka_lab_view::words::count;
 
-pub(crate) const HEADING: &str = "Audit your cluster";
-pub(crate) const LEAD: &str = "Find the risks in a real configuration, and watch a simulation of what each can cost. \
+pub const HEADING: &str = "Audit your cluster";
+pub const LEAD: &str = "Find the risks in a real configuration, and watch a simulation of what each can cost. \
                                With a list of its partitions, you can also run the cluster in the sandbox.";
-pub(crate) const NEEDS_SCRIPT: &str = "The audit runs in your browser, so it needs JavaScript.";
+pub const NEEDS_SCRIPT: &str = "The audit runs in your browser, so it needs JavaScript.";
 pub(super) const WATCH: &str = "Watch it happen";
 pub(super) const REHEARSE: &str = "Run this cluster in the sandbox";
 pub(super) const REHEARSAL_IS_A_LINK: &str = "Its topics and their settings become part of the page's address.";

@@ -1,9 +1,9 @@
 //! The lesson editor's text. A pair is a field's label and its placeholder, unless noted otherwise.
 
-use kafka_lab::words::sentence_case;
+use kafka_lab_view::words::sentence_case;
 
-pub(crate) const HEADING: &str = "Write a lesson";
-pub(crate) const LEAD: &str = "Act something out on a simulated Kafka cluster, add your text and questions, and share \
+pub const HEADING: &str = "Write a lesson";
+pub const LEAD: &str = "Act something out on a simulated Kafka cluster, add your text and questions, and share \
     it as a link. The editor runs in your browser and needs JavaScript.";
 pub(super) const HOW_IT_WORKS: &str = "How it works";
 /// An action and its details.

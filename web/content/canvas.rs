@@ -1,11 +1,10 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
-use kafka_lab::design::{Basis, Knob, Outcome};
-use kafka_lab::words::count;
+use kafka_lab_design::design::{Basis, Knob, Outcome};
 use kafka_lab_design::topology::{Feature, Finding, Node, NodeKind, Setting};
+use kafka_lab_view::words::count;
 
-#[cfg(feature = "ssr")]
-pub(crate) const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
+pub const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
 pub(super) const NEEDS_SCRIPT: &str = "Building a design needs JavaScript.";
 pub(super) const OTHER_BRIEFS: &str = "Choose another brief";
 pub(super) const SOLVED_MARK: &str = " \u{b7} solved";

@@ -1,12 +1,12 @@
 //! The words of "Break my settings". What happens in a run is the core's to say.
 
-use kafka_lab::checker::durability::Harm;
-use kafka_lab::worst_case::Knob;
+use kafka_lab_checker::checker::durability::Harm;
+use kafka_lab_checker::worst_case::Knob;
 
-pub(crate) const HEADING: &str = "Break my settings";
-pub(crate) const LEAD: &str = "Choose a topic's settings and see the worst case. The lab tries every sequence of steps \
+pub const HEADING: &str = "Break my settings";
+pub const LEAD: &str = "Choose a topic's settings and see the worst case. The lab tries every sequence of steps \
     and failures, simplest first, until an acknowledged record is lost or there is nothing left to try.";
-pub(crate) const NEEDS_SCRIPT: &str = "The search runs in the page, so it needs a browser that supports WebAssembly.";
+pub const NEEDS_SCRIPT: &str = "The search runs in the page, so it needs a browser that supports WebAssembly.";
 
 pub(super) const QUESTION: &str = "The question";
 pub(super) const SETTINGS: &str = "Settings";
@@ -144,8 +144,8 @@ pub(super) fn seen_so_far(found: &str, seen: &str, cost: &str) -> String {
 }
 
 pub(super) mod matrix {
-    pub(crate) const HEADING: &str = "All settings, with up to 3 failures";
-    pub(crate) const TEXT: &str = "Each row is a separate search with up to 3 failures, 1 record and 4 leader \
+    pub const HEADING: &str = "All settings, with up to 3 failures";
+    pub const TEXT: &str = "Each row is a separate search with up to 3 failures, 1 record and 4 leader \
         epochs. All replicas are in sync at the start, and they follow the rules of Kafka 4.3. With \
         acks=0 nothing is ever acknowledged, so nothing that was promised can be lost. Click a cell to see the run \
         that loses a record, or how many states were checked. Testing everything can take a long time. \
@@ -158,11 +158,11 @@ pub(super) mod matrix {
     pub(crate) const STOPS_LONG: &str = "in the worst case, no write succeeds until a broker restarts";
     pub(crate) const WRITES: &str = "writes";
     pub(crate) const WRITES_LONG: &str = "a write can still succeed, even in the worst case";
-    pub(crate) const WAITS: &str = "\u{b7}";
+    pub const WAITS: &str = "\u{b7}";
     pub(crate) const NOT_KNOWN: &str = "unknown: the search ran out of memory";
     pub(crate) const FILL: &str = "Test every combination";
     pub(crate) const GO_ON: &str = "Resume";
-    pub(crate) const CANCEL: &str = "Cancel";
+    pub const CANCEL: &str = "Cancel";
     pub(crate) const FILLING: &str = "Testing every combination.";
     pub(crate) const FILLED: &str = "Every combination has been tested.";
     pub(crate) const POWER: [&str; 2] = ["no power loss", "power loss"];

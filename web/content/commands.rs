@@ -1,15 +1,15 @@
 //! The text around a scene's Kafka commands, and the clusters that they run on.
 
-pub(crate) const RUN: &str = "Run";
+pub const RUN: &str = "Run";
 pub(super) const COPY: &str = "Copy";
 pub(super) const COPIED: &str = "Copied.";
 pub(super) const NOT_COPIED: &str = "The browser blocked copying. Select the command and copy it.";
-pub(crate) const STAGE: &str = "Practice cluster";
-pub(crate) const HEADING: &str = "Kafka's commands";
-pub(crate) const ABOUT: &str = "Each link leads to the step that explains these commands, where you can run them.";
+pub const STAGE: &str = "Practice cluster";
+pub const HEADING: &str = "Kafka's commands";
+pub const ABOUT: &str = "Each link leads to the step that explains these commands, where you can run them.";
 
 /// A script with the topics and groups that the scene's commands name.
-pub(crate) fn cluster(scene: &str) -> String {
+pub fn cluster(scene: &str) -> String {
     let group = |name: &str| {
         let member =
             |number| format!("consumer {name}-{number} group.id={name} topic=orders auto.offset.reset=earliest");

@@ -2,8 +2,8 @@
 
 use kafka_lab_content::conformance::RandomScripts;
 
-pub(crate) const HEADING: &str = "Compared with real Kafka";
-pub(crate) const LEAD: &str = "How do you know that the lab is right? We asked both the lab and Kafka the same \
+pub const HEADING: &str = "Compared with real Kafka";
+pub const LEAD: &str = "How do you know that the lab is right? We asked both the lab and Kafka the same \
     questions. Here is every answer we compared, and how to repeat the comparison.";
 
 pub(super) const STORIES: &str = "The same scenarios, on a real cluster";

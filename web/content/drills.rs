@@ -1,10 +1,10 @@
 //! The text around the drills. Each drill's own text is in its incident's file.
 
-pub(crate) const HEADING: &str = "Take the call";
-pub(crate) const LEAD: &str = "You get an alert, a running cluster and a terminal. Find out what is wrong, and fix it \
+pub const HEADING: &str = "Take the call";
+pub const LEAD: &str = "You get an alert, a running cluster and a terminal. Find out what is wrong, and fix it \
     without losing data. Any fix that works will pass.";
-pub(crate) const SOLVED: &str = "solved";
-pub(crate) const INCIDENTS: &str = "To see a cause and its fix explained instead, browse the incidents.";
+pub const SOLVED: &str = "solved";
+pub const INCIDENTS: &str = "To see a cause and its fix explained instead, browse the incidents.";
 
 pub(super) const ALERT: &str = "Alert";
 pub(super) const HINT: &str = "Hint";

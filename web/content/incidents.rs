@@ -1,8 +1,7 @@
 //! The labels of the incidents' pages.
 
-pub(crate) const HEADING: &str = "Incidents";
-pub(crate) const LEAD: &str =
-    "Things that go wrong on real clusters. Watch each one happen, side by side with its fix.";
+pub const HEADING: &str = "Incidents";
+pub const LEAD: &str = "Things that go wrong on real clusters. Watch each one happen, side by side with its fix.";
 pub(super) const SEARCH: &str = "Describe a symptom, or paste an error or a stack trace";
 pub(super) const EXAMPLES: &str = "lag keeps growing, CommitFailedException, \u{2026}";
 pub(super) const PRIVATE: &str = "What you paste stays in this page.";

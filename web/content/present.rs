@@ -1,8 +1,8 @@
 //! The presenter's controls.
 
-pub(crate) const PRESENT: &str = "Present";
-pub(crate) const PRESS_AGAIN: &str = "Press Next again to show the answer.";
-pub(crate) const SCENE_END: &str = "That was the last step.";
+pub const PRESENT: &str = "Present";
+pub const PRESS_AGAIN: &str = "Press Next again to show the answer.";
+pub const SCENE_END: &str = "That was the last step.";
 
 pub(super) const LABEL: &str = "Presentation";
 pub(super) const PREVIOUS: &str = "Previous";

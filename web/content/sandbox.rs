@@ -1,10 +1,10 @@
 //! The running sandbox's text and starting points.
 
-use kafka_lab::ids::Tick;
+use kafka_lab_model::ids::Tick;
 use kafka_lab_view::close_up::Kind;
 
 #[derive(Clone, Copy)]
-pub(crate) struct Start {
+pub struct Start {
     /// Its name in an address.
     pub id: &'static str,
     pub name: &'static str,
@@ -15,7 +15,7 @@ pub(crate) struct Start {
 }
 
 /// The sandbox opens at the end of the first one's script.
-pub(crate) const STARTS: [Start; 9] = [
+pub const STARTS: [Start; 9] = [
     Start {
         id: "shop",
         name: "An online shop",
@@ -83,8 +83,7 @@ pub(crate) const STARTS: [Start; 9] = [
     },
 ];
 
-pub(crate) const LEAD: &str =
-    "A running Kafka cluster of your own. Grow it, break it, then rewind to see what happened.";
+pub const LEAD: &str = "A running Kafka cluster of your own. Grow it, break it, then rewind to see what happened.";
 pub(super) const START_FROM: &str = "Start over";
 pub(super) const OWN_CLUSTER: &str = "Paste your own cluster";
 pub(super) const OWN_SCRIPT: &str = "Write your own script";
@@ -149,7 +148,7 @@ pub(super) fn echo(lines: &str) -> String {
 pub(super) mod views {
     use kafka_lab_view::close_up::{Focus, Kind};
 
-    pub(crate) const LABEL: &str = "View";
+    pub const LABEL: &str = "View";
     pub(crate) const SUBJECT: &str = "Partition to show";
 
     pub(crate) fn name(kind: Option<Kind>) -> &'static str {
@@ -182,14 +181,14 @@ pub(super) mod counters {
         "Records that are in a log more than once, or that a group processed more than once. Those that are \
          processed again after a seek are counted as replayed instead.",
     ];
-    pub(crate) const WHY: &str = "Show why";
+    pub const WHY: &str = "Show why";
 }
 
 pub(super) mod graphs {
-    use kafka_lab::cluster::Series;
-    use kafka_lab::ids::Tick;
+    use kafka_lab_model::ids::Tick;
+    use kafka_lab_view::cluster::Series;
 
-    pub(crate) const LABEL: &str = "Metrics";
+    pub const LABEL: &str = "Metrics";
     pub(crate) const TOGGLE: &str = "Graphs";
     pub(crate) const NOW: &str = "now";
     pub(crate) const IN_KAFKA: &str = "In Kafka: ";
@@ -245,12 +244,12 @@ pub(super) mod graphs {
 }
 
 pub(super) mod details {
-    use kafka_lab::ids::{Offset, Tick};
-    use kafka_lab::words::count;
+    use kafka_lab_model::ids::{Offset, Tick};
+    use kafka_lab_view::words::count;
 
     pub(crate) const OFFSET_COLUMNS: [&str; 4] = ["Partition", "Committed", "Log end", "Lag"];
     pub(crate) const SHARE_COLUMNS: [&str; 4] = ["Partition", "Start offset", "Locked", "Lag"];
-    pub(crate) const PARTITIONS: &str = "Its partitions";
+    pub const PARTITIONS: &str = "Its partitions";
 
     pub(crate) fn local_start(offset: Offset) -> String {
         format!(" On disk, it starts at offset {offset}.")
@@ -268,17 +267,17 @@ pub(super) mod details {
 }
 
 pub(super) mod record {
-    use kafka_lab::cluster::{RecordKind, Slot};
+    use kafka_lab_view::cluster::{RecordKind, Slot};
 
     pub(crate) const OFFSET: &str = "Record at offset";
     pub(crate) const OLDER: &str = "Older record";
     pub(crate) const NEWER: &str = "Newer record";
-    pub(crate) const KEY: &str = "key";
-    pub(crate) const VALUE: &str = "value";
+    pub const KEY: &str = "key";
+    pub const VALUE: &str = "value";
     pub(crate) const HEADER: &str = "header";
 
     pub(crate) fn more_bytes(bytes: usize) -> String {
-        if bytes == 0 { String::new() } else { format!(" and {}", kafka_lab::words::count(bytes, "more byte")) }
+        if bytes == 0 { String::new() } else { format!(" and {}", kafka_lab_view::words::count(bytes, "more byte")) }
     }
 
     pub(crate) fn status(slot: &Slot, is_replicated: bool) -> &'static str {
@@ -301,11 +300,11 @@ pub(super) mod record {
 
 pub(super) mod forms {
     pub(crate) const TOPIC: &str = "Topic";
-    pub(crate) const KEY: &str = "Key";
-    pub(crate) const VALUE: &str = "Value";
+    pub const KEY: &str = "Key";
+    pub const VALUE: &str = "Value";
     pub(crate) const SEND: &str = "Send one record";
     pub(crate) const NAME: &str = "Name";
-    pub(crate) const PARTITIONS: &str = "Partitions";
+    pub const PARTITIONS: &str = "Partitions";
     pub(crate) const REPLICAS: &str = "Replicas";
     pub(crate) const CREATE: &str = "Create";
 }

@@ -1,7 +1,7 @@
 //! The words of the page about segments. What is said of the files' bytes is the core's.
 
-pub(crate) const HEADING: &str = "Read a partition's files";
-pub(crate) const LEAD: &str = "A partition is a folder of segments, plus indexes, snapshots and checkpoints. \
+pub const HEADING: &str = "Read a partition's files";
+pub const LEAD: &str = "A partition is a folder of segments, plus indexes, snapshots and checkpoints. \
     Open one partition, compare two, or load a broker\u{2019}s whole data folder. The files are read locally \
     and never leave your machine.";
 

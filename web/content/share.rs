@@ -1,16 +1,16 @@
 //! The Share dialog.
 
-pub(crate) const SHARE: &str = "Share";
-pub(crate) const SCENE: &str = "The whole scene";
-pub(crate) const OPENER: &str = "This opener";
-pub(crate) const STEP: &str = "This step";
-pub(crate) const CHALLENGE: &str = "This challenge";
-pub(crate) const MOMENT: &str = "This moment";
-pub(crate) const CLUSTER: &str = "This cluster";
-pub(crate) const INCIDENT: &str = "This incident";
-pub(crate) const SEARCH: &str = "This search";
-pub(crate) const DESIGN: &str = "My design";
-pub(crate) const BRIEF: &str = "Only the brief";
+pub const SHARE: &str = "Share";
+pub const SCENE: &str = "The whole scene";
+pub const OPENER: &str = "This opener";
+pub const STEP: &str = "This step";
+pub const CHALLENGE: &str = "This challenge";
+pub const MOMENT: &str = "This moment";
+pub const CLUSTER: &str = "This cluster";
+pub const INCIDENT: &str = "This incident";
+pub const SEARCH: &str = "This search";
+pub const DESIGN: &str = "My design";
+pub const BRIEF: &str = "Only the brief";
 
 pub(super) const CLOSE: &str = "Close";
 pub(super) const WHAT: &str = "What to share";

@@ -1,7 +1,7 @@
 //! The teachers' page. Each section is a heading and a paragraph.
 
-pub(crate) const HEADING: &str = "For teachers";
-pub(crate) const LEAD: &str = "Use the lab in a lecture, a course page or a gradebook. Students need no account.";
+pub const HEADING: &str = "For teachers";
+pub const LEAD: &str = "Use the lab in a lecture, a course page or a gradebook. Students need no account.";
 
 pub(super) const GUIDE: [&str; 2] = [
     "Plan a course",

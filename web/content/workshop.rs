@@ -64,7 +64,7 @@ pub(super) const REPLAY: &str = "Watch from the start";
 pub(super) fn at_decision(wait_ms: i64) -> String {
     match wait_ms {
         ..1_000 => "Stopped just before this decision takes effect.".to_owned(),
-        _ => format!("This decision comes next, {} later.", kafka_lab::words::duration(wait_ms)),
+        _ => format!("This decision comes next, {} later.", kafka_lab_view::words::duration(wait_ms)),
     }
 }
 

@@ -68,8 +68,8 @@ async function timeEdits(page) {
     edit("web/content/04/prose.md", "\n\n", "\n\nEdited prose. ");
     await page.getByText("Edited prose.").waitFor();
   });
-  await time("component", async () => {
-    edit("web/src/app/mod.rs", "<Header route/>", '<Header route/><p>"Edited component."</p>');
+  await time("a component of the scene's page", async () => {
+    edit("web/pages/scene/src/lib.rs", "<h1", '<p>"Edited component."</p><h1');
     await page.getByText("Edited component.").waitFor();
   });
   await serverPrints(/· app:/);

@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 
 import { Builder } from "../../../tools/dev/builder.mjs";
-import { createSteps } from "../../../tools/dev/steps.mjs";
+import { SCENE_STEPS, createSteps } from "../../../tools/dev/steps.mjs";
 
 for (const method of ["log", "error"]) mock.method(console, method, () => {});
 
 /** A builder with the real steps' inputs, which calls `run` with a step's name instead of building. */
 function dryBuilder(run) {
-  return new Builder(createSteps({}).map((step) => ({ ...step, run: async () => void run(step.name) })), () => {});
+  const steps = createSteps({ target: "target" });
+  return new Builder(steps.map((step) => ({ ...step, run: async () => void (await run(step.name)) })), () => {});
 }
 
 for (const [path, expected] of [
@@ -18,8 +19,11 @@ for (const [path, expected] of [
   ["web/content/sandbox.lab", ["app", "content"]],
   ["web/style/late/drawer.css", ["styles"]],
   ["web/embed/embed.js", ["page"]],
-  ["web/src/app/mod.rs", ["app"]],
-  ["core/crates/model/src/rules/mod.rs", ["app", "worker", "content compiler", "content"]],
+  ["web/src/lib.rs", ["app"]],
+  ["web/pages/canvas/src/board.rs", ["app"]],
+  ["web/crates/widgets/src/menu.rs", ["app"]],
+  ["web/pack/src/rules.rs", ["content compiler", "content"]],
+  ["core/crates/model/src/rules/mod.rs", ["content compiler", "app", "content", "worker"]],
   ["core/tests/it/main.rs", []],
 ]) {
   test(`${path} rebuilds: ${expected.join(", ") || "nothing"}`, async () => {
@@ -32,10 +36,21 @@ for (const [path, expected] of [
 test("saves during a build cause one more build", async () => {
   let builds = 0;
   const builder = dryBuilder(() => {
-    if (++builds === 1) for (const path of ["web/src/app/mod.rs", "web/src/lib.rs"]) builder.invalidate(path);
+    if (++builds === 1) for (const path of ["web/src/main.rs", "web/src/lib.rs"]) builder.invalidate(path);
   });
-  await builder.invalidate("web/src/app/mod.rs");
+  await builder.invalidate("web/src/lib.rs");
   assert.equal(builds, 2);
+});
+
+test("a scene can run while the worker is still being built", async () => {
+  let finishWorker;
+  const builder = dryBuilder((name) => name === "worker" && new Promise((resolve) => (finishWorker = resolve)));
+  const built = builder.buildAll();
+  await builder.settled(SCENE_STEPS);
+  assert.deepEqual(builder.status.building, ["worker"]);
+  finishWorker();
+  await built;
+  assert.deepEqual(builder.status.building, []);
 });
 
 test("an error stays until its own step succeeds", async () => {
@@ -46,6 +61,6 @@ test("an error stays until its own step succeeds", async () => {
   await builder.buildAll();
   assert.equal(builder.status.error, "mismatched types");
   broken = undefined;
-  await builder.invalidate("web/src/app/mod.rs");
+  await builder.invalidate("web/src/lib.rs");
   assert.equal(builder.status.error, undefined);
 });

@@ -15,8 +15,8 @@ before(async () => {
   for (const name of ["web", "index.html"]) cpSync(join(ROOT, name), join(root, name), { recursive: true });
   for (const name of ["core", "tests"]) symlinkSync(join(ROOT, name), join(root, name));
   const site = join(root, "site");
-  for (const suffix of ["", "-cache"]) cpSync(SITE + suffix, site + suffix, { recursive: true });
-  const paths = { root, target: process.env.LAB_TARGET, site, prebuiltPacker: process.env.LAB_PACKER };
+  cpSync(SITE, site, { recursive: true });
+  const paths = { root, target: process.env.LAB_TARGET, site };
   [browser, server] = await Promise.all([launch(), startDevServer(paths, 0)]);
   page = await openPage(browser, `${server.address}#/tracer`);
 });

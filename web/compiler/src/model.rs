@@ -1,7 +1,7 @@
 //! The words of a scene as data. Written by the compiler, read by the page.
 
-use kafka_lab::frame::Terms;
-use kafka_lab::goal::{Measure, Quantity, Sight};
+use kafka_lab_view::frame::Terms;
+use kafka_lab_view::goal::{Measure, Quantity, Sight};
 use serde::{Deserialize, Serialize};
 
 use crate::glossary::StepLink;
@@ -109,7 +109,7 @@ pub struct PracticeText {
 /// Something that must be so, and how it is said.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalText {
-    /// As [`kafka_lab::goal::Criterion`] reads it.
+    /// As [`kafka_lab_view::goal::Criterion`] reads it.
     pub condition: String,
     /// Its numbers are those of the moment that is shown.
     pub says: Vec<Inline>,
@@ -175,7 +175,7 @@ pub struct ControlText {
     pub script: String,
 }
 
-/// A question to the checker ([`kafka_lab::worst_case::Asked`]), to be changed and put.
+/// A question to the checker ([`kafka_lab_checker::worst_case::Asked`]), to be changed and put.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchText {
     pub text: Vec<Block>,
@@ -364,8 +364,7 @@ pub struct RuleText {
     pub file: String,
     /// Of the first of `lines`, in the file.
     pub first_line: usize,
-    /// Pieces of source with a highlighting class, which may be empty.
-    pub lines: Vec<Vec<(String, String)>>,
+    pub lines: Vec<String>,
     /// Which of `lines` makes each variant of the decision.
     pub marks: Vec<(String, usize)>,
 }

@@ -3,15 +3,15 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use kafka_lab::cluster::Entity;
-use kafka_lab::event::EventKind;
-use kafka_lab::frame::picture::{Focus, Host};
-use kafka_lab::frame::{Frame, TapeId, of_group, on_stage};
-use kafka_lab::ideas::{carries_metadata, parse_subject};
-use kafka_lab::ids::{MessageKind, PartitionId};
-use kafka_lab::timeline::Run;
-use kafka_lab::world::World;
+use kafka_lab_model::ids::{MessageKind, PartitionId};
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::world::World;
 use kafka_lab_view::close_up::Kind;
+use kafka_lab_view::cluster::Entity;
+use kafka_lab_view::frame::picture::{Focus, Host};
+use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
+use kafka_lab_view::ideas::{carries_metadata, parse_subject};
 use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
@@ -52,7 +52,7 @@ pub struct PictureText {
     pub view: View,
     /// The cluster view emphasises all of these, and the other views the first.
     pub subjects: Vec<String>,
-    /// See [`kafka_lab::ideas`].
+    /// See [`kafka_lab_view::ideas`].
     pub ideas: Vec<String>,
     /// The partition whose replicas are shown.
     pub partition: Option<String>,

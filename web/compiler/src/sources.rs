@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kafka_lab::text;
+use kafka_lab_model::text;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

@@ -3,12 +3,12 @@
 use std::fs;
 use std::sync::Arc;
 
-use kafka_lab::cluster::LiveCluster;
-use kafka_lab::ids::Tick;
 use kafka_lab_content::drills::{Case, Drill, Judge, Verdict};
+use kafka_lab_model::ids::Tick;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_shell::{Input, Status};
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::cluster::LiveCluster;
 
 fn drills() -> Vec<Drill> {
     #[derive(serde::Deserialize)]

@@ -1,14 +1,13 @@
 //! What was compared with a real Kafka, from the results that the tests and `./lab interop` keep.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
-use kafka_lab::command::Command;
-use kafka_lab::event::EventKind;
-use kafka_lab::link;
-use kafka_lab::timeline::Run;
 use kafka_lab_content::conformance::{Results, Stories};
+use kafka_lab_sim::command::Command;
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::link;
 use serde::de::DeserializeOwned;
 
 use crate::{Cache, disk};
@@ -26,9 +25,7 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
         let play = || Ok(link_to(&parsed.scenario.play()));
         story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
-    let folder = results.join("clients");
-    let files = std::fs::read_dir(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    let files: BTreeSet<_> = files.flatten().map(|file| file.path()).collect();
+    let files = disk::list(&results.join("clients"), 1)?;
     let clients = files.iter().filter(|path| path.extension() == Some("json".as_ref())).map(|path| json(path));
     Ok(Results {
         stories,

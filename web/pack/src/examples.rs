@@ -2,11 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use kafka_lab::inspect::CHECKPOINTS;
 use kafka_lab_content::examples::{Bundled, Example};
+use kafka_lab_inspect::inspect::CHECKPOINTS;
 use serde::Deserialize;
 
-use crate::disk;
+use crate::{disk, fs};
 
 /// `web/content/examples.toml`.
 #[derive(Deserialize)]
@@ -38,14 +38,14 @@ pub(crate) fn read(root: &Path) -> Result<Vec<Example>, String> {
 /// A partition's folder with the broker's checkpoints, or one file by itself.
 fn bundled(root: &Path, path: &str) -> Result<Bundled, String> {
     let place = root.join(path);
-    let mut files = if place.is_dir() { disk::list(&place, 1)? } else { vec![place.clone()] };
-    if place.is_dir() {
+    let mut files = if fs::is_dir(&place) { disk::list(&place, 1)? } else { vec![place.clone()] };
+    if fs::is_dir(&place) {
         let above = place.parent().unwrap_or(root);
-        files.extend(CHECKPOINTS.map(|name| above.join(name)).into_iter().filter(|file| file.exists()));
+        files.extend(CHECKPOINTS.map(|name| above.join(name)).into_iter().filter(|file| fs::exists(file)));
     }
     let read = |file: PathBuf| {
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        disk::read(&file).map(|bytes| (name, bytes))
+        fs::read(&file).map(|bytes| (name, bytes))
     };
     let files: Vec<(String, Vec<u8>)> = files.into_iter().map(read).collect::<Result<_, _>>()?;
     if files.is_empty() {

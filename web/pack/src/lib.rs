@@ -10,7 +10,7 @@ mod clients;
 mod conformance;
 mod disk;
 mod examples;
-mod highlight;
+mod fs;
 mod incidents;
 mod rules;
 mod scenes;

@@ -1,36 +1,23 @@
-//! `kafka-lab-pack OUT CACHE`, run from the root of the repository, writes the content files to `OUT` and prints the
-//! names of those that changed. `CACHE` is a folder that saves the next run from repeating work.
+//! The packer as wasm. `tools/dev/packer_thread.mjs` runs it in Node, so the development build compiles the core once.
 
-use std::path::{Path, PathBuf};
-use std::process::ExitCode;
-use std::{env, fs, io};
+#[cfg(target_family = "wasm")]
+mod exports {
+    use std::path::Path;
 
-use kafka_lab_pack::{Cache, Files, pack};
+    use js_sys::{Map, Uint8Array};
+    use kafka_lab_pack::Cache;
+    use wasm_bindgen::prelude::*;
 
-fn main() -> ExitCode {
-    let arguments: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
-    let [out, cache] = arguments.as_slice() else {
-        eprintln!("usage: kafka-lab-pack OUT CACHE");
-        return ExitCode::from(2);
-    };
-    let files = pack(Path::new(""), &Cache::in_folder(cache));
-    match files.and_then(|files| write_changed(out, &files).map_err(|error| format!("{}: {error}", out.display()))) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("{error}");
-            ExitCode::FAILURE
-        }
+    /// Returns the bytes of each content file, by name. `cache` and `build_id` are those of [`Cache::in_folder`].
+    #[wasm_bindgen]
+    #[expect(unreachable_pub, reason = "JavaScript calls it")]
+    pub fn pack(root: &str, cache: &str, build_id: &str) -> Result<Map, JsError> {
+        console_error_panic_hook::set_once();
+        kafka_lab_view::words::install_features();
+        let cache = Cache::in_folder(Path::new(cache), build_id);
+        let files = kafka_lab_pack::pack(Path::new(root), &cache).map_err(|error| JsError::new(&error))?;
+        Ok(files.iter().fold(Map::new(), |map, (name, bytes)| map.set(&name.into(), &Uint8Array::from(&bytes[..]))))
     }
 }
 
-fn write_changed(out: &Path, files: &Files) -> io::Result<()> {
-    fs::create_dir_all(out)?;
-    for (name, bytes) in files {
-        let path = out.join(name);
-        if fs::read(&path).ok().as_ref() != Some(bytes) {
-            fs::write(path, bytes)?;
-            println!("{name}");
-        }
-    }
-    Ok(())
-}
+fn main() {}

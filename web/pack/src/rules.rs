@@ -11,7 +11,6 @@ use serde::Deserialize;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
-use crate::highlight::Highlighter;
 use crate::{Cache, disk};
 
 #[derive(Deserialize)]
@@ -34,12 +33,11 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Vec<RuleText>, String> 
         sources.push((name, disk::read_text(&root.join(&place))?, place));
     }
     cache.get_or_compute("rules", &sources, || {
-        let highlighter = Highlighter::new()?;
-        sources.iter().map(|(name, source, place)| rule(name, source, place, &highlighter)).collect()
+        sources.iter().map(|(name, source, place)| rule(name, source, place)).collect()
     })
 }
 
-fn rule(name: &str, source: &str, place: &str, highlighter: &Highlighter) -> Result<RuleText, String> {
+fn rule(name: &str, source: &str, place: &str) -> Result<RuleText, String> {
     let parsed = syn::parse_file(source).map_err(|problem| format!("{place}: {problem}"))?;
     let function = parsed.items.iter().find_map(|item| match item {
         syn::Item::Fn(function) if function.sig.ident == name => Some(function),
@@ -53,7 +51,7 @@ fn rule(name: &str, source: &str, place: &str, highlighter: &Highlighter) -> Res
         name: name.to_owned(),
         file: place.to_owned(),
         first_line: first,
-        lines: highlighter.lines(shown)?,
+        lines: shown.map(str::to_owned).collect(),
         marks: marks.into_iter().map(|(variant, line)| (variant, line - first)).collect(),
     })
 }

@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
-use kafka_lab::frame::Terms;
 use kafka_lab_content::{OPTIONAL_LESSONS, Scene, compile};
+use kafka_lab_view::frame::Terms;
 
-use crate::{Cache, canvas, clients, disk, incidents};
+use crate::{Cache, canvas, clients, disk, fs, incidents};
 
 /// A scene builds on the terms of those before it, and an optional lesson on the whole course. The tracer has none.
 pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<Scene>, String> {
     let mut course_terms = Terms::NONE;
     let mut scenes = Vec::new();
     let others = [canvas::FOLDER, clients::FOLDER, incidents::FOLDER];
-    let is_scene = |path: &Path| path.is_dir() && !others.iter().any(|folder| path.ends_with(folder));
+    let is_scene = |path: &Path| fs::is_dir(path) && !others.iter().any(|folder| path.ends_with(folder));
     let mut folders = disk::list(content, 1)?;
     folders.sort_by_key(|folder| OPTIONAL_LESSONS.iter().position(|slug| folder.ends_with(slug)));
     for folder in folders.iter().filter(|path| is_scene(path)) {
@@ -20,7 +20,7 @@ pub(crate) fn read(content: &Path, starts: &Path, cache: &Cache) -> Result<Vec<S
         let terms = if is_taught(&slug) { course_terms } else { Terms::NONE };
         let mut sources = disk::read_folder(folder)?;
         let starts = starts.join(&*slug);
-        if starts.is_dir() {
+        if fs::is_dir(&starts) {
             sources.mount("starts", disk::read_folder(&starts)?);
         }
         let scene = cache

@@ -9,8 +9,8 @@
 //!    one hash, made of all pieces.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
 use xxhash_rust::xxh3::Xxh3;
 
@@ -131,16 +131,20 @@ fn pack_name(index: usize, hash: &str) -> String {
 
 /// Writes `<name>.js` and `<name>_bg.wasm` into the folder. What is split has chunks, which need what the linker
 /// exported, and is told where its wasm is (`boot.js`); other glue expects it beside itself.
-pub(crate) fn bind(wasm: &Path, name: &str, is_split: bool, folder: &Path) -> Result<(), Problem> {
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(wasm).out_name(name).typescript(false);
-    bindgen.keep_lld_exports(is_split).omit_default_module_path(is_split);
-    bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(|problem| Problem::Wasm {
-        doing: "making the glue of",
-        file: wasm.to_owned(),
-        said: format!("{problem:#}"),
-        advice: "wasm-bindgen-cli-support (web/site/Cargo.toml) must have the version of wasm-bindgen (web/Cargo.toml)",
-    })
+fn bind(wasm: &Path, name: &str, is_split: bool, folder: &Path) -> Result<(), Problem> {
+    let failed = |said, advice| Problem::Wasm { doing: "making the glue of", file: wasm.to_owned(), said, advice };
+    let mut bindgen = Command::new("wasm-bindgen");
+    bindgen.args(["--target=web", "--no-typescript", "--whole-module", &format!("--out-name={name}")]);
+    bindgen.arg(format!("--out-dir={}", folder.display())).arg(wasm);
+    if is_split {
+        bindgen.args(["--keep-lld-exports", "--omit-default-module-path"]);
+    }
+    let run = bindgen.output().map_err(|error| failed(error.to_string(), "./lab build puts wasm-bindgen on PATH"))?;
+    if run.status.success() {
+        return Ok(());
+    }
+    let said = String::from_utf8_lossy(&run.stderr).trim().to_owned();
+    Err(failed(said, "wasm-bindgen-cli-support (web/bindgen/Cargo.toml) must have the version of wasm-bindgen"))
 }
 
 /// Writes `worker.wasm` and `worker.js` into the folder of late files. The script is the glue, and what starts it
@@ -262,6 +266,6 @@ mod tests {
             package.and_then(|package| package.lines().find(|line| line.starts_with("version"))).map(str::to_owned)
         };
         assert!(version("wasm-bindgen").is_some(), "Cargo.lock names wasm-bindgen");
-        assert_eq!(version("wasm-bindgen"), version("wasm-bindgen-cli-support"), "web/Cargo.toml, web/site/Cargo.toml");
+        assert_eq!(version("wasm-bindgen"), version("wasm-bindgen-cli-support"), "Cargo.toml, web/bindgen/Cargo.toml");
     }
 }

@@ -9,8 +9,6 @@
 //! `kafka-lab-site worker WASM LATE` makes a worker's wasm ready, and the one script that starts it: `worker.wasm` and
 //! `worker.js`, for `LATE`.
 //!
-//! `kafka-lab-site bind WASM OUT` only makes the glue: `<name>.js` and `<name>_bg.wasm`, in `OUT`.
-//!
 //! How the parts find each other, under any sub-path and from nested pages as `02/index.html`:
 //! - Every file but the pages carries a hash of its content in its name, so hosts may cache it for ever. What other
 //!   people's pages link to has a name that stays: `embed.js`, `example-course/`.
@@ -45,7 +43,7 @@ use minify::{Language, minified};
 /// Fonts that the first picture needs; the others come when the style sheet asks for them, or for a letter of theirs.
 const FONTS_PRELOADED: [&str; 3] = ["serif-400.woff2", "serif-600.woff2", "mono-400.woff2"];
 
-/// What the app asks for by this name (`web/src/platform/late.rs`).
+/// What the app asks for by this name (`web/crates/platform/src/late.rs`).
 const LATE_STYLE: &str = "late.css";
 
 /// Runs when a file fails to load. Pages from earlier builds ask for it too, so its name has no hash.
@@ -92,8 +90,7 @@ impl std::fmt::Display for Problem {
 }
 
 const USAGE: &str = "usage: kafka-lab-site make WASM LATE OUT
-       kafka-lab-site worker WASM LATE
-       kafka-lab-site bind WASM OUT";
+       kafka-lab-site worker WASM LATE";
 
 fn main() -> ExitCode {
     let words: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
@@ -103,7 +100,6 @@ fn main() -> ExitCode {
             make(wasm, late, out).map(|pages| println!("{pages} page(s) rendered into {}", out.display()))
         }
         [verb, wasm, late] if *verb == Path::new("worker") => bundle::worker(wasm, late),
-        [verb, wasm, out] if *verb == Path::new("bind") => bundle::bind(wasm, &files::stem(wasm), false, out),
         _ => {
             eprintln!("{USAGE}");
             return ExitCode::from(2);
@@ -120,7 +116,7 @@ fn main() -> ExitCode {
 
 /// Writes the whole site; says how many pages it has.
 fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
-    let content = kafka_lab_web::app::prerender::content_files().map_err(Problem::Content)?;
+    let content = kafka_lab_web::prerender::content_files().map_err(Problem::Content)?;
     let mut site = Site::begin(out)?;
 
     let app = bundle::bundle(&mut site, wasm)?;
@@ -147,7 +143,7 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     let fonts = fonts.into_iter().filter_map(preloaded).collect();
     let parts = page::Parts { app, boot, style, early, icon, late_files, fonts };
     let template = files::text(Path::new("index.html"))?;
-    let pages = kafka_lab_web::app::prerender::pages();
+    let pages = kafka_lab_web::prerender::pages();
     for page in &pages {
         site.write_page(&page.folder, &page::html(&template, page, &parts))?;
     }

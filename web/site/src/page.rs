@@ -1,6 +1,6 @@
 //! The HTML of one page.
 
-use kafka_lab_web::app::prerender::Page;
+use kafka_lab_web::prerender::Page;
 
 use crate::bundle::Bundle;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use js_sys::{Array, Uint8Array};
-use kafka_lab::audit::{Audit, Source};
+use kafka_lab_audit::{Audit, Source};
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, FileReaderSync};
 

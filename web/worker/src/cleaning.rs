@@ -1,9 +1,9 @@
 //! One cleaning of a partition, of files that the browser has. The result is files too, which no disk has seen.
 
 use js_sys::{Array, Date, Reflect, Uint8Array};
-use kafka_lab::cleanup::{Cleanup, Folder, Partition, Settings, Stop, clean_folder};
-use kafka_lab::files::OffsetCheckpoint;
-use kafka_lab::inspect::{BROKER_FILES, FolderGiven, partition_in};
+use kafka_lab_inspect::cleanup::{Cleanup, Folder, Partition, Settings, Stop, clean_folder};
+use kafka_lab_inspect::inspect::{BROKER_FILES, FolderGiven, partition_in};
+use kafka_lab_model::files::OffsetCheckpoint;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, FileReaderSync};
 
@@ -15,7 +15,7 @@ use crate::{answer, now_ms, say};
 const TOLD_MS: f64 = 500.0;
 /// Bytes that are held before they go to the browser, which may put them on disk.
 const HELD_BYTES: usize = 1 << 20;
-const CLEANER_CHECKPOINT: &str = kafka_lab::cleanup::CLEANER_CHECKPOINT;
+const CLEANER_CHECKPOINT: &str = kafka_lab_inspect::cleanup::CLEANER_CHECKPOINT;
 
 /// Cleans a copy; says what went, and hands the new files over.
 pub(crate) fn clean(given: &FolderGiven, settings: &str, files: Sources) -> JobTold {

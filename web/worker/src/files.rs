@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::mem;
 use std::rc::Rc;
 
-use kafka_lab::inspect::{Desk, Request};
+use kafka_lab_inspect::inspect::{Desk, Request};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 

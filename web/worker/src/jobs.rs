@@ -1,7 +1,7 @@
 //! Jobs: a data folder is read as a whole, or the records after a damage are saved.
 
 use js_sys::{Array, Date};
-use kafka_lab::inspect::{FolderGiven, Salvage, Survey};
+use kafka_lab_inspect::inspect::{FolderGiven, Salvage, Survey};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, Url};

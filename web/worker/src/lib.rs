@@ -6,7 +6,7 @@ mod checker;
 mod cleaning;
 mod files;
 mod jobs;
-mod message;
+pub mod message;
 mod sources;
 
 use message::{Asked, Said, Trade};

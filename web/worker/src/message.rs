@@ -1,14 +1,14 @@
 //! What the page and its worker say to each other. Both are built from this file.
 
-use kafka_lab::audit::{Options, Rehearsal, Report};
-use kafka_lab::design::IsrSnapshot;
-use kafka_lab::inspect::{DataFolder, FolderGiven};
+use kafka_lab_audit::{Options, Rehearsal, Report, Risk};
+use kafka_lab_design::design::IsrSnapshot;
+use kafka_lab_inspect::inspect::{DataFolder, FolderGiven};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
 /// Who of the worker is spoken to.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) enum Trade {
+pub enum Trade {
     /// Reads log files.
     Files,
     /// Does one [`Job`].
@@ -47,7 +47,7 @@ pub(crate) enum Said {
 /// Files that are read once, from the beginning to the end. Each job has a worker of its own, so ending the worker
 /// cancels it.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Job {
+pub enum Job {
     /// A broker's data folder, whose files are called by their paths in it.
     Survey(FolderGiven),
     /// The records of a partition that can be read after a damage.
@@ -58,16 +58,16 @@ pub(crate) enum Job {
 
 /// How far a job is. It is told again and again.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct JobTold {
-    pub(crate) read_bytes: u64,
-    pub(crate) size_bytes: u64,
-    pub(crate) is_over: bool,
-    pub(crate) made: Made,
+pub struct JobTold {
+    pub read_bytes: u64,
+    pub size_bytes: u64,
+    pub is_over: bool,
+    pub made: Made,
 }
 
 /// What has come of a job so far.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Made {
+pub enum Made {
     Survey(DataFolder),
     /// So many records. Once it is over they are in a file, which has an address as long as the worker runs.
     Salvage {
@@ -92,13 +92,13 @@ pub(crate) enum Made {
 
 /// It is sent with a file or a string for each name.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct AuditRequest {
-    pub(crate) names: Vec<String>,
-    pub(crate) options: Options,
+pub struct AuditRequest {
+    pub names: Vec<String>,
+    pub options: Options,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum AuditReply {
+pub enum AuditReply {
     /// The input has been read, and this many findings have their runs.
     Progress {
         done: usize,
@@ -108,20 +108,27 @@ pub(crate) enum AuditReply {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct AuditResult {
+pub struct AuditResult {
     /// Without facts and evidence, and with only the first topic of each finding.
-    pub(crate) report: Report,
+    pub report: Report,
     /// For each finding, the lines that say where it is set.
-    pub(crate) places: Vec<Vec<String>>,
-    pub(crate) topics: Vec<AuditedTopic>,
-    pub(crate) rehearsal: Option<Rehearsal>,
+    pub places: Vec<Vec<String>>,
+    pub topics: Vec<AuditedTopic>,
+    pub rehearsal: Option<Rehearsal>,
+}
+
+impl AuditResult {
+    /// The index of a finding's first topic.
+    pub fn topic_of(&self, risk: &Risk) -> Option<usize> {
+        self.topics.iter().position(|topic| risk.topics.contains(&topic.name))
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct AuditedTopic {
-    pub(crate) name: String,
+pub struct AuditedTopic {
+    pub name: String,
     /// As text, without a key.
-    pub(crate) design: String,
-    pub(crate) assumed: Vec<String>,
-    pub(crate) isr: Option<IsrSnapshot>,
+    pub design: String,
+    pub assumed: Vec<String>,
+    pub isr: Option<IsrSnapshot>,
 }

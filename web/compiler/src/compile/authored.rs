@@ -4,10 +4,10 @@
 
 use std::sync::Arc;
 
-use kafka_lab::frame::Terms;
-use kafka_lab::goal::{Criteria, Criterion, Measure, Sight, Target};
-use kafka_lab::timeline::Run;
-use kafka_lab::words;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::frame::Terms;
+use kafka_lab_view::goal::{Criteria, Criterion, Measure, Sight, Target};
+use kafka_lab_view::words;
 
 use super::{Scene, Settings, beats, minutes, pictures, practice, prose};
 use crate::Sources;

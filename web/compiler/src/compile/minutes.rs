@@ -1,8 +1,8 @@
 //! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, and 10 seconds
 //! for each question and each thing to try. What goes deeper is not counted, and neither is the practice.
 
-use kafka_lab::timeline::Run;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 
 use crate::model::{Block, Inline, LanguageText, PieceText, SceneText};
 use crate::pacing::beat::{Beat, Moment};

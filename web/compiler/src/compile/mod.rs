@@ -13,12 +13,12 @@ pub(crate) mod prose;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::command::Command;
-use kafka_lab::frame::{Term, Terms};
-use kafka_lab::goal::{Measure, Sight};
-use kafka_lab::timeline::Run;
-use kafka_lab::words;
+use kafka_lab_sim::command::Command;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::frame::{Term, Terms};
+use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::words;
 use serde::{Deserialize, Serialize};
 
 use crate::Sources;
@@ -33,7 +33,7 @@ struct Settings {
     #[serde(default)]
     lead: String,
     hook: Option<HookSettings>,
-    /// By beat: what it explains, as `kafka_lab::frame::Term` names it. Before that no lesson's stage shows it.
+    /// By beat: what it explains, as `kafka_lab_view::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
     introduces: BTreeMap<String, Vec<String>>,
     /// What the course has explained before, but would only distract on this scene's stage.

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab::goal::Sight;
-use kafka_lab::ideas;
-use kafka_lab::timeline::Run;
-use kafka_lab::world::World;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::world::World;
+use kafka_lab_view::goal::Sight;
+use kafka_lab_view::ideas;
 use serde::Deserialize;
 
 use super::{prose, script_of};

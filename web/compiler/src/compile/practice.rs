@@ -3,11 +3,11 @@
 //! `practice.md` has a section for each of `build`, `challenge-<id>`, `search`, `production`, `myth-<id>`. What stands
 //! behind the rule (`---`) of a challenge is the list of its hints.
 
-use kafka_lab::command::Command;
-use kafka_lab::goal::Criteria;
-use kafka_lab::ids::Names;
-use kafka_lab::worst_case::{Asked, Knob};
+use kafka_lab_checker::worst_case::{Asked, Knob};
+use kafka_lab_model::ids::Names;
+use kafka_lab_sim::command::Command;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::goal::Criteria;
 use serde::Deserialize;
 
 use super::build::build_text;

@@ -1,10 +1,10 @@
 //! What must hold after a fix. A check reports what it saw, never why.
 
-use kafka_lab::ids::{BrokerId, PartitionId};
-use kafka_lab::summary::{Cause, FindingKind};
-use kafka_lab::words::count;
-use kafka_lab::world::Process;
+use kafka_lab_model::ids::{BrokerId, PartitionId};
 use kafka_lab_sim::state::Known;
+use kafka_lab_sim::world::Process;
+use kafka_lab_view::summary::{Cause, FindingKind};
+use kafka_lab_view::words::count;
 
 use super::reading::{Reading, records_in};
 use super::{Case, Check};

@@ -1,9 +1,9 @@
 //! The harm done since the call, in numbers.
 
-use kafka_lab::ids::{GroupIndex, PartitionId, TopicName};
-use kafka_lab::summary::{Cause, FindingKind};
-use kafka_lab::words::count;
-use kafka_lab::world::{MetadataRecord, Written};
+use kafka_lab_model::ids::{GroupIndex, PartitionId, TopicName};
+use kafka_lab_sim::world::{MetadataRecord, Written};
+use kafka_lab_view::summary::{Cause, FindingKind};
+use kafka_lab_view::words::count;
 
 use super::checks::{Evidence, SAFE_MIN_ISR};
 use super::reading::records_in;

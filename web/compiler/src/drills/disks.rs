@@ -1,9 +1,9 @@
 //! Whether disks have room, now and at the current traffic and retention.
 
-use kafka_lab::cluster::log_size_bytes;
-use kafka_lab::command::{CleanupPolicy, Values};
-use kafka_lab::ids::{BrokerId, TopicName};
+use kafka_lab_model::ids::{BrokerId, TopicName};
+use kafka_lab_sim::command::{CleanupPolicy, Values};
 use kafka_lab_sim::host::DiskUsage;
+use kafka_lab_view::cluster::log_size_bytes;
 
 use super::Check;
 use super::checks::check;

@@ -1,7 +1,7 @@
 //! Watches a cluster in rounds, for as long as it is recovering, and then gives a verdict.
 
-use kafka_lab::cluster::LiveCluster;
-use kafka_lab::ids::Tick;
+use kafka_lab_model::ids::Tick;
+use kafka_lab_view::cluster::LiveCluster;
 
 use super::Case;
 use super::checks::Evidence;

@@ -11,7 +11,7 @@ pub use judge::{Check, Judge, Verdict};
 
 use std::collections::BTreeMap;
 
-use kafka_lab::random::{Purpose, draw};
+use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 

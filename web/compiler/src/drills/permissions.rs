@@ -1,9 +1,9 @@
 //! Which of the lab's commands someone on call could carry out.
 
-use kafka_lab::command::{Command, TransactionStep};
-use kafka_lab::ids::{BrokerId, Endpoint, GroupId, TopicName};
-use kafka_lab::world::{Consumer, World};
+use kafka_lab_model::ids::{BrokerId, Endpoint, GroupId, TopicName};
+use kafka_lab_sim::command::{Command, TransactionStep};
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_sim::world::{Consumer, World};
 
 use super::Case;
 

@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 
-use kafka_lab::cluster::{LiveCluster, committed_lag, metadata, readable_replica};
-use kafka_lab::ids::{GroupId, GroupIndex, PartitionId, ProducerIndex, Tick};
-use kafka_lab::summary::{ReadCounts, Summarizer, Summary, WriteCounts};
-use kafka_lab::world::{Consumer, Producer, ReplicaLog, World};
+use kafka_lab_model::ids::{GroupId, GroupIndex, PartitionId, ProducerIndex, Tick};
 use kafka_lab_sim::state::{Known, Traffic};
+use kafka_lab_sim::world::{Consumer, Producer, ReplicaLog, World};
+use kafka_lab_view::cluster::{LiveCluster, committed_lag, metadata, readable_replica};
+use kafka_lab_view::summary::{ReadCounts, Summarizer, Summary, WriteCounts};
 
 #[derive(Clone, Debug)]
 pub(super) struct Reading {

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kafka_lab::command::{Command, Values};
-use kafka_lab::event::EventKind;
-use kafka_lab::ids::Endpoint;
-use kafka_lab::timeline::Run;
-use kafka_lab::words;
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_sim::command::{Command, Values};
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::words;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use super::{Document, Problem, toml_text};

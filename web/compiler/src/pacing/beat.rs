@@ -3,13 +3,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use kafka_lab::event::{ConsumerEvent, Event, EventKind};
-use kafka_lab::frame::shows_groups;
-use kafka_lab::groups::GroupTurn;
-use kafka_lab::groups::member::MemberTurn;
-use kafka_lab::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick};
-use kafka_lab::timeline::{Run, Sides};
-use kafka_lab::world::Body;
+use kafka_lab_model::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
+use kafka_lab_sim::groups::GroupTurn;
+use kafka_lab_sim::groups::member::MemberTurn;
+use kafka_lab_sim::timeline::{Run, Sides};
+use kafka_lab_sim::world::Body;
+use kafka_lab_view::frame::shows_groups;
 
 /// How many events of a run have happened: 0 is before the first, the run's length is after the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

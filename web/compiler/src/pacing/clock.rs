@@ -7,8 +7,8 @@
 
 use std::sync::Arc;
 
-use kafka_lab::ids::{MessageId, Tick};
-use kafka_lab::timeline::Side;
+use kafka_lab_model::ids::{MessageId, Tick};
+use kafka_lab_sim::timeline::Side;
 
 use super::beat::{Beat, BeatKind, Moment};
 

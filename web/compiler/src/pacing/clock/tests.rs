@@ -1,6 +1,6 @@
 use super::*;
-use kafka_lab::ids::{BrokerId, Endpoint, MessageKind, ProducerIndex};
-use kafka_lab::timeline::Sides;
+use kafka_lab_model::ids::{BrokerId, Endpoint, MessageKind, ProducerIndex};
+use kafka_lab_sim::timeline::Sides;
 
 fn message(count: u32) -> MessageId {
     MessageId {

@@ -1,0 +1,43 @@
+//! Cargo compiles a crate again for each set of features, so the commands that share a build must resolve the same
+//! ones.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+/// Each crate that a build would compile, with its features.
+fn resolved(arguments: &str) -> BTreeSet<String> {
+    let output = Command::new(env!("CARGO"))
+        .args(["tree", "--locked", "--prefix=none", "--format={p} [{f}]"])
+        .args(arguments.split(' '))
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .output()
+        .expect("Cargo runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+}
+
+fn assert_reuses(build: &str, earlier: &str) {
+    let (build, earlier) = (resolved(build), resolved(earlier));
+    assert!(build.iter().any(|line| line.starts_with("kafka-lab-sim ")), "{build:?}");
+    let again: Vec<_> = build.difference(&earlier).collect();
+    assert!(again.is_empty(), "these would be compiled again, with other features: {again:#?}");
+}
+
+const TRUNK: &str = "--edges=no-dev --target=wasm32-unknown-unknown --features=kafka-lab-web/dev -p kafka-lab-web";
+
+#[test]
+fn the_program_and_the_page_renderer_reuse_the_tests_build() {
+    assert_reuses("--workspace --edges=no-dev", "--workspace");
+}
+
+#[test]
+fn trunk_reuses_the_development_build() {
+    assert_reuses(TRUNK, &format!("{TRUNK} -p kafka-lab-pack -p kafka-lab-worker"));
+}
+
+#[test]
+fn the_development_build_compiles_no_core_crate_natively() {
+    let native = resolved("--edges=no-dev -p kafka-lab-bindgen");
+    let ours: Vec<_> = native.iter().filter_map(|line| line.strip_prefix("kafka-lab")?.split(' ').next()).collect();
+    assert_eq!(ours, ["-bindgen"]);
+}

@@ -1,0 +1,101 @@
+//! The component: the picture with its buttons, a caption and a text description.
+
+use std::sync::Arc;
+
+use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
+use leptos::html::Div;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use web_platform::build::{IS_BROWSER, IS_PRERENDER};
+use web_sys::{HtmlElement, MouseEvent};
+
+use super::layout::rect;
+use super::surface::{Selection, Surface};
+use super::turns::{Turn, Turns};
+use web_platform::dom::observe_size;
+
+const WIDTH_PX_MIN: f64 = 300.0;
+/// How often the description changes during playback, in real time.
+const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
+
+/// Draws `frame` whenever it changes. It fills its parent, which must be a flex column with a definite height.
+#[component]
+pub fn ClusterView(
+    #[prop(into)] frame: Signal<Arc<ClusterFrame>>,
+    #[prop(optional, into)] selected: Signal<Option<Entity>>,
+    /// Without it, the picture has no buttons.
+    #[prop(optional, into)]
+    on_select: Option<Callback<Selection>>,
+    #[prop(into)] playing: Signal<bool>,
+    /// The run follows the wall clock, so all but the moving records may wait for their [`Turn`].
+    #[prop(optional)]
+    is_live: bool,
+    /// A prerendered page gets a still picture in each of these sizes, narrowest first.
+    #[prop(optional)]
+    still_sizes: Option<[(f64, f64); 3]>,
+) -> impl IntoView {
+    let stills = if IS_PRERENDER { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
+    let turns = if is_live { Turns::from_context() } else { Turns::default() };
+    let canvas: NodeRef<Div> = NodeRef::new();
+    let size = RwSignal::new(None::<(f64, f64)>);
+    let mounted = StoredValue::new_local(None::<Surface>);
+    Effect::new(move |_| {
+        let Some(canvas) = canvas.get() else { return };
+        mounted.set_value(Surface::new(&canvas, on_select.is_some()).ok());
+        observe_size(&canvas.clone(), Box::new(move || size.set(drawable_size(&canvas))));
+    });
+    Effect::new(move |_| {
+        let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
+        mounted.update_value(|mounted| {
+            let Some(surface) = mounted else { return };
+            if let Err(error) = surface.draw(&frame, size, turns).and_then(|()| surface.select(selected)) {
+                web_sys::console::error_1(&error);
+            }
+        });
+    });
+    let on_click = move |event: MouseEvent| {
+        let Some(on_select) = on_select else { return };
+        let Some(button) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
+        let at = button.get_bounding_client_rect();
+        let (anchor, px) = (rect(at.x(), at.y(), at.width(), at.height()), f64::from(event.client_x()) - at.x());
+        let Some(selection) = mounted.with_value(|it| it.as_ref()?.selection(&button, anchor, px)) else { return };
+        // Safari doesn't focus a button that is clicked.
+        _ = button.focus();
+        on_select.run(selection);
+    };
+    let caption = Memo::new(move |_| frame.get().caption.clone());
+    let described_at = StoredValue::new(0.0);
+    let description = Memo::new(move |last: Option<&String>| {
+        let (frame, playing) = (frame.get(), playing.get());
+        let now = if IS_BROWSER { js_sys::Date::now() } else { 0.0 };
+        let is_fresh = playing && (now - described_at.get_value()).abs() < DESCRIPTION_INTERVAL_MS;
+        last.filter(|_| is_fresh || !turns.is_due(Turn::BuildShapes)).cloned().unwrap_or_else(|| {
+            described_at.set_value(now);
+            frame.describe()
+        })
+    });
+    view! {
+        <figure class="cluster">
+            <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=canvas on:click=on_click
+                tabindex=on_select.is_none().then_some("0")>{stills}</div>
+            <div class="unseen cluster-description">{move || description.get()}</div>
+            <figcaption>
+                <p class="cluster-caption" aria-live="polite">{move || caption.get()}</p>
+                <p class="cluster-note">{REPLAY_NOTE}</p>
+            </figcaption>
+        </figure>
+    }
+}
+
+/// The style sheet shows the one that fits.
+fn stills(frame: &ClusterFrame, sizes: [(f64, f64); 3]) -> AnyView {
+    let pictures = ["phone", "middle", "wide"].into_iter().zip(sizes).map(|(name, (width, height))| {
+        view! { <div class=format!("first-picture {name}") inner_html=super::picture(frame, width, height)></div> }
+    });
+    pictures.collect_view().into_any()
+}
+
+fn drawable_size(canvas: &HtmlElement) -> Option<(f64, f64)> {
+    let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
+    (width > 0.0).then_some((width.max(WIDTH_PX_MIN), height))
+}

@@ -1,0 +1,81 @@
+//! The ruler: an axis of offsets for a layout's tapes, and a faint column line at each.
+
+use kafka_lab_model::ids::Offset;
+use kafka_lab_view::frame::Frame;
+
+use super::{n, tape_key};
+use crate::stage::layout::Layout;
+use crate::stage::shape::{Anchor, Line, Shape, TextStyle, point};
+use crate::stage::text;
+
+/// From the ruler's bottom up to the baseline of its numbers.
+const BASELINE_UP: f64 = 3.0;
+
+pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    if frame.tapes.is_empty() {
+        return Vec::new();
+    }
+    let mut shapes = vec![columns(frame, layout)];
+    shapes.extend(numbers(frame, layout));
+    shapes
+}
+
+/// Keeps the shapes of several rulers apart.
+fn key(frame: &Frame, layout: &Layout, name: &str) -> String {
+    match &layout.tapes[..] {
+        [row] if frame.tapes.len() > 1 => format!("{name}/{}", tape_key(&row.id)),
+        _ => name.to_owned(),
+    }
+}
+
+fn drawn_offsets(layout: &Layout) -> impl Iterator<Item = Offset> {
+    let right = layout.content_width_px - if layout.bodies.is_empty() { 0.0 } else { layout.metrics.lane };
+    let last_column = layout.offset_from_x(right).0;
+    (layout.visible.start..layout.visible.end.min(last_column)).map(Offset)
+}
+
+fn columns(frame: &Frame, layout: &Layout) -> Shape {
+    let mut d = String::new();
+    for (_, row) in layout.rows(frame) {
+        let line = format!("{}V{}", n(row.cell_top), n(row.cell_bottom));
+        d.extend(drawn_offsets(layout).map(|offset| format!("M{} {line}", n(layout.border_x(offset)))));
+    }
+    Shape::new(key(frame, layout, "columns"), point(0.0, 0.0), "ruler").path(d, "column-line")
+}
+
+/// Every offset has its number, or every second, fifth, tenth when they are too long for a column.
+fn numbers(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let every = label_step(layout);
+    let baseline = layout.tapes.first().map_or(0.0, |row| row.flag_top) - BASELINE_UP;
+    drawn_offsets(layout)
+        .filter(|offset| offset.0.rem_euclid(every) == 0)
+        .map(|offset| {
+            let at = point(layout.x_from_offset(offset) + layout.metrics.cell_width / 2.0, baseline);
+            Shape::new(key(frame, layout, &format!("offset/{offset}")), at, "ruler").text(Line {
+                at: point(0.0, 0.0),
+                anchor: Anchor::Middle,
+                style: TextStyle::Small,
+                class: "ruler-number",
+                text: offset.to_string(),
+            })
+        })
+        .collect()
+}
+
+fn label_step(layout: &Layout) -> i64 {
+    let widest = text::width_px(&layout.visible.end.to_string(), TextStyle::Small) + 6.0;
+    [1_u8, 2, 5, 10, 20, 50]
+        .into_iter()
+        .find(|step| f64::from(*step) * layout.metrics.pitch >= widest)
+        .map_or(100, i64::from)
+}
+
+/// An arrow beside each log that continues to the left.
+pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let hides_start =
+        layout.x_from_offset(Offset(layout.visible.start)) - layout.metrics.tape_x + 0.01 < layout.scroll_px;
+    let rows = layout.rows(frame).filter(|(tape, _)| hides_start && !tape.cells.is_empty());
+    let d: String =
+        rows.map(|(_, row)| format!("M{} {}l5 -5v10z", n(layout.metrics.tape_x - 8.5), n(row.middle()))).collect();
+    vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(d, "ruler-number")]
+}

@@ -1,0 +1,79 @@
+//! A popover that explains whatever was clicked in the picture.
+
+use kafka_lab_view::words::sentence_case;
+use leptos::prelude::*;
+use web_sys::Element;
+
+use web_drawing::sentence::{seconds, sentence};
+use web_drawing::stage::Subject;
+use web_platform::dom::{find, find_all};
+use web_platform::late::{Late, chunk};
+use web_platform::signals::on_change;
+use web_playback::player::words::explanation as words;
+use web_playback::run::lab::Lab;
+use web_widgets::acting::has_menu;
+use web_widgets::drawer::{first_reason, touched};
+use web_widgets::inside::Inside;
+use web_widgets::popover::{Anchor, Kind, close, popover};
+
+/// `inside` is given where there is a drawer to lead on to.
+#[component]
+pub(crate) fn Explanation(lab: Lab, inside: Option<Inside>) -> impl IntoView {
+    let anchor: Anchor = RwSignal::new_local(None);
+    Effect::new(move |_| {
+        // Controls elsewhere can select things too. Zones and groups have a button but no subject.
+        let selector = match lab.playback.selected.get() {
+            // These open their own popovers.
+            Some(Subject::Knob(_)) if find(".knobs-late").is_some() => return anchor.set(None),
+            Some(subject) if has_menu(lab, &subject) => return anchor.set(None),
+            Some(_) => ".stage g[role=button]:focus, .cluster-button:focus",
+            None => ".cluster-button:focus",
+        };
+        anchor.set(find(selector));
+    });
+    let shown = move || {
+        anchor.get().map(|_| view! { <Late class="explanation-late" part=move || explained(lab, inside, anchor)/> })
+    };
+    view! { {move || shown()} }
+}
+
+chunk! { panels:
+fn explained(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> AnyView {
+    view! { <Popover lab inside anchor/> }.into_any()
+}
+}
+
+#[component]
+fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
+    // While a click also chooses what the tools act on, the popover must not take the focus or catch clicks.
+    let is_dialog = untrack(|| inside.is_none_or(|inside| !inside.is_open()) && !lab.has_acts_at_hand.get());
+    if is_dialog && inside.is_some() {
+        lab.playback.pause();
+    }
+    on_change(move || lab.playback.moment.get(), move |_| close(anchor));
+
+    let label = anchor.get_untracked().and_then(|anchor| title_of(&anchor)).unwrap_or_default();
+    let subject = lab.playback.selected.get_untracked();
+    let event = untrack(|| touched(lab, subject.as_ref()?).filter(|event| lab.can_tell(event)));
+    // A reason could give away the answer to an open question.
+    let reason = untrack(|| first_reason(lab, subject.as_ref().filter(|_| lab.playback.question().get().is_none())?));
+    let why = event.as_ref().map(|event| event.id).filter(|_| is_dialog && inside.is_some()).map(|event| {
+        let ask = move |_| {
+            close(anchor);
+            lab.ask_why(event);
+        };
+        view! { <button class="button" type="button" on:click=ask>{words::WHY}</button> }.into_any()
+    });
+    let last_change = event.map(|event| {
+        view! { <p>{sentence(untrack(|| lab.story(&event)))} {format!(" ({})", seconds(event.tick))}</p> }
+    });
+    let kind = if is_dialog { Kind::Dialog } else { Kind::Tooltip };
+    popover(anchor, kind, sentence_case(label), view! { {last_change} {reason} }.into_any(), why)
+}
+
+/// A shape's accessible name starts with the text that is drawn on it, which the title needn't repeat.
+fn title_of(anchor: &Element) -> Option<String> {
+    let name = anchor.get_attribute("aria-label")?;
+    let drawn: Vec<String> = find_all(anchor, "text").iter().filter_map(|text| text.text_content()).collect();
+    Some(name.strip_prefix(&format!("{}: ", drawn.join(" "))).unwrap_or(&name).to_owned())
+}

@@ -1,0 +1,14 @@
+//! What a scene teaches: its opener, steps, prose, questions and practice.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
+
+mod explanation;
+pub mod hook;
+pub mod loading;
+pub(crate) mod open_batch;
+pub mod picture_column;
+pub(crate) mod practice;
+pub(crate) mod prose;
+pub mod question;
+pub mod steps;
+mod wires;

@@ -1,0 +1,47 @@
+//! The picture's side of a lesson: the picture and its simple controls, with the tools behind "Look inside".
+
+use leptos::context::Provider;
+use leptos::prelude::*;
+
+use super::explanation::Explanation;
+use super::steps::{Step, Steps};
+use web_platform::route::Route;
+use web_platform::signals::on_change;
+use web_platform::words::scene as words;
+use web_playback::run::lab::Lab;
+use web_widgets::compare::Picture;
+use web_widgets::inside::Inside;
+use web_widgets::scroll::{look_at, look_at_acts};
+use web_widgets::stage_column::{Panels, forking};
+use web_widgets::transport::Forking;
+
+/// In a scene's context. A step sets it to show something else in place of the picture's column.
+#[derive(Clone, Copy, Default)]
+pub struct StageOverride(pub RwSignal<Option<ViewFn>>);
+
+#[component]
+pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route: Signal<Route>) -> impl IntoView {
+    let forking = forking(lab, false);
+    let fork = Callback::new(move |()| {
+        inside.set_open(true);
+        forking.fork.run(());
+    });
+    on_change(move || lab.wanted.get(), move |_| inside.set_open(true));
+    // On a narrow screen the tools are above the prose, so the page scrolls there and back.
+    let scroll = |is_open| match is_open {
+        true => request_animation_frame(look_at_acts),
+        false => look_at(".beat.open h2", ".beat.open"),
+    };
+    on_change(move || inside.is_open(), scroll);
+    let program = steps.program_beside_picture();
+    view! {
+        <section class="stage-column lesson-column" class:is-simple=move || !inside.is_open()
+            class:is-practice=move || matches!(steps.current.get(), Step::Part(_)) aria-label=words::STAGE>
+            <Provider value=inside>
+                <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program/>
+                <Explanation lab inside=Some(inside)/>
+                <Panels lab base route/>
+            </Provider>
+        </section>
+    }
+}

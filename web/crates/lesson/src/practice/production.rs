@@ -1,0 +1,47 @@
+//! A scene's advice for production. Running one of its commands puts a cluster and a terminal on the stage.
+
+use kafka_lab_view::goal::Sight;
+use leptos::prelude::*;
+
+use crate::picture_column::StageOverride;
+use crate::prose::{inlines, laid_out};
+use web_platform::content::{Block, Inline};
+use web_platform::course::SceneId;
+use web_platform::late::Late;
+use web_sandbox::practice_cluster;
+use web_widgets::command::{command, words};
+
+pub(super) fn production(scene: SceneId, blocks: &[Block], sight: &Sight) -> AnyView {
+    let (stage, queue) = (use_context::<StageOverride>(), RwSignal::new(Vec::new()));
+    on_cleanup(move || _ = stage.map(|stage| stage.0.try_maybe_update(|view| (view.take().is_some(), ()))));
+    let run_button = move |StageOverride(stage), text: String| {
+        let run = move |_| {
+            queue.write().push(text.clone());
+            if stage.read().is_none() {
+                stage.set(Some(ViewFn::from(move || command_stage(scene, queue))));
+            }
+        };
+        view! { <button class="button" type="button" on:click=run>{words::RUN}</button> }.into_any()
+    };
+    let prose = laid_out(blocks, &|spans| {
+        let views = spans.iter().enumerate().map(|(index, span)| match (span.command(), span) {
+            (Some(text), _) => command(text, stage.map(|stage| run_button(stage, text.to_owned()))),
+            // A full stop after a command would start the next line.
+            (_, Inline::Text(text)) if spans[..index].last().and_then(Inline::command).is_some() => {
+                inlines(&[Inline::Text(text.trim_start_matches('.').to_owned())], sight)
+            }
+            _ => inlines(std::slice::from_ref(span), sight),
+        });
+        views.collect_view().into_any()
+    });
+    view! { <div class="production">{prose}</div> }.into_any()
+}
+
+fn command_stage(scene: SceneId, queue: RwSignal<Vec<String>>) -> impl IntoView {
+    view! {
+        <section class="stage-column" aria-label=words::STAGE>
+            <Late class="stage-top command-stage"
+                part=move || practice_cluster(words::cluster(scene.entry().slug), queue)/>
+        </section>
+    }
+}

@@ -1,0 +1,342 @@
+//! The steps of a scene: what opens it, its beats, what there is to do after them. Each beat is a part of the scene's
+//! run, played in pieces that belong to its sentences.
+
+mod along;
+mod asking;
+mod column;
+mod knobs;
+mod missing;
+mod picture;
+mod program;
+mod reading;
+mod standing;
+mod tools;
+
+use std::sync::Arc;
+
+use kafka_lab_content::picture::Pacing;
+use kafka_lab_sim::timeline::BranchId;
+use kafka_lab_view::frame::Terms;
+use kafka_lab_view::link::Place;
+use leptos::prelude::*;
+
+pub use self::column::StepList;
+use self::reading::Stretch;
+pub use self::tools::LessonTools;
+use web_platform::content::{BeatText, PartHead, SceneText};
+use web_platform::course::SceneId;
+use web_platform::links::{Frame, href, is_reachable};
+use web_platform::progress::{Answer, Attempt, Progress};
+use web_platform::route::Route;
+use web_platform::signals::set_if_changed;
+use web_playback::player::Moment;
+use web_playback::run::lab::Lab;
+use web_widgets::scroll::focus_beat;
+
+/// A place in the column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// The hook, before the first beat.
+    Hook,
+    Beat(usize),
+    /// A part of the practice.
+    Part(usize),
+}
+
+/// The steps of a scene, and which of them is open.
+#[derive(Clone, Copy, Debug)]
+pub struct Steps {
+    lab: Lab,
+    scene: SceneId,
+    text: StoredValue<Arc<SceneText>>,
+    route: Signal<Route>,
+    /// Of each beat, in order.
+    stretches: StoredValue<Vec<Stretch>>,
+    pub current: Memo<Step>,
+    /// The step that the stage has been made ready for. What is shown of a step follows this.
+    opened: RwSignal<Step>,
+    progress: Progress,
+    attempt: Memo<Attempt>,
+    /// The open step's answer was given just now, not on an earlier visit.
+    is_answer_new: StoredValue<bool>,
+    /// Whether playing stops where a piece ends.
+    reads_along: StoredValue<bool>,
+    /// The run of a summary that has its own script.
+    summary_branch: RwSignal<Option<BranchId>>,
+    /// The latest run of a step with other settings.
+    rerun_branch: RwSignal<Option<BranchId>>,
+    /// The client code is shown beside the picture instead of in the prose.
+    is_program_beside: RwSignal<bool>,
+}
+
+impl Steps {
+    pub fn new(lab: Lab, scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> Self {
+        lab.set_pacing(Pacing::of(&text.beats));
+        let stretches = Stretch::all(&text, &lab.lesson());
+        let begins: Vec<Moment> = stretches.iter().map(|stretch| stretch.begins).collect();
+        let read = Arc::clone(&text);
+        let current = Memo::new(move |_| route.with(|route| step_of(&read, &begins, lab, route)));
+        let progress = Progress::use_context();
+        let steps = Steps {
+            lab,
+            scene,
+            text: StoredValue::new(text),
+            route,
+            stretches: StoredValue::new(stretches),
+            current,
+            opened: RwSignal::new(current.get_untracked()),
+            progress,
+            attempt: Memo::new(move |_| progress.attempt(scene)),
+            is_answer_new: StoredValue::new(false),
+            reads_along: StoredValue::new(false),
+            summary_branch: RwSignal::new(None),
+            rerun_branch: RwSignal::new(None),
+            is_program_beside: RwSignal::new(false),
+        };
+        Effect::new(move |_| steps.update_picture());
+        steps
+    }
+
+    /// The open beat, or the one that the lesson's run is in if it has left that.
+    fn beat_on_stage(self) -> usize {
+        let moment = self.lab.lesson_moment();
+        match self.current.get() {
+            Step::Beat(beat) if self.border(beat) <= moment && moment <= self.border(beat + 1) => beat,
+            _ => (0..self.count()).rfind(|beat| self.border(*beat) < moment).unwrap_or(0),
+        }
+    }
+
+    /// The terms that have been explained by then.
+    fn terms(self) -> Terms {
+        let beat = match self.current.get() {
+            Step::Beat(_) | Step::Hook => self.beat_on_stage(),
+            Step::Part(_) => self.main_count().saturating_sub(1),
+        };
+        self.beat(beat, |beat| beat.terms).unwrap_or_default()
+    }
+
+    /// All steps in their order, without what goes deeper.
+    fn all(self) -> Vec<Step> {
+        let beats = (0..self.main_count()).map(Step::Beat);
+        self.text.with_value(|text| {
+            let hook = text.hook.iter().map(|_| Step::Hook);
+            hook.chain(beats).chain((0..text.parts.len()).map(Step::Part)).collect()
+        })
+    }
+
+    /// The step before and the step after.
+    fn beside(self, step: Step) -> (Option<Step>, Option<Step>) {
+        if let Step::Beat(beat) = step
+            && self.is_deeper(beat)
+        {
+            let next = (beat + 1 < self.count()).then_some(Step::Beat(beat + 1));
+            let practice = self.text.with_value(|text| (!text.parts.is_empty()).then_some(Step::Part(0)));
+            return (beat.checked_sub(1).map(Step::Beat), next.or(practice));
+        }
+        let all = self.all();
+        let at = all.iter().position(|other| *other == step).unwrap_or(0);
+        (at.checked_sub(1).and_then(|before| all.get(before).copied()), all.get(at + 1).copied())
+    }
+
+    /// Where the beat begins; past the last one, the run's end.
+    pub fn border(self, beat: usize) -> Moment {
+        self.stretch(beat, |stretch| stretch.begins).unwrap_or_else(|| Moment(self.lab.lesson().len()))
+    }
+
+    fn stretch<T>(self, beat: usize, read: impl FnOnce(&Stretch) -> T) -> Option<T> {
+        self.stretches.with_value(|stretches| stretches.get(beat).map(read))
+    }
+
+    fn beat<T>(self, index: usize, read: impl FnOnce(&BeatText) -> T) -> Option<T> {
+        self.text.with_value(|text| text.beats.get(index).map(read))
+    }
+
+    fn part<T>(self, index: usize, read: impl FnOnce(&PartHead) -> T) -> Option<T> {
+        self.text.with_value(|text| text.parts.get(index).map(read))
+    }
+
+    fn count(self) -> usize {
+        self.text.with_value(|text| text.beats.len())
+    }
+
+    /// How many beats everybody reads: the first ones.
+    pub fn main_count(self) -> usize {
+        self.text.with_value(|text| text.beats.iter().filter(|beat| !beat.is_deeper).count())
+    }
+
+    fn is_deeper(self, beat: usize) -> bool {
+        beat >= self.main_count()
+    }
+
+    fn asks(self, beat: usize) -> bool {
+        self.beat(beat, |beat| beat.ask.is_some()).unwrap_or_default()
+    }
+
+    fn is_asking(self, beat: usize) -> bool {
+        self.asks(beat) && self.answer(beat).is_none()
+    }
+
+    fn answer(self, beat: usize) -> Option<Answer> {
+        let answer = self.beat(beat, |beat| self.attempt.with(|attempt| attempt.answers.get(&beat.id).copied()))?;
+        answer.filter(|answer| self.asks(beat) && *answer != Answer::Retry)
+    }
+
+    /// Puts the stage where the step begins. The first piece of a beat is played if `plays`.
+    pub fn open(self, step: Step, plays: bool) {
+        self.lab.playback.withdraw_question();
+        self.lab.back_to_lesson();
+        self.lab.outcome.set(None);
+        self.lab.playback.selected.set(None);
+        self.lab.playback.set_picture(None);
+        self.lab.playback.unfolded.set(None);
+        self.stop_for(step);
+        match step {
+            Step::Beat(beat) => self.open_beat(beat, plays),
+            // The hook has a stage of its own.
+            Step::Hook => self.lab.playback.seek(self.border(0)),
+            Step::Part(_) => self.show_summary(),
+        }
+        untrack(|| self.update_picture());
+        set_if_changed(self.opened, step);
+    }
+
+    /// A link opens the beat at its question, or else on the picture that its first paragraph describes. An answered
+    /// beat opens at its end, because its text describes the answer.
+    fn open_beat(self, beat: usize, plays: bool) {
+        let asking = untrack(move || self.is_asking(beat));
+        if self.asks(beat) && !asking {
+            self.is_answer_new.set_value(false);
+            let end = self.stretch(beat, |stretch| stretch.stop(stretch.len()));
+            return self.lab.playback.seek(end.unwrap_or_else(|| self.border(beat)));
+        }
+        let asks_at = self.stretch(beat, Stretch::asks_at).filter(|_| asking);
+        let first = self.beat(beat, |beat| beat.pictures.first().cloned()).flatten();
+        // Lessons outside the course, and an embed's later steps, wait at their start to be played.
+        let shows_result = self.scene.has_opener() && (beat == 0 || use_context::<Frame>().is_none());
+        let first_stop =
+            first.filter(|first| shows_result || first.button.is_some()).map(|first| Moment(first.moments.end));
+        self.lab.playback.seek(asks_at.or(first_stop).filter(|_| !plays).unwrap_or_else(|| self.border(beat)));
+        // The question itself comes with the answer's controls.
+        self.lab.playback.hold_at(asks_at);
+        if plays {
+            self.read(beat, 0);
+        }
+    }
+
+    /// Which piece of the beat is played or read.
+    fn reading(self, beat: usize) -> usize {
+        let moment = self.lab.lesson_moment();
+        self.stretch(beat, |stretch| stretch.piece_at(moment)).unwrap_or_default()
+    }
+
+    /// Whether anything of the beat is still to be read.
+    fn is_to_come(self, beat: usize) -> bool {
+        let all = self.stretch(beat, Stretch::len).unwrap_or_default();
+        self.is_asking(beat) || self.next_piece(beat) < all
+    }
+
+    /// A teacher's lesson has no opener to start its first step, so that step is played before it is left.
+    fn next_piece(self, beat: usize) -> usize {
+        let is_at_start =
+            || self.stretch(0, |first| self.lab.lesson_moment() <= first.begins && first.begins < first.stop(0));
+        let is_unplayed = self.scene.is_authored() && beat == 0 && is_at_start() == Some(true);
+        if is_unplayed && !self.lab.playback.playing.get() { 0 } else { self.reading(beat) + 1 }
+    }
+
+    /// Plays a piece of the beat, and stands at its end.
+    fn read(self, beat: usize, piece: usize) {
+        let Some((from, to)) = self.stretch(beat, |stretch| stretch.piece(piece)) else { return };
+        self.lab.back_to_lesson();
+        self.lab.playback.seek(from);
+        self.lab.playback.play_until(to);
+    }
+
+    /// Plays the next piece of the beat; false if there is none, or a question stands before it.
+    fn read_on(self, beat: usize) -> bool {
+        let (next, asking) = untrack(move || (self.next_piece(beat), self.is_asking(beat)));
+        let readable = self.stretch(beat, |stretch| if asking { stretch.before } else { stretch.len() });
+        let is_there = readable.is_some_and(|readable| next < readable);
+        if is_there {
+            self.read(beat, next);
+            // A stage that is out of view doesn't play, and the text must not wait for it.
+            if !self.lab.playback.in_sight.get_untracked() {
+                self.stretch(beat, |stretch| self.lab.playback.seek(stretch.stop(next)));
+            }
+        }
+        is_there || asking && self.go_to_question(beat)
+    }
+
+    /// Whether the stage has come to where the beat asks.
+    fn is_at_question(self, beat: usize) -> bool {
+        self.stretch(beat, Stretch::asks_at).is_some_and(|asks_at| self.lab.lesson_moment() >= asks_at)
+    }
+
+    /// Shows what the beat asks about at once; false if the stage stands there already.
+    fn go_to_question(self, beat: usize) -> bool {
+        let asks_at = self.stretch(beat, Stretch::asks_at).filter(|_| !untrack(|| self.is_at_question(beat)));
+        if let Some(asks_at) = asks_at {
+            self.lab.back_to_lesson();
+            self.lab.playback.seek(asks_at);
+        }
+        asks_at.is_some()
+    }
+
+    /// Leads to the question's controls; false if nothing is asked. To go on, one answers it or asks to be shown.
+    fn point_to_question(self, beat: usize) -> bool {
+        let asking = untrack(move || self.is_asking(beat));
+        if asking {
+            if untrack(|| self.shows_rerun()) {
+                self.lab.back_to_lesson();
+            }
+            self.lab.playback.point_to_question();
+        }
+        asking
+    }
+
+    fn ask_again(self, beat: usize) {
+        self.beat(beat, |beat| self.progress.reopen(self.scene, &beat.id));
+        self.open(Step::Beat(beat), false);
+        request_animation_frame(focus_beat);
+    }
+
+    fn route_of(self, step: Step) -> Option<Route> {
+        match step {
+            Step::Hook => Some(Route::scene(self.scene)),
+            Step::Beat(beat) => self.beat(beat, |text| Route::beat(self.scene, &text.id)),
+            Step::Part(part) => self.part(part, |part| Route::beat(self.scene, &part.id)),
+        }
+        .filter(is_reachable)
+    }
+
+    fn link(self, step: Option<Step>, class: &'static str, label: &'static str) -> Option<AnyView> {
+        let route = self.route_of(step?)?;
+        Some(view! { <a class=class href=href(&route)>{label}</a> }.into_any())
+    }
+}
+
+/// The step that a route names; without a name the first, or the beat of the moment that is named. `begins`: where each
+/// beat does.
+fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step {
+    let Route::Scene { beat, query, .. } = route else { return Step::Beat(0) };
+    if let Some(wanted) = beat {
+        let beat = text.beats.iter().position(|beat| beat.id == *wanted).map(Step::Beat);
+        let part = || text.parts.iter().position(|part| part.id == *wanted).map(Step::Part);
+        return beat.or_else(part).unwrap_or(Step::Beat(0));
+    }
+    match linked_place(route) {
+        Some(place) => {
+            let moment = Moment(place.moment(&lab.lesson()));
+            Step::Beat(begins.partition_point(|begins| *begins <= moment).saturating_sub(1))
+        }
+        None if text.hook.is_some() && query.get("run").is_none() => Step::Hook,
+        None => Step::Beat(0),
+    }
+}
+
+/// The place that a link names: `#/tracer/pull?at=12.3400.2`.
+fn linked_place(route: &Route) -> Option<Place> {
+    match route {
+        Route::Scene { query, .. } => query.get("at")?.parse().ok(),
+        _ => None,
+    }
+}

@@ -1,0 +1,64 @@
+//! The question of a beat: asked on the stage, judged by the run. Its code comes with the answer's controls.
+
+use kafka_lab_view::goal::{Measure, Sight};
+use leptos::prelude::*;
+
+use super::{Step, Steps, Stretch};
+use crate::question::{Verdict, stage_question};
+use web_drawing::stage::{Place, Question};
+use web_platform::progress::Answer;
+use web_playback::player::Moment;
+use web_widgets::scroll::{look_at, make_room};
+
+impl Steps {
+    /// Asks on the stage what the beat asks; says how. Nothing if the reader has gone on.
+    pub(super) fn ask(self, beat: usize) -> Option<Question> {
+        let at = self.stretch(beat, Stretch::asks_at).filter(|_| self.opened.get_untracked() == Step::Beat(beat))?;
+        let question = stage_question(&self.quantity(beat)?, &self.sight(at));
+        let question = question.unwrap_or(Question { place: Place::Count, start: 0 });
+        let judge = Callback::new(move |answer| self.judge(beat, Some(answer)));
+        self.lab.playback.ask(question.clone(), at, judge);
+        make_room();
+        Some(question)
+    }
+
+    /// The answer is what the run comes to in the first piece after the question.
+    fn verdict(self, beat: usize, answer: Option<i64>) -> Option<Verdict> {
+        let moments = self.stretch(beat, |stretch| [stretch.asks_at(), stretch.stop(stretch.before)])?;
+        let [asked, answered] = moments.map(|moment| self.sight(moment));
+        let ask = self.beat(beat, |beat| beat.ask.clone())??;
+        Verdict::of(&self.lab.lesson(), &ask, &self.quantity(beat)?, &asked, &answered, answer)
+    }
+
+    /// Explains the saved answer.
+    pub(super) fn saved_verdict(self, beat: usize) -> Option<Verdict> {
+        let mut verdict = untrack(|| self.verdict(beat, self.answer(beat)?.value()))?;
+        verdict.is_new = self.is_answer_new.get_value();
+        Some(verdict)
+    }
+
+    /// Saves the answer, and plays what decides it. `None` stands for "Show me".
+    pub(super) fn judge(self, beat: usize, answer: Option<i64>) {
+        let Some(piece) = self.stretch(beat, |stretch| stretch.before) else { return };
+        let saved = match answer {
+            Some(value) if self.verdict(beat, answer).is_some_and(|verdict| verdict.is_right()) => Answer::Right(value),
+            Some(value) => Answer::Wrong(value),
+            None => Answer::Shown,
+        };
+        self.beat(beat, |beat| self.progress.set_answer(self.scene, beat.id.clone(), saved));
+        self.is_answer_new.set_value(true);
+        self.lab.playback.withdraw_question();
+        self.read(beat, piece);
+        // What is said to the answer, and the way on.
+        look_at(".ask", ".beat.open");
+    }
+
+    fn quantity(self, beat: usize) -> Option<Measure> {
+        self.beat(beat, |beat| beat.ask.as_ref().and_then(|ask| Measure::parse(&ask.subject))).flatten()
+    }
+
+    /// A moment of the lesson's run, to be read from.
+    fn sight(self, moment: Moment) -> Sight {
+        Sight::new(&self.lab.lesson(), moment.0)
+    }
+}

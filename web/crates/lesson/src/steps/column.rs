@@ -1,0 +1,318 @@
+//! The column of steps: the current one is open, the others are their headings.
+
+use std::cmp::Ordering;
+use std::ops::Range;
+
+use leptos::ev::MouseEvent;
+use leptos::prelude::*;
+
+use super::knobs::knobs;
+use super::program::Program;
+use super::{Step, Steps};
+use crate::open_batch::open_batch;
+use crate::practice::practice;
+use crate::prose::{spans, still};
+use crate::question::{AnswerControls, VerdictView};
+use web_platform::focus::focus_soon;
+use web_platform::late::{Late, chunk, prerendered};
+use web_platform::links::{Frame, href};
+use web_platform::signals::on_change;
+use web_platform::words::scene as words;
+use web_widgets::contents::next_button;
+use web_widgets::scroll::{look_at, look_at_stage};
+use web_widgets::shortcut::Shortcuts;
+
+/// The steps as lists: the beats, then what there is to do.
+#[component]
+pub fn StepList(steps: Steps) -> impl IntoView {
+    let (count, parts) = (steps.count(), steps.text.with_value(|text| text.parts.len()));
+    let beats = (0..steps.main_count()).map(|index| beat_item(steps, index));
+    let deeper = (steps.main_count() < count).then(|| {
+        let items = (steps.main_count()..count).map(|index| beat_item(steps, index));
+        view! {
+            <p class="practice-heading">{words::DEEPER}</p>
+            <ol class="beats deeper" aria-label=words::DEEPER>{items.collect_view()}</ol>
+        }
+    });
+    let practice = (parts > 0).then(|| {
+        let items = (0..parts).map(|index| part_item(steps, index));
+        view! {
+            <p class="practice-heading">{words::PRACTICE}</p>
+            <ol class="beats" aria-label=words::PRACTICE>{items.collect_view()}</ol>
+        }
+    });
+    view! {
+        <HookControls steps/>
+        <div>
+            <ol class="beats" aria-label=words::BEATS>{beats.collect_view()}</ol>
+            {deeper}
+            {practice}
+        </div>
+    }
+}
+
+/// While the hook is on the stage: the way into the first beat.
+#[component]
+fn HookControls(steps: Steps) -> impl IntoView {
+    let shown = move || {
+        let begin = || steps.link(steps.beside(Step::Hook).1, "button primary continue", words::BEGIN);
+        (steps.opened.get() == Step::Hook).then(|| view! { <p class="beat-controls">{begin()}</p> }.into_any())
+    };
+    view! { {move || shown()} }
+}
+
+/// A step in its list: its heading is the way to it.
+#[component]
+fn StepItem(
+    steps: Steps,
+    step: Step,
+    id: Option<String>,
+    title: Option<AnyView>,
+    #[prop(into)] body: Callback<(), AnyView>,
+) -> impl IntoView {
+    let open = Memo::new(move |_| steps.opened.get() == step);
+    let is_done = move || match (step, steps.opened.get()) {
+        (Step::Beat(index), Step::Beat(current)) => index < current,
+        (Step::Beat(_), Step::Part(_)) => true,
+        _ => false,
+    };
+    view! {
+        <li class="beat" class:open=move || open.get() class:done=move || is_done()>
+            {move || steps.mark(step).filter(|_| !open.get())}
+            <h2 id=id.map(|id| format!("beat-{id}")) tabindex="-1">
+                <a href=steps.route_of(step).map(|route| href(&route))
+                    aria-current=move || open.get().then_some("step")>{title}</a>
+            </h2>
+            {move || open.get().then(|| untrack(|| body.run(())))}
+        </li>
+    }
+}
+
+fn beat_item(steps: Steps, index: usize) -> AnyView {
+    let title = steps.beat(index, |beat| spans(&beat.title));
+    let id = steps.beat(index, |beat| beat.id.clone());
+    let body = move |()| prerendered(move || beat_body(steps, index));
+    view! { <StepItem steps step=Step::Beat(index) id title body/> }.into_any()
+}
+
+fn part_item(steps: Steps, index: usize) -> AnyView {
+    let title = steps.part(index, |part| spans(&part.title));
+    let id = steps.part(index, |part| part.id.clone());
+    let body = move |()| prerendered(move || part_body(steps, index));
+    view! { <StepItem steps step=Step::Part(index) id title body/> }.into_any()
+}
+
+chunk! { steps:
+fn beat_body(steps: Steps, index: usize) -> AnyView {
+    view! { <BeatBody steps index/> }.into_any()
+}
+}
+
+chunk! { steps:
+fn part_body(steps: Steps, index: usize) -> AnyView {
+    view! { <PartBody steps index/> }.into_any()
+}
+}
+
+#[component]
+fn PartBody(steps: Steps, index: usize) -> impl IntoView {
+    let (before, after) = steps.beside(Step::Part(index));
+    let part = steps.part(index, Clone::clone).map(|head| {
+        let practice = move || practice(steps.lab, steps.scene, steps.route, head.clone());
+        view! { <Late class="practice" part=practice/> }
+    });
+    view! {
+        <div class="beat-body">
+            {part}
+            <div class="beat-controls">
+                {steps.link(after, "button continue", words::CONTINUE)}
+                {after.is_none().then(|| next_scene(steps))}
+                {steps.link(before, "button-plain", words::BACK)}
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
+    let asking = Memo::new(move |_| steps.is_asking(index));
+    let (before, all) = steps.stretch(index, |stretch| (stretch.before, stretch.len())).unwrap_or_default();
+    let pieces = move |range: Range<usize>| range.map(|piece| view! { <Piece steps beat=index piece/> }).collect_view();
+    let after = move || (!asking.get()).then(|| pieces(before..all));
+    let opens_batch = steps.beat(index, |beat| beat.opens_batch).unwrap_or_default();
+    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
+    let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
+    view! {
+        <div class="beat-body">
+            {move || program.get().map(|program| view! { <Program steps program/> })}
+            {batch}
+            {pieces(0..before)}
+            {asked(steps, index, asking)}
+            {move || after()}
+            <BeatControls steps index asking/>
+            {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
+            {(index == 0).then(|| {
+                let is_read = move || steps.reading(index) + 1 >= before || steps.is_behind_button(index, before);
+                view! { <p class="note" hidden=is_read>{words::BY_PARAGRAPH}</p> }
+            })}
+            {(index + 1 == steps.main_count()).then(|| {
+                let is_to_come = move || asking.get() || steps.is_to_come(index);
+                let next = (index + 1 < steps.count()).then_some(Step::Beat(index + 1));
+                let deeper = steps.link(next, "", words::DEEPER_FIRST);
+                let is_end = steps.scene.is_authored() && steps.beside(Step::Beat(index)).1.is_none();
+                let done = if is_end { words::LESSON_ENDS } else { words::DONE };
+                view! { <p class="note" hidden=is_to_come>{done} {deeper}</p> }
+            })}
+        </div>
+    }
+}
+
+/// Sentences of a beat. Those that are still to come are gone on to by a click.
+#[component]
+fn Piece(steps: Steps, beat: usize, piece: usize) -> impl IntoView {
+    let text = steps.beat(beat, |text| text.text.iter().chain(&text.after).nth(piece).map(|text| still(&text.blocks)));
+    let go = move |_| {
+        if untrack(move || steps.reading(beat)) < piece {
+            steps.read(beat, piece);
+        }
+    };
+    let class = move || match steps.reading(beat).cmp(&piece) {
+        Ordering::Less => "piece to-come",
+        Ordering::Equal => "piece being-read",
+        Ordering::Greater => "piece",
+    };
+    view! { <div class=class hidden=move || steps.is_behind_button(beat, piece) on:click=go>{text}</div> }
+}
+
+/// The question, and under it the answer's controls or what came of the answer; nothing if the beat asks nothing.
+fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
+    let question = steps.beat(index, |beat| beat.ask.as_ref().map(|ask| spans(&ask.question)))??;
+    // It comes when the stage stands where it is asked, and stays.
+    let is_there = Memo::new(move |was: Option<&bool>| {
+        was.copied().unwrap_or_default() || !asking.get() || steps.is_at_question(index)
+    });
+    let is_to_come = move || !is_there.get();
+    // Who pressed "Continue" is led back to it.
+    let is_led = || document().active_element().is_some_and(|element| element.matches(".beat-controls *") == Ok(true));
+    on_change(move || is_there.get(), move |_| _ = is_led().then(|| focus_soon("#ask-text")));
+    // One answer replaces another when a presentation ends.
+    let saved = Memo::new(move |_| steps.answer(index));
+    // The question is about the lesson's run, so it can't be answered on a rerun.
+    let has_controls = Memo::new(move |_| is_there.get() && !(asking.get() && steps.shows_rerun()));
+    let answer = move || match saved.get().is_none() {
+        true => view! { <Late class="answer-place" part=move || answer_to(steps, index)/> }.into_any(),
+        false => view! { <Late class="verdict-place" part=move || verdict_of(steps, index)/> }.into_any(),
+    };
+    Some(
+        view! {
+            <div class="ask" class:piece=is_to_come class:to-come=is_to_come hidden=is_to_come role="group"
+                aria-labelledby="ask-text">
+                <p id="ask-text" tabindex="-1">{question}</p>
+                {move || has_controls.get().then(&answer)}
+            </div>
+        }
+        .into_any(),
+    )
+}
+
+chunk! { panels:
+fn answer_to(steps: Steps, index: usize) -> AnyView {
+    let on_skip = move |()| steps.judge(index, None);
+    steps.ask(index).map(|question| {
+        view! {
+            <AnswerControls playback=steps.lab.playback question on_skip/>
+            <Shortcuts to=&[(words::TO_QUESTION, ".ask-controls")]/>
+        }
+    }).into_any()
+}
+}
+
+chunk! { panels:
+fn verdict_of(steps: Steps, index: usize) -> AnyView {
+    steps.saved_verdict(index).map(|verdict| view! { <VerdictView lab=steps.lab verdict/> }).into_any()
+}
+}
+
+/// A teacher's lesson leads nowhere.
+fn next_scene(steps: Steps) -> Option<AnyView> {
+    (!steps.scene.is_authored()).then(|| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))?
+}
+
+const BEING_READ: &str = ".beat.open .piece.being-read";
+
+#[component]
+fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
+    if index + 1 == steps.main_count() {
+        Effect::new(move |_| {
+            let is_read = move || steps.asks(index) || steps.lab.playback.moment.get() >= steps.border(index + 1);
+            if !asking.get() && is_read() {
+                steps.reach_end();
+            }
+        });
+    }
+    let (before, after) = steps.beside(Step::Beat(index));
+    // While a question is there, the first thing to press is its own button.
+    let playing = steps.lab.playback.playing;
+    let leads_on = Memo::new(move |_| !asking.get() || !playing.get() && !steps.is_at_question(index));
+    // The way to the next step leads through what is still to be read of this one.
+    let go_on = move |event: MouseEvent| {
+        let elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if elsewhere {
+            return;
+        }
+        look_at_stage();
+        if steps.read_on(index) {
+            event.prevent_default();
+            look_at(BEING_READ, ".beat.open");
+        } else if steps.point_to_question(index) {
+            event.prevent_default();
+        }
+    };
+    let label = Memo::new(move |_| {
+        let button = steps.picture_in(index).and_then(|picture| picture.button);
+        button.unwrap_or_else(|| words::CONTINUE.to_owned())
+    });
+    let route = after.and_then(|after| steps.route_of(after));
+    let on = match route {
+        Some(route) => view! {
+            <a class="button continue" class:primary=leads_on href=href(&route) on:click=go_on>
+                {move || label.get()}
+            </a>
+        }
+        .into_any(),
+        // Nothing comes after the scene's last step but the next scene.
+        None => {
+            let shown = move || match steps.is_to_come(index) {
+                true => view! {
+                    <button class="button continue" class:primary=leads_on type="button" on:click=go_on>
+                        {move || label.get()}
+                    </button>
+                }
+                .into_any(),
+                false => next_scene(steps).into_any(),
+            };
+            view! { {move || shown()} }.into_any()
+        }
+    };
+    let replay = move |_| steps.read(index, untrack(move || steps.reading(index)));
+    // An embed is graded, so its first answer counts.
+    let can_retry = steps.asks(index) && use_context::<Frame>().is_none();
+    let again = move || {
+        view! {
+            <button class="button-plain" type="button" on:click=move |_| steps.ask_again(index)>
+                {words::ASK_AGAIN}
+            </button>
+        }
+    };
+    let answered = move || {
+        (!asking.get()).then(|| {
+            view! {
+                <button class="button-plain" type="button" on:click=replay>{words::REPLAY}</button>
+                {can_retry.then(again)}
+            }
+            .into_any()
+        })
+    };
+    let back = steps.link(before, "button-plain", words::BACK);
+    view! { <div class="beat-controls">{on} {back} {move || answered()}</div> }
+}

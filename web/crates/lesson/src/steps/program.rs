@@ -1,0 +1,81 @@
+//! The program that does what a beat plays, in the language that the reader chose. The line that runs is marked.
+
+use leptos::prelude::*;
+
+use super::{Step, Steps};
+use web_platform::content::LineText;
+use web_platform::links::href;
+use web_platform::route::Route;
+use web_platform::words::program as words;
+use web_widgets::language_tabs::language_tabs;
+use web_widgets::scroll::track_two_columns;
+
+impl Steps {
+    pub(super) fn program_of(self, beat: usize) -> Option<usize> {
+        self.beat(beat, |beat| beat.program.filter(|_| !beat.opens_batch))?
+    }
+
+    /// Moves the open step's program out of the prose and into the returned view, while the window is wide.
+    pub(crate) fn program_beside_picture(self) -> ViewFn {
+        track_two_columns(self.is_program_beside);
+        let program = Memo::new(move |_| match self.opened.get() {
+            Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
+            _ => None,
+        });
+        ViewFn::from(move || program.get().map(|program| view! { <Program steps=self program/> }))
+    }
+}
+
+#[component]
+pub(super) fn Program(steps: Steps, program: usize) -> impl IntoView {
+    let languages = steps.text.with_value(|text| text.programs.get(program).map(|program| program.languages.clone()));
+    let languages = StoredValue::new(languages.unwrap_or_default());
+    let (tabs, chosen) = language_tabs(languages.read_value().iter().map(|it| it.name.clone()).collect());
+    let source = move || {
+        let lines = languages.with_value(|all| all.get(chosen.get()).map(|language| language.lines.clone()));
+        source(steps, &lines.unwrap_or_default())
+    };
+    view! {
+        <div class="program">
+            {tabs}
+            {move || source()}
+            <p class="note">{words::EXCERPT}<a href=href(&Route::Clients)>{words::COMPLETE}</a></p>
+        </div>
+    }
+}
+
+/// How far a line is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stands {
+    ToCome,
+    Runs,
+    HasRun,
+}
+
+fn source(steps: Steps, lines: &[LineText]) -> AnyView {
+    let run = steps.lab.lesson();
+    // Where each line begins to run.
+    let begins = |line: &LineText| line.steps.iter().filter_map(|step| run.moment_of_mark(step)).collect::<Vec<_>>();
+    let all: Vec<Vec<usize>> = lines.iter().map(begins).collect();
+    let marks: Vec<usize> = all.iter().flatten().copied().collect();
+    // The last that has been reached.
+    let reached = Memo::new(move |_| {
+        let now = steps.lab.lesson_moment().0;
+        marks.iter().copied().filter(|mark| *mark < now).max()
+    });
+    let lines = lines.iter().zip(all).map(|(line, begins)| {
+        let stands = Memo::new(move |_| match reached.get() {
+            Some(reached) if begins.contains(&reached) => Stands::Runs,
+            Some(reached) if begins.iter().any(|begins| *begins < reached) => Stands::HasRun,
+            _ => Stands::ToCome,
+        });
+        view! {
+            <span class="program-line" class:runs=move || stands.get() == Stands::Runs
+                class:has-run=move || stands.get() == Stands::HasRun
+                aria-current=move || (stands.get() == Stands::Runs).then_some("step")>
+                {line.text.clone()} "\n"
+            </span>
+        }
+    });
+    view! { <pre tabindex="0" aria-label=words::SOURCE><code>{lines.collect_view()}</code></pre> }.into_any()
+}

@@ -1,0 +1,57 @@
+//! An animation loop that does no work while nobody can see it.
+
+use std::rc::Rc;
+
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use crate::dom::{matches_media, observe_visibility};
+use crate::events::use_window_event;
+
+/// A longer gap between two frames isn't made up for.
+const FRAME_MS_MAX: f64 = 100.0;
+
+/// While `is_running` and the tab is visible, calls `on_frame` with the milliseconds since the previous frame.
+pub fn use_animation_frames(is_running: Signal<bool>, on_frame: impl Fn(f64) + 'static) {
+    let (is_scheduled, visibility) = (StoredValue::new(false), Trigger::new());
+    let on_frame: Rc<dyn Fn(f64)> = Rc::new(on_frame);
+    use_window_event(leptos::ev::Custom::<web_sys::Event>::new("visibilitychange"), move |_| visibility.notify());
+    Effect::new(move |_| {
+        visibility.track();
+        if is_running.get() && !is_scheduled.get_value() {
+            is_scheduled.set_value(true);
+            schedule(is_running, is_scheduled, Rc::clone(&on_frame), wall_ms());
+        }
+    });
+}
+
+fn schedule(is_running: Signal<bool>, is_scheduled: StoredValue<bool>, on_frame: Rc<dyn Fn(f64)>, previous_ms: f64) {
+    request_animation_frame(move || {
+        if is_scheduled.is_disposed() {
+            return;
+        }
+        if document().hidden() || !is_running.get_untracked() {
+            return is_scheduled.set_value(false);
+        }
+        let now_ms = wall_ms();
+        on_frame((now_ms - previous_ms).min(FRAME_MS_MAX));
+        schedule(is_running, is_scheduled, on_frame, now_ms);
+    });
+}
+
+pub fn wall_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}
+
+/// Whether any part of an element is in the viewport.
+pub fn use_is_on_screen(element: NodeRef<Div>) -> RwSignal<bool> {
+    let is_on_screen = RwSignal::new(false);
+    Effect::new(move |_| element.get().map(|it| observe_visibility(&it, Box::new(move |is| is_on_screen.set(is)))));
+    is_on_screen
+}
+
+/// Whether the reader or their system wants things to move.
+pub fn wants_motion() -> bool {
+    let chosen = document().document_element().and_then(|root| root.get_attribute("data-motion"));
+    !(matches_media("(prefers-reduced-motion: reduce)") || chosen.as_deref() == Some("reduced"))
+}

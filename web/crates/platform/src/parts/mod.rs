@@ -1,0 +1,14 @@
+//! A learner's parts in storage and in links.
+
+pub mod link;
+mod standing;
+mod store;
+#[path = "../../../../content/my_kafka.rs"]
+pub mod words;
+
+pub use self::link::{with_linked_rules, with_rules};
+pub use self::standing::{SOLUTION_MARK, Standing, is_solution};
+pub use self::store::Store;
+
+/// The id of "Build it" in addresses and in the learner's progress.
+pub const BUILD_STEP: &str = "build";

@@ -1,0 +1,226 @@
+//! The learner's progress: one attempt per scene, and the last step that was open. It never leaves the browser.
+
+mod attempt;
+
+use leptos::prelude::*;
+
+pub use self::attempt::{Answer, Attempt};
+use crate::course::{Path, SceneId, Stop, words};
+use crate::query::{RESUME, flag};
+use crate::route::Route;
+use crate::storage::Keep;
+use crate::work::{self, Work};
+
+const PLACE: &str = "place";
+const PATH: &str = "path";
+/// The slugs of the drills that were passed.
+const DRILLS: &str = "drills";
+/// The keys of earlier releases. They are read for any scene that has no attempt yet.
+const LEGACY: [&str; 2] = ["finished", "solved"];
+
+/// A reactive view of what is stored. Nothing is cached, because several tabs or embeds may share the storage.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    keep: Keep,
+    changed: Trigger,
+    /// Takes the place of `keep` while nothing should be saved.
+    scratch: Keep,
+    is_scratch: StoredValue<bool>,
+}
+
+/// The stored keys and values before a reset, for undoing it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Forgotten(Vec<(String, String)>);
+
+fn attempt_key(scene: SceneId) -> String {
+    format!("attempt.{}", scene.edition())
+}
+
+fn challenge_prefix(scene: SceneId) -> String {
+    format!("challenge.{}.", scene.edition())
+}
+
+impl Progress {
+    #[must_use]
+    pub fn new(keep: Keep) -> Self {
+        Progress { keep, changed: Trigger::new(), scratch: Keep::default(), is_scratch: StoredValue::new(false) }
+    }
+
+    #[must_use]
+    pub fn use_context() -> Self {
+        use_context::<Progress>().unwrap_or_else(|| Progress::new(Keep::use_context()))
+    }
+
+    pub fn attempt(self, scene: SceneId) -> Attempt {
+        Attempt::parse(&self.read(&attempt_key(scene))).unwrap_or_else(|| {
+            let [finished, solved] = LEGACY.map(|key| self.read(key));
+            Attempt::migrate(scene.entry().slug, &finished, &solved)
+        })
+    }
+
+    pub fn set_attempt(self, scene: SceneId, attempt: &Attempt) {
+        self.write(&attempt_key(scene), &attempt.to_string());
+    }
+
+    /// Where a half-done challenge is saved.
+    pub fn challenge_work(self, scene: SceneId, challenge: &str) -> Work {
+        Work::new(self.storage(), &(challenge_prefix(scene) + challenge))
+    }
+
+    fn update(self, scene: SceneId, change: impl FnOnce(&mut Attempt)) {
+        let mut attempt = untrack(|| self.attempt(scene));
+        change(&mut attempt);
+        self.set_attempt(scene, &attempt);
+    }
+
+    #[must_use]
+    pub fn is_finished(self, scene: SceneId) -> bool {
+        self.attempt(scene).is_finished
+    }
+
+    #[must_use]
+    pub fn is_solved(self, scene: SceneId, challenge: &str) -> bool {
+        self.attempt(scene).solved.iter().any(|id| id == challenge)
+    }
+
+    pub fn is_started(self, scene: SceneId) -> bool {
+        !self.attempt(scene).is_empty()
+    }
+
+    /// Whether there is anything to forget.
+    #[must_use]
+    pub fn is_begun(self) -> bool {
+        SceneId::all().any(|scene| self.is_started(scene)) || !self.read(DRILLS).is_empty()
+    }
+
+    pub fn answer(self, scene: SceneId, step: &str) -> Option<Answer> {
+        self.attempt(scene).answers.get(step).copied()
+    }
+
+    pub fn finish(self, scene: SceneId) {
+        self.update(scene, |attempt| attempt.is_finished = true);
+    }
+
+    pub fn solve(self, scene: SceneId, challenge: &str) {
+        if !untrack(|| self.is_solved(scene, challenge)) {
+            self.update(scene, |attempt| attempt.solved.push(challenge.to_owned()));
+        }
+    }
+
+    pub fn set_answer(self, scene: SceneId, step: String, answer: Answer) {
+        self.update(scene, |attempt| attempt.set_answer(step, answer));
+    }
+
+    /// Asks a question again. A missed one stays missed until it is answered correctly.
+    pub fn reopen(self, scene: SceneId, step: &str) {
+        self.update(scene, |attempt| {
+            if attempt.answers.remove(step).is_some_and(|answer| !answer.is_right()) {
+                attempt.set_answer(step.to_owned(), Answer::Retry);
+            }
+        });
+    }
+
+    /// Records the step that is open, if it belongs to the course.
+    pub fn stand_at(self, step: &Route) {
+        if !matches!(step, Route::Scene { scene, .. } if scene.is_authored() || scene.is_optional()) {
+            self.write(PLACE, &step.to_string());
+        }
+    }
+
+    pub fn solve_drill(self, slug: &str) {
+        if !untrack(|| self.is_drill_solved(slug)) {
+            self.write(DRILLS, format!("{} {slug}", untrack(|| self.read(DRILLS))).trim_start());
+        }
+    }
+
+    #[must_use]
+    pub fn is_drill_solved(self, slug: &str) -> bool {
+        self.read(DRILLS).split(' ').any(|other| other == slug)
+    }
+
+    pub fn path(self) -> Path {
+        let id = self.read(PATH);
+        words::PATHS.into_iter().find(|path| path.id == id).unwrap_or(words::PATHS[0])
+    }
+
+    pub fn set_path(self, path: Path) {
+        self.write(PATH, path.id);
+    }
+
+    pub fn is_done(self, stop: Stop) -> bool {
+        match stop {
+            Stop::Scene(scene) => self.is_finished(scene),
+            Stop::Drill { slug, .. } => self.is_drill_solved(slug),
+        }
+    }
+
+    /// Whether it is a lesson that was started but not finished.
+    pub fn is_under_way(self, scene: SceneId) -> bool {
+        scene != SceneId::CANVAS && self.is_started(scene) && !self.is_finished(scene)
+    }
+
+    /// A lesson that is under way opens at what is missing.
+    pub fn route_to(self, stop: Stop) -> Route {
+        match stop {
+            Stop::Scene(scene) if self.is_under_way(scene) => Route::scene(scene).with_query(flag(RESUME)),
+            Stop::Scene(scene) => Route::scene(scene),
+            Stop::Drill { slug, .. } => Route::Drills { slug: Some(slug.to_owned()), query: Default::default() },
+        }
+    }
+
+    /// The last step that was open, or else the path's next unfinished stop. None once all are finished.
+    pub fn next_step(self) -> Option<(Stop, Route)> {
+        let (path, place) = (self.path(), Route::parse(&self.read(PLACE)));
+        let unfinished = |stops: Vec<Stop>| stops.into_iter().find(|stop| !self.is_done(*stop));
+        let mut next = unfinished(path.stops())?;
+        if let Route::Scene { scene, .. } = place
+            && path.stops().contains(&Stop::Scene(scene))
+        {
+            if !self.is_finished(scene) {
+                return Some((Stop::Scene(scene), place));
+            }
+            next = unfinished(path.after(Stop::Scene(scene))).unwrap_or(next);
+        }
+        Some((next, self.route_to(next)))
+    }
+
+    /// Resets the course.
+    pub fn forget(self) -> Forgotten {
+        let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE, DRILLS]).map(str::to_owned));
+        let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
+        let challenges =
+            self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));
+        let keys = keys.chain(challenges);
+        let stored: Vec<_> = keys.filter_map(|key| self.keep.read(&key).map(|value| (key, value))).collect();
+        stored.iter().for_each(|(key, _)| self.write(key, ""));
+        Forgotten(stored)
+    }
+
+    /// Undoes a reset.
+    pub fn remember(self, Forgotten(stored): Forgotten) {
+        stored.iter().for_each(|(key, value)| self.write(key, value));
+    }
+
+    /// Switches to blank progress that is never saved, or back to the saved progress.
+    pub fn use_scratch(self, is_scratch: bool) {
+        self.scratch.detach();
+        self.is_scratch.set_value(is_scratch);
+        self.changed.notify();
+    }
+
+    fn storage(self) -> Keep {
+        if self.is_scratch.get_value() { self.scratch } else { self.keep }
+    }
+
+    fn read(self, key: &str) -> String {
+        self.changed.track();
+        self.storage().read(key).unwrap_or_default()
+    }
+
+    fn write(self, key: &str, value: &str) {
+        if self.storage().read(key).as_deref() != Some(value) {
+            self.storage().write(key, value);
+            self.changed.notify();
+        }
+    }
+}

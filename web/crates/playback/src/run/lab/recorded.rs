@@ -1,0 +1,57 @@
+//! A lab for runs that were played elsewhere.
+
+use std::sync::Arc;
+
+use kafka_lab_model::ids::{EventId, GroupIndex};
+use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
+use kafka_lab_view::words::Sentence;
+use leptos::prelude::*;
+
+use super::Lab;
+use crate::player::Moment;
+
+impl Lab {
+    /// Goes to an event and asks why it happened. The finding is its caption, and heads its chain of causes.
+    pub fn explain(self, id: EventId, finding: Option<Sentence>) {
+        self.finding.set_value(finding.map(|text| (id, text)));
+        self.show(Timeline::TRUNK, Moment::START);
+        self.choose(id);
+        self.ask_why(id);
+    }
+
+    pub fn finding_at(self, id: EventId) -> Option<Sentence> {
+        let (at, text) = self.finding.get_value()?;
+        (at == id && self.branch.get_untracked() == Timeline::TRUNK).then_some(text)
+    }
+
+    /// Shows a run beside the lesson, at its start.
+    pub fn open_run(self, run: Arc<Run>) -> BranchId {
+        self.leave_lesson();
+        self.playback.selected.set(None);
+        let branch = self.timeline.write_value().add_run(run);
+        self.beside.set(branch);
+        self.show(branch, Moment::START);
+        branch
+    }
+
+    /// Shows a run at a moment. With a `baseline`, which it was forked from at the given moment, the two are compared.
+    pub fn recorded(
+        run: Arc<Run>,
+        moment: Moment,
+        baseline: Option<(Arc<Run>, Moment)>,
+        group: Option<GroupIndex>,
+    ) -> Self {
+        let lab = Lab { group, ..Lab::new("") };
+        lab.compare(baseline.is_some());
+        let (timeline, branch) = match baseline {
+            Some((baseline, forked_at)) => {
+                lab.left_at.set_value(forked_at);
+                (Timeline::of_runs(baseline, Some((run, forked_at.0))), BranchId(1))
+            }
+            None => (Timeline::of_runs(run, None), Timeline::TRUNK),
+        };
+        lab.timeline.set_value(timeline);
+        lab.show(branch, moment);
+        lab
+    }
+}

@@ -1,0 +1,203 @@
+//! Finished runs on one playback clock, as cluster frames. Nothing here depends on the browser.
+
+mod schedule;
+#[cfg(test)]
+mod tests;
+
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use kafka_lab_model::ids::Tick;
+use kafka_lab_sim::command::Command;
+use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::{Moment, Run};
+use kafka_lab_view::cluster::{ClusterFrame, Lesson, Node, Note};
+use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::frame::Terms;
+use kafka_lab_view::summary::Counts;
+use kafka_lab_view::words::{FindingText, describe_finding};
+
+use self::schedule::{Beat, Position, Schedule};
+
+/// Consecutive events of one kind count as one beat if they are this close together.
+const BURST_MS: i64 = 50;
+/// The playback time of the setup, early enough that none of its records are still moving.
+const SETUP_TIME: Tick = Tick(-60_000);
+
+/// A script and its heading, which may be empty if it plays alone.
+#[derive(Clone, Debug)]
+pub struct Side {
+    pub title: String,
+    script: Scenario,
+}
+
+impl Side {
+    #[must_use]
+    pub fn new(title: impl Into<String>, script: &Scenario) -> Self {
+        Side { title: title.into(), script: script.clone() }
+    }
+}
+
+pub struct SyncedRuns {
+    tracks: Vec<Track>,
+    schedule: Schedule,
+}
+
+/// What one side shows.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Snapshot {
+    pub frame: Arc<ClusterFrame>,
+    pub counts: Counts,
+    pub findings: Vec<FindingText>,
+}
+
+impl SyncedRuns {
+    /// Starts at the mark `start_at`, or else just before the first record or fault. Slows down at the `cues` marks.
+    pub fn new(sides: &[Side], start_at: &str, cues: &[&str]) -> Self {
+        let tracks: Vec<_> = sides.iter().map(|side| Track::new(&side.script, start_at, cues)).collect();
+        let mut beats: Vec<(Position, Beat)> = Vec::new();
+        for step in tracks.iter().flat_map(|track| &track.steps) {
+            let Some(beat) = step.beat else { continue };
+            match beats.binary_search_by_key(&step.position, |(position, _)| *position) {
+                Ok(index) => beats[index].1 = beats[index].1.max(beat),
+                Err(index) => beats.insert(index, (step.position, beat)),
+            }
+        }
+        let start = tracks.iter().map(|track| track.start).min().unwrap_or(Tick::ZERO);
+        let end = tracks.iter().map(|track| track.folded.run().end().tick).max().unwrap_or(start);
+        SyncedRuns { schedule: Schedule::new(start, &beats, end), tracks }
+    }
+
+    pub fn duration_ms(&self) -> i64 {
+        self.schedule.duration_ms()
+    }
+
+    /// The simulated time since playback started.
+    pub fn elapsed_ms(&self, ms: i64) -> i64 {
+        self.schedule.position_at(ms).tick.0 - self.schedule.position_at(0).tick.0
+    }
+
+    pub fn brokers(&self) -> usize {
+        self.tracks.iter().map(|track| track.folded.run().end().brokers.len()).max().unwrap_or(0)
+    }
+
+    /// When the first side reaches a mark.
+    pub fn time_of_mark(&self, mark: &str) -> Option<i64> {
+        let track = self.tracks.first()?;
+        let moment = track.folded.run().moment_of_mark(mark)?;
+        let step = track.steps.iter().rfind(|step| step.end <= moment);
+        Some(step.map_or(0, |step| self.schedule.time_of(step.position)))
+    }
+
+    pub fn snapshot(&mut self, side: usize, ms: i64) -> Snapshot {
+        self.tracks[side].snapshot(&self.schedule, ms)
+    }
+}
+
+struct Track {
+    folded: FoldedRun,
+    setup: Moment,
+    start: Tick,
+    /// Those after the setup.
+    steps: Vec<Step>,
+}
+
+/// The events of one handler, which are shown together.
+struct Step {
+    end: Moment,
+    position: Position,
+    beat: Option<Beat>,
+}
+
+impl Track {
+    fn new(script: &Scenario, start_at: &str, cues: &[&str]) -> Self {
+        let run = Arc::new(script.play());
+        let setup = run.moment_of_mark(start_at).unwrap_or_else(|| end_of_setup(&run));
+        Track { setup, start: run.world_at(setup).tick, steps: steps(&run, setup, cues), folded: FoldedRun::new(run) }
+    }
+
+    fn snapshot(&mut self, schedule: &Schedule, ms: i64) -> Snapshot {
+        let (position, run) = (schedule.position_at(ms), Arc::clone(self.folded.run()));
+        let shown = &self.steps[..self.steps.partition_point(|step| step.position <= position)];
+        self.folded.seek(shown.last().map_or(self.setup, |step| step.end), |event| {
+            let step = shown.get(shown.partition_point(|step| step.end <= event)).filter(|_| event >= self.setup);
+            Some(step.map_or(SETUP_TIME, |step| Tick(schedule.time_of(step.position))))
+        });
+        let summary = self.folded.summary();
+        let mut frame = self.folded.frame(position.tick.min(run.end().tick), Some(Tick(ms)));
+        frame.state.add_findings(&summary.findings);
+        let is_harmed = |node: &&Node| node.notes.iter().any(|note| matches!(note, Note::Finding(_)));
+        let subjects = frame.state.nodes().filter(is_harmed).map(|node| node.entity).collect();
+        // Unlike a lesson, this shows the lag that monitoring would.
+        let groups = std::mem::take(&mut frame.state.groups);
+        frame.adapt_to(Lesson { terms: Terms::ALL, subjects });
+        frame.state.groups = groups;
+        let findings = summary.findings.iter().map(|finding| describe_finding(&run, finding)).collect();
+        Snapshot { frame: Arc::new(frame), counts: summary.counts, findings }
+    }
+}
+
+fn end_of_setup(run: &Run) -> Moment {
+    let is_action = |event: &Arc<Event>| {
+        !matches!(event.kind, EventKind::BecameLeader { .. } | EventKind::PartitionAssigned { .. })
+            && beat_of(event, &[]).is_some()
+    };
+    let first = run.events().iter().position(is_action).and_then(|index| run.executed_at(index + 1));
+    first.map(|command| command.from).or(run.executed().first().map(|cluster| cluster.to)).unwrap_or(0)
+}
+
+fn steps(run: &Run, mut from: Moment, cues: &[&str]) -> Vec<Step> {
+    let (mut steps, mut position) = (Vec::new(), Position { tick: Tick::ZERO, beats: 0 });
+    let mut previous: Option<&Event> = None;
+    while from < run.len() {
+        let end = run.next_boundary(from + 1);
+        let events = &run.events()[from..end];
+        position = position.max(Position { tick: events[events.len() - 1].over_at(), beats: 0 });
+        let beats = events.iter().filter_map(|event| Some((beat_of(event, cues)?, event.as_ref())));
+        let strongest = beats.max_by_key(|(beat, _)| *beat).filter(|(_, event)| {
+            let is_alike = |other: &Event| discriminant(&other.kind) == discriminant(&event.kind);
+            !previous.is_some_and(|other| is_alike(other) && event.tick < other.tick.plus_ms(BURST_MS))
+        });
+        if let Some((_, event)) = strongest {
+            previous = Some(event);
+            position.beats += 1;
+        }
+        steps.push(Step { end, position, beat: strongest.map(|(beat, _)| beat) });
+        from = end;
+    }
+    steps
+}
+
+fn beat_of(event: &Event, cues: &[&str]) -> Option<Beat> {
+    match &event.kind {
+        EventKind::Commanded(Command::Mark { name }) if cues.contains(&name.as_str()) => Some(Beat::Cue),
+        EventKind::Crashed { .. }
+        | EventKind::Stopped { .. }
+        | EventKind::Started { .. }
+        | EventKind::Froze { .. }
+        | EventKind::Thawed { .. }
+        | EventKind::ProducerEnded { .. }
+        | EventKind::LinkCut { .. }
+        | EventKind::LinkHealed { .. }
+        | EventKind::LinkHeld { .. }
+        | EventKind::LinkReleased { .. } => Some(Beat::Change),
+        _ if event.partition.is_some_and(|partition| partition.topic.is_internal()) => None,
+        EventKind::LogTruncated { from, to, .. } if to < from => Some(Beat::Change),
+        EventKind::BecameLeader { .. }
+        | EventKind::IsrCommitted { .. }
+        | EventKind::DiskWiped { .. }
+        | EventKind::PartitionAssigned { .. }
+        | EventKind::PartitionRevoked { .. }
+        | EventKind::OffsetExpired { .. }
+        | EventKind::SegmentsDeleted { .. }
+        | EventKind::LogCleaned { .. } => Some(Beat::Change),
+        EventKind::RecordAccumulated { .. }
+        | EventKind::BatchAppended { .. }
+        | EventKind::BatchCopied { .. }
+        | EventKind::Acknowledged { .. }
+        | EventKind::SendFailed { .. }
+        | EventKind::RecordsRead { .. } => Some(Beat::Record),
+        _ => None,
+    }
+}

@@ -1,0 +1,97 @@
+//! The line of totals, and the explanation behind each one.
+
+use kafka_lab_view::summary::{Client, Counts, Finding, FindingKind};
+use kafka_lab_view::words::{FindingText, describe_account, describe_counts};
+use leptos::prelude::*;
+
+use super::dialog::with_anchor;
+use super::popup::Popup;
+use super::replay::Inspection;
+use super::state::Sandbox;
+use super::words::counters as words;
+use web_drawing::cluster::{Turn, Turns};
+use web_drawing::stage::shape::Bounds;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Counter {
+    Acknowledged,
+    Read,
+    Lost,
+    Duplicated,
+}
+
+impl Counter {
+    /// Its name and definition.
+    fn words(self) -> [&'static str; 2] {
+        match self {
+            Counter::Acknowledged => words::ACKNOWLEDGED,
+            Counter::Read => words::READ,
+            Counter::Lost => words::LOST,
+            Counter::Duplicated => words::DUPLICATED,
+        }
+    }
+
+    fn value(self, counts: Counts) -> usize {
+        match self {
+            Counter::Acknowledged => counts.acknowledged,
+            Counter::Read => counts.read,
+            Counter::Lost => counts.lost,
+            Counter::Duplicated => counts.duplicated,
+        }
+    }
+
+    fn explained_by(finding: &Finding) -> Self {
+        match (finding.kind, finding.client) {
+            (FindingKind::Lost | FindingKind::LostSilently, _) => Counter::Lost,
+            (FindingKind::Duplicated | FindingKind::Reprocessed, _) => Counter::Duplicated,
+            (_, Some(Client::Group(_))) => Counter::Read,
+            _ => Counter::Acknowledged,
+        }
+    }
+}
+
+#[component]
+pub(super) fn Counters(sandbox: Sandbox) -> impl IntoView {
+    let counts = Turns::from_context().memo(Turn::Text, move || sandbox.session.read().live().summarizer().counts());
+    let buttons = [Counter::Acknowledged, Counter::Read, Counter::Lost, Counter::Duplicated].map(|counter| {
+        let value = move || counter.value(counts.get());
+        let is_harm = matches!(counter, Counter::Lost | Counter::Duplicated);
+        let open = move |anchor| sandbox.popup.set(Some((Popup::Counter(counter), anchor)));
+        counter_button(counter.words()[0], is_harm, Signal::derive(value), open)
+    });
+    view! { <div class="live-counters">{buttons.collect_view()}</div> }
+}
+
+pub(super) fn counter_button(
+    name: &'static str,
+    is_harm: bool,
+    value: Signal<usize>,
+    open: impl Fn(Bounds) + 'static,
+) -> AnyView {
+    view! {
+        <button class="button-plain" class:harm=move || is_harm && value.get() != 0 type="button"
+            aria-haspopup="dialog" on:click=with_anchor(open)>
+            <b>{move || value.get()}</b>" "{name}
+        </button>
+    }
+    .into_any()
+}
+
+/// A popup's title and body.
+pub(super) fn explanation(sandbox: Sandbox, counter: Counter) -> (String, AnyView) {
+    let session = sandbox.session.read();
+    let (summary, [name, definition]) = (session.live().summarizer().summary(session.live().world()), counter.words());
+    let findings = summary.findings.iter().filter(|finding| Counter::explained_by(finding) == counter).map(|finding| {
+        let FindingText { label, text, settings, .. } = FindingText::new(finding, session.live().world().names());
+        let cause = Inspection::Event(finding.event, finding.tick, finding.partitions.first().copied());
+        view! {
+            <p><strong>{label}": "</strong>{text}" "{settings}</p>
+            <button class="button" type="button" on:click=move |_| sandbox.inspect(cause)>{words::WHY}</button>
+        }
+    });
+    let findings = findings.collect_view();
+    let account = describe_account(&summary.account, session.live().world().names());
+    let account = account.into_iter().map(|line| view! { <br/>{line} }).collect_view();
+    let body = view! { <p>{definition}</p> {findings} <p class="note">{describe_counts(summary.counts)}{account}</p> };
+    (format!("{} {name}", counter.value(summary.counts)), body.into_any())
+}

@@ -1,0 +1,65 @@
+//! Opens an excerpt of the run on a lesson's stage, with its drawer and its comparison.
+
+use kafka_lab_sim::scenario::Statement;
+use kafka_lab_view::words::describe_counts;
+use leptos::prelude::*;
+
+use super::replay::{Comparison, Excerpt, Inspection};
+use super::state::Sandbox;
+use super::words;
+use web_platform::focus::focus_soon;
+use web_platform::history::close_on_back;
+use web_platform::route::{Query, Route};
+use web_playback::player::Moment;
+use web_playback::run::lab::Lab;
+use web_widgets::stage_column::StageColumn;
+
+#[component]
+pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
+    let Excerpt { inspection, run, comparison, finding, meter } = excerpt;
+    provide_context(meter);
+    let outcomes = comparison.as_ref().map(|&Comparison { counts: [without, with], counted_at, .. }| {
+        view! {
+            <ul class="live-outcomes">
+                <li>{words::totals_at(counted_at)}</li>
+                <li>{words::WITHOUT_CHANGE}{describe_counts(without)}</li>
+                <li>{words::WITH_CHANGE}{describe_counts(with)}</li>
+            </ul>
+        }
+    });
+    let baseline = comparison.map(|Comparison { baseline, changed_at, .. }| {
+        let forked_at = baseline.events().partition_point(|event| event.over_at() <= changed_at);
+        (baseline, Moment(forked_at))
+    });
+    let group = if let Inspection::Group(id) = inspection { Some(id) } else { None };
+    let (note, end) = (words::excerpt_note(run.world_at(0).tick, run.end().tick), Moment(run.len()));
+    // A link to a replay is a script, which can't hold the requests of Kafka's tools.
+    let has_requests = run.scenario().statements().any(|statement| matches!(statement, Statement::External(_)));
+    let lab = Lab::recorded(run, end, baseline, group);
+    match inspection {
+        Inspection::Overview | Inspection::Group(_) | Inspection::Comparison => {}
+        Inspection::Partition(id) => lab.playback.unfolded.set(Some(id)),
+        Inspection::Event(id, _, partition) => {
+            lab.playback.unfolded.set(partition);
+            lab.explain(id, finding);
+        }
+    }
+    focus_soon(".live-back");
+    let back = move || {
+        sandbox.excerpt.set(None);
+        focus_soon(".live .transport-play");
+    };
+    close_on_back(back);
+    let base = Route::Sandbox { query: Query::default() };
+    let route = Signal::stored(base.clone());
+    view! {
+        <div class="live-inspector" class:has-requests=has_requests>
+            <div class="live-toolbar">
+                <button class="button primary live-back" type="button" on:click=move |_| back()>{words::BACK}</button>
+                <p class="note">{note}{has_requests.then_some(words::SHARE_THE_CLUSTER)}</p>
+                {outcomes}
+            </div>
+            <div class="scene"><StageColumn lab base route/></div>
+        </div>
+    }
+}

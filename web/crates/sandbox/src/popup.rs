@@ -1,0 +1,121 @@
+//! What the sandbox's popups contain.
+
+use kafka_lab_shell::kafka_equivalent;
+use kafka_lab_sim::world::World;
+use kafka_lab_view::cluster::Series;
+use kafka_lab_view::menu::{Item, Row, Target, words as menu_words};
+use leptos::prelude::*;
+
+use super::counters::{Counter, explanation};
+use super::dialog::{popup_button, popup_dialog};
+use super::record::record_viewer;
+use super::replay::Inspection;
+use super::state::Sandbox;
+use super::{RECORDING_VIEW, SCRIPT_VIEW, details, forms, words};
+use web_drawing::cluster::Entity;
+use web_platform::links::href;
+use web_platform::route::{Query, Route};
+use web_widgets::menu::menu_row;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Popup {
+    Menu(Target),
+    Starts,
+    Counter(Counter),
+    Metric(Series),
+}
+
+#[component]
+pub(super) fn PopupButton(sandbox: Sandbox, popup: Popup, #[prop(into)] label: String) -> impl IntoView {
+    popup_button(label, move |anchor| sandbox.popup.set(Some((popup, anchor))))
+}
+
+#[component]
+pub(super) fn PopupDialog(sandbox: Sandbox) -> impl IntoView {
+    popup_dialog(sandbox.popup, move |popup| content(sandbox, popup))
+}
+
+fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
+    match popup {
+        Popup::Menu(target) => menu(sandbox, target),
+        Popup::Starts => (words::START_FROM.to_owned(), starts(sandbox)),
+        Popup::Metric(series) => details::metric(sandbox, series),
+        Popup::Counter(counter) => explanation(sandbox, counter),
+    }
+}
+
+fn starts(sandbox: Sandbox) -> AnyView {
+    let starts = words::STARTS.map(|start @ words::Start { name, note, script, .. }| {
+        let open = move |_| {
+            sandbox.start(script);
+            sandbox.show_view_of(start);
+        };
+        view! {
+            <div>
+                <button class="button" type="button" on:click=open>{name}</button>
+                <p class="note">{note}</p>
+            </div>
+        }
+    });
+    let links = [(SCRIPT_VIEW, words::OWN_SCRIPT), (RECORDING_VIEW, words::OPEN_RECORDING)].map(|(view, label)| {
+        let address = href(&Route::Sandbox { query: Query(vec![(view.0.to_owned(), view.1.to_owned())]) });
+        view! { <a class="button-plain" href=address>{label}</a> }
+    });
+    let paste = view! { <a class="button-plain" href=href(&Route::Audit)>{words::OWN_CLUSTER}</a> };
+    view! { {starts.collect_view()} {paste} {links.collect_view()} }.into_any()
+}
+
+fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
+    let session = sandbox.session.read();
+    let (mut menu, world, on_call) = (session.menu(target), session.live().world(), sandbox.on_call.get());
+    let (mut above, below) = match target {
+        Target::Entity(Entity::Partition(id)) => (vec![record_viewer(sandbox), details::log(world, id)], None),
+        Target::Entity(Entity::Group(id)) => (vec![Some(details::offsets(world, id))], None),
+        Target::Entity(Entity::Producer(id)) if on_call.is_none() => {
+            (Vec::new(), forms::send_record(sandbox, world, id))
+        }
+        Target::Entity(Entity::Broker(id)) => (Vec::new(), details::replicas(sandbox, world, id)),
+        Target::NewTopic => (Vec::new(), Some(forms::new_topic(sandbox, world))),
+        _ => (Vec::new(), None),
+    };
+    if let (Some(on_call), Target::Entity(entity)) = (&on_call, target) {
+        let is_allowed =
+            |item: &Item| session.parse(&item.script).iter().flatten().all(|it| (on_call.policy)(world, it).is_none());
+        menu.rows.iter_mut().for_each(|row| row.items.retain(is_allowed));
+        menu.rows.retain(|row| row.items.iter().any(|item| item.is_current != Some(true)));
+        above.push((on_call.client_form)(sandbox, entity));
+    }
+    let details = match target {
+        // The inspector explains everything.
+        _ if on_call.is_some() => None,
+        Target::Entity(Entity::Partition(id)) => Some((words::SHOW_REPLICAS, Inspection::Partition(id))),
+        Target::Entity(Entity::Group(id)) if !details::is_share_group(world, id) => {
+            Some((words::SHOW_LANES, Inspection::Group(id)))
+        }
+        _ => None,
+    };
+    let details = details.map(|(label, inspection)| {
+        let open = move |_| sandbox.inspect(inspection);
+        view! { <button class="button primary" type="button" on:click=open>{label}</button> }
+    });
+    let nothing =
+        (menu.rows.is_empty() && below.is_none()).then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
+    let choose = move |item: &Item| match item.is_current {
+        Some(true) => sandbox.popup.set(None),
+        _ => sandbox.choose(&item.script),
+    };
+    let commands = kafka_commands(world, &menu.rows);
+    let rows = menu.rows.into_iter().map(|row| menu_row(row, choose));
+    (menu.title, view! { {details} {above} {nothing} {rows.collect_view()} {below} {commands} }.into_any())
+}
+
+fn kafka_commands(world: &World, rows: &[Row]) -> Option<AnyView> {
+    let items = rows.iter().flat_map(|row| row.items.iter().map(move |item| (row, item)));
+    let entries = items.filter(|(_, item)| item.is_current != Some(true)).filter_map(|(row, item)| {
+        let command = kafka_equivalent(world, &item.script)?;
+        let label = if row.label.is_empty() { item.label.clone() } else { format!("{}: {}", row.label, item.label) };
+        Some(view! { <dt>{label}</dt><dd><code>{command}</code></dd> })
+    });
+    let entries = Some(entries.collect::<Vec<_>>()).filter(|entries| !entries.is_empty())?;
+    Some(view! { <details><summary>{words::KAFKA_COMMANDS}</summary><dl>{entries}</dl></details> }.into_any())
+}

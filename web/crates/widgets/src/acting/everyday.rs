@@ -1,0 +1,219 @@
+//! What clients and followers do, and time: the acts that are always at hand.
+
+use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex, TopicName};
+use kafka_lab_model::rules::fold::Program;
+use kafka_lab_model::rules::storage::StorageRule;
+use kafka_lab_sim::command::{Command, Schedule, TopicChange};
+use kafka_lab_sim::state::Role;
+use kafka_lab_sim::world::World;
+use kafka_lab_view::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
+use kafka_lab_view::words::endpoint_name;
+
+use super::{Act, members, transactions};
+use web_platform::words::acting as words;
+
+/// Long enough for a question and its answer on links of 10 ms, and for linger.ms before it.
+pub(super) const WHAT_COMES: Command = Command::Wait { ms: WHAT_COMES_MS };
+const WHAT_COMES_MS: u32 = 60;
+
+/// Long enough for what is silent to be fenced: `broker.session.timeout.ms` is 9 s.
+const LONG_MS: u32 = 10_000;
+
+/// Keys and amounts for records that the learner sends, in turn.
+const RECORDS: [(&str, &str); 4] = [("dee", "+10"), ("ada", "-5"), ("bo", "+15"), ("cy", "-30")];
+
+/// Orders of several customers, for where it matters which key a record has.
+const ORDERS: [(&str, &str); 4] = [("dee", "+10"), ("ada", "+5"), ("bo", "+15"), ("cy", "+30")];
+
+/// What a record of a compacted topic says: how things are from then on, or that a key is gone.
+const STATES: [(&str, Option<&str>); 3] = [("bo", Some("35")), ("ada", Some("60")), ("ada", None)];
+
+/// What one could do at this frame, before the engine is asked whether it can be done.
+pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
+    let second = wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000);
+    let long = wait(words::PASSES_LONG, words::LET_PASS_LONG, LONG_MS);
+    if !frame.groups.is_empty() {
+        return [members::acts(frame, world), vec![second, long]].concat();
+    }
+    if transactions::has_numbered_batches(world) {
+        return [transactions::acts(frame, world), vec![second, long]].concat();
+    }
+    // Where replicas are moved by hand, what is to be delivered stays near the top.
+    let reads_last = is_busy(world) && world.schedule == Schedule::ByHand;
+    let (mut acts, mut last) = (Vec::new(), Vec::new());
+    for actor in &frame.actors {
+        match actor.id {
+            Endpoint::Producer(producer) => acts.extend(write(frame, producer, world)),
+            Endpoint::Consumer(consumer) if reads_last => last.extend(read(consumer, world)),
+            Endpoint::Consumer(consumer) => acts.extend(read(consumer, world)),
+            Endpoint::Broker(_) | Endpoint::Controller(_) => {}
+        }
+    }
+    for tape in frame.tapes.iter().filter(|tape| tape.role == ReplicaRole::Follower) {
+        if let TapeId::Broker(broker) = tape.id {
+            acts.push(fetch(broker, world));
+        }
+    }
+    if !is_busy(world) || world.schedule == Schedule::ByHand {
+        acts.extend(frame.messages.iter().flat_map(message));
+    }
+    acts.append(&mut last);
+    with_what_comes(&mut acts, world);
+    if !is_busy(world) && !ages(world) {
+        acts.push(rule(world));
+    }
+    acts.extend(one_more_partition(world));
+    acts.push(wait(words::PASSES, words::LET_PASS, 100));
+    acts.extend(is_busy(world).then_some(long));
+    acts.extend(world.consumers.values().any(|reader| reader.settings.work_ms >= 1_000).then_some(second));
+    acts.extend(ages(world).then(|| wait(words::PASSES_DAY, words::LET_PASS_DAY, DAY_MS)));
+    acts
+}
+
+fn wait(does: &str, label: &str, ms: u32) -> Act {
+    Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }])
+}
+
+/// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
+fn fetch(broker: BrokerId, world: &World) -> Act {
+    let who = format!("broker {broker}");
+    let role = world.default_partition().broker(broker).map(|at| &at.replica.role);
+    let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
+    if has_asked && world.schedule == Schedule::ByHand {
+        return Act::on(&who, words::HAS_FETCHED, Vec::new());
+    }
+    let label = format!("{} {who} {}", words::LET, words::FETCH);
+    Act::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
+}
+
+const DAY_MS: u32 = 86_400_000;
+
+/// Whether files come and go. Days can only pass where nobody sends heartbeats meanwhile.
+fn ages(world: &World) -> bool {
+    !is_busy(world) && world.default_partition().brokers().any(|broker| broker.known.log.is_some())
+}
+
+/// With controllers so much is under way that messages are shown when they are asked for.
+pub(super) fn is_busy(world: &World) -> bool {
+    !world.controllers.is_empty()
+}
+
+/// Where messages arrive by themselves, an act is shown with what comes of it.
+pub(super) fn with_what_comes(acts: &mut [Act], world: &World) {
+    acts.iter_mut()
+        .filter(|_| world.schedule == Schedule::Automatic)
+        .for_each(|act| act.commands.push(WHAT_COMES.into()));
+}
+
+pub(super) fn message(message: &FlyingMessage) -> Vec<Act> {
+    let named = format!("\u{201c}{}\u{201d}", message.label);
+    let id = message.id;
+    let way = format!("{} to {}", endpoint_name(id.from), endpoint_name(id.to));
+    let act = |(label, does): (&str, &'static str), command| {
+        Act::new(format!("{way}: {}", message.label), does, format!("{label} {named}, {way}"), vec![command])
+    };
+    vec![act(words::DELIVER, Command::Deliver { message: id }), act(words::DROP, Command::Drop { message: id })]
+}
+
+/// What is sent goes at once, unless the producer waits so long for more that this can be watched.
+pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
+    let lingers = world.producers.get(&producer).is_some_and(|producer| producer.settings.linger_ms > WHAT_COMES_MS);
+    if world.default_partition().brokers().any(|broker| broker.known.log.is_some_and(|log| log.cleanup.compacts())) {
+        return STATES.into_iter().map(|(key, value)| state(producer, key, value)).collect();
+    }
+    let mut acts = send(frame, producer);
+    if lingers {
+        acts.iter_mut().for_each(|act| act.commands.truncate(1));
+        let has_open = frame.actors.iter().any(|actor| actor.id == producer.into() && !actor.pending.is_empty());
+        let at = |does, command| Act::by(producer.into(), does, vec![command]);
+        let end = at(words::END_PROGRAM, Command::Crash { at: producer.into(), keep: None });
+        acts.extend(has_open.then(|| [at(words::FLUSH, Command::Flush { producer }), end]).into_iter().flatten());
+    }
+    acts
+}
+
+fn state(producer: ProducerIndex, key: &str, value: Option<&str>) -> Act {
+    let send = Command::Send { producer, key: Some(key.to_owned()), value: value.map(str::to_owned) };
+    let (label, does) = match value {
+        Some(value) => (format!("{} {key} {value}", words::SEND.0), format!("{} {key} {value}", words::SEND.1)),
+        None => (format!("{} {key}", words::DELETE_KEY.0), format!("{} {key}", words::DELETE_KEY.1)),
+    };
+    Act::new(format!("producer {producer}"), does, label, vec![send, Command::Flush { producer }])
+}
+
+/// The next of the records; all of them where it matters which key it is.
+fn send(frame: &Frame, producer: ProducerIndex) -> Vec<Act> {
+    let sent: usize = frame.tapes.first().map_or(0, |tape| tape.cells.len());
+    // Each producer offers another one, so that they can be told apart.
+    let place = usize::from(producer.0).saturating_sub(1);
+    let in_turn = (sent..sent + RECORDS.len()).map(|turn| turn % RECORDS.len());
+    // For the same reason, keys that are in no log yet come first.
+    let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);
+    let is_new = |next: &usize| cells().all(|cell| cell.key.as_deref() != Some(RECORDS[*next].0));
+    let next = in_turn.filter(is_new).nth(place).unwrap_or((sent + place) % RECORDS.len());
+    let offered = if frame.has_lanes() { &ORDERS[..] } else { &RECORDS[next..=next] };
+    let act = |(key, value): &(&str, &str)| {
+        let send = Command::Send { producer, key: Some((*key).to_owned()), value: Some((*value).to_owned()) };
+        let send = match frame.tapes.first().map(|tape| &tape.id) {
+            Some(TapeId::Partition(first)) if first.topic != TopicName::FIRST && !first.topic.is_internal() => {
+                Command::OnTopic { topic: first.topic, command: Box::new(send) }
+            }
+            _ => send,
+        };
+        let (label, does) = words::SEND;
+        let (label, does) = (format!("{label} {key} {value}"), format!("{does} {key} {value}"));
+        Act::new(format!("producer {producer}"), does, label, vec![send, Command::Flush { producer }])
+    };
+    offered.iter().map(act).collect()
+}
+
+fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
+    let act = |does: String, command| {
+        let label = format!("{} {consumer} {does}", words::LET);
+        Act::new(format!("consumer {consumer}"), does, label, vec![command])
+    };
+    let mut acts = vec![
+        act(words::POLL.to_owned(), Command::Poll { consumer }),
+        act(words::COMMIT.to_owned(), Command::Commit { consumer }),
+    ];
+    if ages(world) {
+        acts.push(act(words::RESTART.to_owned(), Command::Restart { consumer }));
+    }
+    if let Some((leader, _)) = world.default_partition().leader() {
+        let offset = leader.log.log_start;
+        acts.push(act(format!("{} {offset}", words::SEEK), Command::Seek { consumer, offset }));
+    }
+    // In a cluster that can fail, tables are what few are after.
+    let folds =
+        !is_busy(world) && !ages(world) || world.consumers.values().any(|reader| reader.settings.program.is_some());
+    // The other programs add amounts up. They have no use for a log of balances.
+    let is_latest = |reader: &kafka_lab_sim::world::Consumer| reader.settings.program == Some(Program::Latest);
+    let folds = folds && !world.consumers.values().any(is_latest);
+    acts.extend(
+        Program::ALL
+            .into_iter()
+            .filter(|program| folds && *program != Program::Latest)
+            .map(|program| act(format!("{} {}", words::RUN, program.word()), Command::Deploy { consumer, program })),
+    );
+    acts
+}
+
+/// Where there are several partitions, there may be another.
+fn one_more_partition(world: &World) -> Option<Act> {
+    let topic = world.default_partition().id.topic;
+    let partitions = u16::try_from(world.partitions_of_users().iter().filter(|id| id.topic == topic).count())
+        .ok()
+        .filter(|partitions| *partitions > 1)?;
+    let settings = TopicChange::default();
+    let add = Command::Topic { topic, partitions: partitions + 1, replication_factor: None, settings };
+    Some(Act::on(words::TOPIC, words::ONE_MORE, vec![add]))
+}
+
+/// The other of the two rules of what becomes of records that have been read.
+pub(super) fn rule(world: &World) -> Act {
+    let (does, rule) = match world.topic.storage {
+        StorageRule::DeleteOnAcknowledge => (words::KEEP, StorageRule::Keep),
+        StorageRule::Keep => (words::DELETE, StorageRule::DeleteOnAcknowledge),
+    };
+    Act::on(words::RULE, does, vec![Command::Storage(rule)])
+}

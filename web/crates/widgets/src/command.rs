@@ -1,0 +1,53 @@
+//! A Kafka command on lines of its own, with a button that copies it.
+
+#[path = "../../../content/commands.rs"]
+pub mod words;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+use crate::share::copy;
+
+/// `action` comes before the Copy button.
+pub fn command(text: &str, action: Option<AnyView>) -> AnyView {
+    let pieces = text.split_inclusive(' ').map(|word| view! { <span class="word">{word.to_owned()}</span> });
+    view! {
+        <span class="kafka-command" role="group" aria-label=text.to_owned()>
+            <code>{pieces.collect_view()}</code>
+            {action}
+            {copy_button(text)}
+        </span>
+    }
+    .into_any()
+}
+
+pub fn copy_button(text: &str) -> AnyView {
+    let (outcome, owned) = (RwSignal::new(""), text.to_owned());
+    let copy = move |_| {
+        let text = owned.clone();
+        spawn_local(
+            async move { _ = outcome.try_set(if copy(&text).await { words::COPIED } else { words::NOT_COPIED }) },
+        );
+    };
+    view! {
+        <button class="button" type="button" on:click=copy>{words::COPY}</button>
+        <span class="note" role="status">{move || outcome.get()}</span>
+    }
+    .into_any()
+}
+
+#[cfg(test)]
+mod tests {
+    use kafka_lab_sim::event::EventKind;
+    use kafka_lab_sim::scenario::Scenario;
+
+    #[test]
+    fn no_line_of_a_practice_cluster_is_refused() {
+        for scene in ["01", "01a", "02", "02a", "03", "04", "04a", "05", "06"] {
+            let parsed = Scenario::parse(&super::words::cluster(scene));
+            assert_eq!(parsed.problems, [], "{scene}");
+            let run = parsed.scenario.play();
+            assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{scene}");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! Two runs beside each other, in step by virtual time: a fork and what it was forked from, or a hook's two worlds.
+//!
+//! One clock plays both. A step of it is an event of one run or the same event of both
+//! (`kafka_lab_sim::timeline::Pair`); each stage shows its own run's frame, which knows what the other shows otherwise
+//! (`kafka_lab_view::frame::beside`).
+
+mod list;
+mod outcome;
+mod view;
+
+use leptos::prelude::*;
+
+pub(crate) use list::Differences;
+
+use crate::compare::outcome::OutcomeView;
+use crate::lesson_close_up::stage_or_close_up;
+use crate::lesson_cluster::lesson_cluster;
+use crate::transport::{Forking, Transport, asked_by};
+use web_platform::events::use_window_event;
+use web_platform::late::{Late, chunk};
+use web_playback::player::KeyAction;
+use web_playback::run::lab::Lab;
+use web_playback::run::pair::shown;
+
+/// The stage of a lab with its transport; both stages, while two runs are compared.
+#[component]
+pub fn Picture(lab: Lab, forking: Option<Forking>, controls: bool, #[prop(optional)] beside: ViewFn) -> impl IntoView {
+    let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
+    let stage = move || match shows_cluster.get() {
+        true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab)/> }.into_any(),
+        false => stage_or_close_up(lab),
+    };
+    let comparing = Memo::new(move |_| lab.is_comparing());
+    let picture = move || {
+        if comparing.get() {
+            return view! { <Late class="compare" part=move || of_lab(lab, forking, controls)/> }.into_any();
+        }
+        let beside = beside.clone();
+        view! {
+            <div class="stage-top">
+                <OutcomeView lab/>
+                <div class="stage-area">{move || beside.run()} {move || stage()}</div>
+                {controls.then(|| view! { <Transport playback=lab.playback forking/> })}
+            </div>
+        }
+        .into_any()
+    };
+    view! { {move || picture()} }
+}
+
+chunk! { compare:
+fn of_lab(lab: Lab, forking: Option<Forking>, controls: bool) -> AnyView {
+    view! { <view::OfLab lab forking controls/> }.into_any()
+}
+}
+
+/// Two labs' own runs beside each other, where they stand, with what they are called.
+#[component]
+pub fn Compared(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
+    view! { <Late class="compare" part=move || of_labs(labs.clone(), comparing)/> }
+}
+
+chunk! { compare:
+fn of_labs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> AnyView {
+    view! { <view::OfLabs labs comparing/> }.into_any()
+}
+}
+
+/// The key that goes into comparing and out of it.
+pub(crate) fn listen(lab: Lab) {
+    use_window_event(leptos::ev::keydown, move |event| {
+        if asked_by(&event) == Some(KeyAction::Compare) && untrack(|| lab.compared_with()).is_some() {
+            event.prevent_default();
+            lab.compare(!untrack(|| lab.is_comparing()));
+        }
+    });
+}
+
+/// Stops what is played: the lab's run, or both runs.
+pub fn pause(lab: Lab) {
+    lab.playback.pause();
+    if let Some(both) = shown().filter(|_| untrack(|| lab.is_comparing())) {
+        both.pause();
+    }
+}

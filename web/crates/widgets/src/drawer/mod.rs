@@ -1,0 +1,17 @@
+//! The drawer under the stage: the story, why, the bytes, the code, the script, space-time, metrics, and between two
+//! runs what differs. Narrow, it is a sheet.
+
+mod bytes;
+mod code;
+mod metrics;
+mod reveal;
+mod script;
+mod space_time;
+mod story;
+mod summary;
+mod tabs;
+mod why;
+
+pub use bytes::Inspector;
+pub use tabs::Drawer;
+pub use why::{first_reason, touched};

@@ -1,0 +1,65 @@
+//! A close-up as a step's picture. It follows the lesson's player.
+
+use std::sync::Arc;
+
+use kafka_lab_view::close_up::{Focus, Kind};
+use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::menu::Target;
+use leptos::prelude::*;
+
+use super::lesson_cluster::stage_subject;
+use super::stage::Stage;
+use web_drawing::close_up::CloseUpView;
+use web_platform::late::{chunk, prerendered};
+use web_playback::run::lab::Lab;
+
+/// The stage, or the close-up that the lesson asks for instead.
+pub fn stage_or_close_up(lab: Lab) -> AnyView {
+    let is_close_up = Memo::new(move |_| lab.playback.picture().is_some_and(|it| it.view.close_up().is_some()));
+    let picture = move || match is_close_up.get() {
+        true => prerendered(move || lesson_close_up(lab)),
+        false => view! { <Stage playback=lab.playback/> }.into_any(),
+    };
+    picture.into_any()
+}
+
+chunk! { close_up:
+fn lesson_close_up(lab: Lab) -> AnyView {
+    view! { <LessonCloseUp lab/> }.into_any()
+}
+}
+
+#[component]
+fn LessonCloseUp(lab: Lab) -> impl IntoView {
+    let playback = lab.playback;
+    playback.in_sight.set(true);
+    let now = playback.use_clock();
+    let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
+    let frame = Memo::new(move |_| {
+        let (run, picture, mut folded) = (lab.run(), playback.picture().unwrap_or_default(), folded.write_value());
+        let (kind, partition) = (picture.view.close_up().unwrap_or(Kind::Queue), picture.partition_in(run.end()));
+        if !Arc::ptr_eq(&run, folded.run()) {
+            *folded = FoldedRun::new(run);
+        }
+        let mut frame = folded.close_up(Focus { kind, partition, group: None }, playback.moment.get().0, now.get());
+        if let Some(caption) = playback.caption_override() {
+            frame.caption = caption;
+        }
+        Arc::new(frame)
+    });
+    let clicked = RwSignal::new(None);
+    let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
+    let on_select = Callback::new(move |(target, _)| {
+        let subject = if let Target::Entity(entity) = target { stage_subject(entity) } else { None };
+        let question = playback.question().get_untracked();
+        let answer =
+            question.and_then(|it| it.with(playback.candidate.get_untracked().unwrap_or(it.start), subject.as_ref()?));
+        clicked.set(Some(target));
+        match answer {
+            Some(number) => playback.set_candidate(number),
+            None => playback.selected.set(subject),
+        }
+    });
+    let playing = Signal::derive(move || now.get().is_some());
+    view! { <CloseUpView frame playing selected on_select/> }
+}

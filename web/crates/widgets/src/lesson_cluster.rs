@@ -1,0 +1,77 @@
+//! The cluster view as a step's picture. It follows the lesson's player.
+
+use std::sync::Arc;
+
+use kafka_lab_content::picture::cluster_entities;
+use kafka_lab_model::ids::Tick;
+use kafka_lab_view::cluster::{ClusterFrame, Entity, Lesson};
+use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::frame::{TapeId, Terms};
+use leptos::prelude::*;
+
+use web_drawing::cluster::{ClusterView, Selection};
+use web_drawing::stage::Subject;
+use web_platform::late::chunk;
+use web_playback::run::lab::Lab;
+
+chunk! { lesson_cluster:
+pub fn lesson_cluster(lab: Lab) -> AnyView {
+    view! { <LessonCluster lab/> }.into_any()
+}
+}
+
+/// `now` is the simulated time during playback, and `None` at rest.
+pub fn lesson_frame(
+    folded: &mut FoldedRun,
+    (moment, now): (usize, Option<Tick>),
+    subjects: &[String],
+    terms: Terms,
+) -> ClusterFrame {
+    let has_traffic = folded.seek(moment, |_| None).producers.values().any(|producer| producer.traffic().is_some());
+    let mut frame = folded.frame(now.unwrap_or(Tick::ZERO), None);
+    // A single record that stopped halfway would seem not to have arrived.
+    if now.is_none() && !has_traffic {
+        frame.transfers.clear();
+    }
+    let subjects = subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
+    frame.adapt_to(Lesson { terms, subjects });
+    frame
+}
+
+#[component]
+fn LessonCluster(lab: Lab) -> impl IntoView {
+    let playback = lab.playback;
+    playback.in_sight.set(true);
+    let now = playback.use_clock();
+    let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
+    let frame = Memo::new(move |_| {
+        let (run, mut folded) = (lab.run(), folded.write_value());
+        if !Arc::ptr_eq(&run, folded.run()) {
+            *folded = FoldedRun::new(run);
+        }
+        let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment.get().0, now.get()));
+        let mut frame = lesson_frame(&mut folded, at, &picture.subjects, playback.terms.get());
+        if let Some(caption) = playback.caption_override() {
+            frame.caption = caption;
+        }
+        Arc::new(frame)
+    });
+    let clicked = RwSignal::new(None);
+    let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
+    let on_select = move |Selection { entity, .. }: Selection| {
+        clicked.set(Some(entity));
+        playback.selected.set(stage_subject(entity));
+    };
+    view! { <ClusterView frame selected on_select playing=playback.playing/> }
+}
+
+pub(super) fn stage_subject(entity: Entity) -> Option<Subject> {
+    Some(match entity {
+        Entity::Broker(id) => Subject::Actor(id.into()),
+        Entity::Controller(id) => Subject::Actor(id.into()),
+        Entity::Producer(id) => Subject::Actor(id.into()),
+        Entity::Member(id) => Subject::Actor(id.into()),
+        Entity::Partition(id) => Subject::Tape(TapeId::Partition(id)),
+        _ => return None,
+    })
+}

@@ -1,0 +1,37 @@
+//! The components that pages are built from.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
+
+pub mod acting;
+pub(crate) mod attack_replay;
+pub mod audit;
+pub mod checker;
+pub mod cluster_player;
+pub mod code_editor;
+pub mod command;
+pub mod compare;
+pub mod contents;
+pub mod controls;
+pub mod definition;
+pub mod drawer;
+pub mod dropdown;
+pub mod glossary;
+pub mod inside;
+pub mod language_tabs;
+pub mod lesson_close_up;
+pub mod lesson_cluster;
+pub mod menu;
+pub mod navigation;
+pub mod news;
+pub mod not_found;
+pub mod overlay;
+pub mod popover;
+pub mod present;
+pub mod script_notes;
+pub mod scroll;
+pub mod share;
+pub mod shortcut;
+pub mod stage;
+pub mod stage_column;
+pub mod terminal;
+pub mod transport;

@@ -1,0 +1,163 @@
+//! The dialog's layout and controls.
+
+use leptos::html::{Dialog, Textarea};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlDialogElement, KeyboardEvent, MouseEvent};
+
+use super::embed_code::{EmbedCode, EmbedOptions, HEIGHT_PX_MAX, HEIGHT_PX_MIN, IFRAME_HEIGHT_PX};
+use super::picture::Picture;
+use super::save::SaveButtons;
+use super::{ShareTarget, copy, words};
+use crate::overlay::over_page;
+use web_platform::links::{package, site_root, whole_address};
+
+/// Call it only from a chunk.
+pub fn share_dialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> AnyView {
+    over_page(move || (!targets.is_empty()).then(|| view! { <ShareDialog targets=targets.clone() is_open/> }))
+}
+
+#[component]
+fn ShareDialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> impl IntoView {
+    let dialog = NodeRef::<Dialog>::new();
+    dialog.on_load(|dialog| _ = dialog.show_modal());
+    let close = move || dialog.get_untracked().iter().for_each(HtmlDialogElement::close);
+    let close_on_backdrop = move |event: MouseEvent| {
+        if event.target().is_some_and(|target| target.has_type::<HtmlDialogElement>()) {
+            event.prevent_default();
+            close();
+        }
+    };
+    let selected = RwSignal::new(0);
+    let labels: Vec<_> = targets.iter().map(|target| target.label).collect();
+    let choices = (labels.len() > 1).then(|| radio_group(words::WHAT, &labels, selected));
+    // An embed may not be allowed to download files, and its readers have no use for more embeds.
+    let is_embedded = document().document_element().is_some_and(|root| root.has_attribute("data-embed"));
+    let picture = (!is_embedded).then(Picture::capture).flatten();
+    let save = picture.map(|picture| view! { <SaveButtons picture title=targets[0].title.clone()/> });
+    let section = targets[0].section.filter(|_| package().is_none()).map(|section| section(&targets[0].route));
+    let target = Signal::derive(move || targets[selected.get()].clone());
+    let embed = match package().as_deref() {
+        Some("offline") => view! { <p class="note">{words::OFFLINE}</p> }.into_any(),
+        Some(_) => view! { <p class="note">{words::PACKAGED}</p> }.into_any(),
+        None => (!is_embedded).then(|| view! { <EmbedSection target/> }).into_any(),
+    };
+    let link = Signal::derive(move || whole_address(&target.get().route));
+    view! {
+        <dialog class="share-dialog" aria-labelledby="share-title" node_ref=dialog on:close=move |_| is_open.set(false)
+            on:mousedown=close_on_backdrop on:keydown=|event: KeyboardEvent| event.stop_propagation()>
+            <div class="share-body">
+                <h2 id="share-title">{words::SHARE}</h2>
+                {choices}
+                <section>
+                    <h3>{words::LINK}</h3>
+                    <CopyField class="share-address" label=words::LINK button=words::COPY_LINK text=link/>
+                </section>
+                {embed}
+                {section}
+                {save}
+                <button class="button-plain share-close" type="button" on:click=move |_| close()>{words::CLOSE}</button>
+            </div>
+        </dialog>
+    }
+}
+
+fn radio_group(name: &'static str, labels: &[&'static str], selected: RwSignal<usize>) -> AnyView {
+    let options = labels.iter().enumerate().map(|(index, &label)| {
+        view! {
+            <label>
+                <input type="radio" name=name prop:checked=move || selected.get() == index
+                    on:change=move |_| selected.set(index)/>
+                {label}
+            </label>
+        }
+    });
+    view! { <div class="share-row" role="radiogroup" aria-label=name>{options.collect_view()}</div> }.into_any()
+}
+
+#[component]
+fn CopyField(class: &'static str, label: &'static str, button: &'static str, text: Signal<String>) -> impl IntoView {
+    let field = NodeRef::<Textarea>::new();
+    // The text that was last copied, and the outcome.
+    let attempt = RwSignal::new(None::<(String, &'static str)>);
+    let select = move || field.try_get_untracked().flatten().inspect(|field| field.select());
+    let press = move |_| {
+        let text = text.get_untracked();
+        spawn_local(async move {
+            let is_copied = copy(&text).await;
+            if !is_copied && let Some(field) = select() {
+                _ = field.focus();
+            }
+            attempt.try_set(Some((text, if is_copied { words::COPIED } else { words::NOT_COPIED })));
+        });
+    };
+    let outcome = move || attempt.get().filter(|(copied, _)| *copied == text.get()).map(|(_, outcome)| outcome);
+    view! {
+        <textarea class=class readonly aria-label=label node_ref=field prop:value=move || text.get()
+            on:focus=move |_| _ = select()></textarea>
+        <div class="share-row">
+            <button class="button primary" type="button" on:click=press>{button}</button>
+            <span role="status">{move || outcome()}</span>
+        </div>
+    }
+}
+
+#[component]
+fn EmbedSection(target: Signal<ShareTarget>) -> impl IntoView {
+    let (format, height_px, with_text) = (RwSignal::new(0), RwSignal::new(None::<u32>), RwSignal::new(true));
+    let is_iframe = move || format.get() == 1;
+    let code = Memo::new(move |_| {
+        let height_px = height_px.get().or(is_iframe().then_some(IFRAME_HEIGHT_PX));
+        EmbedCode::new(&site_root(), &target.get(), EmbedOptions { height_px, with_text: with_text.get() })
+    });
+    let html = Signal::derive(move || {
+        code.get().map(|code| if is_iframe() { code.iframe() } else { code.element() }).unwrap_or_default()
+    });
+    let set_height = move |event| {
+        let typed = event_target_value(&event).parse::<u32>().ok();
+        let clamped = typed.map(|px| px.clamp(HEIGHT_PX_MIN, HEIGHT_PX_MAX));
+        let text = clamped.map(|px| px.to_string()).unwrap_or_default();
+        event_target::<web_sys::HtmlInputElement>(&event).set_value(&text);
+        height_px.set(clamped);
+    };
+    let placeholder = move || if is_iframe() { IFRAME_HEIGHT_PX.to_string() } else { words::AUTOMATIC.to_owned() };
+    view! {
+        <Show when=move || code.read().is_some()>
+            <section>
+                <h3>{words::EMBED}</h3>
+                {radio_group(words::FORMAT, &words::FORMATS, format)}
+                <p class="note">{move || if is_iframe() { words::IFRAME_NOTE } else { words::ELEMENT_NOTE }}</p>
+                <div class="share-row">
+                    <label>
+                        {words::HEIGHT}
+                        <input type="number" min=HEIGHT_PX_MIN max=HEIGHT_PX_MAX placeholder=move || placeholder()
+                            value=height_px.get_untracked() on:change=set_height/>
+                    </label>
+                    <label hidden=move || !target.get().has_optional_text()>
+                        <input type="checkbox" prop:checked=move || with_text.get()
+                            on:change=move |event| with_text.set(event_target_checked(&event))/>
+                        {words::WITH_TEXT}
+                    </label>
+                </div>
+                <CopyField class="share-html" label=words::HTML button=words::COPY_HTML text=html/>
+            </section>
+            <Preview code/>
+        </Show>
+    }
+}
+
+/// Each address gets a new frame, because navigating a frame would add to the page's history.
+#[component]
+fn Preview(code: Memo<Option<EmbedCode>>) -> impl IntoView {
+    let theme = document().document_element().and_then(|root| root.get_attribute("data-theme"));
+    let theme = theme.filter(|theme| ["light", "dark"].contains(&theme.as_str()));
+    let frames = move || code.get().map(|code| (code.preview_address(theme.as_deref()), code.frame_height_px()));
+    view! {
+        <section class="share-preview">
+            <h3>{words::PREVIEW}</h3>
+            <For each=frames key=|frame| frame.clone()
+                children=|(src, height)| view! { <iframe title=words::PREVIEW src=src height=height></iframe> }/>
+        </section>
+    }
+}

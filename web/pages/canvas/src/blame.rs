@@ -1,0 +1,132 @@
+//! The learner blames a box or a setting by selecting it, or asks for a hint. Either way, the lab tries remedies.
+
+use kafka_lab_design::design::Check;
+use kafka_lab_design::topology::{Diagnosis, Fix, NodeId, Setting, System};
+use leptos::prelude::*;
+
+use super::attack_words as words;
+use super::attacking::{Cause, SEARCHED};
+use super::board::{Board, falls_behind};
+use super::editing::box_id;
+use web_platform::focus::focus_soon;
+use web_platform::slices::Slices;
+
+/// A handle that is copied freely. Promises go by their index.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Blaming {
+    /// While this is set, selecting a box or a setting blames it for this promise.
+    pub asked: RwSignal<Option<usize>>,
+    /// The promise for which values are being tried.
+    pub trying: RwSignal<Option<usize>>,
+    /// The reply to the last wrong guess.
+    pub cleared: RwSignal<Option<String>>,
+    slices: Slices,
+}
+
+impl Blaming {
+    pub(super) fn stop(self) {
+        self.slices.stop();
+        self.asked.set(None);
+        self.trying.set(None);
+        self.cleared.set(None);
+    }
+
+    pub(super) fn feedback(self) -> Option<String> {
+        self.trying.get().map(|_| words::CHECKING.to_owned()).or(self.cleared.get())
+    }
+
+    fn run(self, promise: usize, mut diagnosis: Diagnosis, on_done: impl Fn(Option<Fix>) + 'static) {
+        self.trying.set(Some(promise));
+        // Any design's remedies can include a share group or tiered storage.
+        self.slices.run_when_loaded(true, move || {
+            let Some(fix) = SEARCHED.with_borrow_mut(|cache| diagnosis.work(cache)) else { return true };
+            self.trying.set(None);
+            on_done(fix);
+            false
+        });
+    }
+}
+
+impl Board {
+    pub(super) fn ask_for_cause(self, promise: usize) {
+        self.dismiss();
+        self.blaming.asked.set(Some(promise));
+        self.opener.set_value(format!("guess-{promise}"));
+    }
+
+    /// Without a setting, it blames the box as a whole.
+    pub(super) fn guess(self, node: NodeId, setting: Option<Setting>) {
+        let Some(promise) = self.blaming.asked.get_untracked() else { return };
+        let Some(case) = self.attacking.case(promise) else { return };
+        let cleared = match setting {
+            Some(it) => words::setting_cleared(&super::words::setting(it, &case.system.topology.get(node, it))),
+            None => words::BOX_CLEARED.to_owned(),
+        };
+        self.blaming.run(promise, Diagnosis::guess(case, node, setting), move |fix| match fix {
+            Some(fix) => self.explain(promise, words::confirmed(&fix), Some(fix), box_id(node)),
+            None => self.blaming.cleared.set(Some(cleared.clone())),
+        });
+    }
+
+    pub(super) fn hint(self, promise: usize) {
+        let opener = format!("hint-{promise}");
+        let Some(case) = self.attacking.case(promise) else { return };
+        let diagnosis = Diagnosis::hint(case, &self.opened.read_value().brief.solutions());
+        self.blaming.run(promise, diagnosis, move |fix| {
+            self.explain(promise, fix.as_ref().map_or(words::NO_HINT.to_owned(), words::hint), fix, opener.clone());
+        });
+    }
+
+    fn explain(self, promise: usize, mut says: String, fix: Option<Fix>, opener: String) {
+        let Some(case) = self.attacking.case(promise) else { return };
+        if let Some(promise) = fix.as_ref().and_then(|fix| self.broken_by(&case.system, fix)) {
+            says = format!("{says} {}", words::would_break(promise + 1));
+        }
+        if case.finding.is_migration() {
+            says = format!("{says} {}", words::RELAUNCH);
+        }
+        self.attacking.explained.write().push(case.finding.verdict.says);
+        self.show_cause(Cause { promise, fix, says }, opener);
+    }
+
+    /// A calculated promise that this fix would trade away, such as keeping up with only one partition.
+    fn broken_by(self, system: &System, fix: &Fix) -> Option<usize> {
+        let fixed = system.with_topology(fix.topology.clone());
+        let fails = |system: &System, check: &Check| match check {
+            Check::KeepsUp => falls_behind(system),
+            _ => system.gauge(check).is_some_and(|gauge| gauge.total() > gauge.limit),
+        };
+        self.promises.read_untracked().iter().position(|it| fails(&fixed, &it.check) && !fails(system, &it.check))
+    }
+
+    fn show_cause(self, cause: Cause, opener: String) {
+        self.dismiss();
+        self.attacking.expanded.set(Some(cause.promise));
+        match cause.fix.as_ref().filter(|fix| fix.setting.is_some()) {
+            Some(fix) => self.select(fix.at, fix.setting, opener),
+            None => focus_soon(format!("#cause-{}", cause.promise)),
+        }
+        self.attacking.causes.update(|causes| {
+            causes.retain(|other| other.promise != cause.promise);
+            causes.push(cause);
+        });
+    }
+
+    /// Why this setting was found to break promises in the last attack, unless it has been changed since.
+    pub(super) fn blame(self, node: NodeId, setting: Setting) -> Vec<String> {
+        let Some(target) = self.attacking.target.get().filter(|_| self.has_same_structure.get()) else {
+            return Vec::new();
+        };
+        let is_unchanged = target.system.topology.get(node, setting) == self.system.get().topology.get(node, setting);
+        let names_it = |fix: &Fix| (fix.at, fix.setting) == (node, Some(setting));
+        let causes = self.attacking.causes.get().into_iter();
+        let causes = causes.filter(|cause| is_unchanged && cause.fix.as_ref().is_some_and(names_it));
+        causes.map(|cause| cause.says).collect()
+    }
+
+    /// Whether the reason for this promise's verdict may be shown. The reader's own system isn't a quiz.
+    pub(super) fn is_revealed(self, promise: usize) -> bool {
+        self.opened.read_value().name() == super::address::OWN
+            || self.attacking.verdict(promise).is_some_and(|it| self.attacking.explained.read().contains(&it.says))
+    }
+}

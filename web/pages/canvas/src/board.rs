@@ -1,0 +1,376 @@
+//! The state of the canvas: one design with its history, and what follows from it. Everything else only reads it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kafka_lab_design::design::{Design, Figure, IsrSnapshot, Outcome, Promise, Verdict};
+use kafka_lab_design::topology::{Finding, Replay, System, Topology};
+use leptos::prelude::*;
+
+use super::address::{OWN, Opened};
+use super::attacking::{Attacking, Target};
+use super::blame::Blaming;
+use super::diagram::Focus;
+use super::editing::Editing;
+use super::panels::Tab;
+use super::placement::raise_design;
+use super::player::{Player, Watched};
+use super::{Notice, Score, Scored, words};
+use web_platform::content::CanvasText;
+use web_platform::dom::find;
+use web_platform::focus::{focus, focus_soon, focus_without_scrolling};
+use web_platform::links::whole_address;
+use web_platform::storage::{Area, Keep, canvas_key};
+use web_platform::work::in_memory;
+use web_widgets::share::{self, ShareTarget};
+
+const DESIGN: &str = "design";
+const SURPRISED: &str = "surprised";
+/// The design that went into production, in the same format as [`DESIGN`].
+const LAUNCHED: &str = "launched";
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy)]
+pub(super) struct Board {
+    pub opened: StoredValue<Opened>,
+    pub text: StoredValue<Arc<CanvasText>>,
+    pub host: Option<Callback<Notice>>,
+    history: RwSignal<History>,
+    /// The design that went into production, under the workload of that time.
+    launched: RwSignal<Option<Arc<System>>>,
+    pub is_surprised: Memo<bool>,
+    pub system: Memo<Arc<System>>,
+    /// The system that is drawn. A replay shows the one that was attacked.
+    pub shown: Memo<Arc<System>>,
+    pub figures: Memo<Vec<Figure>>,
+    pub promises: Memo<Vec<Promise>>,
+    pub attacking: Attacking,
+    pub blaming: Blaming,
+    /// Whether the last attack was on the design as it is now.
+    pub is_current: Memo<bool>,
+    /// Whether it was on the same boxes and connections, so that its findings still point at the right ones.
+    pub has_same_structure: Memo<bool>,
+    pub tab: RwSignal<Tab>,
+    pub editing: Editing,
+    pub player: Player,
+    /// Notified when a written answer changes.
+    pub answered: Trigger,
+    /// The id of what opened the settings, the question or the replay, which gets the focus back.
+    pub opener: StoredValue<String>,
+    keep: Keep,
+    pasted: PastedDesign,
+}
+
+/// Once a pasted topic has been on the canvas, any later design may contain its settings, so it is only kept here.
+#[derive(Clone, Copy, Default)]
+struct PastedDesign {
+    text: RwSignal<Option<String>>,
+    /// By topic, because Undo can lead to an earlier one.
+    isrs: RwSignal<BTreeMap<String, Option<IsrSnapshot>>>,
+}
+
+impl PastedDesign {
+    fn isr_of(self, system: &System) -> Option<(IsrSnapshot, Design)> {
+        let design = &system.first_hop()?.design;
+        let isr = self.isrs.read().get(&design.topic.name)?.clone().filter(|isr| isr.applies_to(design))?;
+        Some((isr, design.clone()))
+    }
+
+    fn figures(self, system: &System) -> Vec<Figure> {
+        let mut figures = system.figures();
+        if let Some((isr, design)) = self.isr_of(system) {
+            isr.qualify_figures(&design, &mut figures);
+        }
+        figures
+    }
+}
+
+/// Invariant: `now` is a place in `versions`.
+#[derive(Clone)]
+struct History {
+    versions: Vec<Topology>,
+    now: usize,
+}
+
+pub(super) fn falls_behind(system: &System) -> bool {
+    system.nodes().into_iter().any(|node| node.load.is_some_and(|load| load.lag.is_some()))
+}
+
+fn stored_as(opened: &Opened, what: &str) -> String {
+    canvas_key(&opened.name(), what)
+}
+
+/// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
+fn stored_launch(keep: Keep, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
+    keep.read_own(&stored_as(opened, SURPRISED)).filter(|flag| !flag.is_empty())?;
+    let text = keep.read_own(&stored_as(opened, LAUNCHED));
+    text.and_then(|text| Topology::parse(&text, &opened.brief.context(false)).ok()).or_else(|| saved.cloned())
+}
+
+impl Board {
+    /// It begins with the link's design, or else with the one that the browser has kept, or else with the brief's.
+    pub(super) fn new(opened: Opened, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> Board {
+        let keep = Keep::use_context();
+        let pasted = if opened.slug == OWN { in_memory() } else { PastedDesign::default() };
+        let name = stored_as(&opened, DESIGN);
+        // If another tab has saved a different design, Undo leads to it.
+        let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.text.get_untracked()];
+        let kept =
+            kept.into_iter().flatten().filter_map(|text| Topology::parse(&text, &opened.brief.context(false)).ok());
+        let (linked, is_surprised) = opened.linked.clone().unzip();
+        let mut versions: Vec<Topology> = kept.chain(linked).collect();
+        versions.dedup();
+        if versions.is_empty() {
+            versions.push(opened.brief.start_topology());
+        }
+        let launched = match is_surprised {
+            Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
+            None => stored_launch(keep, &opened, versions.last()),
+        };
+        let launched = RwSignal::new(launched.map(|it| Arc::new(System::new(it, opened.brief.context(false)))));
+        let is_surprised = Memo::new(move |_| launched.read().is_some());
+        let (editing, player) = (Editing::default(), Player::default());
+        editing.message.set((opened.linked.is_some() && versions.len() > 1).then(|| Ok(words::FROM_LINK.to_owned())));
+        let history = RwSignal::new(History { now: versions.len() - 1, versions });
+        // A host would hear of restored verdicts as if they were a new attack.
+        let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(opened.name()) };
+        let (tab, opened) = (RwSignal::new(Tab::first(&opened, host.is_some())), StoredValue::new(opened));
+        let system = Memo::new(move |last: Option<&Arc<System>>| {
+            let topology = history.with(|history| history.versions[history.now].clone());
+            let context = opened.read_value().brief.context(is_surprised.get());
+            Arc::new(match last.filter(|last| last.context == context) {
+                Some(last) => last.with_topology(topology),
+                None => System::new(topology, context),
+            })
+        });
+        let structure = |it: &System| (it.nodes().iter().map(|node| node.id).collect::<Vec<_>>(), it.edges());
+        let target = move || Target { system: system.get(), launched: launched.get() };
+        Board {
+            opened,
+            text: StoredValue::new(text),
+            host,
+            history,
+            launched,
+            is_surprised,
+            system,
+            shown: Memo::new(move |_| player.watched.get().map_or_else(|| system.get(), |watched| watched.system)),
+            figures: Memo::new(move |_| pasted.figures(&system.get())),
+            promises: Memo::new(move |_| opened.read_value().brief.promises(is_surprised.get())),
+            attacking,
+            blaming: Blaming::default(),
+            is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
+            has_same_structure: Memo::new(move |_| {
+                attacking.target.get().is_some_and(|target| structure(&target.system) == structure(&system.get()))
+            }),
+            tab,
+            editing,
+            player,
+            answered: Trigger::new(),
+            opener: StoredValue::new(String::new()),
+            keep,
+            pasted,
+        }
+    }
+
+    /// What the browser has kept of this brief.
+    pub(super) fn stored(self, what: &str) -> Option<String> {
+        self.keep.read(&stored_as(&self.opened.read_value(), what))
+    }
+
+    pub(super) fn store(self, what: &str, value: &str) {
+        self.keep.write_own(&stored_as(&self.opened.read_value(), what), value);
+    }
+
+    /// The only way to change the design, apart from undo and redo.
+    pub(super) fn change(self, design: Topology) {
+        if design != self.system.get_untracked().topology {
+            self.history.update(|history| {
+                history.versions.truncate(history.now + 1);
+                history.versions.push(design);
+            });
+            self.move_in_history(1);
+        }
+    }
+
+    /// The pasted ISRs of this system's first topic and that topic's design, if any replica is out of sync.
+    pub(super) fn isr_of(self, system: &System) -> Option<(IsrSnapshot, Design)> {
+        self.pasted.isr_of(system)
+    }
+
+    pub(super) fn change_to_pasted(self, design: Design, isr: Option<IsrSnapshot>) {
+        // The same design may have been attacked with other ISRs.
+        if self.pasted.isrs.write().insert(design.topic.name.clone(), isr.clone()).flatten() != isr {
+            self.attacking.clear();
+        }
+        let design = Topology::from_design(&design, &self.system.get_untracked().context);
+        self.pasted.text.set(Some(design.to_string()));
+        self.change(design);
+    }
+
+    pub(super) fn is_pasted(self) -> bool {
+        self.pasted.text.read().is_some()
+    }
+
+    /// Whether there is a version so many steps away: −1 is undo.
+    pub(super) fn can_travel(self, steps: isize) -> bool {
+        self.history.with(|history| history.now.checked_add_signed(steps).is_some_and(|to| to < history.versions.len()))
+    }
+
+    pub(super) fn travel(self, steps: isize) {
+        if untrack(|| self.can_travel(steps)) {
+            self.close();
+            self.move_in_history(steps);
+        }
+    }
+
+    fn move_in_history(self, steps: isize) {
+        self.attacking.stop();
+        self.blaming.stop();
+        self.player.close();
+        self.editing.connecting.set(None);
+        self.editing.message.set(None);
+        self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
+        let design = self.system.get_untracked().topology.to_string();
+        if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
+    }
+
+    /// A design is saved with its launch, because its verdicts depend on both.
+    fn save(self, design: &str) {
+        self.store(DESIGN, design);
+        match self.launched.get_untracked() {
+            Some(launched) => {
+                self.store(LAUNCHED, &launched.topology.to_string());
+                self.store(SURPRISED, "1");
+            }
+            None if self.stored(SURPRISED).is_some() => self.store(SURPRISED, ""),
+            None => {}
+        }
+    }
+
+    pub(super) fn attack(self) {
+        let system = self.system.get_untracked();
+        let isr = untrack(|| self.isr_of(&system));
+        let target = Target { system, launched: self.launched.get_untracked() };
+        self.blaming.stop();
+        self.attacking.begin(target, self.promises.get_untracked(), isr);
+    }
+
+    /// The same, and moves the focus to the verdicts. A narrow screen has them in a strip, so the design stays in view.
+    pub(super) fn attack_in_view(self) {
+        self.dismiss();
+        self.attack();
+        request_animation_frame(|| match find(".canvas-strip").filter(|strip| strip.client_width() > 0) {
+            Some(strip) => {
+                focus_without_scrolling(&strip);
+                raise_design();
+            }
+            None => focus(".canvas-status"),
+        });
+    }
+
+    /// For a panel that needs verdicts: attacks each new version of the design for as long as the panel is there.
+    pub(super) fn keep_attacking(self) {
+        Effect::new(move |_| {
+            let _ = self.system.get();
+            if untrack(|| self.score().is_none() && !self.attacking.is_running.get()) {
+                self.attack();
+            }
+        });
+    }
+
+    pub(super) fn has_surprise_left(self) -> bool {
+        !self.is_surprised.get() && self.opened.read_value().brief.surprise.is_some()
+    }
+
+    /// Puts the design into production, which brings the surprise. With `false`, goes back to before that.
+    pub(super) fn set_launched(self, is_launched: bool) {
+        let system = self.system.get_untracked();
+        self.dismiss();
+        self.launched.set(is_launched.then(|| Arc::clone(&system)));
+        if !untrack(|| self.is_pasted()) {
+            self.save(&system.topology.to_string());
+        }
+        self.attack();
+    }
+
+    /// Why Kafka can't turn the launched design into this one, if it can't.
+    pub(super) fn refusal(self) -> Option<String> {
+        self.system.get().migration_refusal(&*self.launched.get()?)
+    }
+
+    /// None until every promise of the design as it is now has its verdict.
+    pub(super) fn score(self) -> Option<Score> {
+        let verdicts = self.attacking.verdicts();
+        if !self.is_current.get() || verdicts.len() < self.promises.with(Vec::len) {
+            return None;
+        }
+        let scored = |(Promise { id, says, weight, .. }, verdict): (Promise, Verdict)| Scored {
+            id,
+            says,
+            weight,
+            kept: verdict.is_kept(),
+            reason: verdict.says,
+        };
+        let promises: Vec<Scored> = verdicts.into_iter().map(scored).collect();
+        let total = promises.iter().map(|promise| usize::from(promise.weight)).sum();
+        let points = promises.iter().filter(|promise| promise.kept).map(|promise| usize::from(promise.weight)).sum();
+        let solved = points == total && !self.has_surprise_left();
+        let max = self.score_max();
+        // The surprise only comes once every promise of the first round is kept.
+        let score = if self.has_surprise_left() { points } else { max - total + points };
+        Some(Score { brief: self.opened.read_value().name(), promises, points, total, score, max, solved })
+    }
+
+    pub(super) fn score_max(self) -> usize {
+        let opened = self.opened.read_value();
+        let second_round = opened.brief.surprise.iter().flat_map(|_| opened.brief.promises(true));
+        opened.brief.promises(false).into_iter().chain(second_round).map(|promise| usize::from(promise.weight)).sum()
+    }
+
+    /// The broken promises that are pinned on the drawing, by their index. A gap breaks them all, and gets one pin.
+    pub(super) fn pins(self) -> Vec<(usize, Finding)> {
+        if !self.has_same_structure.get() || self.player.promise().is_some() {
+            return Vec::new();
+        }
+        let findings = self.attacking.findings.get().into_iter().map(|(_, finding)| finding).enumerate();
+        let broken = findings.filter(|(_, finding)| matches!(finding.verdict.outcome, Outcome::Broken(..)));
+        broken.take(if self.system.get().gap().is_some() { 1 } else { usize::MAX }).collect()
+    }
+
+    /// Opens a promise's details, and plays its replay if it has one.
+    pub(super) fn watch(self, promise: usize) {
+        self.dismiss();
+        self.attacking.expanded.set(Some(promise));
+        let Some(case) = self.attacking.case(promise) else { return };
+        match Replay::new(&case.system, &case.finding) {
+            Some(replay) => {
+                self.opener.set_value(format!("watch-{promise}"));
+                self.player.watch(Watched {
+                    promise,
+                    focus: Focus::of(&case, &replay),
+                    system: case.system,
+                    replay: Arc::new(replay),
+                });
+            }
+            None => focus_soon(format!("#promise-{promise}")),
+        }
+    }
+
+    pub(super) fn share_targets(self) -> Vec<ShareTarget> {
+        let opened = self.opened.read_value();
+        let design = opened.route(Some(&self.system.get().topology), self.is_surprised.get());
+        let routes = [(share::words::DESIGN, design), (share::words::BRIEF, opened.route(None, false))];
+        routes.map(|(label, route)| ShareTarget::new(label, &opened.brief.title, route)).to_vec()
+    }
+
+    /// The address that opens this design.
+    pub(super) fn link(self) -> String {
+        whole_address(&self.opened.read_value().route(Some(&self.system.get().topology), self.is_surprised.get()))
+    }
+
+    pub(super) fn tell(self, notice: Notice) {
+        if let Some(host) = self.host {
+            host.run(notice);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! A box's body with its name, facts and load, and the labels that are attached to it.
+
+use kafka_lab_design::topology::{Node, NodeKind};
+
+use super::layout::{Layout, PlacedNode};
+use super::records;
+use crate::words;
+use web_drawing::stage::body::{LINE, PADDING, SPACE, meter};
+use web_drawing::stage::shape::{Line, Shape, TextStyle, grow, label, point, rect};
+use web_drawing::stage::text::{elide, width_px, wrap};
+
+/// From a box's left edge to the wires at its top and bottom, which leaves the rest for labels.
+pub(super) const DROP_X: f64 = 22.0;
+const LABEL_X: f64 = DROP_X + 14.0;
+const HEIGHT_MIN: f64 = 84.0;
+const LOAD_HEIGHT: f64 = 16.0 + 2.0 * LINE;
+/// A wider box has its kind beside its name.
+const WIDE: f64 = 260.0;
+const FULL: i64 = 1_000_000;
+
+/// The class that colours a box and its wires.
+pub(super) fn tone(kind: NodeKind) -> &'static str {
+    match kind {
+        NodeKind::Source | NodeKind::Relay => "cv-producer",
+        NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::OutputTopic => "cv-leading",
+        NodeKind::Processor | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
+        NodeKind::Region => "cv-stopped",
+        NodeKind::Database | NodeKind::Service | NodeKind::Cluster => "cv-server",
+    }
+}
+
+/// It doesn't depend on the records, so nothing moves while the model runs.
+pub(super) fn height(node: &Node, width: f64) -> f64 {
+    let load = if node.load.is_some() { LOAD_HEIGHT } else { 0.0 };
+    (heading(node, width).1 + load + SPACE + records::height(node.kind) + SPACE).max(HEIGHT_MIN)
+}
+
+/// The kind, the name and the facts, and the last baseline.
+fn heading(node: &Node, width: f64) -> (Vec<Line>, f64) {
+    let kind = Some(node.kind.word()).filter(|kind| *kind != node.name).unwrap_or_default();
+    let (inner, kind) = (width - 2.0 * PADDING, elide(kind, TextStyle::Small, width - PADDING));
+    let (room, mut y, kind) = match width > WIDE {
+        true => {
+            let room = inner - width_px(&kind, TextStyle::Small) - SPACE;
+            (room, 25.0, label(width - PADDING, 25.0, kind, "design-kind").right_aligned())
+        }
+        false => (inner, 36.0, label(PADDING, 18.0, kind, "design-kind")),
+    };
+    let count = node.instances.map(words::instances).unwrap_or_default();
+    let fits = width_px(&format!("{}{count}", node.name), TextStyle::Medium) <= room;
+    let style = if fits { TextStyle::Medium } else { TextStyle::Bold };
+    let name = elide(&node.name, style, room - width_px(&count, style) + 0.1) + &count;
+    let mut lines = vec![kind, label(PADDING, y, name, "cv-name").styled(style)];
+    y += 2.0;
+    let joined = [node.facts.join(" \u{b7} ")];
+    let is_one_line = width > WIDE && width_px(&joined[0], TextStyle::Small) <= inner;
+    let facts = if is_one_line { &joined[..] } else { &node.facts };
+    for part in facts.iter().flat_map(|fact| wrap(fact, TextStyle::Small, inner)) {
+        y += LINE;
+        lines.push(label(PADDING, y, elide(&part, TextStyle::Small, inner), "quiet"));
+    }
+    (lines, y)
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Look {
+    pub is_down: bool,
+    pub is_harmed: bool,
+    pub shows_load: bool,
+}
+
+pub(super) fn veil(PlacedNode { node, bounds, .. }: &PlacedNode) -> Shape {
+    Shape::new(format!("veil-{}", node.id), point(0.0, 0.0), "design-veil").rect(grow(*bounds, 2.0), 0.0, "")
+}
+
+pub(super) fn body(
+    PlacedNode { node, bounds, .. }: &PlacedNode,
+    Look { is_down, is_harmed, shows_load }: Look,
+) -> Shape {
+    let radius = if matches!(node.kind, NodeKind::Database | NodeKind::Region) { 16.0 } else { 6.0 };
+    let class = if is_down { "cv-crashed" } else { tone(node.kind) };
+    let outline = if is_harmed { "cv-body design-body is-harmed" } else { "cv-body design-body" };
+    let shape = Shape::new(node.id.to_string(), point(bounds.x, bounds.y), class);
+    let (lines, y) = heading(node, bounds.width);
+    let shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), radius, outline);
+    let shape = lines.into_iter().fold(shape, Shape::text);
+    let Some(load) = node.load.as_ref().filter(|_| shows_load) else { return shape };
+    let (inner, value) = (bounds.width - 2.0 * PADDING, i64::try_from(load.millionths).unwrap_or(i64::MAX));
+    let (fill, ink) = if value > FULL { ("cv-danger", "cv-danger") } else { ("tone-fill", "quiet") };
+    let line = |row: f64, text: &str| label(PADDING, y + 16.0 + row * LINE, elide(text, TextStyle::Small, inner), ink);
+    meter(shape, rect(PADDING, y + 9.0, inner, 7.0), (value, FULL), fill)
+        .text(line(1.0, &load.says))
+        .text(line(2.0, load.lag.as_deref().unwrap_or_default()))
+}
+
+/// Two lines at most.
+fn two_lines(text: &str, style: TextStyle, width: f64) -> Vec<String> {
+    let mut lines = wrap(text, style, width);
+    if lines.len() > 2 {
+        let rest = lines.split_off(1).join(" ");
+        lines.push(rest);
+    }
+    lines.iter().map(|line| elide(line, style, width)).collect()
+}
+
+/// Text on a plate. `place` gets the plate's width and height, and returns its corner.
+fn plate(shape: Shape, lines: Vec<String>, style: TextStyle, place: impl Fn(f64, f64) -> (f64, f64)) -> Shape {
+    let (size, text_width) = (style.size_px(), lines.iter().map(|line| width_px(line, style)).fold(0.0, f64::max));
+    let (width, height) = (text_width + size, lines.len() as f64 * (size + 1.0) + size / 2.0);
+    let (x, y) = place(width, height);
+    let shape = Shape { at: point(x, y), ..shape }.rect(rect(0.0, 0.0, width, height), 4.0, "tone-fill");
+    lines.into_iter().zip(1..).fold(shape, |shape, (line, row)| {
+        shape.text(label(width / 2.0, f64::from(row) * (size + 1.0), line, "cv-cover").styled(style).centred())
+    })
+}
+
+/// What is happening to a box, on its top edge.
+pub(super) fn note(PlacedNode { node, bounds, .. }: &PlacedNode, text: &str, is_down: bool) -> Shape {
+    let tone = if is_down { "tone-danger" } else { "tone-warning" };
+    let lines = two_lines(text, TextStyle::SmallBold, bounds.width - 12.0);
+    let shape = Shape::new(format!("note-{}", node.id), point(0.0, 0.0), tone);
+    plate(shape, lines, TextStyle::SmallBold, |width, height| (bounds.right() - width, bounds.y + 8.0 - height))
+}
+
+pub(super) fn pinned_harm(PlacedNode { node, bounds, .. }: &PlacedNode, harm: &str) -> Shape {
+    let shape = Shape::new(format!("pinned-{}", node.id), point(bounds.right(), bounds.bottom()), "design-pinned");
+    let lines = two_lines(harm, TextStyle::SmallBold, bounds.width - LABEL_X).into_iter().zip(1..);
+    lines.fold(shape, |shape, (line, row)| {
+        shape.text(label(0.0, f64::from(row) * 13.0 + 2.0, line, "cv-danger").right_aligned())
+    })
+}
+
+/// The loudest thing at the end of a replay.
+pub(super) fn callout(layout: &Layout, placed: &PlacedNode, harm: &str) -> Shape {
+    let (bounds, room) = (placed.bounds, layout.width - 40.0);
+    let style = if width_px(harm, TextStyle::Large) <= room { TextStyle::Large } else { TextStyle::Medium };
+    let shape = Shape::new("harm".to_owned(), point(0.0, 0.0), "design-harm tone-danger");
+    plate(shape, two_lines(harm, style, room), style, |width, height| {
+        let x = (bounds.center().x - width / 2.0).min(layout.width - SPACE - width).max(SPACE);
+        (x, bounds.bottom() + 23.0 - height / 2.0)
+    })
+}

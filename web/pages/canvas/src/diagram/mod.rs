@@ -1,0 +1,74 @@
+//! A system and its records as shapes. Everything here is pure, so it also draws prerendered and printed pages.
+
+mod boxes;
+mod grid;
+mod layout;
+pub(super) mod records;
+mod wires;
+
+use kafka_lab_design::design::Check;
+use kafka_lab_design::topology::{Case, NodeFlow, NodeId, Replay, System};
+
+pub(super) use self::layout::{Layout, PlacedNode};
+pub(super) use self::wires::{dragged_box, dragged_wire, transfers};
+use super::words;
+use web_drawing::stage::shape::{Shape, rect};
+use web_drawing::stage::svg_text;
+use web_platform::lists::unique;
+
+/// What is drawn on the boxes, apart from their facts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Contents {
+    pub nodes: Vec<NodeFlow>,
+    /// The harm of each broken promise.
+    pub pinned: Vec<(NodeId, String)>,
+    /// The harm that a replay ends on.
+    pub harm: Option<(NodeId, String)>,
+    pub focus: Option<Focus>,
+}
+
+/// What a replay is about. Everything else is faded or left out.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Focus {
+    nodes: Vec<NodeId>,
+    shows_load: bool,
+}
+
+impl Focus {
+    /// The boxes at which something happens, and those that lead to them.
+    pub(super) fn of(case: &Case, replay: &Replay) -> Focus {
+        let flows = replay.stops().into_iter().chain([replay.duration_ms()]).flat_map(|ms| replay.frame(ms).nodes);
+        let active = flows.filter(|it| it.note.is_some() || it.lanes.iter().any(|lane| !lane.records.is_empty()));
+        let route = |node| std::iter::successors(Some(node), |node| case.system.topology.input(*node));
+        let nodes = active.map(|flow| flow.node).chain([case.finding.at]).flat_map(route);
+        Focus { nodes: unique(nodes, NodeId::eq), shows_load: case.check == Check::KeepsUp }
+    }
+}
+
+/// All but the records that are on their way, from back to front.
+pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
+    let mut shapes: Vec<Shape> = layout.wires.iter().map(|wire| wires::wire(layout, wire)).collect();
+    let mut labels = Vec::new();
+    for placed in &layout.nodes {
+        let flow = contents.nodes.iter().find(|flow| flow.node == placed.node.id);
+        let is_here = |(at, _): &&(NodeId, String)| *at == placed.node.id;
+        let (pinned, harm) = (contents.pinned.iter().find(is_here), contents.harm.iter().find(is_here));
+        let (is_down, focus) = (flow.is_some_and(|flow| flow.is_down), contents.focus.as_ref());
+        let shows_load = focus.is_none_or(|focus| focus.shows_load);
+        shapes.push(boxes::body(placed, boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load }));
+        shapes.push(records::held(layout, placed, flow.map_or(&[], |flow| &flow.lanes), focus.is_some()));
+        shapes.extend(focus.filter(|focus| !focus.nodes.contains(&placed.node.id)).map(|_| boxes::veil(placed)));
+        let note = flow.and_then(|flow| flow.note.as_deref()).or(is_down.then_some(words::DOWN));
+        labels.extend(note.map(|note| boxes::note(placed, note, is_down)));
+        labels.extend(pinned.map(|(_, harm)| boxes::pinned_harm(placed, harm)));
+    }
+    labels.extend(contents.harm.iter().filter_map(|(at, harm)| Some(boxes::callout(layout, layout.node(*at)?, harm))));
+    shapes.extend(labels);
+    shapes
+}
+
+/// The system without records, as markup.
+pub(super) fn svg(system: &System, width: f64) -> String {
+    let layout = Layout::new(system, width);
+    svg_text::of_shapes(&shapes(&layout, &Contents::default()), rect(0.0, 0.0, width, layout.height), words::PICTURE)
+}

@@ -1,0 +1,161 @@
+//! The records in a box: a topic's partitions, a group's backlog, a destination's rows.
+
+use kafka_lab_design::topology::{Chip, Lane, Mark, NodeId, NodeKind};
+
+use super::layout::{Layout, PlacedNode};
+use crate::words;
+use web_drawing::stage::body::{PADDING, SPACE};
+use web_drawing::stage::element::number;
+use web_drawing::stage::key_fill;
+use web_drawing::stage::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use web_drawing::stage::text::{elide, width_px};
+
+pub(crate) const CELL_HEIGHT: f64 = 20.0;
+const GAP: f64 = 3.0;
+const PITCH: f64 = CELL_HEIGHT + GAP;
+const PILE_MIN: usize = 3;
+const PILE_MAX: usize = 14;
+
+fn lines(kind: NodeKind) -> usize {
+    match kind {
+        NodeKind::Database | NodeKind::Service | NodeKind::OutputTopic => 4,
+        NodeKind::Topic | NodeKind::Table | NodeKind::Region => 3,
+        _ => 1,
+    }
+}
+
+pub(super) fn height(kind: NodeKind) -> f64 {
+    lines(kind) as f64 * PITCH
+}
+
+/// With `is_labelled`, cells show their keys wherever there is room.
+pub(super) fn held(
+    layout: &Layout,
+    PlacedNode { node, bounds, .. }: &PlacedNode,
+    lanes: &[Lane],
+    is_labelled: bool,
+) -> Shape {
+    let corner = point(bounds.x + PADDING, bounds.bottom() - SPACE - height(node.kind));
+    let (shape, width) =
+        (Shape::new(format!("in-{}", node.id), corner, "design-records"), bounds.width - 2.0 * PADDING);
+    let line = |index: usize| rect(0.0, index as f64 * PITCH, width, CELL_HEIGHT);
+    let slots =
+        |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 3.0, "design-slot"));
+    match (node.id, lanes) {
+        _ if node.kind == NodeKind::Region => standby_cluster(shape, width),
+        (NodeId::Destination(_), _) => {
+            let records = lanes.first().map(|lane| latest(&lane.records, lines(node.kind))).unwrap_or_default();
+            let shape = slots(shape, lines(node.kind));
+            records.into_iter().enumerate().fold(shape, |shape, (index, chip)| row(shape, line(index), chip))
+        }
+        (NodeId::Topic(_), _) => {
+            let mut shown: Vec<&Lane> = lanes.iter().collect();
+            if shown.len() > lines(node.kind) {
+                shown.sort_by_key(|lane| lane.records.is_empty());
+                shown.truncate(lines(node.kind));
+            }
+            let indent = shown.iter().map(|lane| width_px(&lane.label, TextStyle::Small) + SPACE).fold(0.0, f64::max);
+            shown.iter().enumerate().fold(slots(shape, shown.len().max(1)), |shape, (index, lane)| {
+                let shape = shape.text(label(GAP, line(index).y + 14.0, lane.label.clone(), "quiet"));
+                tape(shape, Bounds { x: indent, width: width - indent, ..line(index) }, &lane.records, is_labelled).0
+            })
+        }
+        (NodeId::Worker(_) | NodeId::Relay, [lane, ..]) => backlog(slots(shape, 1), line(0), lane, layout, node.id),
+        (_, [lane, ..]) => tape(shape, line(0), &lane.records, is_labelled).0,
+        (_, []) => shape,
+    }
+}
+
+/// The outlines of some brokers, which stay empty because they aren't simulated.
+fn standby_cluster(shape: Shape, width: f64) -> Shape {
+    let pitch = (width + SPACE) / 3.0;
+    let broker = |shape: Shape, x: f64| {
+        let log = |shape: Shape, y: f64| shape.rect(rect(x + 5.0, y, pitch - SPACE - 10.0, 7.0), 2.0, "cv-track");
+        [6.0, 17.0, 28.0].into_iter().fold(shape.rect(rect(x, 0.0, pitch - SPACE, 41.0), 4.0, "design-ghost"), log)
+    };
+    let note = label(0.0, 2.0 * PITCH + 14.0, words::ONLY_CALCULATED.to_owned(), "cv-warning");
+    [0.0, pitch, 2.0 * pitch].into_iter().fold(shape, broker).text(note)
+}
+
+/// Waiting records are listed in the box, and pile up in front of it.
+fn backlog(shape: Shape, line: Bounds, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
+    let reserved = width_px(&format!("+{}", lane.total), TextStyle::Small) + GAP;
+    let (shape, shown) = tape(shape, Bounds { width: line.width - reserved, ..line }, &lane.records, false);
+    let more = if lane.total > shown { format!("+{}", lane.total - shown) } else { String::new() };
+    let shape = shape.text(label(line.width, 14.0, more, "cv-danger").right_aligned());
+    let Some([.., before, end]) = layout.input(id).map(|wire| &wire.points[..]).filter(|_| lane.total >= PILE_MIN)
+    else {
+        return shape;
+    };
+    let (x, y) = (end.x - shape.at.x, end.y - shape.at.y);
+    lane.records.iter().cycle().take(lane.total.min(PILE_MAX)).zip(0..).fold(shape, |shape, (chip, index)| {
+        let offset = 13.0 + f64::from(index) * 5.0;
+        let slab = match before.y < end.y {
+            true => rect(x + offset, y - 20.0, 5.0, 17.0),
+            false => rect(if before.x < end.x { x - 23.0 } else { x + 3.0 }, y - offset - 5.0, 20.0, 5.0),
+        };
+        shape.rect(slab, 1.0, key_fill::class_at(chip.colour)).rect(slab, 1.0, "design-waiting")
+    })
+}
+
+/// The last records, except that a marked record and its copies are the last to give way.
+fn latest(records: &[Chip], count: usize) -> Vec<&Chip> {
+    let matters = |chip: &Chip| records.iter().any(|other| other.number == chip.number && other.mark != Mark::Plain);
+    let mut kept: Vec<&Chip> = records.iter().collect();
+    while kept.len() > count {
+        kept.remove(kept.iter().position(|chip| !matters(chip)).unwrap_or(0));
+    }
+    kept
+}
+
+pub(super) fn short_label(chip: &Chip) -> String {
+    (chip.number % 1_000).to_string()
+}
+
+pub(super) fn cell_width(text: &str) -> f64 {
+    (width_px(text, TextStyle::Small) + 6.0).max(21.0).ceil()
+}
+
+/// Cells side by side, and how many of them fit.
+pub(crate) fn tape(shape: Shape, line: Bounds, records: &[Chip], is_labelled: bool) -> (Shape, usize) {
+    let widest = |text: fn(&Chip) -> String| records.iter().map(|chip| cell_width(&text(chip))).fold(0.0, f64::max);
+    let room = |text| ((line.width + GAP) / (widest(text) + GAP)) as usize;
+    let full: fn(&Chip) -> String = |chip| chip.label.clone();
+    let text = if is_labelled && room(full) >= records.len() { full } else { short_label };
+    let (shown, width) = (latest(records, room(text)), widest(text));
+    let shape = shown.iter().zip(0..).fold(shape, |shape, (chip, index)| {
+        cell(shape, Bounds { x: line.x + f64::from(index) * (width + GAP), width, ..line }, chip, text(chip))
+    });
+    (shape, shown.len())
+}
+
+pub(super) fn cell(shape: Shape, bounds: Bounds, chip: &Chip, text: String) -> Shape {
+    let (shape, ink) = frame(shape, bounds, chip);
+    shape.text(label(bounds.center().x, bounds.y + 14.0, text, ink).centred())
+}
+
+/// A whole line, with the mark in a word.
+fn row(shape: Shape, bounds: Bounds, chip: &Chip) -> Shape {
+    let (shape, ink) = frame(shape, bounds, chip);
+    let mark = if chip.mark == Mark::Plain { "" } else { chip.mark.word() };
+    let mark = elide(mark, TextStyle::Small, bounds.width - 40.0);
+    let text = elide(&chip.label, TextStyle::Small, bounds.width - 14.0 - width_px(&mark, TextStyle::Small));
+    let mark = label(bounds.right() - 5.0, bounds.y + 14.0, mark, ink).styled(TextStyle::SmallBold);
+    shape.text(label(5.0, bounds.y + 14.0, text, ink)).text(mark.right_aligned())
+}
+
+/// A record's box, and the class of its text.
+fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
+    let filled = |shape: Shape| shape.rect(bounds, 3.0, key_fill::class_at(chip.colour));
+    match chip.mark {
+        Mark::Plain => (filled(shape), "cell-value"),
+        Mark::Bad => (shape.rect(bounds, 3.0, "cv-danger"), "cv-cover"),
+        Mark::Tombstone => (shape.rect(bounds, 3.0, "quiet"), "cv-cover"),
+        Mark::Missing => (shape.rect(bounds, 3.0, "design-missing"), "cv-danger"),
+        Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 3.0, "design-wrong"), "cell-value"),
+        Mark::Aborted => {
+            let [x, y, width] = [bounds.x, bounds.center().y, bounds.width].map(number);
+            (filled(shape).path(format!("M{x} {y}h{width}"), "design-strike"), "cell-value")
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! Connections, the records that travel along them, and whatever is being dragged.
+
+use kafka_lab_design::topology::{NodeKind, Transfer};
+
+use super::layout::{Layout, Wire};
+use super::{boxes, records};
+use web_drawing::stage::element::number;
+use web_drawing::stage::shape::{Point, Shape, TextStyle, label, point, rect};
+use web_drawing::stage::text::elide;
+
+fn path(points: &[Point]) -> String {
+    let points: Vec<_> = points.iter().map(|at| format!("{} {}", number(at.x), number(at.y))).collect();
+    format!("M{}", points.join("L"))
+}
+
+/// A line with an arrowhead at its last point.
+fn arrow(shape: Shape, points: &[Point], class: &'static str) -> Shape {
+    let [.., before, tip] = *points else { return shape };
+    let (dx, dy) = (tip.x - before.x, tip.y - before.y);
+    let scale = 9.0 / (dx * dx + dy * dy).sqrt().max(1.0);
+    let corner = |side: f64| point(tip.x - (dx + side * dy) * scale, tip.y - (dy - side * dx) * scale);
+    shape.path(path(points), class).path(path(&[tip, corner(0.5), corner(-0.5)]), "tone-fill")
+}
+
+pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
+    let (edge, end) = (wire.edge, wire.points[wire.points.len() - 1]);
+    let from = layout.node(edge.from).filter(|_| !edge.is_dead_letter);
+    let tone = from.map_or("tone-quiet", |from| boxes::tone(from.node.kind));
+    let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone);
+    let room = layout.node(edge.to).map_or(0.0, |to| to.bounds.right() - end.x);
+    let text = elide(wire.label.as_deref().unwrap_or_default(), TextStyle::Small, room);
+    arrow(shape, &wire.points, if edge.is_dead_letter { "tone-line verdict-path" } else { "tone-line" }).text(label(
+        end.x + 12.0,
+        end.y - 5.0,
+        text,
+        "quiet",
+    ))
+}
+
+/// With `is_labelled`, each record shows its key as well as its number.
+pub(crate) fn transfers(layout: &Layout, transfers: &[Transfer], is_labelled: bool) -> Vec<Shape> {
+    let shape = |(index, Transfer { from, to, chip, progress }): (usize, &Transfer)| {
+        let wire = layout.wires.iter().find(|wire| (wire.edge.from, wire.edge.to) == (*from, *to))?;
+        let text = if is_labelled { elide(&chip.label, TextStyle::Small, 140.0) } else { records::short_label(chip) };
+        let (width, at) = (records::cell_width(&text), wire.at(f64::from(*progress) / 1_000.0));
+        let corner = point((at.x - width / 2.0).min(layout.width - width).max(0.0), at.y - records::CELL_HEIGHT / 2.0);
+        let shape = Shape::new(format!("transfer-{index}"), corner, "design-transfer").fixed();
+        Some(records::cell(shape, rect(0.0, 0.0, width, records::CELL_HEIGHT), chip, text))
+    };
+    transfers.iter().enumerate().filter_map(shape).collect()
+}
+
+pub(crate) fn dragged_wire(from: Point, to: Point) -> Shape {
+    let shape = Shape::new("dragged-wire".to_owned(), point(0.0, 0.0), "tone-normal").fixed();
+    arrow(shape, &[from, to], "tone-line verdict-path")
+}
+
+pub(crate) fn dragged_box(kind: NodeKind, at: Point) -> Shape {
+    Shape::new("dragged-box".to_owned(), at, boxes::tone(kind))
+        .fixed()
+        .rect(rect(-70.0, -30.0, 140.0, 60.0), 6.0, "cv-body design-body")
+        .text(label(0.0, -8.0, kind.word().to_owned(), "cv-name").styled(TextStyle::Bold).centred())
+}

@@ -1,0 +1,123 @@
+//! Selecting, adding, connecting and removing boxes. The core decides what is allowed, and says why not.
+
+use kafka_lab_design::topology::{Applied, Edit, NodeId, NodeKind, Setting};
+use leptos::prelude::*;
+
+use super::board::Board;
+use super::words;
+use web_platform::focus::focus_soon;
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Editing {
+    /// The box whose settings are open.
+    pub selected: RwSignal<Option<NodeId>>,
+    /// The setting whose choices are shown, if not the box's first.
+    pub setting: RwSignal<Option<Setting>>,
+    /// The box that a new connection starts from.
+    pub connecting: RwSignal<Option<NodeId>>,
+    /// What the last edit did, or why it was refused.
+    pub message: RwSignal<Option<Result<String, String>>>,
+}
+
+/// The id of a box's button.
+pub(super) fn box_id(node: NodeId) -> String {
+    format!("box-{node}")
+}
+
+impl Board {
+    /// What pressing a box does.
+    pub(super) fn press(self, node: NodeId) {
+        if let Some(from) = self.editing.connecting.get_untracked() {
+            return if from == node { self.close() } else { self.connect(from, node) };
+        }
+        if let Some(promise) = untrack(|| self.player.promise()) {
+            self.dismiss();
+            self.blaming.asked.set(untrack(|| self.attacking.cause(promise)).is_none().then_some(promise));
+        }
+        self.select(node, None, box_id(node));
+    }
+
+    pub(super) fn select(self, node: NodeId, setting: Option<Setting>, opener: String) {
+        self.opener.set_value(opener);
+        self.blaming.cleared.set(None);
+        self.editing.setting.set(setting);
+        self.editing.selected.set(Some(node));
+    }
+
+    pub(super) fn add(self, kind: NodeKind) {
+        self.dismiss();
+        if let Some(node) = self.edit(&Edit::Add(kind), String::new()).and_then(|applied| applied.added) {
+            self.editing.message.set(Some(Ok(words::added(&self.name(node)))));
+            focus_soon(format!("#{}", box_id(node)));
+        }
+    }
+
+    pub(super) fn remove(self, node: NodeId) {
+        if self.edit(&Edit::Remove(node), words::removed(&self.name(node))).is_some() {
+            self.dismiss();
+            focus_soon(format!("#{}", box_id(NodeId::Source)));
+        }
+    }
+
+    pub(super) fn start_connection(self, from: NodeId) {
+        self.dismiss();
+        self.opener.set_value(box_id(from));
+        self.editing.message.set(None);
+        self.editing.connecting.set(Some(from));
+    }
+
+    pub(super) fn can_connect(self, from: NodeId, to: NodeId) -> bool {
+        let system = self.system.get();
+        system.topology.clone().apply(&Edit::Connect(from, to), &system.context).is_ok()
+    }
+
+    pub(super) fn connect(self, from: NodeId, to: NodeId) {
+        self.dismiss();
+        self.edit(&Edit::Connect(from, to), words::CONNECTED.to_owned());
+        focus_soon(format!("#{}", box_id(to)));
+    }
+
+    pub(super) fn disconnect(self, node: NodeId) {
+        self.close();
+        self.edit(&Edit::Disconnect(node), words::DISCONNECTED.to_owned());
+    }
+
+    pub(super) fn name(self, node: NodeId) -> String {
+        self.system.read_untracked().name(node)
+    }
+
+    /// Applies an edit and announces it with `done`, or else says why it was refused.
+    pub(super) fn edit(self, edit: &Edit, done: String) -> Option<Applied> {
+        let system = self.system.get_untracked();
+        let mut topology = system.topology.clone();
+        let result = topology.apply(edit, &system.context);
+        if result.is_ok() {
+            self.change(topology);
+        }
+        self.editing.message.set(Some(result.clone().map(|applied| [vec![done], applied.notes].concat().join(" "))));
+        result.ok()
+    }
+
+    /// Ends the selection, the new connection, the question and the replay. Returns whether there was any.
+    pub(super) fn dismiss(self) -> bool {
+        let was_busy = untrack(|| self.is_busy());
+        self.editing.selected.set(None);
+        self.editing.connecting.set(None);
+        self.blaming.stop();
+        self.player.close();
+        was_busy
+    }
+
+    /// The same, and gives the focus back.
+    pub(super) fn close(self) {
+        if self.dismiss() {
+            focus_soon(format!("#{}", self.opener.get_value()));
+        }
+    }
+
+    pub(super) fn is_busy(self) -> bool {
+        self.editing.selected.get().or(self.editing.connecting.get()).is_some()
+            || self.player.promise().or(self.blaming.asked.get()).is_some()
+    }
+}

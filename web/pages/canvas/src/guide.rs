@@ -1,0 +1,141 @@
+//! The steps of the guided brief. Each is judged by the model's facts and verdicts, so any design that works counts.
+
+#[path = "../../../content/guide.rs"]
+mod words;
+
+use kafka_lab_design::design::Knob;
+use kafka_lab_design::topology::{NodeId, System};
+use leptos::prelude::*;
+
+use super::board::{Board, falls_behind};
+use super::panels::{answer_to, question};
+use super::placement::reveal_soon;
+use web_platform::focus::catch_focus;
+use web_platform::signals::{on_change, set_if_changed};
+use web_playback::cursor::Cursor;
+
+/// The storage key of the number of steps that are done.
+const STEPS_DONE: &str = "guide";
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    Topic,
+    Consumer,
+    Estimate,
+    Size,
+    Attack,
+    Watch,
+    Blame,
+    Repair,
+    Defend,
+}
+
+const STEPS: [Step; 9] = {
+    use Step::*;
+    [Topic, Consumer, Estimate, Size, Attack, Watch, Blame, Repair, Defend]
+};
+
+impl Step {
+    /// A learner who runs ahead isn't called back.
+    fn is_done(self, board: Board) -> bool {
+        let (system, score) = (board.system.get(), board.score());
+        let is_connected = system.gap().is_none();
+        let keeps_up = is_connected && !falls_behind(&system);
+        let is_solved = score.as_ref().is_some_and(|score| score.solved);
+        let has_cause = !board.attacking.causes.read().is_empty();
+        let has_no_run = score.is_some() && board.attacking.findings.read().iter().all(|(_, it)| !it.has_run());
+        match self {
+            Step::Topic => system.edges().iter().any(|edge| edge.from == NodeId::Source),
+            Step::Consumer => is_connected,
+            Step::Estimate => keeps_up && score.is_some(),
+            Step::Size => keeps_up,
+            Step::Attack => is_connected && score.is_some(),
+            Step::Watch => is_solved || has_cause || is_connected && has_no_run || board.blaming.asked.get().is_some(),
+            Step::Blame => is_solved || has_cause,
+            Step::Repair => is_solved,
+            Step::Defend => false,
+        }
+    }
+}
+
+/// The peak rate, and the rate of one consumer.
+fn rates(system: &System) -> (u64, u64) {
+    let workload = &system.context.workload;
+    (workload.peak_rate(), workload.groups.first().map_or(1, |group| group.rate.into()))
+}
+
+fn use_step(board: Board) -> RwSignal<Step> {
+    let stored = board.stored(STEPS_DONE).and_then(|done| STEPS.get(done.parse::<usize>().ok()?).copied());
+    let step = RwSignal::new(stored.unwrap_or(Step::Topic));
+    let start = board.opened.read_value().brief.start_topology();
+    let has_watched = Memo::new(move |_| board.player.offers_replay());
+    Effect::new(move |before: Option<()>| {
+        // The last step needs a solved design, and an empty canvas starts again.
+        let from = step.get().min(if board.system.get().topology == start { Step::Topic } else { Step::Repair });
+        if before.is_none() && from > Step::Attack && board.attacking.target.read_untracked().is_none() {
+            board.attack();
+        }
+        let is_done = |it: Step| it < from || it.is_done(board) || it == Step::Watch && has_watched.get();
+        set_if_changed(step, STEPS.into_iter().find(|it| !is_done(*it)).unwrap_or(from));
+    });
+    on_change(move || step.get(), move |it| board.store(STEPS_DONE, &(it as u8).to_string()));
+    step
+}
+
+#[component]
+pub(super) fn Guide(board: Board) -> impl IntoView {
+    let (step, rates) = (use_step(board), rates(&board.system.get_untracked()));
+    let text = Memo::new(move |_| words::step(step.get(), rates));
+    let task = move || match step.get() {
+        Step::Estimate => Some(estimate(step, rates)),
+        Step::Defend => board.score().and_then(|_| untrack(|| trade_off(board))),
+        _ => None,
+    };
+    view! {
+        <div class="canvas-guide" role="group" aria-label=words::GUIDE tabindex="-1">
+            <div aria-live="polite">
+                <h3>
+                    <span>{move || words::progress(step.get() as usize + 1, STEPS.len())}</span> " "
+                    {move || text.get().0}
+                </h3>
+                <p>{move || text.get().1}</p>
+            </div>
+            {move || task()}
+        </div>
+    }
+}
+
+fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
+    let (typed, feedback) = (RwSignal::new(String::new()), RwSignal::new(String::new()));
+    let pass = move || {
+        step.set(Step::Size);
+        catch_focus(".canvas-guide");
+    };
+    let check = move || match typed.get_untracked().trim().parse::<u16>().map(u64::from) {
+        Ok(answer) if answer == peak.div_ceil(speed) => pass(),
+        Ok(answer) => feedback.set(words::wrong_estimate(answer, peak, speed)),
+        Err(_) => feedback.set(words::WHOLE_NUMBER.to_owned()),
+    };
+    view! {
+        <div class="canvas-row">
+            <input type="text" inputmode="numeric" size="4" aria-label=words::CONSUMERS
+                on:input=move |event| typed.set(event_target_value(&event))
+                on:keydown=move |event| _ = (event.key() == "Enter").then(check)/>
+            <button class="button" type="button" on:click=move |_| check()>{words::CHECK}</button>
+            <button class="canvas-link" type="button" on:click=move |_| pass()>{words::SHOW_ME}</button>
+            <p class="canvas-bad" role="status">{move || feedback.get()}</p>
+        </div>
+    }
+    .into_any()
+}
+
+/// The answer also goes into the decision record.
+fn trade_off(board: Board) -> Option<AnyView> {
+    let trade_offs = board.system.get().trade_offs(&board.attacking.verdicts());
+    let (asked, model) = trade_offs.into_iter().min_by_key(|(asked, _)| asked.knob != Knob::MinInSync)?;
+    // On a phone, this step is too tall to stay on screen.
+    reveal_soon(".canvas-guide".to_owned(), ".canvas-guide");
+    let field = question(board, "guide", asked.clone(), model);
+    let ending = move || (!answer_to(board, &asked).trim().is_empty()).then_some(words::FINISHED);
+    Some(view! { {field} <p role="status">{move || ending()}</p> }.into_any())
+}

@@ -1,0 +1,174 @@
+//! The decision record: three questions, the page that their answers go on, and a reference design after it.
+
+use gloo_timers::callback::Timeout;
+use kafka_lab_design::design::{Brief, TradeOff};
+use kafka_lab_design::topology::{DecisionRecord, NodeId, System};
+use leptos::prelude::*;
+
+use super::compare::{Rival, SideBySide};
+use super::taking::{copy_button, save_link};
+use crate::board::Board;
+use crate::promises::mark;
+use crate::{Notice, attack_words, diagram, words};
+
+/// How long the host has to acknowledge a record before the reader is warned.
+const ACK_TIMEOUT_MS: u32 = 2_000;
+pub(super) const FILE: &str = "decision-record.md";
+const PRINTED_WIDTH_PX: f64 = 960.0;
+
+/// Each question with the learner's answer.
+type Answers = Memo<Vec<(String, String)>>;
+
+/// The trade-offs with their model answers, and the learner's answers. There are none until the attack has ended.
+pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
+    board.keep_attacking();
+    let questions = Memo::new(move |_| {
+        board.score().map(|_| board.system.get().trade_offs(&board.attacking.verdicts())).unwrap_or_default()
+    });
+    let answers = Memo::new(move |_| {
+        questions.get().iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, asked))).collect()
+    });
+    (questions, answers)
+}
+
+#[component]
+pub(super) fn Record(board: Board) -> impl IntoView {
+    let (questions, answers) = use_record(board);
+    let (brief, mine) = (board.opened.get_value().brief, board.system.get_untracked());
+    let references = brief.references.iter().map(|example| Rival::of(&brief, example));
+    let other = references.max_by_key(|rival| mine.with_topology(rival.design.clone()).differences(&mine).len());
+    // Any earlier, it would give a solution away.
+    let is_solved = Memo::new(move |_| board.score().is_some_and(|score| score.solved));
+    let other = move || other.clone().filter(|_| is_solved.get());
+    let is_waiting = move || questions.with(Vec::is_empty);
+    view! {
+        <p class="note">{move || if is_waiting() { words::NEEDS_ATTACK } else { words::QUESTIONS }}</p>
+        <div class="canvas-record" hidden=move || is_waiting()>
+            <For each=move || questions.get() key=|(asked, model)| format!("{}{model}", asked.question)
+                children=move |(asked, model)| question(board, "record", asked, model)/>
+            <Taking board answers/>
+            <Sheet board answers/>
+            {move || other().map(|rival| view! { <h3>{words::ANOTHER_WAY}</h3><SideBySide board rival/> })}
+        </div>
+    }
+}
+
+/// An answer goes with its knob, so it outlives a change to the numbers in its question.
+fn stored_as(asked: &TradeOff) -> String {
+    format!("answer.{}", asked.knob.name())
+}
+
+pub(crate) fn answer_to(board: Board, asked: &TradeOff) -> String {
+    board.answered.track();
+    board.stored(&stored_as(asked)).unwrap_or_default()
+}
+
+/// `place` keeps its id unique when the guide asks the same question.
+pub(crate) fn question(board: Board, place: &str, asked: TradeOff, model: String) -> AnyView {
+    let (name, scene) = (stored_as(&asked), asked.scene());
+    let card = board.text.read_value().cards.iter().find(|(slug, _)| slug == scene).map(|(_, card)| card.clone());
+    let (id, question) = (format!("{place}-{name}"), asked.question.clone());
+    let addition = board.opened.read_value().brief.model_answer(asked.knob).map(str::to_owned);
+    let answer = Memo::new(move |_| answer_to(board, &asked));
+    let on_input = move |event| {
+        board.store(&name, &event_target_value(&event));
+        board.answered.notify();
+    };
+    view! {
+        <div class="trade-off">
+            <label for=id.clone()>{question}</label>
+            <p class="note"><i>{words::card(scene)}</i>{card}</p>
+            <textarea id=id rows="2" prop:value=move || answer.get() on:input=on_input></textarea>
+            <details class="model-answer" hidden=move || answer.read().trim().is_empty()>
+                <summary>{attack_words::SHOW_MODEL_ANSWER}</summary>
+                <p>{model} " " {addition}</p>
+            </details>
+        </div>
+    }
+    .into_any()
+}
+
+pub(super) fn markdown(board: Board, answers: Answers) -> Signal<String> {
+    Signal::derive(move || {
+        let Brief { title, lead, .. } = &board.opened.get_value().brief;
+        let (system, verdicts) = (&board.system.get(), &board.attacking.verdicts());
+        DecisionRecord { title, lead, system, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
+    })
+}
+
+#[component]
+fn Taking(board: Board, answers: Answers) -> impl IntoView {
+    let markdown = markdown(board, answers);
+    let sent = RwSignal::new(None::<String>);
+    let status = RwSignal::new(words::SENDING);
+    let timeout = StoredValue::new_local(None::<Timeout>);
+    let on_received = Callback::new(move |()| {
+        timeout.set_value(None);
+        status.set(words::HANDED_IN);
+    });
+    let press = move |_| {
+        if board.host.is_some() {
+            sent.set(Some(markdown.get()));
+            status.set(words::SENDING);
+            timeout.set_value(Some(Timeout::new(ACK_TIMEOUT_MS, move || status.set(words::NOT_CONFIRMED))));
+            board.tell(Notice::Decided {
+                brief: board.opened.read_value().name(),
+                markdown: markdown.get(),
+                on_received,
+            });
+        } else {
+            // A browser that can't print still has the Markdown.
+            let _ = window().print();
+        }
+    };
+    let label = if board.host.is_some() { words::HAND_IN } else { words::PRINT };
+    let is_sent = move || sent.get().is_some_and(|sent| sent == markdown.get());
+    view! {
+        <div class="canvas-row">
+            <button class="button primary" type="button" on:click=press>{label}</button>
+            {save_link(board, words::SAVE_MARKDOWN.to_owned(), FILE.to_owned(), markdown)}
+            {copy_button(words::COPY_MARKDOWN.to_owned(), markdown)}
+            <span class="note" role="status">{move || is_sent().then(|| status.get())}</span>
+        </div>
+    }
+}
+
+/// A line for each box that has settings.
+fn settings(system: &System) -> AnyView {
+    let boxes = system.nodes().into_iter().map(|node| (node.id, words::title(&node)));
+    let lines = boxes.chain([(NodeId::Cluster, words::CLUSTER.to_owned())]).filter_map(|(id, title)| {
+        let settings = system.topology.settings(id, &system.context).into_iter();
+        let values: Vec<_> = settings.map(|it| words::setting(it, &system.topology.get(id, it))).collect();
+        (!values.is_empty()).then(|| view! { <li><b>{title}</b> ": " {values.join(", ")}</li> })
+    });
+    lines.collect_view().into_any()
+}
+
+/// All that is printed.
+#[component]
+fn Sheet(board: Board, answers: Answers) -> impl IntoView {
+    let Brief { title, lead, .. } = board.opened.get_value().brief;
+    let promises = move || {
+        let rows = board.attacking.verdicts().into_iter().map(|(promise, verdict)| {
+            let reason = (!verdict.is_kept()).then_some(verdict.says);
+            view! { <li>{mark(Some(verdict.outcome))} {promise.says} " " <span class="canvas-bad">{reason}</span></li> }
+        });
+        rows.collect_view()
+    };
+    let answer = |(question, answer): (String, String)| {
+        let answer = if answer.trim().is_empty() { words::NOT_ANSWERED.to_owned() } else { answer };
+        view! { <dt>{question}</dt><dd>{answer}</dd> }
+    };
+    view! {
+        <article class="canvas-sheet">
+            <h2>{format!("{}: {title}", words::RECORD)}</h2>
+            <p>{lead}</p>
+            <div inner_html=move || diagram::svg(&board.system.get(), PRINTED_WIDTH_PX)></div>
+            <ul class="canvas-settings">{move || settings(&board.system.get())}</ul>
+            <h3>{words::PROMISES}</h3>
+            <ul>{move || promises()}</ul>
+            <h3>{words::TRADE_OFFS}</h3>
+            <dl>{move || answers.get().into_iter().map(answer).collect_view()}</dl>
+        </article>
+    }
+}

@@ -1,0 +1,169 @@
+//! What moves on the drawing: the live model, or a replay in its place.
+
+use std::sync::Arc;
+
+use kafka_lab_design::topology::{Flow, LiveModel, Replay, System};
+use leptos::prelude::*;
+
+use super::diagram::Focus;
+use web_platform::animation::{use_animation_frames, wants_motion};
+use web_platform::slices::Slices;
+use web_playback::cursor::Cursor;
+
+/// A paused model is shown after this many steps, when any lag has had time to build up.
+const STILL_STEPS: u32 = 100;
+const STILL_STEP_MS: u32 = 100;
+
+#[derive(Clone)]
+pub(super) struct Watched {
+    /// The index of the promise that it breaks.
+    pub promise: usize,
+    /// As it was attacked.
+    pub system: Arc<System>,
+    pub replay: Arc<Replay>,
+    pub focus: Focus,
+}
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Player {
+    pub flow: RwSignal<Flow>,
+    pub watched: RwSignal<Option<Watched>>,
+    model: StoredValue<Option<LiveModel>>,
+    is_model_running: RwSignal<bool>,
+    position_ms: RwSignal<u32>,
+    /// Where the replay will pause, while it plays.
+    until_ms: RwSignal<Option<u32>>,
+    slices: Slices,
+}
+
+impl Player {
+    /// Runs a model of each new version of the system, until the current component is gone.
+    pub(super) fn run(self, system: Memo<Arc<System>>, is_on_screen: RwSignal<bool>) {
+        Effect::new(move |before: Option<()>| {
+            if before.is_none() {
+                self.is_model_running.set(wants_motion());
+            }
+            self.restart(system.get());
+        });
+        let is_running = Signal::derive(move || is_on_screen.get() && self.is_playing());
+        use_animation_frames(is_running, move |ms| self.advance(ms.round() as u32));
+    }
+
+    fn restart(self, system: Arc<System>) {
+        let (needs_features, mut steps) = (system.topology.uses_features(), 0);
+        let is_still = !self.is_model_running.get_untracked();
+        self.model.set_value((!needs_features).then(|| LiveModel::new(Arc::clone(&system))));
+        self.show();
+        self.slices.run_when_loaded(needs_features, move || {
+            if needs_features && steps == 0 {
+                self.model.set_value(Some(LiveModel::new(Arc::clone(&system))));
+                self.show();
+            }
+            if is_still {
+                self.advance_model(STILL_STEP_MS);
+            }
+            steps += 1;
+            if steps == STILL_STEPS {
+                self.show();
+            }
+            is_still && steps < STILL_STEPS
+        });
+    }
+
+    fn advance_model(self, ms: u32) {
+        self.model.write_value().iter_mut().for_each(|model| model.advance(ms));
+    }
+
+    fn advance(self, ms: u32) {
+        match self.until_ms.get_untracked() {
+            Some(until_ms) if self.position_ms.get_untracked() + ms >= until_ms => return self.seek(until_ms as usize),
+            Some(_) => *self.position_ms.write() += ms,
+            None => self.advance_model(ms),
+        }
+        self.show();
+    }
+
+    fn show(self) {
+        let replayed = self.watched.get_untracked().map(|it| it.replay.frame(self.position_ms.get_untracked()));
+        self.flow.set(replayed.or_else(|| self.model.read_value().as_ref().map(LiveModel::frame)).unwrap_or_default());
+    }
+
+    pub(super) fn promise(self) -> Option<usize> {
+        self.watched.read().as_ref().map(|watched| watched.promise)
+    }
+
+    pub(super) fn watch(self, watched: Watched) {
+        let duration_ms = watched.replay.duration_ms();
+        self.watched.set(Some(watched));
+        self.seek(0);
+        self.play_to(duration_ms as usize);
+    }
+
+    pub(super) fn close(self) {
+        if self.watched.read_untracked().is_some() {
+            self.watched.set(None);
+            self.seek(0);
+        }
+    }
+
+    /// With reduced motion, it jumps there.
+    pub(super) fn play_to(self, position: usize) {
+        if wants_motion() { self.until_ms.set(Some(position as u32)) } else { self.seek(position) }
+    }
+
+    pub(super) fn stops(self) -> Vec<usize> {
+        self.watched.read().iter().flat_map(|watched| watched.replay.stops()).map(|ms| ms as usize).collect()
+    }
+
+    pub(super) fn next_stop(self) -> usize {
+        self.stops().into_iter().find(|stop| *stop > self.position()).unwrap_or(self.length())
+    }
+}
+
+impl Cursor for Player {
+    fn is_playing(self) -> bool {
+        if self.promise().is_some() { self.until_ms.get().is_some() } else { self.is_model_running.get() }
+    }
+
+    fn position(self) -> usize {
+        self.position_ms.get() as usize
+    }
+
+    fn length(self) -> usize {
+        self.watched.read().as_ref().map_or(0, |watched| watched.replay.duration_ms() as usize)
+    }
+
+    fn label(self) -> String {
+        self.flow.read().caption.clone()
+    }
+
+    fn toggle(self) {
+        let is_playing = self.is_playing();
+        if self.promise().is_none() {
+            return self.is_model_running.set(!is_playing);
+        }
+        if self.offers_replay() {
+            self.seek(0);
+        }
+        self.until_ms.set((!is_playing).then(|| self.length() as u32));
+    }
+
+    fn seek(self, position: usize) {
+        self.until_ms.set(None);
+        self.position_ms.set(position as u32);
+        self.show();
+    }
+
+    fn step(self) {
+        self.seek(self.next_stop());
+    }
+
+    fn back(self) {
+        self.seek(self.stops().into_iter().rfind(|stop| *stop < self.position()).unwrap_or(0));
+    }
+
+    fn offers_replay(self) -> bool {
+        self.promise().is_some() && self.position() >= self.length()
+    }
+}

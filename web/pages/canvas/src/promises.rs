@@ -1,0 +1,173 @@
+//! The promises, each with its verdict. A broken one keeps its reason while the design is being repaired.
+
+use kafka_lab_design::design::{Outcome, Promise};
+use kafka_lab_design::topology::{Finding, NodeId};
+use kafka_lab_view::words::count;
+use leptos::prelude::*;
+
+use super::board::Board;
+use super::gauges::bar;
+use super::{attack_words, words};
+use web_platform::focus::focus_soon;
+
+#[component]
+pub(super) fn Promises(board: Board) -> impl IntoView {
+    // What a surprise adds comes first, right under it.
+    let first = board.opened.read_value().brief.promises(false).len();
+    let rows = move || {
+        let mut rows: Vec<_> = board.promises.get().into_iter().enumerate().collect();
+        rows.rotate_left(first);
+        rows
+    };
+    view! {
+        <ul class="canvas-promises" aria-label=words::PROMISES>
+            <For each=rows key=|(place, _)| *place children=move |(place, promise)| row(board, place, promise)/>
+        </ul>
+    }
+}
+
+/// All the verdicts in one line, for screens that can't show the list beside the design.
+#[component]
+pub(super) fn Strip(board: Board) -> impl IntoView {
+    view! {
+        <div class="canvas-strip" role="group" aria-label=words::VERDICTS tabindex="-1">
+            <For each=move || 0..board.promises.with(Vec::len) key=|place| *place
+                children=move |place| pin(board, place, toggle)/>
+        </div>
+    }
+}
+
+/// The promises whose harm shows at this box.
+#[component]
+pub(super) fn Pins(board: Board, node: NodeId) -> impl IntoView {
+    let here = move || board.pins().into_iter().filter(move |(_, finding)| finding.at == node).map(|(place, _)| place);
+    view! {
+        <div class="design-pins">
+            <For each=here key=|place| *place children=move |place| pin(board, place, Board::watch)/>
+        </div>
+    }
+}
+
+/// Shows or hides a promise's details.
+fn toggle(board: Board, place: usize) {
+    let is_open = !board.dismiss() && board.attacking.expanded.get_untracked() == Some(place);
+    board.attacking.expanded.set((!is_open).then_some(place));
+    if !is_open {
+        focus_soon(format!("#promise-{place}"));
+    }
+}
+
+/// A promise's number, as a button.
+fn pin(board: Board, place: usize, press: fn(Board, usize)) -> AnyView {
+    let label = move || {
+        let says = board.promises.read().get(place).map(|promise| promise.says.clone()).unwrap_or_default();
+        words::pin(place + 1, outcome(board, place).map_or(words::NOT_ATTACKED, Outcome::word), &says)
+    };
+    view! {
+        <button class="canvas-pin" type="button" aria-label=move || label() title=move || label()
+            on:click=move |_| press(board, place)>{move || badge(board, place)}</button>
+    }
+    .into_any()
+}
+
+/// `None` unless the design was attacked as it is now.
+fn outcome(board: Board, place: usize) -> Option<Outcome> {
+    board.attacking.verdict(place).filter(|_| board.is_current.get()).map(|verdict| verdict.outcome)
+}
+
+fn badge(board: Board, place: usize) -> AnyView {
+    let outcome = outcome(board, place);
+    let text = if outcome == Some(Outcome::Kept) { "\u{2713}".to_owned() } else { (place + 1).to_string() };
+    let label = words::badge(place + 1, outcome.map_or(words::NOT_ATTACKED, Outcome::word));
+    view! { <span class="canvas-badge" role="img" aria-label=label data-is=outcome.map(Outcome::word)>{text}</span> }
+        .into_any()
+}
+
+fn row(board: Board, place: usize, promise: Promise) -> AnyView {
+    let attacking = board.attacking;
+    // A gap breaks every promise for the same reason, which the stage gives once.
+    let finding = Memo::new(move |_| {
+        attacking.target.get().filter(|target| target.system.gap().is_none())?;
+        attacking.findings.read().get(place).map(|(_, finding)| finding.clone())
+    });
+    let is_expanded = Memo::new(move |_| attacking.expanded.get() == Some(place));
+    let harm = move || {
+        let finding = finding.get().filter(|finding| !finding.verdict.is_kept())?;
+        Some(view! { <p class="canvas-harm">{words::harm(&finding, board.is_current.get())}</p> })
+    };
+    let progress = move || {
+        let is_next = attacking.is_running.get() && attacking.findings.with(Vec::len) == place;
+        let states = move || count(attacking.states.get(), "state") + words::SEARCHED;
+        is_next.then(|| view! { <p class="canvas-reason">{move || states()}</p> })
+    };
+    let effect = move || {
+        let (is_good, says) = last_change(board, place)?;
+        Some(view! { <p class="canvas-effect" class:is-good=is_good>{says}</p> })
+    };
+    view! {
+        <li data-promise=promise.id class:is-expanded=move || is_expanded.get()
+            data-outcome=move || outcome(board, place).map(Outcome::word)>
+            <button class="canvas-promise" type="button" id=format!("promise-{place}")
+                aria-expanded=move || is_expanded.get().to_string() on:click=move |_| toggle(board, place)>
+                {move || badge(board, place)} {promise.says}
+            </button>
+            {move || progress()}
+            {move || harm()}
+            {move || finding.read().is_some().then(effect)}
+            <div class="canvas-details" hidden=move || !is_expanded.get()>
+                {move || finding.get().map(|finding| details(board, place, &finding))}
+                <p class="canvas-weight">{count(promise.weight, "point")}</p>
+            </div>
+        </li>
+    }
+    .into_any()
+}
+
+/// Whether the changes since the previous attack helped this promise, and a sentence about it.
+fn last_change(board: Board, place: usize) -> Option<(bool, String)> {
+    let (findings, earlier) = (board.attacking.findings.read(), board.attacking.earlier.read());
+    let ((_, now), (_, before)) = findings.get(place).zip(earlier.get(place)).filter(|_| board.is_current.get())?;
+    if before.verdict.is_kept() && matches!(now.verdict.outcome, Outcome::Broken(..)) {
+        return Some((false, attack_words::NEWLY_BROKEN.to_owned()));
+    }
+    now.effect_since(before).map(|effect| (effect.helps(), attack_words::effect(&effect)))
+}
+
+/// A sign for the eyes, and a word for the ears.
+pub(super) fn mark(outcome: Option<Outcome>) -> AnyView {
+    let word = outcome.map_or(words::NOT_ATTACKED, Outcome::word);
+    view! { <span class="canvas-mark" role="img" aria-label=word data-is=outcome.map(Outcome::word)></span> }.into_any()
+}
+
+fn details(board: Board, place: usize, finding: &Finding) -> AnyView {
+    let (says, has_run) = (finding.verdict.says.clone(), finding.has_run());
+    if !matches!(finding.verdict.outcome, Outcome::Broken(..)) {
+        let last_time = move || (!board.is_current.get()).then_some(words::LAST_TIME);
+        let heading = finding.verdict.is_kept().then_some(words::HOW_CHECKED);
+        return view! { <p class="canvas-reason"><b>{move || last_time().or(heading)}</b> {says}</p> }.into_any();
+    }
+    // Without a run to watch, the figures are the learner's only evidence.
+    let reason = move || (!has_run || board.is_revealed(place)).then(|| says.clone());
+    let cause = move || match board.blaming.trying.get() == Some(place) {
+        true => Some(attack_words::CHECKING.to_owned()),
+        false => board.attacking.cause(place).map(|cause| cause.says),
+    };
+    let action = move |name: &str, label: &'static str, act: fn(Board, usize)| {
+        view! {
+            <button class="canvas-link" type="button" id=format!("{name}-{place}")
+                aria-describedby=format!("promise-{place}") on:click=move |_| act(board, place)>{label}</button>
+        }
+    };
+    let gauge = move || board.system.get().gauge(&board.promises.read().get(place)?.check).map(bar);
+    view! {
+        <p class="canvas-reason">{move || reason()}</p>
+        {move || gauge()}
+        <p class="canvas-cause" id=format!("cause-{place}") tabindex="-1">{move || cause()}</p>
+        <p class="canvas-row" hidden=move || !board.has_same_structure.get()>
+            {has_run.then(|| action("watch", words::WATCH, Board::watch))}
+            {action("guess", attack_words::NAME_CAUSE, Board::ask_for_cause)}
+            {action("hint", attack_words::HINT, Board::hint)}
+        </p>
+    }
+    .into_any()
+}

@@ -1,0 +1,78 @@
+//! The buttons that lie over the drawing: each box, its handle for connections, and its pins.
+
+use kafka_lab_design::topology::NodeId;
+use leptos::ev::{KeyboardEvent, PointerEvent};
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use super::dragging::{Dragged, Dragging};
+use crate::board::Board;
+use crate::diagram::{Layout, PlacedNode};
+use crate::editing::box_id;
+use crate::promises::Pins;
+use crate::words;
+use web_platform::dom::set_style_px;
+
+#[component]
+pub(super) fn Handles(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>) -> impl IntoView {
+    let ids = move || layout.read().iter().flat_map(|it| &it.nodes).map(|placed| placed.node.id).collect::<Vec<_>>();
+    view! { <For each=ids key=|id| *id children=move |id| handle(board, dragging, layout, id)/> }
+}
+
+fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: NodeId) -> AnyView {
+    let (element, editing) = (NodeRef::<Div>::new(), board.editing);
+    Effect::new(move |_| {
+        let (element, layout) = (element.get()?, layout.read());
+        let placed = layout.as_ref()?.node(id)?;
+        let (at, port) = (placed.bounds, layout.as_ref()?.port(placed));
+        let lengths = [at.x, at.y, at.width, at.height, port.x - at.x, port.y - at.y];
+        for (property, px) in ["left", "top", "width", "height", "--port-x", "--port-y"].into_iter().zip(lengths) {
+            set_style_px(&element, property, px);
+        }
+        Some(())
+    });
+    let text =
+        move |of: fn(&Layout, &PlacedNode) -> String| layout.read().as_ref().and_then(|it| Some(of(it, it.node(id)?)));
+    let port_label = move || text(|_, placed| words::connect(&placed.node));
+    let has_port = move || match id {
+        NodeId::Gateway => false,
+        NodeId::Destination(_) => {
+            board.system.get().topology.input(id) == Some(NodeId::Source) || board.can_connect(id, NodeId::Relay)
+        }
+        _ => layout.read().as_ref().and_then(|layout| layout.input(id)).is_none_or(|wire| !wire.edge.is_dead_letter),
+    };
+    let is_loose = move || layout.read().as_ref().is_some_and(|layout| layout.output(id).is_none());
+    let accepts = move || Some(board.can_connect(editing.connecting.get().filter(|from| *from != id)?, id).to_string());
+    let is_connecting = move || editing.connecting.get() == Some(id);
+    // A finger on a box scrolls the page.
+    let on_box_down = move |event: PointerEvent| {
+        if event.pointer_type() == "mouse" {
+            dragging.press(Dragged::Wire(id), &event);
+        }
+    };
+    let on_key = move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Delete" | "Backspace") {
+            board.remove(id);
+        }
+    };
+    let on_port =
+        move |_| if editing.connecting.get().is_some() { board.press(id) } else { board.start_connection(id) };
+    view! {
+        <div class="design-node" node_ref=element data-node=id.to_string() data-accepts=move || accepts()>
+            <button class="design-box" type="button" id=box_id(id) aria-label=move || text(describe)
+                aria-expanded=move || (editing.selected.get() == Some(id)).to_string()
+                on:click=move |_| board.press(id) on:pointerdown=on_box_down on:keydown=on_key></button>
+            <button class="design-port" class:is-loose=move || is_loose() type="button" hidden=move || !has_port()
+                aria-label=move || port_label() title=move || port_label()
+                aria-pressed=move || is_connecting().to_string() on:click=on_port
+                on:pointerdown=move |event| dragging.press(Dragged::Wire(id), &event)></button>
+            <Pins board node=id/>
+        </div>
+    }
+    .into_any()
+}
+
+fn describe(layout: &Layout, placed: &PlacedNode) -> String {
+    let input = layout.input(placed.node.id).and_then(|wire| layout.node(wire.edge.from));
+    words::describe(&placed.node, input.map(|input| &input.node))
+}

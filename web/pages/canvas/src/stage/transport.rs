@@ -1,0 +1,56 @@
+//! Pauses the live model, scrubs through a replay, and opens either in the sandbox.
+
+use kafka_lab_view::link::{self, live};
+use leptos::prelude::*;
+
+use crate::board::Board;
+use crate::player::{Player, Watched};
+use crate::words;
+use web_platform::links::navigate;
+use web_platform::route::{Query, Route};
+use web_playback::cursor::Cursor;
+use web_widgets::transport::{mark_at, play_button, scrubber};
+
+#[component]
+pub(super) fn Transport(board: Board) -> impl IntoView {
+    let player = board.player;
+    let middle = move || match player.watched.get() {
+        Some(watched) => untrack(|| timeline(player, &watched)),
+        None => view! { <p class="canvas-scale">{words::SMALL_MODEL}</p> }.into_any(),
+    };
+    let open = move |_| match sandbox_query(board) {
+        Some(query) => navigate(&Route::Sandbox { query }),
+        None => board.editing.message.set(Some(Err(words::NO_SANDBOX.to_owned()))),
+    };
+    view! {
+        <div class="canvas-transport">
+            {play_button(player)}
+            {move || middle()}
+            <button class="canvas-link" type="button" hidden=board.host.is_some() on:click=open>
+                {words::SANDBOX}
+            </button>
+        </div>
+    }
+}
+
+fn timeline(player: Player, watched: &Watched) -> AnyView {
+    let marks: String =
+        player.stops().iter().map(|stop| mark_at(*stop as f64 / player.length().max(1) as f64)).collect();
+    let clock = Memo::new(move |_| player.flow.read().clock.clone());
+    view! {
+        {scrubber(player, view! { <path d=marks></path> }.into_any())}
+        <b class="canvas-clock">{move || clock.get()}</b>
+        <p class="canvas-scale">{watched.replay.scale()}</p>
+    }
+    .into_any()
+}
+
+fn sandbox_query(board: Board) -> Option<Query> {
+    if let Some(watched) = board.player.watched.get() {
+        let run = watched.replay.scenario().play();
+        return Some(Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]));
+    }
+    let scenario = board.system.get().sandbox()?;
+    let script = (live::SCRIPT.to_owned(), link::write_document(&scenario.to_string()));
+    Some(Query(vec![script, (live::TIME.to_owned(), scenario.duration_ms().to_string())]))
+}

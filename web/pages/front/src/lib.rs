@@ -1,0 +1,50 @@
+//! The front page: a running cluster with a broker to crash, then the course.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
+
+mod demo;
+mod view;
+#[path = "../../../content/front.rs"]
+mod words;
+
+use leptos::prelude::*;
+
+use web_platform::build::IS_PRERENDER;
+use web_platform::late::{chunk, prerendered};
+use web_widgets::contents::Contents;
+use web_widgets::navigation::site_map;
+
+#[component]
+pub fn FrontPage() -> impl IntoView {
+    view! {
+        <div class="hero">
+            <div class="hero-intro">
+                <h1 tabindex="-1">{words::HEADING[0]}<em>{words::HEADING[1]}</em></h1>
+                <p>{words::LEAD}</p>
+                {IS_PRERENDER.then(|| view! { <noscript>{words::NEEDS_SCRIPT}</noscript> })}
+            </div>
+            <div class="hero-late">{prerendered(running_cluster)}</div>
+        </div>
+        <div class="front-contents">{contents()}</div>
+    }
+}
+
+/// The front page without its cluster.
+#[component]
+pub fn ContentsPage() -> impl IntoView {
+    view! { <div class="front-contents"><h1 tabindex="-1">{web_platform::words::LAB}</h1>{contents()}</div> }
+}
+
+fn contents() -> AnyView {
+    view! { <Contents/> <div class="front-more">{site_map(None)}</div> }.into_any()
+}
+
+chunk! { front:
+fn running_cluster() -> AnyView {
+    view! { <view::RunningCluster/> }.into_any()
+}
+}
+
+chunk! { front:
+pub fn load() -> () {}
+}

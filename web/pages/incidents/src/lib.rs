@@ -1,0 +1,81 @@
+//! Incidents: a searchable gallery of real problems, and a page that plays each one beside its fix.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
+
+mod gallery;
+mod page;
+#[cfg(test)]
+mod tests;
+#[path = "../../../content/incidents.rs"]
+pub mod words;
+
+use std::sync::Arc;
+
+use kafka_lab_content::incidents::{FILE, Incident, Variant};
+use kafka_lab_sim::scenario::Scenario;
+use leptos::prelude::*;
+
+use web_platform::content::{Content, with_file};
+use web_platform::focus::focus_soon;
+use web_platform::late::{chunk, late_or_prerendered};
+use web_platform::route::Route;
+use web_playback::synced::{Side, Snapshot, SyncedRuns};
+use web_widgets::not_found::NotFound;
+
+/// One incident, or the gallery if there is no `slug`.
+#[component]
+pub fn IncidentsPage(slug: Option<String>) -> impl IntoView {
+    late_or_prerendered("incidents-late", move || late_body(slug.clone()))
+}
+
+chunk! { incidents:
+fn late_body(slug: Option<String>) -> AnyView {
+    body(slug)
+}
+}
+
+chunk! { incidents:
+/// Starts to fetch the incidents.
+pub fn request(content: Content) -> () {
+    untrack(|| content.get::<Vec<Incident>>(FILE));
+}
+}
+
+fn body(slug: Option<String>) -> AnyView {
+    let is_late = untrack(|| Content::use_context().get::<Vec<Incident>>(FILE)).is_none();
+    with_file(FILE, move |incidents: Arc<Vec<Incident>>| {
+        // The heading wasn't there yet when the app tried to focus it.
+        if is_late && use_context::<web_platform::links::Frame>().is_none() {
+            focus_soon("#main h1");
+        }
+        let Some(slug) = &slug else { return gallery::gallery(incidents) };
+        match incidents.iter().find(|incident| incident.slug == *slug) {
+            Some(incident) => page::page(incident),
+            None => view! { <NotFound wanted=format!("/{}/{slug}", web_platform::route::INCIDENTS)/> }.into_any(),
+        }
+    })
+}
+
+#[cfg(not(target_family = "wasm"))]
+pub fn all() -> Vec<Incident> {
+    let bytes = web_platform::content::packed::file(FILE).unwrap_or_default();
+    web_platform::fetch::read(FILE, bytes).expect("the packer writes this file")
+}
+
+pub fn route(incident: &Incident) -> Route {
+    Route::Incidents { slug: Some(incident.slug.clone()) }
+}
+
+pub fn title(incident: &Incident) -> String {
+    format!("{} \u{b7} {}", incident.title, web_platform::words::LAB)
+}
+
+fn script(variant: &Variant) -> Scenario {
+    Scenario::parse(&variant.script).scenario
+}
+
+/// A variant's last picture.
+fn outcome(variant: &Variant) -> Snapshot {
+    let mut playback = SyncedRuns::new(&[Side::new("", &script(variant))], "", &[]);
+    playback.snapshot(0, playback.duration_ms())
+}

@@ -1,0 +1,110 @@
+//! One incident: its two runs, its cause and its fix.
+
+use kafka_lab_content::incidents::Incident;
+use kafka_lab_sim::command::Command;
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::link::{self, live};
+use leptos::prelude::*;
+
+use super::{script, words};
+use web_drawing::sentence::code_spans;
+use web_platform::content::Inline;
+use web_platform::course::SceneId;
+use web_platform::links::href;
+use web_platform::route::{Query, Route};
+use web_widgets::cluster_player::{ClusterPlayer, CueCommand, Side};
+use web_widgets::present::{Direction, PresentButton, present};
+use web_widgets::share::{self, ShareButton, ShareTarget};
+
+/// The running sandbox doesn't skip idle time, so a longer script opens as a finished run.
+const LIVE_MS_MAX: i64 = 600_000;
+
+pub(super) fn page(incident: &Incident) -> AnyView {
+    let window_title = super::title(incident);
+    // After the app has set the general title.
+    Effect::new(move |_| {
+        let title = window_title.clone();
+        request_animation_frame(move || document().set_title(&title));
+    });
+    let Incident { title, symptom, errors, cause, fix, step, broken, fixed, cues, sources, .. } = incident.clone();
+    let (broken_script, fixed_script) = (script(&broken), script(&fixed));
+    let sides = vec![
+        Side::new([words::BROKEN, &broken.title].concat(), &broken_script),
+        Side::new([words::FIXED, &fixed.title].concat(), &fixed_script),
+    ];
+    let lesson = SceneId::from_slug(&step.scene).map(|scene| href(&Route::beat(scene, &step.step)));
+    let drill =
+        incident.drill.as_ref().map(|it| Route::Drills { slug: Some(it.slug.clone()), query: Query::default() });
+    let remote = RwSignal::new(None);
+    let start_at = cues[0].0.clone();
+    let errors = (!errors.is_empty()).then(|| {
+        let items = errors.into_iter().map(|error| view! { <li><code>{error}</code></li> });
+        view! { <h2>{words::ERRORS}</h2> <ul>{items.collect_view()}</ul> }
+    });
+    let sources = sources.into_iter().map(|it| view! { <li><a href=it.url rel="noreferrer">{it.title}</a></li> });
+    view! {
+        <article class="incident">
+            <div class="incident-head">
+                <a href=href(&Route::Incidents { slug: None })>{words::ALL}</a>
+                {tools(incident, remote)}
+                <h1 tabindex="-1">{title}</h1>
+                <p class="incident-lead">{symptom}</p>
+            </div>
+            <ClusterPlayer sides start_at cues remote autoplay=true/>
+            <div class="incident-text">
+                {section(words::CAUSE, &cause, words::OPEN_BROKEN, &broken_script)}
+                {section(words::FIX, &fix, words::OPEN_FIXED, &fixed_script)}
+                <section>{errors}<p class="note">{words::SIMULATED}</p></section>
+                <section>
+                    <h2>{words::LESSON}</h2>
+                    <p><a class="incident-step" href=lesson>{words::step(&step.scene, &step.title)}</a></p>
+                    {drill.map(|drill| view! { <p><a href=href(&drill)>{words::TAKE_THE_CALL}</a></p> })}
+                    <h2>{words::SOURCES}</h2>
+                    <ul>{sources.collect_view()}</ul>
+                </section>
+            </div>
+        </article>
+    }
+    .into_any()
+}
+
+fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
+    let target = ShareTarget::new(share::words::INCIDENT, &incident.title, super::route(incident));
+    let clicker = Callback::new(move |direction| {
+        remote.set(Some(if direction == Direction::Next { CueCommand::Next } else { CueCommand::Previous }));
+        None
+    });
+    let tool = move |is_open| {
+        remote.set(Some(CueCommand::Rewind));
+        present(clicker, is_open)
+    };
+    view! { <div class="page-tools"><ShareButton targets=move || vec![target.clone()]/><PresentButton tool/></div> }
+        .into_any()
+}
+
+fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Scenario) -> AnyView {
+    view! {
+        <section>
+            <h2>{heading}</h2>
+            <p>{code_spans(text)}</p>
+            <p><a class="button" href=href(&sandbox_route(script))>{button}</a></p>
+        </section>
+    }
+    .into_any()
+}
+
+/// Opens at the first mark, with the incident still to come.
+pub(super) fn sandbox_route(script: &Scenario) -> Route {
+    let setup = script.statements().take_while(|it| !matches!(it.as_command(), Some(Command::Mark { .. })));
+    let parameters = if script.duration_ms() > LIVE_MS_MAX {
+        let run = script.play();
+        let start = run.executed().get(setup.count()).map_or(0, |mark| mark.to);
+        vec![(link::RUN.to_owned(), link::write(&run, start))]
+    } else {
+        vec![
+            (live::SCRIPT.to_owned(), link::write_document(&script.to_string())),
+            (live::TIME.to_owned(), setup.filter_map(|it| it.wait_ms().map(u64::from)).sum::<u64>().to_string()),
+        ]
+    };
+    Route::Sandbox { query: Query(parameters) }
+}

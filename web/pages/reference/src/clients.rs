@@ -1,0 +1,62 @@
+//! Complete client programs, with the commands that run them and what they print.
+
+use std::sync::Arc;
+
+use kafka_lab_content::clients::{FILE, SourceFile, Tutorial, TutorialStep};
+use leptos::prelude::*;
+
+use web_platform::content::with_file;
+use web_platform::course::words;
+use web_platform::links::href;
+use web_platform::route::Route;
+use web_widgets::code_editor::{CodeBlock, Language};
+use web_widgets::command::{command, copy_button};
+use web_widgets::language_tabs::language_tabs;
+use web_widgets::share::download;
+
+pub(super) fn page() -> AnyView {
+    with_file(FILE, |tutorials: Arc<Vec<Tutorial>>| {
+        let (tabs, chosen) = language_tabs(tutorials.iter().map(|it| it.language.clone()).collect());
+        view! {
+            <div class="clients">
+                {tabs}
+                {move || tutorials[chosen.get()].steps.iter().map(step).collect_view()}
+                <p><a href=href(&Route::review())>{words::RUN_ON_MY_KAFKA}</a></p>
+            </div>
+        }
+        .into_any()
+    })
+}
+
+fn step(step: &TutorialStep) -> AnyView {
+    let text = step.text.split('`').map(str::to_owned).enumerate();
+    let text = text.map(|(at, it)| if at % 2 == 0 { it.into_any() } else { view! { <code>{it}</code> }.into_any() });
+    let output = |text| view! { <p class="note">{words::EXPECTED_OUTPUT}</p><pre class="client-output">{text}</pre> };
+    view! {
+        <section>
+            <h2>{step.title.clone()}</h2>
+            <p>{text.collect_view()}</p>
+            {step.file.clone().map(file)}
+            {step.commands.iter().map(|text| command(text, None)).collect_view()}
+            {step.output.clone().map(output)}
+        </section>
+    }
+    .into_any()
+}
+
+fn file(SourceFile { name, source }: SourceFile) -> AnyView {
+    let (label, code, language) = (name.clone(), source.clone(), Language::of_file(&name));
+    let copy = copy_button(&source);
+    let save = move |_| download(&name, "application/octet-stream", &source);
+    view! {
+        <div class="client-file" role="group" aria-label=label.clone()>
+            <p class="review-row">
+                <code>{label.clone()}</code>
+                <button class="button" type="button" on:click=save>{words::DOWNLOAD}</button>
+                {copy}
+            </p>
+            <CodeBlock code language/>
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,44 @@
+//! The frame of the glossary, the client programs and the last page. Their bodies are loaded on demand.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
+
+mod clients;
+pub mod conformance;
+#[cfg(test)]
+mod content_tests;
+mod my_kafka;
+mod review;
+
+use leptos::prelude::*;
+
+use web_platform::course::words;
+use web_platform::late::{chunk, late_or_prerendered};
+use web_platform::route::Route;
+use web_widgets::glossary;
+
+/// One of those pages, depending on the route.
+#[component]
+pub fn ReferencePage(route: Route) -> impl IntoView {
+    let (heading, lead) = match route {
+        Route::Review { .. } => (words::REVIEW, words::REVIEW_LEAD),
+        Route::Clients => (words::CLIENTS, words::CLIENTS_LEAD),
+        _ => (words::GLOSSARY, words::GLOSSARY_LEAD),
+    };
+    view! {
+        <article class="prose reference">
+            <h1 tabindex="-1">{heading}</h1>
+            <p class="lead">{lead}</p>
+            {late_or_prerendered("reference-late", move || late_body(route.clone()))}
+        </article>
+    }
+}
+
+chunk! { course:
+fn late_body(route: Route) -> AnyView {
+    match &route {
+        Route::Glossary { query } => glossary::page(query),
+        Route::Clients => clients::page(),
+        _ => review::page(route.query().cloned().unwrap_or_default()),
+    }
+}
+}

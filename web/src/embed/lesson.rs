@@ -1,0 +1,110 @@
+//! A scene in a frame: its opener, its stage alone, or its steps beside the stage.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+
+use super::attempt::Bookmark;
+use super::report::Ready;
+use super::results::report_results;
+use super::session::{Session, Shown};
+use web_lesson::hook::hook_stage;
+use web_lesson::steps::{StepList, Steps};
+use web_platform::content::SceneText;
+use web_platform::course::SceneId;
+use web_platform::late::{chunk, prerendered};
+use web_platform::query::OPENER;
+use web_platform::route::Route;
+use web_platform::storage::Keep;
+use web_platform::words::scene as words;
+use web_playback::run::lab::Lab;
+use web_widgets::compare::Picture;
+use web_widgets::news::News;
+use web_widgets::stage_column::{Panels, forking};
+
+fn ready(scene: SceneId, text: &SceneText) -> Ready {
+    Ready {
+        beats: text.beats.iter().map(|beat| beat.id.clone()).collect(),
+        practice: text.parts.iter().map(|part| part.id.clone()).collect(),
+        opener: text.hook.is_some(),
+        ..Ready::new(scene.name(), scene.entry().title)
+    }
+}
+
+pub(super) fn scene_view(session: Session, scene: SceneId, text: Arc<SceneText>) -> AnyView {
+    if text.hook.is_none() || session.options.read_untracked().beat.as_deref() != Some(OPENER) {
+        return view! { <Lesson session scene text/> }.into_any();
+    }
+    session.enter_without_stage();
+    session.announce(ready(scene, &text));
+    let (title, lead) = (text.title.clone(), text.lead.clone());
+    view! {
+        <div class="embed-stage">
+            <h1 class="unseen">{title}</h1>
+            <p class="embed-note">{lead}</p>
+            {prerendered(move || embedded_opener(Arc::clone(&text)))}
+        </div>
+    }
+    .into_any()
+}
+
+chunk! { lesson:
+fn embedded_opener(text: Arc<SceneText>) -> AnyView {
+    text.hook.as_ref().map(hook_stage).into_any()
+}
+}
+
+#[component]
+fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoView {
+    let options = session.options.get_untracked();
+    let lab = Lab::new(&text.script);
+    let ready = Ready { end: lab.lesson().len(), ..ready(scene, &text) };
+    let resumes = options.panels.prose && !options.only && options.at.is_none() && options.run.is_none();
+    let saved_step = resumes.then(|| Bookmark::load(Keep::use_context(), scene).step);
+    // While the frame changes to another page, the step stays open.
+    let route = Memo::new(move |previous: Option<&Route>| match session.page.get() {
+        Route::Scene { beat, query, .. } => Route::Scene { scene, beat: beat.or(saved_step.clone()), query },
+        other => previous.cloned().unwrap_or(other),
+    });
+    // The opener is embedded separately.
+    let text = Arc::new(SceneText { hook: None, ..SceneText::clone(&text) });
+    let steps = Steps::new(lab, scene, Arc::clone(&text), route.into());
+    let borders = (0..=text.beats.len()).map(|beat| steps.border(beat).0).collect();
+    session.enter(Shown { steps: Some(steps), has_prose: options.panels.prose, ..Shown::new(lab, ready, borders) });
+    report_results(session, scene, &text, lab, steps);
+
+    let (title, lead) = (text.title.clone(), text.lead.clone());
+    let column = stage_column(session, lab, Route::scene(scene));
+    if !options.panels.prose {
+        return view! { <div class="embed-stage"><h1 class="unseen">{title}</h1>{column}</div> }.into_any();
+    }
+    let only = options.only;
+    view! {
+        <div class="scene" class:is-single-step=only>
+            <article class="prose">
+                <h1 class:unseen=only>{title}</h1>
+                <p class="lead" hidden=only>{lead}</p>
+                <StepList steps/>
+            </article>
+            {column}
+        </div>
+    }
+    .into_any()
+}
+
+/// The stage, with the controls and panels that the host asked for. `base` is the page that shared links lead to.
+pub(super) fn stage_column(session: Session, lab: Lab, base: Route) -> AnyView {
+    let (has_drawer, controls) = session.options.with_untracked(|options| (options.panels.drawer, options.controls));
+    let forking = has_drawer.then(|| forking(lab, matches!(base, Route::Sandbox { .. })));
+    let route = Signal::stored(base.clone());
+    view! {
+        <section class="stage-column" aria-label=words::STAGE>
+            <Picture lab forking controls/>
+            {match has_drawer {
+                true => view! { <Panels lab base route/> }.into_any(),
+                false => view! { <News lab/> }.into_any(),
+            }}
+        </section>
+    }
+    .into_any()
+}

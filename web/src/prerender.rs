@@ -1,0 +1,168 @@
+//! What `web/site` asks of the app at build time: the pages, and the files that are loaded late.
+
+use crate::{App, title_of};
+use leptos::prelude::RenderHtml;
+use leptos::prelude::*;
+use page_incidents as incidents;
+use web_platform::content::{Content, file_for, packed};
+use web_platform::course::SceneId;
+use web_platform::links::Depth;
+use web_platform::route::{
+    AUDIT, AUTHOR, CHECKER, CLIENTS, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS,
+};
+use web_platform::words;
+
+/// A page of the built site.
+#[derive(Debug, Clone)]
+pub struct Page {
+    /// Its folder, without slashes at the ends: empty for the front page, `02` for `02/index.html`.
+    pub folder: String,
+    /// Text of the `<title>`.
+    pub title: String,
+    /// One or two sentences for search engines and link previews.
+    pub description: String,
+    /// The late file that it needs first, by its name without a hash.
+    pub content: Option<String>,
+    /// Whether what is there before any script has parts in it that other pages load late.
+    pub shows_late_parts: bool,
+    /// A style sheet that only this page needs, by its name without a hash.
+    pub own_style: Option<&'static str>,
+    /// The markup inside `#app`.
+    pub body_html: String,
+}
+
+/// Every page of the site, rendered.
+#[must_use]
+pub fn pages() -> Vec<Page> {
+    let scenes = SceneId::all().map(|scene| page(&Route::scene(scene)));
+    let sandbox = page(&Route::Sandbox { query: Query::default() });
+    let segments = page(&Route::Segments { query: Query::default() });
+    let checker = page(&Route::Checker { query: Query::default() });
+    let incidents = incidents::all().into_iter().map(|incident| Page {
+        title: incidents::title(&incident),
+        description: incident.symptom.clone(),
+        ..page(&incidents::route(&incident))
+    });
+    std::iter::once(page(&Route::Front))
+        .chain(scenes)
+        .chain([sandbox, segments, checker, page(&Route::Audit), page(&Route::Conformance)])
+        .chain([page(&Route::Glossary { query: Query::default() }), page(&Route::review()), page(&Route::Teachers)])
+        .chain([page(&Route::Clients)])
+        .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
+        .chain(incidents)
+        .collect()
+}
+
+fn page(route: &Route) -> Page {
+    let folder = match route {
+        Route::Scene { scene, .. } => scene.to_string(),
+        Route::Sandbox { .. } => "sandbox".to_owned(),
+        Route::Segments { .. } => SEGMENTS.to_owned(),
+        Route::Checker { .. } => CHECKER.to_owned(),
+        Route::Glossary { .. } => GLOSSARY.to_owned(),
+        Route::Author { .. } => AUTHOR.to_owned(),
+        Route::Clients => CLIENTS.to_owned(),
+        Route::Teachers => TEACHERS.to_owned(),
+        Route::Review { .. } => REVIEW.to_owned(),
+        Route::Audit => AUDIT.to_owned(),
+        Route::Conformance => CONFORMANCE.to_owned(),
+        Route::Incidents { .. } => route.to_string().trim_start_matches("#/").to_owned(),
+        Route::Front | Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
+            String::new()
+        }
+    };
+    let depth = folder.split('/').filter(|part| !part.is_empty()).count();
+    let owner = Owner::new();
+    let (body_html, description) = owner.with(|| {
+        provide_context(Depth(depth));
+        let content = Content::default();
+        let description = match route {
+            Route::Scene { scene: SceneId::CANVAS, .. } => page_canvas::words::LEAD.to_owned(),
+            Route::Scene { scene, .. } => match content.scene(*scene) {
+                Some(Ok(text)) => text.lead.clone(),
+                _ => words::SITE_DESCRIPTION.to_owned(),
+            },
+            Route::Sandbox { .. } => web_sandbox::words::LEAD.to_owned(),
+            Route::Segments { .. } => page_segments::words::LEAD.to_owned(),
+            Route::Checker { .. } => web_widgets::checker::words::LEAD.to_owned(),
+            Route::Glossary { .. } => web_platform::course::words::GLOSSARY_LEAD.to_owned(),
+            Route::Incidents { .. } => incidents::words::LEAD.to_owned(),
+            Route::Author { .. } => page_author::words::LEAD.to_owned(),
+            Route::Clients => web_platform::course::words::CLIENTS_LEAD.to_owned(),
+            Route::Teachers => page_author::teachers::words::LEAD.to_owned(),
+            Route::Review { .. } => web_platform::course::words::REVIEW_LEAD.to_owned(),
+            Route::Audit => web_widgets::audit::words::LEAD.to_owned(),
+            Route::Conformance => page_reference::conformance::words::LEAD.to_owned(),
+            _ => words::SITE_DESCRIPTION.to_owned(),
+        };
+        let route = RwSignal::new(route.clone());
+        (leptos::view! { <App route content/> }.to_html(), description)
+    });
+    let shows_late_parts = matches!(
+        route,
+        Route::Sandbox { .. }
+            | Route::Segments { .. }
+            | Route::Audit
+            | Route::Conformance
+            | Route::Glossary { .. }
+            | Route::Review { .. }
+            | Route::Author { .. }
+            | Route::Clients
+            | Route::Teachers
+            | Route::Incidents { .. }
+            | Route::Scene { scene: SceneId::CANVAS, .. }
+    );
+    let own_style = matches!(route, Route::Scene { scene: SceneId::CANVAS, .. }).then_some(page_canvas::STYLE);
+    Page {
+        folder,
+        title: title_of(route),
+        description,
+        content: file_for(route),
+        shows_late_parts,
+        own_style,
+        body_html,
+    }
+}
+
+/// The content files, which pages fetch when they first need them.
+///
+/// # Errors
+/// The content has a mistake.
+pub fn content_files() -> Result<packed::Files, String> {
+    packed::FILES.clone()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_is_there_before_any_script() {
+        let pages = pages();
+        let folders: Vec<&str> = pages.iter().map(|page| page.folder.as_str()).collect();
+        let mut written = SceneId::all().map(|scene| scene.to_string());
+        assert!(written.all(|slug| folders.contains(&slug.as_str())), "{folders:?}");
+        assert!(folders.contains(&""));
+        for page in &pages {
+            assert!(page.body_html.contains("<h1"), "{}", page.folder);
+            let address = Route::parse(&format!("#/{}", page.folder));
+            assert!(!matches!(address, Route::Unknown { .. }), "{address} does not lead to its own page");
+        }
+    }
+
+    #[test]
+    fn the_front_page_and_the_incidents_have_still_pictures() {
+        let incident = incidents::route(&incidents::all()[0]);
+        for route in [Route::Front, Route::Incidents { slug: None }, incident] {
+            let html = page(&route).body_html;
+            assert!(html.contains("first-picture phone") && html.contains(">broker 1<"), "{route}");
+        }
+    }
+
+    #[test]
+    fn links_lead_on_without_script() {
+        let pages = pages();
+        assert!(pages[0].body_html.contains("href=\"./01/\""));
+        assert!(pages[1].body_html.contains("href=\"../\""));
+    }
+}

@@ -1,8 +1,0 @@
-//! The stage in the document: it follows a playback, and reacts to the pointer and the keyboard.
-
-mod pointing;
-mod stagehand;
-mod view;
-
-pub(crate) use pointing::key_of;
-pub use view::Stage;
