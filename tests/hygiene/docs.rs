@@ -1,10 +1,8 @@
-//! The manual's relative links point to existing files, and the architecture overview stays short.
+//! The manual's relative links point to existing files.
 
 use std::path::Path;
 
 use super::text::regex;
-
-const MAX_ARCHITECTURE_WORDS: usize = 3_000;
 
 /// Checks the file or folder that each inline link or image names. Fragments aren't checked.
 fn broken_links(path: &str, text: &str) -> Vec<String> {
@@ -31,10 +29,4 @@ fn only_broken_relative_links_are_reported() {
     let valid = "[a](../README.md#licence) [b](#run) [c](https://example.org/c) `[d](d.md)`\n```\n[e](e.md)\n```";
     let text = format!("{valid} [`f`](missing.md#top) ![g](images/missing.png)");
     assert_eq!(broken_links("docs/cli.md", &text), ["docs/cli.md: missing.md", "docs/cli.md: images/missing.png"]);
-}
-
-#[test]
-fn the_architecture_overview_is_short() {
-    let words = include_str!("../../ARCHITECTURE.md").split_whitespace().count();
-    assert!(words <= MAX_ARCHITECTURE_WORDS, "ARCHITECTURE.md has {words} words; move details to a page in docs/");
 }

@@ -1,4 +1,4 @@
-//! All English of the core: story sentences, captions, the text of a frame. Typed, in one place.
+//! The English that describes a run: story sentences, captions and the text of a frame.
 //!
 //! A [`Sentence`] is a list of spans, so that a noun keeps its colour wherever it is printed.
 
