@@ -22,7 +22,5 @@ record_transcript() (
 
 # Compares the recordings with the output of 'kafka-lab shell', which the Rust tests compare with Kafka's.
 compare_transcripts() {
-  local chosen=(--package kafka-lab --test it)
-  [[ -z ${as_tested:-} ]] || chosen=(--workspace)
-  LAB_TRANSCRIPTS=$work cargo test --quiet --locked "${chosen[@]}" -- shell::transcripts
+  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --workspace --test it -- shell::transcripts
 }
