@@ -70,6 +70,7 @@ pub mod scene {
     pub const BACK: &str = "Previous step";
     pub const TO_DO: &str = "to do";
     pub const ANSWERED: &str = "done";
+    pub const LEVEL_ONE_PASSED: &str = "level 1 done";
     pub const OPTIONAL: &str = "optional lesson";
     pub const NEXT_SCENE: &str = "Next scene: ";
     pub const REPLAY: &str = "Replay";
@@ -98,8 +99,9 @@ pub mod scene {
     pub const WRONG: &str = "No, it\u{2019}s ";
     pub const WRONG_YES_OR_NO: &str = "The right answer is ";
     pub const SHOWN: &str = "It\u{2019}s ";
-    pub const DECIDED: &str = "The deciding event came at ";
-    pub const DECIDED_EARLIER: &str = "The deciding event came earlier, at ";
+    /// Before the sentence about an event that came before the question.
+    pub const EARLIER: &str = "It was settled earlier: ";
+    pub const SEE_EVENT: &str = "See where that is decided";
     pub const ASK_AGAIN: &str = "Try again";
     pub const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
     pub const CHECK_FIRST: &str = "Press \u{201c}Check answer\u{201d} first.";

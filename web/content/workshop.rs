@@ -20,6 +20,17 @@ pub(super) const CHOOSE: &str = "Choose the lines";
 pub(super) const FOLD: &str = "Hide the picture";
 pub(super) const UNFOLD: &str = "Watch it happen";
 
+pub(super) const NO_HINT: &str = "No hint applies to this version. Attack it to see whether anything is left.";
+
+pub(super) const LEVELS: &str = "Level";
+pub(super) const LEVEL_NAMES: [&str; 2] = ["Level 1: this scene's rule", "Level 2: the whole rule"];
+pub(super) const LEVEL_PASSED: &str = " \u{2713}";
+pub(super) const LEVEL_ONE_PASSED: &str = "Your code passed level 1.";
+pub(super) const LEVEL_ONE_TRIED: &str = "It kept its promises in ";
+pub(super) const LEVEL_ONE_LIMIT: &str = " That doesn't make it safe in general. Level 2 tries harder runs, and counts \
+    the part as built.";
+pub(super) const TO_LEVEL_TWO: &str = "Attack it at level 2";
+
 pub(super) const REVEAL: &str = "Show the solution";
 pub(super) const REVEAL_COST: &str =
     "Once you have seen the solution, this part won't count as built, and it scores nothing.";

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use kafka_lab_parts::attack::{Attack, Verdict};
 use kafka_lab_parts::{Code, Part, Question};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
@@ -29,11 +28,11 @@ use web_playback::run::reel::reel_of;
 use web_widgets::lesson_cluster::lesson_frame;
 
 /// A late file as the content compiler wrote it.
-fn file<T: DeserializeOwned>(name: &str) -> T {
+pub(crate) fn file<T: DeserializeOwned>(name: &str) -> T {
     read(name, packed::file(name).expect(name)).expect(name)
 }
 
-fn scenes() -> Vec<SceneText> {
+pub(crate) fn scenes() -> Vec<SceneText> {
     SceneId::lessons().map(|scene| file(&format!("{scene}.bin"))).collect()
 }
 
@@ -203,8 +202,8 @@ fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> S
     let right = quantity.read(answered).unwrap_or_else(|| panic!("{}: it has no answer", ask.at));
     let said = |answer: i64| quantity.format_value(answer);
     let mut told = format!("? {}\n", in_words(&ask.question, asked));
-    let event = run.event(ask.because).expect("the content compiler found it");
-    told.push_str(&format!("= {}, because: {}\n", said(right), words::story_in(run, event)));
+    let because = run.event(ask.because).map(|event| format!(", because: {}", words::story_in(run, event)));
+    told.push_str(&format!("= {}{}\n", said(right), because.unwrap_or_default()));
     for wrong in &ask.wrong {
         let answers = wrong.answers(&quantity, asked);
         assert!(!answers.contains(&said(right)), "{}: {answers:?} has the right answer", ask.at);
@@ -385,37 +384,13 @@ fn every_part_opens_on_a_short_run_that_calls_its_naive_version() {
     for part in Part::ALL {
         let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
         let build = practice.build.as_ref().expect(slug);
-        let naive = Code::compile_part(part, &build.starts[0].code).expect(slug);
+        let naive = Code::compile_part(part, &build.levels[0].starts[0].code).expect(slug);
         let run = Scenario::parse(&build.script).scenario.play_with(Some(naive.rules()));
         let shown_from = run.moment_of_mark(PracticeText::SHOW).expect(slug);
         assert!(run.end().last_decision().is_some_and(|call| call.moment >= shown_from), "{slug}");
         assert_eq!(run.limit_reached(), None, "{slug}");
         // A long run is played twice as fast.
         assert!(plays_ms(slug, &build.script) / 2.0 <= 15_000.0, "{slug}");
-    }
-}
-
-#[test]
-fn no_starting_point_passes_but_some_choice_of_lines_does() {
-    let practices = practices();
-    for part in Part::ALL {
-        let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
-        let build = practice.build.as_ref().expect(slug);
-        let attack = |source: &str| Attack::new(part, &Code::compile_part(part, source).expect(source)).finish();
-        for source in build.starts.iter().map(|start| start.code.clone()).chain([build.lines.code(&[])]) {
-            assert!(matches!(attack(&source), Verdict::Refuted(_)), "{source}");
-        }
-        let right = build.lines.picks(&build.solution.code).expect(slug);
-        assert!(matches!(attack(&build.lines.code(&right)), Verdict::Passed(_)), "{slug}");
-        for (gap, choice) in build.lines.choices.iter().enumerate() {
-            for pick in 0..choice.lines.len() {
-                let mut picks = right.clone();
-                picks[gap] = pick;
-                let source = build.lines.code(&picks);
-                assert!(Code::compile_part(part, &source).is_ok(), "{source}");
-                assert_eq!(build.lines.picks(&source), Some(picks));
-            }
-        }
     }
 }
 

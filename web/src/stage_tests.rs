@@ -3,115 +3,188 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use expect_test::expect;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::close_up::CloseUp;
 use kafka_lab_view::frame::{Frame, Terms};
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::ideas::illustrate;
 
+use crate::content_tests::{file, scenes};
 use web_drawing::close_up::assert_legible;
-use web_drawing::stage::layout::seen_texts;
-use web_drawing::stage::layout::{Answer, Layout, View};
-use web_drawing::stage::shape::{Plane, point};
-use web_drawing::stage::{Question, layers, svg_text};
-use web_lesson::question::stage_question;
-use web_platform::content::{self, SceneText, packed};
-use web_platform::course::SceneId;
-use web_platform::fetch::read;
+use web_drawing::stage::layout::{Fit, Layout, Stop, View, seen_texts};
+use web_drawing::stage::shape::{Bounds, Plane, point};
+use web_drawing::stage::{layers, svg_text};
+use web_lesson::storyboard;
+use web_platform::content::{self, SceneText};
 use web_playback::player::reel::{Direction, Source};
+use web_playback::player::storyboard::Panel;
 use web_playback::player::{Beat, Moment};
 
-/// A phone, a tablet, and the stage's side of windows of 1440 × 900 and 1920 × 1080.
-/// Between stops, only every other size is checked.
-const SIZES: [(f64, Option<f64>); 4] = [(390.0, None), (820.0, None), (929.0, Some(690.0)), (1_409.0, Some(850.0))];
+/// The stage in windows of 1366 × 768, 1440 × 900 and 1920 × 1080.
+const DESKTOPS: [(f64, f64); 3] = [(855.0, 576.0), (929.0, 704.0), (1_409.0, 867.0)];
+/// A phone and a tablet. Their pictures may be higher than the stage, which then scrolls to the subject.
+const NARROW_WIDTHS: [f64; 2] = [390.0, 820.0];
 
 /// Each problem, with the first place where it was seen.
 type Problems = BTreeMap<String, String>;
 
+fn play(script: &str) -> Arc<Run> {
+    Arc::new(Scenario::parse(script).scenario.play())
+}
+
+fn desktop((width_px, height_px): (f64, f64)) -> View {
+    View { height_px: Some(height_px), ..View::of_width(width_px) }
+}
+
+fn stops_of(panels: &[Panel]) -> Vec<Stop> {
+    panels.iter().map(|panel| panel.stop(Some(illustrate))).collect()
+}
+
+/// Each stop, as the stage lays it out.
+fn layouts(stops: &[Stop], view: &View) -> Vec<Layout> {
+    let fits = Fit::of_stops(stops, view);
+    let layout = |((frame, answer), fit): (&Stop, Fit)| {
+        let fit = view.height_px.map(|_| fit);
+        Layout::of(frame, &View { answer: answer.clone(), fit, ..view.clone() })
+    };
+    stops.iter().zip(fits).map(layout).collect()
+}
+
 #[test]
 fn no_label_overlaps_another_or_is_clipped() {
-    let play = |script: &str| Arc::new(Scenario::parse(script).scenario.play());
     let mut problems = Problems::new();
-    for scene in SceneId::lessons() {
-        let name = format!("{scene}.bin");
-        let scene: SceneText = read(&name, packed::file(&name).expect("it is built")).expect("it can be read");
+    for scene in scenes() {
         let run = play(&scene.script);
-        let events = Beat::all(&run);
-        let direct = |picture, terms, asking| Direction {
-            picture,
-            unfolded: None,
-            terms,
-            asking,
-            illustrate: Some(kafka_lab_view::ideas::illustrate),
-        };
-        for step in &scene.beats {
-            for (index, picture) in step.pictures.iter().enumerate() {
-                let ask = step.ask.as_ref().filter(|_| index < step.text.len());
-                let asked = ask.filter(|ask| run.moment_of_mark(&ask.at) == Some(picture.moments.end));
-                let question = asked.and_then(|ask| {
-                    stage_question(&Measure::parse(&ask.subject)?, &Sight::new(&run, picture.moments.end))
-                });
-                let place = format!("{}/{}", scene.slug, step.id);
-                check(
-                    &place,
-                    (&run, &events),
-                    direct(picture, step.terms, ask.is_some()),
-                    question.as_ref(),
-                    &mut problems,
-                );
+        for picture in scene.beats.iter().flat_map(|step| &step.pictures) {
+            if let Some(kind) = picture.view.close_up() {
+                assert_legible(&CloseUp::at(kind, &run, picture.moments.end, picture.partition_in(run.end())));
             }
         }
-        if let Some((summary, last)) = scene.summary.as_ref().zip(scene.beats.iter().rfind(|step| !step.is_deeper)) {
-            let (run, place) = (summary.script.as_deref().map_or(run, play), format!("{}/summary", scene.slug));
-            check(&place, (&run, &[]), direct(&summary.picture, last.terms, false), None, &mut problems);
+        let mut panels = storyboard::of_steps(&scene, &run);
+        let events = Beat::all(&run);
+        for panel in &panels {
+            check_frames_on_the_way(&scene.slug, panel, &events, &mut problems);
+        }
+        panels.extend(summary_panel(&scene, &run));
+        let stops = stops_of(&panels);
+        for view in NARROW_WIDTHS.map(View::of_width).into_iter().chain(DESKTOPS.map(desktop)) {
+            for (((frame, _), layout), panel) in stops.iter().zip(layouts(&stops, &view)).zip(&panels) {
+                let is_too_high = view.height_px.is_some_and(|it| layout.height_px * layout.fit.scale() > it + 0.5);
+                let too_high = is_too_high.then(|| format!("{} {:?} is too high", scene.slug, panel.moment));
+                for problem in problems_in(frame, &layout).into_iter().chain(too_high) {
+                    let place = || format!("{}, {:?}, {} px", scene.slug, panel.moment, view.width_px);
+                    problems.entry(problem).or_insert_with(place);
+                }
+            }
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+/// The share of the stage that the bodies, the strips and the groups' lanes span.
+fn coverage(layout: &Layout, (width_px, height_px): (f64, f64)) -> f64 {
+    let boxes = layout.bodies.iter().map(|body| body.bounds).chain(layout.strips.iter().map(|(_, area)| *area));
+    let boxes: Vec<Bounds> = boxes.chain(layout.metadata).collect();
+    let top = boxes.iter().map(|it| it.y).chain(layout.groups.iter().map(|it| it.top)).fold(f64::MAX, f64::min);
+    let bottom = boxes.iter().map(|it| it.bottom()).fold(0.0, f64::max);
+    let (left, right) =
+        boxes.iter().fold((f64::MAX, 0.0_f64), |(left, right), it| (left.min(it.x), right.max(it.right())));
+    (right - left) * (bottom - top) * layout.fit.scale().powi(2) / (width_px * height_px)
+}
+
+#[test]
+fn each_scenes_fullest_step_covers_half_of_the_stage() {
+    for scene in scenes() {
+        let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
+        for size in DESKTOPS.into_iter().filter(|_| !stops.is_empty()) {
+            let fullest = layouts(&stops, &desktop(size)).iter().map(|it| coverage(it, size)).fold(0.0, f64::max);
+            assert!(fullest >= 0.5, "{} at {size:?}: {fullest}", scene.slug);
+        }
+    }
+}
+
+#[test]
+fn logs_stay_in_place_from_stop_to_stop() {
+    let mut table = String::new();
+    for scene in scenes() {
+        let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
+        let moves = DESKTOPS.map(|size| {
+            let places = |layout: Layout| {
+                let scale = layout.fit.scale();
+                let rows = layout.tapes.iter().map(|row| (row.id.clone(), (row.cell_top * scale).round() as i64));
+                (rows.unzip::<_, _, Vec<_>, Vec<_>>(), (layout.metrics.tape_x * scale).round() as i64, scale)
+            };
+            let places: Vec<_> = layouts(&stops, &desktop(size)).into_iter().map(places).collect();
+            let has_same_logs = |pair: &&[((Vec<_>, _), _, _)]| !pair[0].0.0.is_empty() && pair[0].0.0 == pair[1].0.0;
+            places.windows(2).filter(has_same_logs).filter(|pair| pair[0] != pair[1]).count()
+        });
+        table.push_str(&format!("{}: {moves:?} moves in {} stops\n", scene.slug, stops.len()));
+    }
+    // A log only moves where the stage has no room for what the steps before and after draw around it.
+    expect![[r#"
+        tracer: [0, 0, 0] moves in 12 stops
+        01: [0, 0, 0] moves in 19 stops
+        01a: [1, 1, 1] moves in 16 stops
+        02: [1, 0, 1] moves in 19 stops
+        02a: [0, 0, 0] moves in 20 stops
+        03: [3, 2, 4] moves in 17 stops
+        04: [4, 0, 0] moves in 21 stops
+        04a: [0, 0, 0] moves in 19 stops
+        05: [3, 0, 0] moves in 23 stops
+        05a: [0, 0, 0] moves in 18 stops
+        06: [1, 0, 1] moves in 29 stops
+        07: [0, 0, 0] moves in 20 stops
+        08: [0, 0, 0] moves in 20 stops
+        share-groups: [0, 0, 0] moves in 0 stops
+        tiered-storage: [0, 0, 0] moves in 0 stops
+        follower-reads: [0, 0, 0] moves in 0 stops
+    "#]]
+    .assert_eq(&table);
+}
+
+#[test]
+fn compacted_records_stay_large_to_the_end_of_their_scene() {
+    let scene: SceneText = file("05a.bin");
+    let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
+    for layout in layouts(&stops, &desktop(DESKTOPS[1])) {
+        assert!(layout.metrics.cell_width * layout.fit.scale() >= 64.0, "{}", layout.fit.scale());
+        assert_eq!(layout.content_width_px, layout.width_px, "the whole log is in view");
+    }
 }
 
 #[test]
 fn a_hidden_broker_still_counts_as_in_sync() {
     let run = Arc::new(Scenario::parse("cluster brokers=3").scenario.play());
     let picture = &content::PictureText { ideas: vec!["hide 2".into()], ..Default::default() };
-    let direction = Direction {
-        picture,
-        unfolded: None,
-        terms: Terms::ALL,
-        asking: false,
-        illustrate: Some(kafka_lab_view::ideas::illustrate),
-    };
+    let direction =
+        Direction { picture, unfolded: None, terms: Terms::ALL, asking: false, illustrate: Some(illustrate) };
     let frame = Source::new(&run).lesson_frame(Moment(run.len()), direction);
     let svg = svg_text::picture(layers::STANDARD, &frame, &View::of_width(928.0), "");
     assert!(svg.contains(">ISR {1, 2, 3}<") && !svg.contains(">broker 2<"));
 }
 
-fn check(
-    place: &str,
-    (run, events): (&Arc<Run>, &[Beat]),
-    direction: Direction<'_>,
-    question: Option<&Question>,
-    problems: &mut Problems,
-) {
-    let picture = direction.picture;
-    if picture.view == content::View::Cluster {
-        return;
-    }
-    if let Some(kind) = picture.view.close_up() {
-        return assert_legible(&CloseUp::at(kind, run, picture.moments.end, picture.partition_in(run.end())));
-    }
-    let (source, direction) = (Source::new(run), Direction { unfolded: picture.partition_in(run.end()), ..direction });
-    let shown = picture.moments.clone().filter(|event| events.get(*event).is_some_and(|event| !event.routine));
+fn summary_panel(scene: &SceneText, lesson: &Arc<Run>) -> Option<Panel> {
+    let summary =
+        scene.summary.as_ref().filter(|it| matches!(it.picture.view, content::View::Logs | content::View::Time))?;
+    Some(Panel {
+        source: Arc::new(Source::new(&summary.script.as_deref().map_or_else(|| Arc::clone(lesson), play))),
+        picture: summary.picture.clone(),
+        moment: Moment(summary.picture.moments.end),
+        terms: scene.beats.iter().rfind(|step| !step.is_deeper)?.terms,
+        asking: false,
+        question: None,
+    })
+}
+
+/// Checks the frames that lead up to a stop, on a phone and on a desktop.
+fn check_frames_on_the_way(slug: &str, panel: &Panel, events: &[Beat], problems: &mut Problems) {
     let mut last = Frame::default();
-    for moment in [picture.moments.end].into_iter().chain(shown.map(|event| event + 1)) {
-        let frame = source.lesson_frame(Moment(moment), direction);
-        let question = question.filter(|_| moment == picture.moments.end);
-        let answer = question.map(|question| Answer::of(question.clone(), None, &frame));
-        for (width_px, height_px) in
-            SIZES.into_iter().step_by(if moment == picture.moments.end { 1 } else { 2 }).filter(|_| frame != last)
-        {
-            let layout = Layout::of(&frame, &View { answer: answer.clone(), height_px, ..View::of_width(width_px) });
-            for problem in problems_in(&frame, &layout) {
-                problems.entry(problem).or_insert_with(|| format!("{place}, event {moment}, {width_px} px"));
+    for event in panel.picture.moments.clone().filter(|event| !events[*event].routine) {
+        let (frame, _) = Panel { moment: Moment(event + 1), question: None, ..panel.clone() }.stop(Some(illustrate));
+        for view in [View::of_width(NARROW_WIDTHS[0]), desktop(DESKTOPS[1])].iter().filter(|_| frame != last) {
+            for problem in problems_in(&frame, &Layout::of(&frame, view)) {
+                problems.entry(problem).or_insert_with(|| format!("{slug}, event {event}, {} px", view.width_px));
             }
         }
         last = frame;

@@ -40,3 +40,21 @@ test("a key that is typed becomes a partition, and the record goes there", async
   await said(/Partition 0[^:]*: no records[^]*Partition 1[^:]*: offset 0/);
   await closeClean(page);
 });
+
+test("05a opens with a log that shrinks to the same table, and only then compares it with delete", async () => {
+  const page = await lab.open("#/05a");
+  const [worlds, press] = [page.locator(".hook-world"), page.locator(".hook-controls .primary")];
+  const texts = async (selector) => (await worlds.first().locator(selector).allTextContents()).map((it) => it.trim());
+  await page.locator('[data-key^="cell/"]').nth(9).waitFor();
+  assert.equal(await worlds.count(), 1);
+  await press.click();
+  await page.getByRole("button", { name: /^Compare with the default/ }).waitFor();
+  await page.locator('[data-key^="table-row/c2/"]').nth(3).waitFor();
+  assert.deepEqual(await texts('[data-key^="cell/"] .cell-key'), ["cy", "bo", "ada", "dee"]);
+  assert.deepEqual((await texts('[data-key^="offset/"]')).slice(0, 6), ["0–2", "3", "4–6", "7", "8", "9"]);
+  const table = async (consumer) => (await texts(`[data-key^="table-row/${consumer}/"]`)).sort();
+  assert.deepEqual(await table("c2"), await table("c1"));
+  await press.click();
+  await worlds.nth(1).getByRole("status").getByText(/c2 gets 1 of 4/).waitFor();
+  await closeClean(page);
+});

@@ -5,10 +5,20 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { LESSONS, ROOT, SCENES, closeClean, everyNth, useLab } from "../harness.mjs";
-import { pictureProblems } from "../support/picture.mjs";
+import { openerCoverage, pictureProblems } from "../support/picture.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
+import { attack } from "../support/workshop.mjs";
 
 const lab = await useLab();
+
+/** Widths and heights. */
+const WINDOWS = new Map([[390, 844], [1366, 768], [1440, 900], [1920, 1080]]);
+
+async function openAt(route, width) {
+  const page = await lab.open(route, { width: width === 390 ? 390 : 1440, reducedMotion: true, inside: false });
+  await page.setViewportSize({ width, height: WINDOWS.get(width) });
+  return page;
+}
 
 /** Runs in the page: moves on to the open step's next stop, if it has one. */
 function playToNextStop() {
@@ -20,7 +30,7 @@ function playToNextStop() {
 
 /** Checks the picture at every stop, with the controls that a newcomer has. */
 async function walkPictures(scene, width) {
-  const page = await lab.open(`#/${scene}`, { width, reducedMotion: true, inside: false });
+  const page = await openAt(`#/${scene}`, width);
   const problems = await pictureProblems(page, { needsSubject: false });
   for (const [index, route] of (await stepRoutes(page)).entries()) {
     await goToStep(page, route);
@@ -29,6 +39,10 @@ async function walkPictures(scene, width) {
     const needsSubject = SCENES.includes(scene) && !/\/(build|challenge-.*|deployment)$/.test(route);
     do problems.push(...await pictureProblems(page, { needsSubject }));
     while (await page.evaluate(playToNextStop));
+    if (route.endsWith("/build") && width > 390) {
+      await attack(page);
+      problems.push(...await pictureProblems(page, { needsSubject }));
+    }
   }
   assert.deepEqual([...new Set(problems)], []);
   await closeClean(page);
@@ -47,7 +61,24 @@ test("a link to a scene's first step opens on the picture that its text describe
   await closeClean(page);
 });
 
-// The app's Rust tests check the labels of every scene.
-for (const [scene, width] of everyNth(5, LESSONS.flatMap((scene) => [[scene, 390], [scene, 1440]]))) {
+test("each scene's opener covers half of its stage", async () => {
+  const [page, small] = [await openAt("#/", 1440), []];
+  for (const scene of SCENES.filter((scene) => scene !== "09")) {
+    await page.goto(`${lab.address}#/${scene}`);
+    await page.locator(`.course-cell[aria-current]:text-is("${scene}")`).waitFor();
+    await page.locator('.hook :is([data-key^="body/"], .wires)').first().waitFor();
+    for (const [width, height] of [...WINDOWS].slice(1)) {
+      await page.setViewportSize({ width, height });
+      assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);
+      const share = await openerCoverage(page);
+      if (share < 0.5) small.push(`${scene} at ${width}: ${share.toFixed(2)}`);
+    }
+  }
+  assert.deepEqual(small, []);
+  await closeClean(page);
+});
+
+// The app's Rust tests check the labels and the height of every stop at all of these sizes.
+for (const [scene, width] of everyNth(11, LESSONS.flatMap((scene) => [...WINDOWS.keys()].map((it) => [scene, it])))) {
   test(`pictures of ${scene} at ${width}`, () => walkPictures(scene, width));
 }

@@ -92,7 +92,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
     assert.match(answer.said, /^Right, it’s brokers 1 and 2\./);
-    assert.match(answer.said, /The deciding event came at [\d.]+ s:\s+Controller k1 fences broker 3\./);
+    assert.match(answer.said, /\.\s+Controller k1 fences broker 3\./);
     await closeClean(page);
   });
 
@@ -152,7 +152,7 @@ describe("a question about what comes of a record", () => {
     assert.match(said, /^No, it is acknowledged/);
     // This is what a screen reader announces.
     await page.getByRole("group", { name: "No, it is acknowledged." }).and(page.locator(":focus")).waitFor();
-    assert.match(said, /The deciding event came earlier, at [\d.]+ s:\s+Broker 1 learns that it is now the only/);
+    assert.match(said, /See where that is decided/);
     await closeClean(page);
   });
 
@@ -186,7 +186,7 @@ describe("the question of the second beat's mark", () => {
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
     else assert.match(said, new RegExp(`No, it’s ${leader}.\\s+You said ${answer}`));
-    assert.match(said, /The deciding event came at [\d.]+ s:\s+Broker 1 moves the high watermark/);
+    assert.match(said, right ? /\.\s+Broker 1 moves the high watermark/ : /You said/);
   }
 
   test("End stops at the question, and \"Show me\" reveals the answer", async () => {

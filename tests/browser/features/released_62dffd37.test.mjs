@@ -26,9 +26,9 @@ const visit = (page, address) => page.goto(lab.address + address);
 const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor({ state: "attached" });
 
 /** Opens an address in a browser that has the release's storage. */
-async function comeBack(address) {
+async function comeBack(address, saved = storage) {
   const page = await open("#/glossary");
-  await page.evaluate((entries) => void Object.assign(localStorage, entries), storage);
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), saved);
   await page.reload();
   await visit(page, address);
   return page;
@@ -139,3 +139,33 @@ test("a package's suspend data has its score, every item's result, and the work 
   await assertSystem(brief.frame, "outbox");
   await Promise.all([lesson, code, drill, brief].map(({ page }) => closeClean(page)));
 });
+
+const scenes = JSON.parse(sample("scenes.json"));
+
+for (const [name, { storage: saved, attempts, suspendData, total }] of Object.entries(scenes.learners)) {
+  test(`scenes 05a and 06, ${name} before they were rewritten, keep their scores`, async (t) => {
+    const record = LearnerRecord.restore(scenes.course, { suspendData, score: 0, status: "" });
+    for (const [scene, { attempt, ...grade }] of Object.entries(attempts)) {
+      const { page } = await openEmbed(t, lab, `<kafka-lab scene="${scene}" panels="prose" attempt="${attempt}">`);
+      const report = await lastMessage(page, "attempt", grade);
+      // The step, the steps seen and the answers.
+      assert.deepEqual(report.full.split(";").slice(0, 5), attempt.split(";").slice(0, 5));
+      await lastMessage(page, "progress", { seen: attempt.split(";")[3].replaceAll("0", "").length });
+      record.update(scenes.course.items.find(({ id }) => id === scene), report);
+      await closeClean(page);
+    }
+    assert.deepEqual(record.total(), total);
+
+    const page = await comeBack("#/06/two-histories", saved);
+    // Its question has another answer now, and it is still right.
+    await shows(page, ".verdict.right", "Right, it’s 2.");
+    const finished = await page.locator(".course-cell.finished").allTextContents();
+    assert.deepEqual(finished, total.complete ? ["05a", "06"] : []);
+    if (total.complete) {
+      await visit(page, "#/06/build");
+      await shows(page, ".workshop-levels [aria-pressed=true]", /Level 2.*✓/);
+      assert.match(await editor(page).inputValue(), /^\/\/ Mine\./);
+    }
+    await closeClean(page);
+  });
+}

@@ -218,3 +218,27 @@ test("a revealed solution is marked everywhere, and retyping it earns nothing", 
   }
   await closeClean(page);
 });
+
+test("the rule of 06's main steps passes level one, and only the whole rule builds the part", async () => {
+  const page = await open("#/06/build");
+  const [hints, stored] = [page.locator(".workshop-hints li"), () => page.evaluate(() => ({ ...localStorage }))];
+  await button(page, "Choose the lines").click();
+  await page.getByRole("radio", { name: /^Everything return/ }).check();
+  await button(page, "Give me a hint").click();
+  assert.match(await hints.innerText(), /^The leader’s reply says where/, "the first line is right already");
+  await page.getByRole("radio", { name: /^Where its last epoch ended/ }).check();
+  assert.equal(await attack(page), "Your code passed level 1.");
+  assert.match(await page.locator(".workshop-pass").innerText(), /doesn't make it safe in general/);
+  assert.match(await hints.innerText(), /^No hint applies/);
+  assert.equal((await stored())["kafka-lab.attempt.06"], "1 solved:build-1");
+  assert.doesNotMatch((await stored())["kafka-lab.part.06"], /^passed$/m);
+
+  await button(page, "Attack it at level 2").click();
+  await page.locator(".outcome-first.broken", { hasText: "never catches up" }).waitFor();
+  const link = page.locator(".workshop-level").getByRole("link", { name: "The answer names its epoch" });
+  assert.match(await link.getAttribute("href"), /06\/named$/);
+  await page.getByRole("radio", { name: /^Those after the reply's epoch/ }).check();
+  assert.equal(await attack(page), PASSED);
+  assert.equal((await stored())["kafka-lab.attempt.06"], "1 solved:build-1 solved:build");
+  await closeClean(page);
+});

@@ -22,6 +22,20 @@ function findProblems(needsSubject) {
   if (innerWidth === 1440 && share < least) problems.push(`the picture has ${Math.floor(share * 100)}% of the window`);
   if (document.documentElement.scrollWidth > innerWidth) problems.push("the page scrolls sideways");
 
+  // Beside the stage, only the header may be in front of the prose.
+  const isWide = innerWidth > 1100;
+  const header = box(document.querySelector(".header"));
+  const floating = all(".scene *").filter((element) => isWide && getComputedStyle(element).position === "fixed");
+  for (const element of floating.filter((it) => it.checkVisibility() && box(it).bottom > header.bottom)) {
+    if (area(intersect(box(element), box(document.querySelector(".prose")))) > 0) {
+      problems.push(`${element.className} covers the prose`);
+    }
+  }
+  for (const canvas of all(".stage-canvas").filter(() => isWide)) {
+    const isCropped = (body) => area(intersect(box(body), box(canvas))) < 0.98 * area(box(body));
+    problems.push(...all('[data-key^="body/"]', canvas).filter(isCropped).map((it) => `${it.dataset.key} is cropped`));
+  }
+
   for (const canvas of all(".stage-canvas, .cluster-canvas")) {
     const subject = canvas.querySelector(".is-subject");
     if (needsSubject && !subject) {
@@ -59,3 +73,12 @@ export async function pictureProblems(page, { needsSubject }) {
   await layoutSettled(page);
   return (await page.evaluate(findProblems, needsSubject)).map((problem) => `${new URL(page.url()).hash}: ${problem}`);
 }
+
+/** The share of the opener's column, below its button, that the pictures' bounding box covers. */
+export const openerCoverage = (page) => page.evaluate(() => {
+  const box = (element) => element.getBoundingClientRect();
+  const drawn = [...document.querySelectorAll('.hook :is([data-key^="body/"], .lane, .wires rect)')].map(box);
+  const span = (low, high) => Math.max(...drawn.map((it) => it[high])) - Math.min(...drawn.map((it) => it[low]));
+  const [column, controls] = [".hook", ".hook-controls"].map((selector) => box(document.querySelector(selector)));
+  return span("left", "right") * span("top", "bottom") / (column.width * (column.bottom - controls.bottom));
+});

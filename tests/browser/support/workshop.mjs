@@ -8,8 +8,11 @@ const contentFile = (scene, name) => join(ROOT, "web/content", scene, name);
 
 export const BUILD_SCENES = SCENES.filter((scene) => existsSync(contentFile(scene, "build.toml")));
 
-const settings = (scene, pattern) =>
-  [...readFileSync(contentFile(scene, "build.toml"), "utf8").matchAll(pattern)].map(([, value]) => value);
+/** Values from a scene's first level. */
+function settings(scene, pattern) {
+  const [firstLevel] = readFileSync(contentFile(scene, "build.toml"), "utf8").split("[level_two]");
+  return [...firstLevel.matchAll(pattern)].map(([, value]) => value);
+}
 
 /** The names of a scene's starting points. The first is the naive one. */
 export const startsOf = (scene) => settings(scene, /^name = "(.*)"/gm);

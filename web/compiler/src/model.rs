@@ -45,6 +45,8 @@ pub struct HookText {
     /// The mark where every world stands when the page opens; the button plays it to its end.
     pub press: String,
     pub worlds: Vec<WorldText>,
+    /// Each world's picture is so low that they fit one above the other.
+    pub is_flat: bool,
     pub picture: PictureText,
     /// What the course has explained before.
     pub terms: Terms,
@@ -54,6 +56,8 @@ pub struct HookText {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WorldText {
     pub name: String,
+    /// With a button of its own, it only appears once the worlds before it have played.
+    pub button: Option<String>,
     pub script: String,
     /// What it comes to.
     pub told: Vec<Inline>,
@@ -123,11 +127,26 @@ pub struct BuildText {
     pub text: Vec<Block>,
     /// A calm run that calls the function a few times.
     pub script: String,
-    /// The first is the naive version. None of them passes.
+    /// One or two. The first only needs the scene's main steps, and the last asks for Kafka's whole rule.
+    pub levels: Vec<LevelText>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LevelText {
+    /// What this level adds, and where that is explained. It may be empty.
+    pub introduction: Vec<Inline>,
+    /// The level opens with the first. None of them passes it.
     pub starts: Vec<StartText>,
     pub solution: StartText,
     pub lines: crate::lines::Lines,
-    pub hints: Vec<Vec<Inline>>,
+    pub hints: Vec<HintText>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HintText {
+    /// A Rhai expression that calls the learner's function. The hint is only given while this isn't true.
+    pub unless: String,
+    pub text: Vec<Inline>,
 }
 
 /// A version of a rule to start from.
@@ -216,6 +235,8 @@ pub struct MythText {
 pub struct BeatText {
     /// Its name in links, and the mark where it begins.
     pub id: String,
+    /// Its place in an attempt's list of the steps seen, which stays the same if steps are reordered.
+    pub saved_index: usize,
     pub title: Vec<Inline>,
     /// Most readers need not know it to follow the course.
     pub is_deeper: bool,

@@ -11,7 +11,7 @@ use kafka_lab_view::close_up::Kind;
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::frame::picture::{Focus, Host};
 use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
-use kafka_lab_view::ideas::{carries_metadata, parse_subject};
+use kafka_lab_view::ideas::{carries_metadata, is_election, parse_subject};
 use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
@@ -141,6 +141,8 @@ impl Traffic {
 pub struct Pacing {
     real_time: Vec<Range<usize>>,
     followed: Vec<(Range<usize>, Traffic)>,
+    /// The picture has the counter of leader epochs, which needs time to tick.
+    counted: Vec<Range<usize>>,
     is_recorded: bool,
     /// Real time never speeds up.
     is_steady: bool,
@@ -155,6 +157,7 @@ impl Pacing {
             recorded.map_or_else(Pacing::default, |first| Pacing::real_time_until(first.step_start, first));
         for picture in steps.iter().flat_map(|step| &step.pictures) {
             pacing.real_time.extend(picture.real_time.then(|| picture.moments.clone()));
+            pacing.counted.extend(picture.ideas.iter().any(|idea| idea == "epochs").then(|| picture.moments.clone()));
             pacing.followed.extend(picture.follows.iter().map(|traffic| (picture.moments.clone(), *traffic)));
         }
         pacing
@@ -183,6 +186,11 @@ impl Pacing {
         for (range, traffic) in &self.followed {
             for (beat, event) in beats.iter_mut().zip(run.events()).take(range.end).skip(range.start) {
                 beat.routine &= !traffic.includes(&event.kind);
+            }
+        }
+        for range in &self.counted {
+            for (beat, event) in beats.iter_mut().zip(run.events()).take(range.end).skip(range.start) {
+                beat.is_slow |= is_election(&event.kind);
             }
         }
         for range in self.real_time.iter().filter(|_| self.is_recorded) {

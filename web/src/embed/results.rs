@@ -1,6 +1,5 @@
 //! Grades an embedded lesson, or the one step or exercise of it that is shown.
 
-use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_view::goal::Measure;
@@ -41,7 +40,12 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     let seen = use_seen(lab, Seen::none_of((counted.start..=counted.end).map(|beat| steps.border(beat).0).collect()));
     if has_prose {
         count_steps_read(steps, seen, counted.start);
-        keep_bookmark(scene, (!only).then_some(steps), seen, counted.clone());
+        keep_bookmark(
+            scene,
+            (!only).then_some(steps),
+            seen,
+            text.beats[counted.clone()].iter().map(|beat| beat.saved_index).collect(),
+        );
     }
     let progress = Memo::new(move |_| {
         let (questions, answered, right) = if has_prose { steps.score(counted.clone()) } else { (0, 0, 0) };
@@ -68,17 +72,21 @@ fn count_steps_read(steps: Steps, seen: RwSignal<Seen>, first: usize) {
     });
 }
 
-/// Restores which of the `counted` steps were seen, and saves that from now on, along with the open one of `steps`.
-fn keep_bookmark(scene: SceneId, steps: Option<Steps>, seen: RwSignal<Seen>, counted: Range<usize>) {
+/// Restores which steps were seen, and saves that from now on, along with the open one of `steps`. `places` has the
+/// index in the bookmark of each step that counts.
+fn keep_bookmark(scene: SceneId, steps: Option<Steps>, seen: RwSignal<Seen>, places: Vec<usize>) {
     let keep = Keep::use_context();
-    let saved = Bookmark::load(keep, scene).seen.into_iter().skip(counted.start);
-    saved.enumerate().filter(|(_, is_seen)| *is_seen).for_each(|(index, _)| seen.write().mark(index));
+    let saved = Bookmark::load(keep, scene).seen;
+    let seen_before = (0..places.len()).filter(|index| saved.get(places[*index]) == Some(&true));
+    seen_before.for_each(|index| seen.write().mark(index));
     let flags = Memo::new(move |_| seen.with(|seen| seen.flags().to_vec()));
     Effect::new(move |_| {
         // Other frames may show other steps of the scene.
         let mut bookmark = Bookmark::load(keep, scene);
-        bookmark.seen.resize(bookmark.seen.len().max(counted.end), false);
-        bookmark.seen[counted.clone()].iter_mut().zip(flags.get()).for_each(|(saved, is_seen)| *saved |= is_seen);
+        for (place, is_seen) in places.iter().zip(flags.get()) {
+            bookmark.seen.resize(bookmark.seen.len().max(place + 1), false);
+            bookmark.seen[*place] |= is_seen;
+        }
         if let Some(step) = steps.and_then(Steps::current_name) {
             bookmark.step = step;
         }

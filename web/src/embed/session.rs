@@ -268,7 +268,13 @@ impl Session {
             let mark = || shown.start_of(options.beat.as_deref()?);
             playback.seek(shown.steps.map(Steps::current_begins).or_else(mark).unwrap_or(shown.start));
         }
-        options.at.into_iter().for_each(|at| playback.seek(Moment(at.moment(&lab.lesson()))));
+        // If the steps have moved since the address was made, its `beat` is more reliable than its `at`.
+        let within_step = |moment: Moment| match shown.steps.filter(|it| options.beat.is_some() && it.were_reordered())
+        {
+            Some(steps) => untrack(|| steps.within_open_step(moment)),
+            None => moment,
+        };
+        options.at.into_iter().for_each(|at| playback.seek(within_step(Moment(at.moment(&lab.lesson())))));
         if plays && !shown.has_prose {
             playback.play();
         }

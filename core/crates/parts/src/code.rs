@@ -160,6 +160,14 @@ impl Code {
     }
 }
 
+/// Whether a Rhai expression that calls the source's functions is true. It isn't if anything fails.
+#[must_use]
+pub fn satisfies(source: &str, expression: &str) -> bool {
+    const NAME: &str = "lab_expectation";
+    let program = Program::compile(&format!("{}\nfn {NAME}() {{ {expression} }}", normalize(source)));
+    source.len() <= SOURCE_BYTES_MAX && program.is_ok_and(|mut program| program.call(NAME, &[], 0).0 == Ok(true.into()))
+}
+
 impl Rules for Code {
     fn replaces(&self, part: Part) -> bool {
         self.functions.contains_key(&part)

@@ -14,7 +14,7 @@ mod solutions;
 mod starts;
 mod tokens;
 
-pub use code::{Code, SOURCE_BYTES_MAX};
+pub use code::{Code, SOURCE_BYTES_MAX, satisfies};
 pub use descriptions::{Description, describe};
 pub use formats::{LINK_PARAMETER, code_in_script, decode, join, script_with_code, split};
 pub use kafka_lab_model::seam::{self, CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value};

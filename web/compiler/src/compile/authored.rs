@@ -33,7 +33,7 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
     }
     let script = sources.text("script.lab")?;
     let run = play(&script).map_err(|error| format!("script.lab: {error}"))?;
-    let mut beats = beats(sources, &run, &mut ask)?;
+    let (mut beats, warnings) = beats(sources, &run, &mut ask)?;
     if beats.first().is_none_or(|first| first.is_deeper) || beats.len() > STEPS_MAX {
         return Err(format!("prose.md: a lesson needs between 1 and {STEPS_MAX} steps"));
     }
@@ -52,7 +52,8 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
         check_goals(challenge, &solved).map_err(|error| practice::in_challenge(&challenge.id, &error))?;
     }
     text.minutes = minutes::counted(&text, &run).max(1);
-    Ok(Scene { text, practice: Some(PracticeText { challenges, ..PracticeText::default() }), explained: Terms::ALL })
+    let practice = Some(PracticeText { challenges, ..PracticeText::default() });
+    Ok(Scene { text, practice, explained: Terms::ALL, warnings })
 }
 
 fn check_ids(text: &SceneText) -> Result<(), String> {

@@ -6,15 +6,27 @@ use super::prose::{self, Section, still};
 use super::script_of;
 use crate::Sources;
 use crate::lines::{Choice, Lines};
-use crate::model::{BuildText, StartText};
+use crate::model::{BuildText, HintText, LevelText, StartText};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Settings {
-    hints: Vec<String>,
+struct LevelSettings {
+    #[serde(default)]
+    introduction: String,
+    hint: Vec<HintSettings>,
     start: Vec<CodeSettings>,
     solution: CodeSettings,
     choice: Vec<ChoiceSettings>,
+    /// Only for a rule that the scene's main steps don't teach in full.
+    level_two: Option<Box<LevelSettings>>,
+}
+
+/// Each text gives away more than the one before.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct HintSettings {
+    unless: String,
+    texts: Vec<String>,
 }
 
 /// The code is `starts/<id>.rhai`, which `web/pack` reads from `core/crates/parts/starts/<scene>/`.
@@ -38,18 +50,34 @@ struct ChoiceSettings {
 }
 
 pub(super) fn build_text(sources: &Sources, section: Section) -> Result<BuildText, String> {
-    let Settings { hints, start: starts, solution, choice: choices } = sources.toml("build.toml")?;
-    let code = |CodeSettings { id, name, why }| -> Result<StartText, String> {
-        Ok(StartText { name, code: sources.text(&format!("starts/{id}.rhai"))?, why: prose::line(&why)? })
-    };
-    let solution = code(solution)?;
+    let mut first: LevelSettings = sources.toml("build.toml")?;
+    let second = first.level_two.take().map(|second| *second);
+    let levels = [first].into_iter().chain(second).map(|level| level_text(sources, level));
     Ok(BuildText {
         text: still(section.text)?,
         script: script_of(sources, "build.lab")?,
+        levels: levels.collect::<Result<_, _>>()?,
+    })
+}
+
+fn level_text(sources: &Sources, settings: LevelSettings) -> Result<LevelText, String> {
+    let LevelSettings { introduction, hint: hints, start: starts, solution, choice: choices, level_two } = settings;
+    if level_two.is_some() {
+        return Err("build.toml: there are at most two levels".to_owned());
+    }
+    let code = |CodeSettings { id, name, why }| -> Result<StartText, String> {
+        Ok(StartText { name, code: sources.text(&format!("starts/{id}.rhai"))?, why: prose::line(&why)? })
+    };
+    let hints = hints.iter().flat_map(|hint| {
+        hint.texts.iter().map(|text| Ok(HintText { unless: hint.unless.clone(), text: prose::line(text)? }))
+    });
+    let solution = code(solution)?;
+    Ok(LevelText {
+        introduction: prose::line(&introduction)?,
         starts: starts.into_iter().map(code).collect::<Result<_, _>>()?,
         lines: cut(&solution.code, choices)?,
         solution,
-        hints: hints.iter().map(|hint| prose::line(hint)).collect::<Result<_, _>>()?,
+        hints: hints.collect::<Result<_, String>>()?,
     })
 }
 

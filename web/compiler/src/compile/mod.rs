@@ -5,6 +5,7 @@
 pub(crate) mod authored;
 mod build;
 mod minutes;
+mod opener;
 mod pictures;
 mod practice;
 mod programs;
@@ -22,8 +23,7 @@ use kafka_lab_view::words;
 use serde::{Deserialize, Serialize};
 
 use crate::Sources;
-use crate::model::{Ask, BeatText, Block, HookText, Inline, PieceText, PracticeText, SceneText, WorldText};
-use crate::picture::PictureText;
+use crate::model::{Ask, BeatText, Block, Inline, PieceText, PracticeText, SceneText};
 
 /// `scene.toml`: what is neither prose nor script.
 #[derive(Deserialize)]
@@ -32,13 +32,16 @@ struct Settings {
     title: String,
     #[serde(default)]
     lead: String,
-    hook: Option<HookSettings>,
+    hook: Option<opener::HookSettings>,
     /// By beat: what it explains, as `kafka_lab_view::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
     introduces: BTreeMap<String, Vec<String>>,
     /// What the course has explained before, but would only distract on this scene's stage.
     #[serde(default)]
     leaves_out: Vec<String>,
+    /// The order of the steps when the scene was released, if it has changed since.
+    #[serde(default)]
+    saved_order: Vec<String>,
     /// By beat: what its question asks for.
     #[serde(default)]
     ask: BTreeMap<String, AskSettings>,
@@ -53,36 +56,10 @@ struct AskSettings {
     subject: String,
     /// The mark where it is asked; without one, where the beat begins.
     at: Option<String>,
-    /// What the story says of the event that decides (see `deciding`).
+    /// What the story says of the event that decides (see `deciding`). Empty if the point is that nothing happens.
     because: Option<String>,
     #[serde(default)]
     guess: bool,
-}
-
-/// The script is `hook.lab`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct HookSettings {
-    button: String,
-    /// A record with a key that the learner types, this one to begin with.
-    key: Option<String>,
-    /// Programs and their connections instead of a run.
-    #[serde(default)]
-    wires: bool,
-    /// The mark where it stands until the button is pressed.
-    #[serde(default)]
-    press: String,
-    #[serde(default)]
-    world: Vec<WorldSettings>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct WorldSettings {
-    name: String,
-    /// What makes this world differ from the other.
-    command: String,
-    told: String,
 }
 
 /// A scene as it is read: what is needed at once, and what is needed when the learner comes to it.
@@ -92,6 +69,8 @@ pub struct Scene {
     pub practice: Option<PracticeText>,
     /// What the course has explained once everybody has read it.
     pub explained: Terms,
+    /// What a teacher should fix, although the lesson works. They read like errors.
+    pub warnings: Vec<String>,
 }
 
 /// Compiles a scene. `terms` are those that the course has explained before it.
@@ -102,8 +81,13 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let mut settings: Settings = sources.toml("scene.toml")?;
     let script = script_of(sources, "script.lab")?;
     let run = Arc::new(Scenario::parse(&script).scenario.play());
-    let mut beats = beats(sources, &run, &mut settings.ask)?;
-    beats.iter().try_for_each(check_editorial_rules)?;
+    if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.because.is_none()) {
+        return Err(in_ask(id, "`because` is missing"));
+    }
+    let (mut beats, warnings) = beats(sources, &run, &mut settings.ask)?;
+    warnings.into_iter().next().map_or(Ok(()), Err)?;
+    beats.iter().try_for_each(check_text)?;
+    keep_saved_order(&mut beats, &settings.saved_order)?;
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
@@ -111,7 +95,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let left_out: Vec<Term> = leaves_out.iter().map(|name| term_named(name)).collect::<Result<_, _>>()?;
     let shown = |terms| left_out.iter().copied().fold(terms, Terms::without);
     beats.iter_mut().for_each(|beat| beat.terms = shown(beat.terms));
-    let hook = hook.map(|hook| hook_text(sources, hook, shown(terms))).transpose()?;
+    let hook = hook.map(|hook| opener::hook_text(sources, hook, shown(terms))).transpose()?;
     let programs = programs::read(sources, &mut beats, &marks(&script))?;
     let (parts, practice) = match practice::read(sources)? {
         Some((parts, practice)) => (parts, Some(practice)),
@@ -134,8 +118,11 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
         summary: None,
     };
     pictures::assign(&mut text, practice.as_ref(), &run, sources, (picture, summary))?;
+    if let Some(hook) = &mut text.hook {
+        hook.is_flat = hook.worlds.iter().all(|world| opener::is_flat(hook, world));
+    }
     text.minutes = minutes::counted(&text, &run);
-    Ok(Scene { text, practice, explained })
+    Ok(Scene { text, practice, explained, warnings: Vec::new() })
 }
 
 fn term_named(name: &str) -> Result<Term, String> {
@@ -181,14 +168,20 @@ fn marks(script: &str) -> Vec<&str> {
 }
 
 /// What the course asks of a step, but a teacher's lesson may leave out.
-fn check_editorial_rules(beat: &BeatText) -> Result<(), String> {
+fn check_text(beat: &BeatText) -> Result<(), String> {
     if beat.text.iter().chain(&beat.after).any(|piece| piece.blocks.is_empty()) {
         return Err(in_step(&beat.id, "text is missing at its start, after a stop or after its question"));
     }
-    match &beat.ask {
-        Some(ask) if ask.because == Ask::NO_EVENT => Err(in_ask(&beat.id, "`because` is missing")),
-        _ => Ok(()),
+    Ok(())
+}
+
+/// Gives the listed steps their released places, which they must have among themselves.
+fn keep_saved_order(beats: &mut [BeatText], order: &[String]) -> Result<(), String> {
+    for beat in beats.iter_mut().take(order.len()) {
+        let index = order.iter().position(|id| *id == beat.id);
+        beat.saved_index = index.ok_or_else(|| format!("scene.toml, saved_order: `{}` is missing", beat.id))?;
     }
+    Ok(())
 }
 
 fn in_step(id: &str, problem: &str) -> String {
@@ -199,12 +192,17 @@ fn in_ask(id: &str, problem: &str) -> String {
     format!("scene.toml, [ask.{id}]: {problem}")
 }
 
-fn beats(sources: &Sources, run: &Arc<Run>, asks: &mut BTreeMap<String, AskSettings>) -> Result<Vec<BeatText>, String> {
-    let (mut beats, mut because) = (Vec::new(), Vec::new());
+/// Also returns a warning for each `because` that matches no sentence, since sentences change between releases.
+fn beats(
+    sources: &Sources,
+    run: &Arc<Run>,
+    asks: &mut BTreeMap<String, AskSettings>,
+) -> Result<(Vec<BeatText>, Vec<String>), String> {
+    let (mut beats, mut because, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     for section in sections_of(sources, "prose.md")? {
         let ask = asks.remove(&section.id);
-        because.push(ask.as_ref().and_then(|ask| ask.because.clone()));
-        beats.push(beat(section, ask)?);
+        because.push(ask.as_ref().and_then(|ask| ask.because.clone()).filter(|said| !said.is_empty()));
+        beats.push(BeatText { saved_index: beats.len(), ..beat(section, ask)? });
     }
     if let Some((id, _)) = asks.first_key_value() {
         return Err(in_ask(id, "prose.md has no step with this id"));
@@ -225,10 +223,13 @@ fn beats(sources: &Sources, run: &Arc<Run>, asks: &mut BTreeMap<String, AskSetti
         if let Some(because) = because {
             let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
             let event = deciding(run, &because, run.moment_of_mark(&ask.at).unwrap_or_default(), shown.unwrap_or(end));
-            ask.because = event.map_err(|problem| in_ask(&beat.id, &problem))?;
+            match event {
+                Ok(event) => ask.because = event,
+                Err(problem) => warnings.push(in_ask(&beat.id, &problem)),
+            }
         }
     }
-    Ok(beats)
+    Ok((beats, warnings))
 }
 
 /// Puts the run's numbers into a beat's sentences, as they are while each is read. `end`: where the beat ends.
@@ -328,6 +329,7 @@ fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, S
     }
     Ok(BeatText {
         id,
+        saved_index: 0,
         title,
         is_deeper,
         program: None,
@@ -338,36 +340,6 @@ fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, S
         after,
         pictures: Vec::new(),
     })
-}
-
-fn hook_text(sources: &Sources, settings: HookSettings, terms: Terms) -> Result<HookText, String> {
-    let HookSettings { button, key, wires, press, world: worlds } = settings;
-    if wires {
-        return Ok(HookText { button, key, wires, press, worlds: Vec::new(), picture: PictureText::default(), terms });
-    }
-    let script = script_of(sources, "hook.lab")?;
-    let is_there = |script: &str| marks(script).contains(&press.as_str());
-    if !is_there(&script) && !worlds.iter().any(|world| is_there(&world.command)) {
-        return Err(format!("the hook names `{press}`, which is no mark of hook.lab"));
-    }
-    let world = |world: WorldSettings| {
-        let script = varied(&script, &world.command).map_err(|problem| format!("hook.lab: {problem}"))?;
-        let run = Arc::new(Scenario::parse(&script).scenario.play());
-        let mut told = prose::line(&world.told)?;
-        prose::tell(&mut told, &Sight::new(&run, run.len()))?;
-        Ok(WorldText { name: world.name, script, told })
-    };
-    let worlds = worlds.into_iter().map(world).collect::<Result<_, String>>()?;
-    Ok(HookText { button, key, wires, press, worlds, picture: PictureText::default(), terms })
-}
-
-/// A script with this command where it says `mark vary`.
-fn varied(script: &str, command: &str) -> Result<String, String> {
-    const VARY: &str = "mark vary\n";
-    match script.matches(VARY).count() {
-        1 => Ok(script.replace(VARY, &format!("{VARY}{command}\n"))),
-        count => Err(format!("`mark vary` stands there {count} times, expected once")),
-    }
 }
 
 fn script_of(sources: &Sources, name: &str) -> Result<String, String> {

@@ -44,4 +44,12 @@ impl Document {
         let scene = crate::compile::authored::compile(&name, &sources, &mut runs.with_budget());
         scene.map_err(|error| Problem::locate(self, &error))
     }
+
+    /// What the author should fix in a lesson that compiled.
+    #[must_use]
+    pub fn warnings(&self, compiled: &Scene) -> Vec<Problem> {
+        let located = compiled.warnings.iter().map(|warning| Problem::locate(self, warning));
+        let advice = "The question still works, but names no event. Quote another sentence, or remove `because`.";
+        located.map(|problem| Problem { message: format!("{} {advice}", problem.message), ..problem }).collect()
+    }
 }

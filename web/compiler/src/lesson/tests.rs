@@ -29,6 +29,19 @@ fn the_guides_example_compiles_with_numbers_from_its_run() {
 }
 
 #[test]
+fn a_because_that_matches_no_sentence_only_gets_a_warning() {
+    let quoting =
+        |words: &str| Document(EXAMPLE.replacen("\nsubject = ", &format!("\nbecause = \"{words}\"\nsubject = "), 1));
+    let (stale, plain) = (quoting("An old sentence"), example().compile(&mut Runs::default()).unwrap());
+    let scene = stale.compile(&mut Runs::default()).unwrap();
+    assert_eq!((&scene.text.beats, &scene.practice), (&plain.text.beats, &plain.practice));
+    let [warning] = &stale.warnings(&scene)[..] else { panic!("{:?}", scene.warnings) };
+    assert!(warning.message.starts_with("No sentence of the story contains `An old sentence`"), "{warning}");
+    assert_eq!(stale.0.lines().nth(warning.line.unwrap() - 1), Some("because = \"An old sentence\""));
+    assert_eq!(quoting("Broker").compile(&mut Runs::default()).unwrap().warnings, [""; 0]);
+}
+
+#[test]
 fn a_link_and_every_encoding_give_the_same_lesson() {
     let windows = format!("\u{feff}{}", EXAMPLE.replace('\n', "\r\n"));
     let utf16 = |bytes: fn(u16) -> [u8; 2]| windows.encode_utf16().flat_map(bytes).collect::<Vec<_>>();

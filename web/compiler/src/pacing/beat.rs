@@ -83,6 +83,8 @@ pub struct Beat {
     pub sides: Sides,
     /// It is shown when the simulated clock reaches it, and gets no time of its own.
     pub real_time: bool,
+    /// It is shown for longer than others of its kind: a truncation that drops records, or a counter's tick.
+    pub is_slow: bool,
 }
 
 impl Beat {
@@ -161,6 +163,7 @@ impl Beat {
             message: message(happened),
             sides,
             real_time: false,
+            is_slow: matches!(happened, EventKind::LogTruncated { from, to, .. } if to < from),
         }
     }
 }

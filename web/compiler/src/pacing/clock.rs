@@ -1,7 +1,7 @@
 //! The presentation clock: when each event of a run is shown.
 //!
 //! Two clocks run beside each other. Virtual time is the world's, in milliseconds. Presentation time is
-//! the learner's: an event that the eye must follow holds it for 150 to 650 ms, a routine one not at
+//! the learner's: an event that the eye must follow holds it for 150 to 900 ms, a routine one not at
 //! all, and a stretch of virtual time in which nothing happens collapses to at most a second.
 //! Everything here is a pure function of the run.
 
@@ -18,6 +18,8 @@ const CHANGE_MS: f64 = 300.0;
 const SMALL_MS: f64 = 160.0;
 /// Long enough to see a record enter a table and read its row's new value.
 const ROW_MS: f64 = 650.0;
+/// Long enough to see a counter tick, or records fall off a log.
+const SLOW_MS: f64 = 900.0;
 /// The shortest visible flight of a message.
 const FLIGHT_MS: f64 = 420.0;
 /// How far a message comes that is dropped.
@@ -95,7 +97,7 @@ impl Schedule {
             }
             schedule.starts_ms.push(now_ms);
             schedule.flight_at_start_ms.push(flown_ms);
-            let hold_ms = if eye && !beat.real_time { hold_ms(beat.kind) } else { 0.0 };
+            let hold_ms = if eye && !beat.real_time { hold_ms(beat) } else { 0.0 };
             schedule.holds_ms.push(hold_ms);
             now_ms += hold_ms;
             schedule.note_flight(index, beat);
@@ -297,8 +299,9 @@ fn real_time_gap_ms(passes_ms: i64, idle_for_ms: i64) -> f64 {
     passes_ms.min(SAID_IDLE_MS) as f64 / speed as f64
 }
 
-fn hold_ms(kind: BeatKind) -> f64 {
-    match kind {
+fn hold_ms(beat: &Beat) -> f64 {
+    match beat.kind {
+        _ if beat.is_slow => SLOW_MS,
         BeatKind::Applied => ROW_MS,
         BeatKind::MarkMoved => MARK_MS,
         BeatKind::Append | BeatKind::Dropped | BeatKind::Read | BeatKind::Committed => CHANGE_MS,

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 
 use super::explanation::Explanation;
 use super::prose::spans;
+use super::storyboard::of_opener;
 use super::wires::Wires;
 use web_platform::content::{HookText, PictureText, WorldText};
 use web_platform::dom::bounds_of;
@@ -33,14 +34,24 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
     if let (Some(key), Some(world)) = (&hook.key, worlds.first()) {
         return typed_key(key, &hook.button, world);
     }
-    let pressed = StoredValue::new(worlds.iter().map(|world| (world.lab, world.press)).collect::<Vec<_>>());
+    // The worlds share their proportions, so that their logs line up.
+    let panels: Vec<_> = worlds.iter().flat_map(|world| of_opener(hook, &world.lab.lesson())).collect();
+    worlds.iter().for_each(|world| world.lab.playback.storyboard.set_value(panels.clone()));
+    let all: Vec<_> = worlds.iter().map(|world| (world.lab, world.press)).collect();
+    let at_first = worlds.iter().take_while(|world| world.text.button.is_none()).count();
+    let (count, pressed) = (RwSignal::new(at_first), StoredValue::new(all));
+    // The label of the world that follows, once those before it have played.
+    let labels: Vec<_> = worlds.iter().map(|world| world.text.button.clone()).collect();
+    let next = Memo::new(move |_| {
+        let is_over = pressed.read_value().iter().take(count.get()).all(|(lab, _)| lab.playback.is_at_end());
+        labels.get(count.get()).cloned().flatten().filter(|_| is_over)
+    });
     let press = move |_| {
-        pressed.with_value(|worlds| {
-            for (lab, press) in worlds {
-                lab.playback.seek(*press);
-                lab.playback.play();
-            }
-        });
+        let first = if next.get_untracked().is_some() { std::mem::replace(&mut *count.write(), usize::MAX) } else { 0 };
+        for (lab, press) in pressed.get_value().into_iter().take(count.get_untracked()).skip(first) {
+            lab.playback.seek(press);
+            lab.playback.play();
+        }
         // On a narrow screen the worlds are below the button.
         if bounds_of(".hook").is_some_and(|column| column.left() <= 1.0) {
             look_at(".hook-controls", ".hook-worlds");
@@ -49,7 +60,7 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
     // Off the screen nothing turns: what has no room there is over when the others are.
     Effect::new(move |_| {
         pressed.with_value(|worlds| {
-            let playbacks = || worlds.iter().map(|(lab, _)| lab.playback);
+            let playbacks = || worlds.iter().take(at_first).map(|(lab, _)| lab.playback);
             if playbacks().any(Playback::is_at_end) {
                 let waiting = playbacks().filter(|playback| !playback.in_sight.get() && !playback.is_at_end());
                 waiting.for_each(|playback| playback.seek(playback.end().get_untracked()));
@@ -61,26 +72,32 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
     // A comparison only draws logs.
     let compare = (pair.len() == 2 && hook.picture.view.close_up().is_none()).then(|| {
         use_window_event(leptos::ev::keydown, move |event| {
-            if asked_by(&event) == Some(KeyAction::Compare) {
+            if asked_by(&event) == Some(KeyAction::Compare) && count.get_untracked() > 1 {
                 comparing.update(|comparing| *comparing = !*comparing);
             }
         });
         view! {
-            <button class="button-plain" type="button" aria-keyshortcuts="C" on:click=move |_| comparing.set(true)>
+            <button class="button-plain" type="button" aria-keyshortcuts="C" on:click=move |_| comparing.set(true)
+                hidden=move || { count.get() < 2 }>
                 {compare_words::COMPARE}
             </button>
         }
     });
-    let pair = <[_; 2]>::try_from(pair).ok();
+    let (pair, is_flat, button) = (<[_; 2]>::try_from(pair).ok(), hook.is_flat, hook.button.clone());
     let shown = move || match pair.clone().filter(|_| comparing.get()) {
         Some(labs) => view! { <Compared labs comparing/> }.into_any(),
-        None => together(&worlds),
+        None => {
+            let shown = worlds.iter().take(count.get()).map(World::view).collect_view();
+            view! { <div class="hook-worlds" class:is-flat=is_flat>{shown}</div> }.into_any()
+        }
     };
     view! {
         <section class="stage-column hook" aria-label=words::LABEL>
             // Above the worlds: it is in view wherever they begin to be.
             <p class="hook-controls" hidden=move || comparing.get()>
-                <button class="button primary" type="button" on:click=press>{hook.button.clone()}</button>
+                <button class="button primary" class:is-next=move || next.read().is_some() type="button" on:click=press>
+                    {move || next.get().unwrap_or_else(|| button.clone())}
+                </button>
                 {compare}
             </p>
             {move || shown()}
@@ -129,10 +146,6 @@ fn hash_words(key: &str, partitions: u32) -> String {
     let hashed = format!("\u{201c}{key}\u{201d} has the hash {}.", counted(hash.into()));
     let remainder = format!("Divided by {partitions}, that leaves a remainder of {partition}");
     format!("{hashed} {remainder}, so partition {partition} gets the order.")
-}
-
-fn together(worlds: &[World]) -> AnyView {
-    view! { <div class="hook-worlds">{worlds.iter().map(World::view).collect_view()}</div> }.into_any()
 }
 
 /// One of the worlds, with a run of its own.

@@ -11,4 +11,5 @@ pub(crate) mod practice;
 pub(crate) mod prose;
 pub mod question;
 pub mod steps;
+pub mod storyboard;
 mod wires;

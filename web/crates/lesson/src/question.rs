@@ -12,7 +12,6 @@ use std::sync::Arc;
 
 use super::prose::spans;
 use web_drawing::sentence::sentence;
-use web_drawing::sentence::{seconds, unbroken};
 use web_drawing::stage::{Asks, Place, Question};
 use web_platform::content::{Ask, Inline, WrongText};
 use web_platform::lists::unique;
@@ -29,7 +28,7 @@ pub struct Verdict {
     measure: Measure,
     /// None if the learner asked to be shown.
     answer: Option<i64>,
-    actual: i64,
+    pub(crate) actual: i64,
     /// What the author says to this wrong answer.
     said: Option<Vec<Inline>>,
     /// The event that the author names as what decides.
@@ -122,6 +121,7 @@ pub fn stage_question(measure: &Measure, asked_at: &Sight) -> Option<Question> {
         | Quantity::VisibleOf(..)
         | Quantity::ReadAborted(_)
         | Quantity::Stored
+        | Quantity::LastEpoch(_)
         | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {
             let choices = of.choices(&asked_at.world);
@@ -356,15 +356,18 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
     // The wrong answer comes right before the author's reply to it.
     let wrong = verdict.answer.filter(|_| !right && fate.is_none());
     let wrong = wrong.map(|answer| view! { {say::YOU_SAID} {number(answer)} ". " }.into_any());
+    // The author's reply is the better reason, so then the event is only offered.
+    let has_reply = verdict.said.is_some();
     let because = verdict.because.map(|event| {
         let id = event.id;
-        let decided = if verdict.is_earlier { say::DECIDED_EARLIER } else { say::DECIDED };
+        let label = match has_reply {
+            true => say::SEE_EVENT.into_any(),
+            false => sentence(untrack(|| lab.story(&event)).first()).into_any(),
+        };
         view! {
             <p>
-                {unbroken(&format!("{decided}{}: ", seconds(event.tick)))}
-                <button class="event-link" type="button" on:click=move |_| lab.ask_why(id)>
-                    {sentence(untrack(|| lab.story(&event)).first())}
-                </button>
+                {(verdict.is_earlier && !has_reply).then_some(say::EARLIER)}
+                <button class="event-link" type="button" on:click=move |_| lab.ask_why(id)>{label}</button>
             </p>
         }
     });

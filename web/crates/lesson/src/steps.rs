@@ -72,6 +72,7 @@ pub struct Steps {
 impl Steps {
     pub fn new(lab: Lab, scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> Self {
         lab.set_pacing(Pacing::of(&text.beats));
+        lab.playback.storyboard.set_value(crate::storyboard::of_steps(&text, &lab.lesson()));
         let stretches = Stretch::all(&text, &lab.lesson());
         let begins: Vec<Moment> = stretches.iter().map(|stretch| stretch.begins).collect();
         let read = Arc::clone(&text);

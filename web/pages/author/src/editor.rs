@@ -24,6 +24,7 @@ pub(super) struct Editor {
     /// The text that was compiled last, and its mistake.
     pub checked: RwSignal<Document>,
     pub problem: RwSignal<Option<Problem>>,
+    pub warnings: RwSignal<Vec<Problem>>,
     /// The last version of this draft that compiled.
     pub lesson: RwSignal<Option<Arc<AuthoredLesson>>>,
     /// The id of the step or challenge that is open in the forms and the preview.
@@ -52,6 +53,7 @@ impl Editor {
             document: RwSignal::default(),
             checked: RwSignal::default(),
             problem: RwSignal::default(),
+            warnings: RwSignal::default(),
             lesson: RwSignal::default(),
             selected: RwSignal::default(),
             shows_source: RwSignal::default(),
@@ -151,6 +153,7 @@ impl Editor {
         let document = self.document.get_untracked();
         let result = document.compile(&mut self.runs.write_value());
         self.problem.set(result.as_ref().err().cloned());
+        self.warnings.set(result.as_ref().map(|scene| document.warnings(scene)).unwrap_or_default());
         match result {
             Ok(scene) => self.lesson.set(Some(Arc::new(scene.into()))),
             Err(_) if document.is_editable() && document.steps().is_empty() => self.lesson.set(None),

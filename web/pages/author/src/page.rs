@@ -1,6 +1,6 @@
 //! The editor's layout: the lesson's text on one side, and the sandbox or the preview on the other.
 
-use kafka_lab_content::lesson::Document;
+use kafka_lab_content::lesson::{Document, Problem};
 use kafka_lab_view::link::read_document;
 use leptos::html::Textarea;
 use leptos::prelude::*;
@@ -90,7 +90,7 @@ fn use_undo_keys(editor: Editor) {
     });
 }
 
-/// The lesson's first mistake, and whether the draft is saved.
+/// The lesson's first mistake or its warnings, and whether the draft is saved.
 #[component]
 fn Status(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
     let problem = Memo::new(move |_| {
@@ -104,9 +104,11 @@ fn Status(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
         request_animation_frame(move || _ = area.try_get_untracked().flatten().map(|area| go_to_line(&area, line)));
     };
     let link = move |line| view! { <button type="button" on:click=move |_| show(line)>{words::line(line)}</button>" " };
+    let warning = move |it: Problem| view! { <p class="author-warning">{it.line.map(link)} {it.message}</p> };
     view! {
         <div class="author-status" role="status">
             {move || problem.get().map(|it| view! { <p class="author-problem">{it.line.map(link)} {it.message}</p> })}
+            {move || editor.warnings.get().into_iter().map(warning).collect_view()}
             <p hidden=move || editor.drafts.0.has_unsaved("")>{words::SAVED}</p>
         </div>
     }

@@ -14,7 +14,13 @@ pub(super) fn Source(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
     let text = Signal::derive(move || editor.document.get().0);
     let on_input = Callback::new(move |text: String| editor.type_in(&|lesson| lesson.0.clone_from(&text)));
     let diagnostics = Signal::derive(move || {
-        editor.problem.get().into_iter().map(|it| Diagnostic { line: it.line, message: it.message }).collect::<Vec<_>>()
+        editor
+            .problem
+            .get()
+            .into_iter()
+            .chain(editor.warnings.get())
+            .map(|it| Diagnostic { line: it.line, message: it.message })
+            .collect::<Vec<_>>()
     });
     let commands = REFERENCE.iter().map(|it| (it.help.usage.to_owned(), it.help.says));
     let quantities = QUANTITIES.iter().map(|it| (format!("{} {}", it.word, it.argument), it.meaning));

@@ -30,7 +30,7 @@ fn every_term_on_a_stage_is_defined() {
 
 #[test]
 fn every_term_introduced_in_italics_is_defined() {
-    const LABELS_AND_STRESS: [&str; 6] = ["knows 2", "active", "open", "idle", "done", "at least"];
+    const LABELS_AND_STRESS: [&str; 5] = ["active", "open", "idle", "done", "at least"];
     let scenes = SceneId::lessons().skip(1).map(|scene| file::<SceneText>(&SceneText::file(scene.entry().slug)));
     let pieces = scenes.flat_map(|scene| scene.beats).flat_map(|beat| [beat.text, beat.after].concat());
     let spans = pieces.flat_map(|piece| piece.blocks).flat_map(|block| match block {

@@ -26,7 +26,7 @@ pub(crate) trait Judge: Sync {
     fn check(&self, run: &Run) -> Vec<Violation>;
 
     /// The single decisions to check after the cases.
-    fn probes(&self, code: &Code) -> Probes;
+    fn probes(&self, code: &Code) -> Option<Probes>;
 
     /// Sentences that describe the cases.
     fn tried(&self) -> Vec<String>;

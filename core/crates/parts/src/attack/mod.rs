@@ -22,7 +22,7 @@ pub(crate) use random::Random;
 pub use verdict::{Difference, Failure, Pass, Progress, Refutation, Verdict};
 
 use crate::Code;
-use crate::judges::judge;
+use crate::judges::{judge, taught_judge};
 use kafka_lab_model::seam::{CodeError, ErrorKind, Part, Rules, SharedRules};
 use kafka_lab_sim::timeline::Run;
 use metered::Metered;
@@ -34,10 +34,30 @@ use trial::Trial;
 /// Every part's last promise.
 const POSSIBLE_ANSWERS: &str = "The result is always valid";
 
-/// What a part must guarantee. [`Refutation::promise`] is an index into this list.
+/// How much of Kafka's rule an attack asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Level {
+    /// Only what the part's scene teaches in its main steps. For most parts, that is the whole rule.
+    Taught,
+    Whole,
+}
+
+impl Level {
+    /// What a part must guarantee at this level. [`Refutation::promise`] is an index into this list.
+    #[must_use]
+    pub fn promises(self, part: Part) -> Vec<&'static str> {
+        [self.judge(part).promises(), &[POSSIBLE_ANSWERS]].concat()
+    }
+
+    fn judge(self, part: Part) -> &'static dyn Judge {
+        taught_judge(part).filter(|_| self == Level::Taught).unwrap_or_else(|| judge(part))
+    }
+}
+
+/// The promises of Kafka's whole rule.
 #[must_use]
 pub fn promises(part: Part) -> Vec<&'static str> {
-    [judge(part).promises(), &[POSSIBLE_ANSWERS]].concat()
+    Level::Whole.promises(part)
 }
 
 /// An attack in progress. The same code always gets the same verdict. Drop it to cancel.
@@ -66,12 +86,18 @@ impl Attack {
     /// Attacks one part of the code. Kafka's rules make all other decisions.
     #[must_use]
     pub fn new(part: Part, code: &Code) -> Self {
-        Attack::with_judge(judge(part), part, code)
+        Attack::at_level(Level::Whole, part, code)
+    }
+
+    #[must_use]
+    pub fn at_level(level: Level, part: Part, code: &Code) -> Self {
+        Attack::with_judge(level.judge(part), part, code)
     }
 
     pub(crate) fn with_judge(judge: &'static dyn Judge, part: Part, code: &Code) -> Self {
         let rules = Arc::new(Metered::new(code.only(part)));
-        let mut searches: Vec<Box<dyn Search>> = vec![Box::new(judge.probes(&code.only(part)))];
+        let probes = judge.probes(&code.only(part));
+        let mut searches = Vec::from_iter(probes.map(|probes| Box::new(probes) as Box<dyn Search>));
         searches.extend(judge.search(&(Arc::clone(&rules) as SharedRules)));
         let phase = if code.replaces(part) {
             Phase::Choosing

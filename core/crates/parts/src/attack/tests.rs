@@ -45,7 +45,7 @@ impl Judge for NoAcknowledgements {
     }
 
     /// The code doesn't replace this part, so nothing is suspect.
-    fn probes(&self, code: &Code) -> Probes {
+    fn probes(&self, code: &Code) -> Option<Probes> {
         judge(Part::ApplyRecord).probes(code)
     }
 
@@ -130,7 +130,7 @@ fn generated_inputs_occur_in_their_scripts() {
     let mut missing = Vec::new();
     for part in Part::ALL {
         let code = Code::reference().only(part);
-        let mut probes = judge(part).probes(&code);
+        let mut probes = judge(part).probes(&code).unwrap();
         let situations = std::iter::repeat_with(|| probes.draw()).filter(|(size, _)| *size < 25 * per_part);
         for (_, probe) in situations.take(per_part as usize) {
             let mut asked = Vec::new();

@@ -85,8 +85,8 @@ impl Judge for Assignor {
         Vec::from_iter(first_violation(run))
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<situation::History>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<situation::History>(code))
     }
 
     fn tried(&self) -> Vec<String> {

@@ -74,8 +74,8 @@ impl Judge for Compaction {
         Vec::from_iter(first_violation(run))
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<situation::Cleaning>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<situation::Cleaning>(code))
     }
 
     fn tried(&self) -> Vec<String> {

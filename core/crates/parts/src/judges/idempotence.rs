@@ -91,8 +91,8 @@ impl Judge for Idempotence {
         violations
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<situation::Arrival>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<situation::Arrival>(code))
     }
 
     fn tried(&self) -> Vec<String> {

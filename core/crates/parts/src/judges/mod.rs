@@ -7,6 +7,7 @@ mod partitioner;
 mod replication;
 mod retention;
 mod table;
+mod taught;
 #[cfg(test)]
 mod tests;
 
@@ -28,6 +29,16 @@ pub(crate) fn judge(part: Part) -> &'static dyn Judge {
         Part::TruncateTo => &replication::truncation::JUDGE,
         Part::AssignPartitions => &assignor::Assignor,
         Part::CheckBatch => &idempotence::Idempotence,
+    }
+}
+
+/// For a part whose scene leaves some of the rule to later steps.
+pub(crate) fn taught_judge(part: Part) -> Option<&'static dyn Judge> {
+    match part {
+        Part::SegmentsToDelete => Some(&retention::TAUGHT),
+        Part::ChooseLeader => Some(&replication::election::TAUGHT),
+        Part::TruncateTo => Some(&replication::truncation::TAUGHT),
+        _ => None,
     }
 }
 

@@ -53,8 +53,8 @@ impl Judge for Partitioner {
         Vec::from_iter(first_violation(run))
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<situation::Key>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<situation::Key>(code))
     }
 
     fn tried(&self) -> Vec<String> {

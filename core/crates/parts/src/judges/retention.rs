@@ -2,13 +2,15 @@
 
 mod situation;
 
+use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
-use kafka_lab_model::seam::{Question, SegmentInput, Value};
+use kafka_lab_model::seam::{Part, Question, SegmentInput, Value};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::{count, duration};
+use std::sync::LazyLock;
 
 const KEEPS: usize = 0;
 const DELETES: usize = 1;
@@ -48,6 +50,22 @@ const SCENARIOS: [(&str, &[&str]); 16] = [
 ];
 const RANDOM_CASES: usize = 20;
 
+pub(super) static TAUGHT: TaughtJudge = TaughtJudge {
+    part: Part::SegmentsToDelete,
+    promises: &[
+        "A segment stays until all its records are `retention_ms` old",
+        "Once they are all that old, it is deleted within an hour",
+    ],
+    cases: LazyLock::new(|| {
+        let has_only_time_limit = |options: &str| {
+            options.starts_with("brokers=1 retention.ms=") && !options.contains("bytes") && !options.contains("-1")
+        };
+        let scenarios = SCENARIOS.iter().filter(|(options, _)| has_only_time_limit(options));
+        scenarios.map(|(options, steps)| case(options, steps.iter().map(ToString::to_string).collect())).collect()
+    }),
+    cases_cover: "one broker and a time limit",
+};
+
 pub(super) struct Retention;
 
 impl Judge for Retention {
@@ -86,8 +104,8 @@ impl Judge for Retention {
         Vec::from_iter(first_violation(run))
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<situation::AgedLog>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<situation::AgedLog>(code))
     }
 
     fn tried(&self) -> Vec<String> {

@@ -55,8 +55,8 @@ impl Judge for Table {
         Vec::from_iter(first_violation(run))
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        Probes::new::<Update>(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some(Probes::new::<Update>(code))
     }
 
     fn tried(&self) -> Vec<String> {

@@ -7,7 +7,7 @@ use std::ops::Range;
 use super::{Cell, PendingRecord, Tape, TapeId};
 use crate::cluster::Health;
 use crate::command::Link;
-use crate::ids::{ConsumerIndex, Endpoint, Offset, RecordId, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, Offset, RecordId, Tick};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Picture {
@@ -38,6 +38,8 @@ pub struct Picture {
     pub hidden_logs: Vec<Tape>,
     /// No lesson chose these records, so each partition gets its own ruler, and cells widen to fit their keys.
     pub fits_records: bool,
+    /// Each record is stamped with its leader epoch.
+    pub has_epoch_stamps: bool,
 }
 
 impl Picture {
@@ -120,6 +122,19 @@ pub enum Instrument {
     Chips { label: String, chips: Vec<Chip> },
     /// Bold text. A client's notes go beside its name.
     Note { text: String, tone: Tone },
+    /// Every leader epoch so far, oldest first.
+    EpochCounter(Vec<EpochTick>),
+    /// The epoch that a leader writes into its batches.
+    EpochStamp(LeaderEpoch),
+}
+
+/// One value of the controller's counter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EpochTick {
+    pub epoch: LeaderEpoch,
+    pub leader: Option<BrokerId>,
+    /// Its leader has written a record.
+    pub has_records: bool,
 }
 
 /// The four settings that decide what an acknowledged record survives.
@@ -240,6 +255,8 @@ pub enum Annotation {
     Ring { at: Offset, tone: Tone },
     /// A record that is no longer in the log. It is drawn in its old place if that is empty, and under it otherwise.
     Ghost { at: Offset, record: Parcel },
+    /// A log was truncated to `at`. The records that it dropped, if any, lie beyond its end.
+    Truncation { at: Offset, dropped: Vec<(Parcel, LeaderEpoch)>, label: String },
 }
 
 /// A headline on an arrow that points at `to`. It gets its own band next to that body.

@@ -52,6 +52,7 @@ impl Measure {
     pub fn brokers(&self, value: i64) -> Option<BrokerSet> {
         match self {
             Self::Quantity(quantity) => quantity.brokers(value),
+            Self::Feature(OfFeature::ReadsFrom(_), _) if value == 0 => Some(BrokerSet::EMPTY),
             Self::Feature(OfFeature::ReadsFrom(_), _) => Some(BrokerSet::EMPTY.with(BrokerId(value.try_into().ok()?))),
             Self::Feature(..) => None,
         }

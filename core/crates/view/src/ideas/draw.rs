@@ -88,6 +88,10 @@ pub(super) fn annotate(frame: &mut Frame, log: &TapeId, annotation: Annotation) 
         Annotation::Cut { at, label, .. } => format!("offset {at}, {label}"),
         Annotation::Stamp { at, lines, .. } => format!("offset {at}, {}", lines.join(", ")),
         Annotation::Ghost { at, record } => format!("{} is missing from offset {at}", record_name(record)),
+        Annotation::Truncation { at, dropped, label } => {
+            let records = dropped.iter().map(|(record, _)| format!(", dropping {}", record_name(record)));
+            format!("offset {at}, {label}{}", records.collect::<String>())
+        }
         Annotation::Ring { .. } => return frame.picture.annotate(log, annotation),
     };
     speak(frame, &Host::Log(log.clone()), &text);
@@ -104,7 +108,13 @@ pub(super) fn headline(to: impl Into<Endpoint>, text: impl Into<String>, detail:
 }
 
 /// Also makes the verdict the caption.
-pub(super) fn verdict(frame: &mut Frame, mut verdict: Verdict) {
+pub(super) fn verdict(frame: &mut Frame, verdict: Verdict) {
+    let text = uncaptioned_verdict(frame, verdict);
+    caption(frame, text);
+}
+
+/// Returns the verdict as a sentence.
+pub(super) fn uncaptioned_verdict(frame: &mut Frame, mut verdict: Verdict) -> String {
     let mut text = match &mut verdict.record {
         Some(record) => {
             // It is a copy, so the record itself stays in its log.
@@ -116,7 +126,10 @@ pub(super) fn verdict(frame: &mut Frame, mut verdict: Verdict) {
     if !verdict.detail.is_empty() {
         text = format!("{text} ({})", verdict.detail);
     }
-    speak(frame, &Host::Top, &text);
-    caption(frame, text + ".");
+    if !text.ends_with('?') {
+        text.push('.');
+    }
+    frame.picture.spoken.push(text.clone());
     frame.picture.verdicts.push(verdict);
+    text
 }

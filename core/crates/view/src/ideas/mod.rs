@@ -7,7 +7,7 @@ mod draw;
 mod records;
 mod replication;
 
-pub use replication::{carries_metadata, fates, loss_account};
+pub use replication::{carries_metadata, fates, is_election, loss_account};
 
 use std::sync::Arc;
 

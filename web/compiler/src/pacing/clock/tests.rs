@@ -12,7 +12,7 @@ fn message(count: u32) -> MessageId {
 }
 
 fn beat(tick: i64, kind: BeatKind) -> Beat {
-    Beat { tick: Tick(tick), kind, routine: false, message: None, sides: Sides::Left, real_time: false }
+    Beat { tick: Tick(tick), kind, routine: false, message: None, sides: Sides::Left, real_time: false, is_slow: false }
 }
 
 fn routine(tick: i64) -> Beat {

@@ -7,7 +7,7 @@ use super::record::{self, tone_class};
 use super::shape::{Point, Shape, TextStyle, grow, label, point, rect};
 use super::subject::Subject;
 use super::text::{elide, width_px, wrap};
-use super::{body, key_fill};
+use super::{body, epoch_stamp, key_fill};
 
 const LINE: f64 = 14.0;
 const COUNTER_PX: f64 = 38.0;
@@ -64,6 +64,8 @@ pub(super) fn draw(host: &str, instruments: &[Instrument], width: f64, metrics: 
             Instrument::Table { label, rows, slots } => pen.titled(label, Tone::Quiet, pen.table(rows, *slots)),
             Instrument::Chips { label, chips } => pen.chips(label, chips),
             Instrument::Note { text, tone } => pen.text(text, TextStyle::Bold, *tone),
+            Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width),
+            Instrument::EpochStamp(epoch) => epoch_stamp::of_leader(*epoch),
         }
     });
     Block::wrapped(blocks.collect(), width, 10.0)

@@ -1,34 +1,37 @@
 //! Where everything goes, given a frame and the box that there is for it.
 //!
-//! A picture is laid out in its own pixels and then scaled up to fill the box. It is never scaled down: on a phone it
-//! is laid out again, so that cells keep at least 40 px and text 12 px. All logs share one sideways scroll.
+//! A picture is laid out in its own pixels and then scaled to fill the box. On a phone it is never scaled down, but
+//! laid out again, so that cells keep at least 40 px and text 12 px. All logs share one sideways scroll.
 
 mod answer;
 mod bands;
 mod brokers;
 mod cast;
 mod clients;
+mod columns;
 mod fit;
 mod group;
 mod metrics;
 mod rulers;
+mod spacing;
 
 use std::ops::Range;
 
 use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
 use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Frame, ReplicaRole, Tape, TapeId, Term};
+use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
 
 pub use self::answer::Answer;
 pub use self::bands::{Body, VerdictPlace};
 pub(super) use self::cast::host_key;
-pub use self::fit::Fit;
+pub use self::fit::{Fit, Stop};
 pub use self::group::{GroupPlace, TimeAxis};
 pub use self::metrics::{Metrics, SizeClass};
+use self::spacing::Spacing;
 use super::instruments::Block;
-use super::layers::{annotations, marks};
+use super::layers::{annotations, marks, truncation};
 use super::shape::{Bounds, TextStyle, rect};
-use super::{labels, text};
+use super::text;
 
 /// One tape's rows, as y on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,6 +82,12 @@ impl View {
     pub fn of_width(width_px: f64) -> Self {
         View { width_px, height_px: None, fit: None, scroll_px: None, answer: None, heights: None }
     }
+
+    /// One of a pair in a large window is drawn as on a phone and enlarged, because it is as upright as one.
+    fn size_class(&self) -> SizeClass {
+        let is_upright = self.height_px.is_some_and(|height| height > 1.1 * self.width_px);
+        if is_upright && self.width_px < 760.0 { SizeClass::Phone } else { SizeClass::of_width(self.width_px) }
+    }
 }
 
 /// Where everything of one frame stands.
@@ -102,6 +111,9 @@ pub struct Layout {
     pub is_beside: bool,
     /// The offsets near what can be seen; others need not be drawn.
     pub visible: Range<i64>,
+    /// The runs of gaps that take one column each.
+    folds: Vec<Range<Offset>>,
+    spacing: Spacing,
     pub metadata: Option<Bounds>,
     /// If each partition has its own ruler, a layout for each that has only its log.
     own_rulers: Option<Vec<Layout>>,
@@ -133,8 +145,8 @@ const RUINS: i64 = 4;
 const MARGIN_COLUMNS: i64 = 24;
 
 impl Layout {
-    fn with(frame: &Frame, view: &View, fit: Fit, spare_px: f64) -> Self {
-        let size = SizeClass::of_width(view.width_px);
+    fn with(frame: &Frame, view: &View, fit: Fit, spacing: Spacing) -> Self {
+        let size = view.size_class();
         let first = frame.tapes.iter().map(|tape| first_offset(frame, tape)).min().unwrap_or_default();
         let live_end = frame.tapes.iter().map(|tape| drawn_end(frame, tape)).max().unwrap_or_default();
         let (first, live_end) = frame.ruler.map_or((first, live_end), |(first, end)| (first, end.max(live_end)));
@@ -151,6 +163,8 @@ impl Layout {
             live_end,
             is_beside: frame.ruler.is_some(),
             visible: 0..live_end.0,
+            folds: Vec::new(),
+            spacing,
             metadata: None,
             own_rulers: (frame.picture.fits_records && frame.has_lanes() && view.answer.is_none()).then(Vec::new),
             tapes: Vec::new(),
@@ -164,6 +178,14 @@ impl Layout {
             heights: view.heights,
             tick: frame.tick,
         };
+        // An answer may be dragged to any offset, and other rulers have no room for another's folds.
+        let is_asked = view.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
+        if !is_asked && !layout.is_beside && layout.own_rulers.is_none() {
+            layout.folds = columns::folds(frame);
+        }
+        if view.height_px.is_some() && layout.fit.is_tight() {
+            layout.metrics.channel = Metrics::of(SizeClass::Phone).channel;
+        }
         let members = cast::members(frame, view.answer.as_ref());
         let are_files = frame.tapes.iter().any(|tape| matches!(tape.id, TapeId::File(_)));
         if are_files || members.iter().filter(|member| !member.logs.is_empty()).count() < 2 {
@@ -178,7 +200,7 @@ impl Layout {
                 layout.height_px = layout.stack_log(frame, tape, layout.height_px + 14.0);
             }
         } else {
-            layout.stack(frame, &members, spare_px);
+            layout.stack(frame, &members);
         }
         layout.split_rulers(frame);
         layout
@@ -220,9 +242,10 @@ impl Layout {
         let end = if says_end { text::width_px(&self.log_end_words(self.live_end), TextStyle::Small) } else { 0.0 };
         let words = end.max(parted);
         let label = if words > 0.0 { words + LOG_END_WORDS_X + 5.0 } else { LOG_END_BRACKET_PX };
-        let flag = frame.tapes.iter().filter(knows(Term::HighWatermark)).map(|tape| {
+        let flag = frame.tapes.iter().filter(knows(Term::HighWatermark)).filter(|tape| !self.flag_flies_left(tape));
+        let flag = flag.map(|tape| {
             let behind = self.x_from_offset(self.live_end) - self.x_from_offset(tape.high_watermark);
-            marks::flag_width(&self.flag_words(tape)) + 3.0 - if self.own_rulers.is_some() { 0.0 } else { behind }
+            marks::flag_width(&Self::flag_words(tape)) + 3.0 - if self.own_rulers.is_some() { 0.0 } else { behind }
         });
         let tail = flag.fold(label, f64::max).max(self.reader_tail_px(frame));
         (tail + self.metrics.lane).max(self.answer_tail_px(frame))
@@ -231,34 +254,6 @@ impl Layout {
     /// A consumer that has read everything has its pin after the last cell.
     fn reader_tail_px(&self, frame: &Frame) -> f64 {
         if frame.tapes.iter().all(|tape| tape.marks.is_empty()) { 0.0 } else { self.metrics.pitch + 2.0 }
-    }
-
-    /// The left border of an offset's column, on the scrolled plane.
-    #[must_use]
-    pub fn x_from_offset(&self, offset: Offset) -> f64 {
-        #[expect(clippy::cast_precision_loss, reason = "columns on one stage, far fewer than 2^52")]
-        let columns = offset.0.saturating_sub(self.origin.0) as f64;
-        self.metrics.tape_x + columns * self.metrics.pitch
-    }
-
-    /// The offset in whose column `x` lies. Left of the ruler this is less than its first offset.
-    #[must_use]
-    pub fn offset_from_x(&self, x: f64) -> Offset {
-        #[expect(clippy::cast_possible_truncation, reason = "`as` saturates; x is a place on a screen")]
-        let columns = ((x - self.metrics.tape_x) / self.metrics.pitch).floor() as i64;
-        self.origin.plus(columns)
-    }
-
-    /// The border between two columns that lies nearest to `x`, as the offset right of it.
-    #[must_use]
-    pub fn border_from_x(&self, x: f64) -> Offset {
-        self.offset_from_x(x + self.metrics.pitch / 2.0)
-    }
-
-    /// Where a mark between two cells stands: the middle of the gap left of the offset's cell.
-    #[must_use]
-    pub fn border_x(&self, offset: Offset) -> f64 {
-        self.x_from_offset(offset) - (self.metrics.pitch - self.metrics.cell_width) / 2.0
     }
 
     /// A log's share of its broker's box.
@@ -301,14 +296,15 @@ impl Layout {
     }
 
     #[must_use]
-    pub fn flag_words(&self, tape: &Tape) -> String {
-        let high_watermark = tape.high_watermark;
-        match tape.role {
-            _ if labels::is_down(tape) => format!("saved mark {high_watermark}"),
-            ReplicaRole::Follower => format!("knows {high_watermark}"),
-            _ if self.size == SizeClass::Phone => format!("mark {high_watermark}"),
-            _ => format!("high watermark {high_watermark}"),
-        }
+    pub fn flag_words(tape: &Tape) -> String {
+        format!("high watermark {}", tape.high_watermark)
+    }
+
+    /// A narrow picture has no room beyond the log end, so there the flag flies back over the log once it fits.
+    pub(in crate::stage) fn flag_flies_left(&self, tape: &Tape) -> bool {
+        let room = self.border_x(tape.high_watermark) - self.metrics.tape_x;
+        let is_free = tape.last_stable.is_none_or(|offset| offset == tape.high_watermark);
+        self.size == SizeClass::Phone && is_free && marks::flag_width(&Self::flag_words(tape)) <= room
     }
 
     /// What stands under the log end of a tape that parts from the leader's.
@@ -346,9 +342,10 @@ impl Layout {
     }
 }
 
-/// The first offset after a log's cells and ghosts.
+/// The first offset after a log's cells and removed records.
 fn drawn_end(frame: &Frame, tape: &Tape) -> Offset {
-    annotations::ghosts(frame, tape).map(|offset| offset.plus(1)).fold(tape.drawn_end(), Offset::max)
+    let removed = annotations::ghosts(frame, tape).chain(truncation::columns(frame, tape));
+    removed.map(|offset| offset.plus(1)).fold(tape.drawn_end(), Offset::max)
 }
 
 fn first_offset(frame: &Frame, tape: &Tape) -> Offset {

@@ -9,6 +9,7 @@ pub mod body;
 mod by_key;
 pub mod crowd;
 pub mod element;
+mod epoch_stamp;
 pub mod focus;
 mod instruments;
 pub mod key_fill;

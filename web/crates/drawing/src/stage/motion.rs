@@ -66,6 +66,12 @@ pub fn moves(before: &[Shape], after: &[Shape], layout: &Layout) -> Vec<Move> {
         match old.get(shape.key.as_str()).map(|place| &before[*place]) {
             Some(was) if was.at == shape.at => {}
             Some(was) => moves.push(moved(shape, was.at, Fade::Stays)),
+            None if let Some(place) = shape.origin.as_deref().and_then(|origin| old.get(origin)) => {
+                let origin = &before[*place];
+                replaced.push(&origin.key);
+                let from = point(origin.at.x - scroll(origin, layout) + scroll(shape, layout), origin.at.y);
+                moves.push(moved(shape, from, Fade::Stays));
+            }
             None => match sources.iter().find_map(|source| Some((&source.key, entry(shape, source, layout)?))) {
                 Some((source, from)) => {
                     replaced.push(source);
@@ -89,8 +95,12 @@ fn moved(shape: &Shape, from: Point, fade: Fade) -> Move {
 fn entry(shape: &Shape, source: &Shape, layout: &Layout) -> Option<Point> {
     let (record, corner) = shape.records.first()?;
     let (_, was) = source.records.iter().find(|(other, _)| other == record)?;
-    let scroll = |shape: &Shape| if shape.plane == Plane::Scrolled { layout.scroll_px } else { 0.0 };
-    Some(point(source.at.x + was.x - scroll(source) + scroll(shape) - corner.x, source.at.y + was.y - corner.y))
+    let x = source.at.x + was.x - scroll(source, layout) + scroll(shape, layout) - corner.x;
+    Some(point(x, source.at.y + was.y - corner.y))
+}
+
+fn scroll(shape: &Shape, layout: &Layout) -> f64 {
+    if shape.plane == Plane::Scrolled { layout.scroll_px } else { 0.0 }
 }
 
 #[cfg(test)]
@@ -127,6 +137,14 @@ mod tests {
         let of = |key: &str| moves.iter().find(|moved| moved.key == key).expect("it moves");
         assert_eq!((of("new").opacity(0.0), of("new").opacity(1.0)), (0.0, 1.0));
         assert_eq!((of("old").opacity(0.0), of("old").opacity(1.0)), (1.0, 0.0));
+    }
+
+    #[test]
+    fn a_new_shape_moves_in_from_its_origin_which_only_vanishes_if_it_is_gone() {
+        let stamp = shape("stamp", 200.0).entering_from("counter".into());
+        let copied = moves(&[shape("counter", 10.0)], &[shape("counter", 10.0), stamp.clone()], &layout());
+        assert_eq!(copied, [moved(&stamp, point(10.0, 0.0), Fade::Stays)]);
+        assert_eq!(moves(&[shape("counter", 10.0)], &[stamp], &layout())[1].fade, Fade::Replaced);
     }
 
     #[test]

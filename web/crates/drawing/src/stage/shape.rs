@@ -189,6 +189,8 @@ pub struct Shape {
     pub inks: Vec<Ink>,
     /// The records drawn in it, each with its corner. A new shape moves in from where its record was.
     pub records: Vec<(RecordId, Point)>,
+    /// The key of a shape in the previous picture. If this one is new, it moves in from there.
+    pub origin: Option<String>,
     pub target: Option<Target>,
 }
 
@@ -206,7 +208,8 @@ impl Shape {
     /// An empty shape on the scrolled plane.
     #[must_use]
     pub fn new(key: String, at: Point, class: &'static str) -> Self {
-        Shape { key, plane: Plane::Scrolled, at, class, inks: Vec::new(), records: Vec::new(), target: None }
+        let (inks, records) = (Vec::new(), Vec::new());
+        Shape { key, plane: Plane::Scrolled, at, class, inks, records, origin: None, target: None }
     }
 
     #[must_use]
@@ -223,6 +226,11 @@ impl Shape {
 
     pub(super) fn holding(mut self, record: Option<RecordId>, corner: Point) -> Self {
         self.records.extend(record.map(|record| (record, corner)));
+        self
+    }
+
+    pub(super) fn entering_from(mut self, origin: String) -> Self {
+        self.origin = Some(origin);
         self
     }
 

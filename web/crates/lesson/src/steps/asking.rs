@@ -32,7 +32,12 @@ impl Steps {
 
     /// Explains the saved answer.
     pub(super) fn saved_verdict(self, beat: usize) -> Option<Verdict> {
-        let mut verdict = untrack(|| self.verdict(beat, self.answer(beat)?.value()))?;
+        let saved = untrack(|| self.answer(beat))?;
+        let mut verdict = untrack(|| self.verdict(beat, saved.value()))?;
+        // The question has changed since it was answered. Its score stands, so only the old value is set aside.
+        if verdict.is_right() != saved.is_right() {
+            verdict = untrack(|| self.verdict(beat, saved.is_right().then_some(verdict.actual)))?;
+        }
         verdict.is_new = self.is_answer_new.get_value();
         Some(verdict)
     }

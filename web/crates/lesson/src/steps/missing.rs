@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::{Step, Steps};
 use web_platform::course::{Stop, words::BUILT};
 use web_platform::links::{Frame, href};
-use web_platform::parts::{BUILD_STEP, words::REVEALED};
+use web_platform::parts::{BUILD_STEP, LEVEL_ONE, words::REVEALED};
 use web_platform::query::RESUME;
 use web_platform::route::Route;
 use web_platform::words::scene as words;
@@ -26,7 +26,8 @@ impl Steps {
             Step::Beat(beat) if self.asks(beat) && !self.is_deeper(beat) => self.answer(beat).map(|_| words::ANSWERED),
             _ if !self.is_build(step) => return None,
             _ if self.progress.is_solved(self.scene, BUILD_STEP) => Some(BUILT),
-            _ => self.progress.answer(self.scene, BUILD_STEP).map(|_| REVEALED),
+            _ if self.progress.answer(self.scene, BUILD_STEP).is_some() => Some(REVEALED),
+            _ => self.progress.is_solved(self.scene, LEVEL_ONE).then_some(words::LEVEL_ONE_PASSED),
         };
         Some(done.map_or(Task::Missing, Task::Done))
     }

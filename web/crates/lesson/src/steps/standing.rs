@@ -12,11 +12,19 @@ impl Steps {
     /// The moment that the address names. It lies in the step that is open: an older engine may have counted its events
     /// otherwise.
     pub fn linked(self) -> Option<Moment> {
-        let moment = Moment(self.route.with(linked_place)?.moment(&self.lab.lesson()));
-        Some(match self.current.get() {
+        Some(self.within_open_step(Moment(self.route.with(linked_place)?.moment(&self.lab.lesson()))))
+    }
+
+    pub fn were_reordered(self) -> bool {
+        self.text.read_value().beats.iter().enumerate().any(|(index, beat)| beat.saved_index != index)
+    }
+
+    /// The nearest moment that belongs to the open step.
+    pub fn within_open_step(self, moment: Moment) -> Moment {
+        match self.current.get() {
             Step::Beat(beat) => moment.clamp(self.border(beat), self.border(beat + 1)),
             Step::Hook | Step::Part(_) => moment,
-        })
+        }
     }
 
     /// The address of the step that is open.

@@ -105,7 +105,7 @@ impl Steps {
     fn advance(self, is_armed: StoredValue<bool>) -> Option<&'static str> {
         let step = self.opened.get();
         match step {
-            Step::Hook if !is_armed.get_value() => {
+            Step::Hook if !is_armed.get_value() || find(".hook-controls .is-next").is_some() => {
                 find(OPENER_BUTTON)?.unchecked_into::<web_sys::HtmlElement>().click();
             }
             Step::Beat(beat) if self.read_on(beat) => {}

@@ -12,3 +12,5 @@ pub use self::store::Store;
 
 /// The id of "Build it" in addresses and in the learner's progress.
 pub const BUILD_STEP: &str = "build";
+/// In the learner's progress, the first of two levels. It finishes the scene, but doesn't build the part.
+pub const LEVEL_ONE: &str = "build-1";

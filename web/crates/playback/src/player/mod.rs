@@ -6,6 +6,7 @@ pub mod playback;
 #[expect(clippy::module_inception, reason = "the player is what this module is about")]
 pub mod player;
 pub mod reel;
+pub mod storyboard;
 pub mod track;
 #[path = "../../../../content/playing.rs"]
 pub mod words;

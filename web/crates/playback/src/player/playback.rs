@@ -16,6 +16,8 @@ use leptos::prelude::*;
 use super::beat::Moment;
 use super::player::{Player, PlayerCommand};
 use super::reel::{Direction, Reel};
+use super::storyboard::Panel;
+use web_drawing::stage::layout::Stop;
 use web_drawing::stage::{Question, Subject};
 use web_platform::animation::use_animation_frames;
 use web_platform::content::{PictureText, View};
@@ -60,6 +62,8 @@ pub struct Playback {
     /// The picture that a lesson asks for, and the code that applies it.
     picture: RwSignal<Option<Arc<PictureText>>>,
     illustrate: RwSignal<Option<Illustrate>>,
+    /// The lesson's pictures, of which `picture` may be one.
+    pub storyboard: StoredValue<Vec<Panel>>,
     /// Nothing plays past this moment; [`NOWHERE`] holds nothing.
     held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
@@ -92,6 +96,7 @@ impl Playback {
             terms: RwSignal::new(Terms::ALL),
             picture: RwSignal::new(None),
             illustrate: RwSignal::new(None),
+            storyboard: StoredValue::default(),
             held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
         };
@@ -158,6 +163,19 @@ impl Playback {
     /// The frame that the lesson's current picture ends on.
     pub fn frame_at_stop(self) -> Option<Frame> {
         self.lesson_frame(Moment(self.picture().filter(|picture| picture.moments.end > 0)?.moments.end))
+    }
+
+    /// Where the current picture is in the storyboard, once the code that draws lessons has arrived.
+    pub fn panel_index(self) -> Option<usize> {
+        let (picture, source) = (self.picture()?, self.reel.get().source?);
+        self.illustrate.get()?;
+        let is_current = |panel: &Panel| Arc::ptr_eq(&panel.source.run, &source.run) && panel.picture == *picture;
+        let is_as_planned = self.unfolded.get() == picture.partition_in(source.run.end());
+        self.storyboard.read_value().iter().position(is_current).filter(|_| is_as_planned)
+    }
+
+    pub fn storyboard_stops(self) -> Vec<Stop> {
+        self.storyboard.read_value().iter().map(|panel| panel.stop(self.illustrate.get())).collect()
     }
 
     fn lesson_frame(self, moment: Moment) -> Option<Frame> {

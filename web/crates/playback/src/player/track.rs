@@ -150,6 +150,7 @@ mod tests {
                 message: None,
                 sides: Sides::Left,
                 real_time: false,
+                is_slow: false,
             })
             .collect();
         Track::of(&Schedule::of(beats.into(), false))

@@ -1,5 +1,6 @@
 //! The stage in the document: it follows a playback, and reacts to the pointer and the keyboard.
 
+mod fitting;
 mod pointing;
 mod stagehand;
 mod view;

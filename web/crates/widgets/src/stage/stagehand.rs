@@ -7,18 +7,18 @@ use kafka_lab_model::ids::Offset;
 use kafka_lab_view::frame::{FlyingMessage, Frame, TapeId};
 use wasm_bindgen::JsValue;
 
+use super::fitting::Fitting;
 use leptos::prelude::*;
 use web_drawing::stage::crowd::{Crowd, MOST_IN_SVG};
 use web_drawing::stage::focus;
 use web_drawing::stage::layers::{self, More, answer, messages};
-use web_drawing::stage::layout::{Answer, Body, Fit, Layout, View};
+use web_drawing::stage::layout::{Answer, Body, Layout, View};
 use web_drawing::stage::motion::{self, Fade, Move};
 use web_drawing::stage::painter::Painter;
 use web_drawing::stage::question::Asks;
 use web_drawing::stage::shape::Shape;
 use web_drawing::stage::sight::{self, Heights};
 use web_drawing::stage::subject::Subject;
-use web_platform::content::PictureText;
 use web_playback::player::clock::ease;
 use web_playback::player::words::stage::NOT_CHOSEN;
 use web_playback::player::{Idle, Moment, Playback, Player};
@@ -47,10 +47,7 @@ pub(super) struct Stagehand {
     crowd: Option<Crowd>,
     /// What the stage wrote last as its scroll; any other value is the reader's.
     scroll_written_px: f64,
-    /// The proportions that the current step has needed so far.
-    fit: Option<Fit>,
-    /// What `fit` was made for.
-    picture: Option<Arc<PictureText>>,
+    fitting: Fitting,
     scale_from: f64,
     /// The keys of records that are between two places, such as one that has arrived but isn't appended yet.
     in_transit: Vec<String>,
@@ -82,8 +79,7 @@ impl Stagehand {
             scroll_from_px: 0.0,
             crowd: None,
             scroll_written_px: 0.0,
-            fit: None,
-            picture: None,
+            fitting: Fitting::default(),
             scale_from: 1.0,
             in_transit: Vec::new(),
             changed: None,
@@ -143,9 +139,9 @@ impl Stagehand {
         let heights = self.crowd.as_ref().filter(|crowd| by_motion && crowd.is_on());
         let heights = heights.map(|crowd| crowd.heights(&self.painter.scroller));
         self.scale_from = self.layout.fit.scale();
-        let fit = self.next_fit(&frame, &view);
+        let fit = untrack(|| self.fitting.next(self.playback, [&self.frame, &frame], &view));
         let layout = Layout::of(&frame, &View { heights, fit, ..view.clone() });
-        self.fit = Some(layout.fit.clone());
+        self.fitting.fit = Some(layout.fit.clone());
         let mut shapes = self.draw(&frame, &layout);
         self.moves = if by_motion { motion::moves(&self.shapes, &shapes, &layout) } else { Vec::new() };
         self.keep_in_transit(&mut shapes, frame.tick == self.frame.tick);
@@ -173,21 +169,6 @@ impl Stagehand {
             self.settle()?;
         }
         Ok(())
-    }
-
-    /// Keeps the proportions for as long as a step shows the same things, and makes room for its next stop in advance.
-    fn next_fit(&mut self, frame: &Frame, view: &View) -> Option<Fit> {
-        let picture = untrack(|| self.playback.picture());
-        let earlier = std::mem::replace(&mut self.picture, picture);
-        let outline =
-            |frame: &Frame| (frame.picture.step, frame.picture.subject.is_some(), frame.has_lanes(), frame.tapes.len());
-        let same_ideas = earlier.as_ref().map(|old| &old.ideas) == self.picture.as_ref().map(|new| &new.ideas);
-        let fit = self.fit.take().filter(|_| same_ideas && outline(frame) == outline(&self.frame));
-        if fit.is_some() && earlier == self.picture {
-            return fit;
-        }
-        let stop = untrack(|| self.playback.frame_at_stop())?;
-        Some(Layout::of(&stop, &View { fit, ..view.clone() }).fit)
     }
 
     /// A record leaves one place and enters the next in separate events of one tick. It stays in view in between.
@@ -224,7 +205,8 @@ impl Stagehand {
         let selected = self.selected.take();
         let Some(canvas) = self.painter.scroller.parent_element() else { return };
         let (top, seen_px) = (f64::from(canvas.scroll_top()), f64::from(canvas.client_height()));
-        if self.layout.height_px <= seen_px || selected.is_some_and(|(from, to)| from >= top && to <= top + seen_px) {
+        let fits = self.layout.height_px * self.layout.fit.scale() <= seen_px;
+        if fits || selected.is_some_and(|(from, to)| from >= top && to <= top + seen_px) {
             return;
         }
         let subject = sight::subject(&self.frame, &self.layout).into_iter().map(sight::heights).reduce(sight::union);
@@ -266,7 +248,7 @@ impl Stagehand {
     fn settle(&mut self) -> Result<(), JsValue> {
         if let Some(crowd) = self.crowd.as_mut().filter(|crowd| crowd.is_on()) {
             crowd.leave(&self.painter.scrolled)?;
-            self.layout = Layout::of(&self.frame, &View { fit: self.fit.clone(), ..self.view.clone() });
+            self.layout = Layout::of(&self.frame, &View { fit: self.fitting.fit.clone(), ..self.view.clone() });
             self.shapes = self.draw(&self.frame, &self.layout);
             self.painter.resize(&self.layout, self.layout.fit.scale())?;
             self.painter.add(&self.shapes)?;
@@ -371,7 +353,8 @@ impl Stagehand {
     pub(super) fn set_size(&mut self, width_px: f64, height_px: Option<f64>) {
         self.should_reveal = true;
         if (self.view.width_px, self.view.height_px) != (width_px, height_px) {
-            (self.view.width_px, self.view.height_px, self.fit) = (width_px, height_px, None);
+            (self.view.width_px, self.view.height_px) = (width_px, height_px);
+            self.fitting.resize();
             self.start_over();
         }
     }

@@ -5,6 +5,7 @@ use super::replay::Observation;
 use super::situations::Outage;
 use super::{ReplicationJudge, returned};
 use crate::attack::{Case, Probes, Violation};
+use crate::judges::taught::TaughtJudge;
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::BrokerId;
 use kafka_lab_model::seam::Part;
@@ -29,24 +30,38 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     bounds: Bounds { records: 1, epochs: 3, faults: 2 },
 };
 
-fn stories() -> Vec<Case> {
+/// Without eligible leader replicas, the ISR keeps its last member, so it alone decides who may lead.
+pub(crate) static TAUGHT: TaughtJudge = TaughtJudge {
+    part: Part::ChooseLeader,
+    promises: &[
+        "No acknowledged record is lost",
+        "Only a live broker leads, and one does whenever an in-sync replica is live",
+    ],
+    cases: LazyLock::new(|| stale_replica_stories("elr=false")),
+    cases_cover: "a failed leader and a replica that is behind, without eligible leader replicas or unclean elections",
+};
+
+fn stale_replica_stories(options: &str) -> Vec<Case> {
     let mut cases = Vec::new();
-    for options in ["", UNCLEAN, "elr=false"] {
-        for (stale, complete) in [(2, 3), (3, 2)] {
-            let missed_a_record = || {
-                let mut case = Builder::new(3, 2, options);
-                case.write(1).disconnect(stale).pause(stale).write(1);
-                case
-            };
-            cases.push(missed_a_record().resume(stale).crash(1).build());
-            // The ISR empties, and the stale replica is the first to return.
-            cases.push(missed_a_record().pause(complete).crash(1).resume(stale).resume(complete).build());
-            // A stale replica and an eligible one are both live when the leader fails.
-            cases.push(
-                missed_a_record().disconnect(complete).pause(complete).resume(complete).resume(stale).crash(1).build(),
-            );
-        }
+    for (stale, complete) in [(2, 3), (3, 2)] {
+        let missed_a_record = || {
+            let mut case = Builder::new(3, 2, options);
+            case.write(1).disconnect(stale).pause(stale).write(1);
+            case
+        };
+        cases.push(missed_a_record().resume(stale).crash(1).build());
+        // The ISR empties, and the stale replica is the first to return.
+        cases.push(missed_a_record().pause(complete).crash(1).resume(stale).resume(complete).build());
+        // A stale replica and an eligible one are both live when the leader fails.
+        cases.push(
+            missed_a_record().disconnect(complete).pause(complete).resume(complete).resume(stale).crash(1).build(),
+        );
     }
+    cases
+}
+
+fn stories() -> Vec<Case> {
+    let mut cases: Vec<Case> = ["", UNCLEAN, "elr=false"].into_iter().flat_map(stale_replica_stories).collect();
     // The last leader returns without its unflushed records, before an eligible replica does.
     cases.push(Builder::new(3, 2, "").write(1).crash(3).pause(2).step("crash 1 keep=0").restart(1).resume(2).build());
     cases.push(Builder::new(3, 2, "").write(1).crash(3).crash(2).pause(1).resume(1).build());

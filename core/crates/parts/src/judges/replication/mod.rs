@@ -67,8 +67,8 @@ impl Judge for ReplicationJudge {
         loss.into_iter().chain(others).collect()
     }
 
-    fn probes(&self, code: &Code) -> Probes {
-        (self.probes)(code)
+    fn probes(&self, code: &Code) -> Option<Probes> {
+        Some((self.probes)(code))
     }
 
     fn tried(&self) -> Vec<String> {

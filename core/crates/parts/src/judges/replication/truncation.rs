@@ -9,6 +9,7 @@ use super::replay::Observation;
 use super::situations::Divergence;
 use super::{ReplicationJudge, returned};
 use crate::attack::{Case, Probes, Violation};
+use crate::judges::taught::TaughtJudge;
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::{BrokerId, Offset};
 use kafka_lab_model::seam::{Part, Question};
@@ -22,19 +23,32 @@ pub(super) const CATCHES_UP: usize = 2;
 /// A follower that is asked the same question this often in a row is going round in circles.
 const REPEATS_MAX: usize = 3;
 
+const PROMISES: &[&str] = &[
+    "No acknowledged record is lost, except in an unclean election",
+    "An in-sync follower never deletes an acknowledged record",
+    "A follower drops the records that its leader doesn't have, and catches up",
+];
+
 pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
     part: Part::TruncateTo,
-    promises: &[
-        "No acknowledged record is lost, except in an unclean election",
-        "An in-sync follower never deletes an acknowledged record",
-        "A follower drops the records that its leader doesn't have, and catches up",
-    ],
+    promises: PROMISES,
     stories: LazyLock::new(stories),
     stories_cover: "back-to-back failovers, an unclean election and logs that diverge for up to 7 leader epochs",
     check,
     difference,
     probes: Probes::new::<Divergence>,
     bounds: Bounds { records: 1, epochs: 3, faults: 2 },
+};
+
+/// The follower has at most one epoch of its own, so the reply's offset is where the logs diverge.
+pub(crate) static TAUGHT: TaughtJudge = TaughtJudge {
+    part: Part::TruncateTo,
+    promises: PROMISES,
+    cases: LazyLock::new(|| {
+        let one_term = [&[1, 1][..], &[3, 0], &[0, 1, 1]].into_iter().flat_map(|turns| reunions(turns, false));
+        [second_failover(), former_leader_restarts()].into_iter().chain(one_term).collect()
+    }),
+    cases_cover: "back-to-back failovers, and logs that diverge for one leader's term",
 };
 
 /// Brokers 1 and 2 take turns to lead while they can't reach each other. Each number is the records in one turn.
@@ -51,22 +65,33 @@ const TURNS: [&[usize]; 10] = [
     &[0, 1, 2, 1, 1, 2, 1],
 ];
 
+/// KIP-101: a follower becomes the leader before it can fetch what it has just truncated.
+fn second_failover() -> Case {
+    Builder::new(3, 1, "").write(1).settle().write(1).step("hold 3-2").crash(1).crash(2).build()
+}
+
+/// It has a record that nobody else has.
+fn former_leader_restarts() -> Case {
+    Builder::new(2, 1, "").write(1).step("hold 1-2").write(1).crash(1).step("release 1-2").restart(1).build()
+}
+
+/// Diverged brokers get in touch again: for one fetch before the leader fails, and for good.
+fn reunions(turns: &[usize], has_history: bool) -> [Case; 2] {
+    let (leader, follower) = if turns.len() % 2 == 1 { (1, 2) } else { (2, 1) };
+    let (up, down) = (format!("{follower}-{leader}"), format!("{leader}-{follower}"));
+    let one_fetch = format!("release {up}\nwait 30\nhold {up}\nrelease {down}\nwait 30");
+    [
+        diverged(turns, has_history).step(one_fetch).crash(leader).build(),
+        diverged(turns, has_history).step("release 1-2\nrelease 2-1").build(),
+    ]
+}
+
 fn stories() -> Vec<Case> {
-    // KIP-101: a follower becomes the leader before it can fetch what it has just truncated.
-    let mut cases = vec![Builder::new(3, 1, "").write(1).settle().write(1).step("hold 3-2").crash(1).crash(2).build()];
+    let mut cases = vec![second_failover()];
     for has_history in [false, true] {
-        for turns in TURNS {
-            let (leader, follower) = if turns.len() % 2 == 1 { (1, 2) } else { (2, 1) };
-            let (up, down) = (format!("{follower}-{leader}"), format!("{leader}-{follower}"));
-            let one_fetch = format!("release {up}\nwait 30\nhold {up}\nrelease {down}\nwait 30");
-            cases.push(diverged(turns, has_history).step(one_fetch).crash(leader).build());
-            cases.push(diverged(turns, has_history).step("release 1-2\nrelease 2-1").build());
-        }
+        cases.extend(TURNS.into_iter().flat_map(|turns| reunions(turns, has_history)));
     }
-    // A former leader restarts with a record that nobody else has.
-    cases.push(
-        Builder::new(2, 1, "").write(1).step("hold 1-2").write(1).crash(1).step("release 1-2").restart(1).build(),
-    );
+    cases.push(former_leader_restarts());
     // The follower's log skips an epoch, in which a third broker led.
     let mut case = Builder::new(3, 1, "");
     case.write(1).step("hold 1-2\nhold 1-3\nhold 2-1\nhold 3-1").write(1).hand_over(3).hand_over(2);

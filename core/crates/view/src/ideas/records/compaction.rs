@@ -20,6 +20,22 @@ pub(super) fn outdated(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     }
 }
 
+/// A cleaning in brief: the replaced records are struck out as the sweep passes them, and then vanish.
+pub(super) fn sweep(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
+    let compacted = logs(context, frame).into_iter().find(|log| log.tape.compaction.is_some());
+    let cleaning = compacted.and_then(|log| last_cleaning(context, &log));
+    let Some((log, view)) = take_compacted(context, frame) else { return };
+    let Some((began, cleaning)) = cleaning.filter(|_| view.latest.is_some()) else { return };
+    let (start, duration_ms) = (log.tape.log_start, (cleaning.until.0 - began.0).max(1));
+    let swept = start.plus((cleaning.upper_bound.0 - start.0) * (context.world.tick.0 - began.0) / duration_ms);
+    for gone in cleaning.cleaned.gone.iter().filter(|gone| gone.offset < swept) {
+        log.ghosts(context, frame, only(gone.offset));
+    }
+    cleaning.latest.iter().filter(|offset| **offset < swept).for_each(|kept| log.ring(frame, *kept, Tone::Good));
+    frame.picture.scroll_to = Some(swept.plus(-3));
+    draw::annotate(frame, &log.tape.id, Annotation::Cut { at: swept, label: "cleaner".into(), tone: Tone::Accent });
+}
+
 /// The first compacted log. The caller draws its state, so this takes that out of the frame.
 fn take_compacted(context: &Context<'_>, frame: &mut Frame) -> Option<(Log, CompactionView)> {
     let mut logs = logs(context, frame).into_iter();
@@ -40,8 +56,8 @@ pub(super) fn dirty_ratio(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
     draw::annotate(frame, id, Annotation::Region { offsets, label: dirty_words(&view), tone: Tone::Warning });
     draw::span(frame, id, view.cleanable_to..log.tape.log_end, "open", Tone::Quiet);
     let percent = |millionths: u32| Some(format!("{}%", millionths / 10_000));
-    draw::counter(frame, Host::Cleaner, "dirty now", percent(view.dirty_millionths), Tone::Warning);
-    draw::counter(frame, Host::Cleaner, "starts above", percent(view.min_dirty_millionths), Tone::Normal);
+    draw::counter(frame, Host::Cleaner, "dirty", percent(view.dirty_millionths), Tone::Warning);
+    draw::counter(frame, Host::Cleaner, "threshold", percent(view.min_dirty_millionths), Tone::Normal);
     let is_due = view.dirty_millionths > view.min_dirty_millionths;
     let state = if is_due { "dirty enough" } else { "not dirty enough" };
     announce(frame, log.leader, format!("{state} to clean"), "", if is_due { Tone::Accent } else { Tone::Warning });

@@ -41,6 +41,8 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("backlog", partitions::backlog),
     ("outdated", compaction::outdated),
     ("cleaner", compaction::cleaner),
+    ("sweep", compaction::sweep),
+    ("tables", tables::tables),
     ("dirty-ratio", compaction::dirty_ratio),
     ("tombstones", compaction::tombstones),
     ("seconds", groups::seconds),

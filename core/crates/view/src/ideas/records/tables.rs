@@ -77,6 +77,20 @@ pub(super) fn fold(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     }
 }
 
+/// Each consumer's table, and how many records it was built from.
+pub(super) fn tables(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
+    let ids = consumers(context, args, frame);
+    let tables = || ids.iter().filter_map(|id| Some((*id, &context.world.consumers.get(id)?.table)));
+    let slots = tables().map(|(_, table)| table.iter().count()).max().unwrap_or_default();
+    for (id, table) in tables() {
+        let row =
+            |(key, value): (&String, &i64)| Row { key: key.clone(), value: value.to_string(), tone: Tone::Normal };
+        let label = format!("from {}", count(updates(context, id).count(), "record"));
+        draw::clear_notes(frame, id);
+        frame.picture.add(id, Instrument::Table { label, rows: table.iter().map(row).collect(), slots });
+    }
+}
+
 /// Under each record, what one consumer's row was after it.
 pub(super) fn running_totals(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let [id] = consumers(context, args, frame)[..] else { return };

@@ -3,6 +3,7 @@
 mod controller;
 mod counters;
 mod durability;
+mod epochs;
 mod fate;
 mod isr;
 #[cfg(test)]
@@ -12,11 +13,13 @@ mod truncation;
 mod writes;
 
 pub use controller::carries_metadata;
+pub use epochs::is_election;
 pub use fate::{fates, loss_account};
 
 use super::{Context, Idea, draw, is_selected, parcels, parse_node};
 use crate::event::EventKind;
 use crate::format::brokers_listed;
+use crate::frame::Frame;
 use crate::ids::{BrokerId, RecordId};
 use crate::world::ReplicaLog;
 
@@ -41,7 +44,7 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("loss", durability::loss),
     ("cuts", truncation::cuts),
     ("divergence", truncation::divergence),
-    ("last-epochs", truncation::last_epochs),
+    ("epochs", epochs::epochs),
     ("epoch-question", truncation::epoch_question),
     ("producer-counters", counters::producer_counters),
     ("stamps", counters::stamps),
@@ -60,6 +63,13 @@ fn recent<'a>(context: &Context<'a>) -> impl Iterator<Item = (usize, &'a EventKi
     let events = context.events().iter().enumerate().skip(context.step_start).rev();
     let events = events.filter(move |(_, event)| event.partition.is_none_or(|partition| partition == shown));
     events.map(|(moment, event)| (moment, &event.kind))
+}
+
+/// Sets the caption to what happened at `moment`, unless the picture has moved on since.
+fn caption_if_current(context: &Context<'_>, frame: &mut Frame, moment: usize, text: String) {
+    if epochs::latest_news(context).is_none_or(|(latest, _)| latest <= moment) {
+        draw::caption(frame, text);
+    }
 }
 
 fn holds(log: &ReplicaLog, record: RecordId) -> bool {

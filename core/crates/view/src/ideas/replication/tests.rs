@@ -1,5 +1,6 @@
 use super::{IDEAS, loss_account};
 use crate::command::Script;
+use crate::frame::picture::Instrument;
 use crate::frame::{Frame, Terms, on_stage};
 use crate::ideas::{Context, illustrate};
 use crate::timeline::Run;
@@ -118,13 +119,24 @@ fn the_epoch_question_finds_where_logs_diverge() {
          heal 1-2; heal 1-3; wait 11000; producer p2; send p2 key=cy value=+70; wait 500"
     );
     let diverged = play(&setup, "wait 1");
-    let facts = ["differ at offset 1 (cy on broker 2, bo on broker 1)", "1: last epoch 0", "2: last epoch 1"];
-    check(&diverged, &["divergence", "last-epochs"], &facts);
+    let facts = ["differ at offset 1 (cy on broker 2, bo on broker 1)", "so far, 0 (broker 1), 1 (broker 2)."];
+    check(&diverged, &["divergence", "epochs"], &facts);
     assert_eq!(frame(&diverged, &["divergence"], true).picture.verdicts, []);
     let repaired = play(&setup, "start 1; wait 3000");
-    let facts = ["Where did epoch 0 end?", "Epoch 0 ended at offset 1", "bo +20 is missing from offset 1"];
+    let facts = ["Where did epoch 0 end?", "Epoch 0 ended at offset 1", "to match the leader, dropping bo +20"];
     check(&repaired, &["cuts", "epoch-question 1"], &facts);
     check(&repaired, &["divergence", "loss"], &[]);
+    let caption = frame(&repaired, &["epochs", "epoch-question 1", "cuts"], false).caption.to_string();
+    assert_eq!(caption, "Broker 1 copies cy +70, stamp and all.", "the cut is no longer the latest news");
+}
+
+#[test]
+fn the_counter_has_every_epoch_including_those_without_records() {
+    let run = play(REPLICATED, "crash 1; fence 1; wait 60; crash 2; fence 2; wait 60; crash 3; fence 3; wait 60");
+    let instruments = frame(&run, &["epochs"], false).picture.instruments;
+    let [(_, Instrument::EpochCounter(ticks))] = &instruments[..] else { panic!("{instruments:?}") };
+    let ticks: Vec<_> = ticks.iter().map(|it| (it.epoch.0, it.leader.map(|id| id.0), it.has_records)).collect();
+    assert_eq!(ticks, [(0, Some(1), true), (1, Some(2), false), (2, Some(3), false), (3, None, false)]);
 }
 
 #[test]

@@ -1,63 +1,76 @@
 //! Where logs diverge, how a replica finds that offset, and what it cuts off.
 
-use super::{Context, draw, holds, is_selected, parcels, recent};
+use std::ops::Range;
+
+use super::{Context, caption_if_current, draw, holds, is_selected, parcels, recent};
 use crate::event::EventKind;
 use crate::frame::picture::{Annotation, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{CellState, Frame, TapeId};
 use crate::ids::{BrokerId, Endpoint, Offset};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::rules::truncation::TruncationPoint;
+use crate::words::sentence_case;
 use crate::world::{Body, BrokerView};
 
 /// Draws a record that a log has lost, in place of the frame's anonymous "lost" cell.
 pub(super) fn ghost(frame: &mut Frame, broker: BrokerId, at: Offset, record: Parcel) {
     let log = TapeId::Broker(broker);
-    if frame
-        .picture
-        .annotations_of(&log)
-        .any(|drawn| matches!(drawn, Annotation::Ghost { at: other, .. } if *other == at))
-    {
-        return;
+    let is_drawn = frame.picture.annotations_of(&log).any(|drawn| match drawn {
+        Annotation::Ghost { at: other, .. } => *other == at,
+        Annotation::Truncation { at: from, dropped, .. } => (*from..from.plus(dropped.len() as i64)).contains(&at),
+        _ => false,
+    });
+    if !is_drawn {
+        remove_lost_cells(frame, &log, at..at.plus(1));
+        let record = Parcel { record: None, state: ParcelState::Missing, ..record };
+        draw::annotate(frame, &log, Annotation::Ghost { at, record });
     }
-    for tape in frame.tapes.iter_mut().filter(|tape| tape.id == log) {
-        tape.cells.retain(|cell| cell.offset != at || cell.state != CellState::Lost);
-    }
-    let record = Parcel { record: None, state: ParcelState::Missing, ..record };
-    draw::annotate(frame, &log, Annotation::Ghost { at, record });
 }
 
-/// Each log's latest truncation or power cut in the step, with the records that it hasn't got back. With
-/// `headline`, each also gets a verdict.
-pub(super) fn cuts(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
+fn remove_lost_cells(frame: &mut Frame, log: &TapeId, offsets: Range<Offset>) {
+    for tape in frame.tapes.iter_mut().filter(|tape| tape.id == *log) {
+        tape.cells.retain(|cell| !offsets.contains(&cell.offset) || cell.state != CellState::Lost);
+    }
+}
+
+/// Each log's latest truncation or power cut in the step, with the records that it hasn't got back.
+pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     for broker in context.partition().brokers() {
         let cut = recent(context).find_map(|(moment, event)| match *event {
             EventKind::LogTruncated { broker: id, from, to, point } if id == broker.id && to < from => {
-                let is_blind = matches!(point, TruncationPoint::HighWatermark(_));
-                Some((moment, to, if is_blind { "cut at its own mark" } else { "cut to match the leader" }))
+                Some((moment, to, Some(point)))
             }
             EventKind::Crashed { at, log_end, lost_power: true } if at == broker.id.into() => {
-                Some((moment, log_end, "lost in a power cut"))
+                Some((moment, log_end, None))
             }
             _ => None,
         });
-        let Some((moment, at, label)) = cut else { continue };
+        let Some((moment, at, point)) = cut else { continue };
         let before = context.run.world_at(moment);
         let batches =
             before.default_partition().broker(broker.id).into_iter().flat_map(|old| old.replica.log.batches_from(at));
-        let mut dropped: Vec<_> = batches.flat_map(|batch| parcels(batch)).collect();
-        dropped.retain(|(_, parcel)| parcel.record.is_some_and(|id| !holds(&broker.log, id)));
-        let Some((_, first)) = dropped.first() else { continue };
-        if args.contains(&"headline") {
-            let was_acknowledged =
-                first.record.is_some_and(|id| context.partition().state.ledger.acknowledged.contains_key(&id));
-            let detail = if was_acknowledged { "although it was acknowledged" } else { "it was never acknowledged" };
-            let headline = format!("broker {} drops {}", broker.id, draw::record_name(first));
-            draw::verdict(frame, draw::headline(broker.id, headline, detail.into(), Tone::Danger));
-        }
-        draw::caption(frame, format!("Broker {} no longer has {}.", broker.id, draw::record_name(first)));
+        let mut dropped: Vec<_> = batches
+            .flat_map(|batch| parcels(batch).map(|(offset, record)| (offset, record, batch.leader_epoch())))
+            .collect();
+        dropped.retain(|(_, parcel, _)| parcel.record.is_some_and(|id| !holds(&broker.log, id)));
+        let Some(first) = dropped.first().map(|(_, record, _)| draw::record_name(record)) else { continue };
         let log = TapeId::Broker(broker.id);
-        draw::annotate(frame, &log, Annotation::Cut { at, label: label.into(), tone: Tone::Danger });
-        dropped.into_iter().for_each(|(offset, record)| ghost(frame, broker.id, offset, record));
+        let Some(point) = point else {
+            caption_if_current(context, frame, moment, format!("Broker {} no longer has {first}.", broker.id));
+            draw::annotate(
+                frame,
+                &log,
+                Annotation::Cut { at, label: "lost in a power cut".into(), tone: Tone::Danger },
+            );
+            dropped.into_iter().for_each(|(offset, record, _)| ghost(frame, broker.id, offset, record));
+            continue;
+        };
+        let is_blind = matches!(point, TruncationPoint::HighWatermark(_));
+        let label = if is_blind { "cut at its high watermark" } else { "cut to match the leader" }.to_owned();
+        caption_if_current(context, frame, moment, format!("Broker {} cuts off {first}.", broker.id));
+        remove_lost_cells(frame, &log, at..at.plus(dropped.len() as i64));
+        let dropped = dropped.into_iter().map(|(_, record, epoch)| (Parcel { record: None, ..record }, epoch));
+        draw::annotate(frame, &log, Annotation::Truncation { at, dropped: dropped.collect(), label });
     }
 }
 
@@ -79,48 +92,40 @@ pub(super) fn divergence(context: &Context<'_>, args: &[&str], frame: &mut Frame
     }
 }
 
-/// The leader epoch of each log's last record.
-pub(super) fn last_epochs(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let last = |broker: BrokerView<'_>| broker.log.batches().last().map(|batch| batch.leader_epoch());
-    let leaders = context.partition().leader().map(|(leader, _)| last(leader));
-    for broker in context.partition().brokers() {
-        let tone = if leaders.is_some_and(|epoch| epoch != last(broker)) { Tone::Danger } else { Tone::Accent };
-        draw::counter(frame, broker.id, "last epoch", last(broker), tone);
-    }
-}
-
 /// The named process's latest `OffsetsForLeaderEpoch` request, and the leader's answer.
 pub(super) fn epoch_question(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let sent = || {
-        recent(context).filter_map(|(_, event)| match event {
-            EventKind::MessageSent { message, .. } => Some(message),
+        recent(context).filter_map(|(moment, event)| match event {
+            EventKind::MessageSent { message, .. } => Some((moment, message)),
             _ => None,
         })
     };
-    let question = sent().find_map(|message| match message.body {
-        Body::OffsetForLeaderEpoch { asked, .. } if is_selected(args, message.id.from) => Some((message.id, asked)),
+    let question = sent().find_map(|(moment, message)| match message.body {
+        Body::OffsetForLeaderEpoch { asked, .. } if is_selected(args, message.id.from) => {
+            Some((moment, message.id, asked))
+        }
         _ => None,
     });
-    let Some((id, asked)) = question else { return };
-    let answer = sent().find_map(|message| match message.body {
-        Body::OffsetForLeaderEpochResponse { request, answer } if request == id => Some(answer),
+    let Some((asked_at, id, asked)) = question else { return };
+    let answer = sent().find_map(|(moment, message)| match message.body {
+        Body::OffsetForLeaderEpochResponse { request, answer } if request == id => Some((moment, answer)),
         _ => None,
     });
     let (asker, leader) = (draw::name(frame, id.from), draw::name(frame, id.to));
-    let detail = format!("{asker} asked {leader}");
-    let question = draw::headline(id.to, format!("where did epoch {asked} end?"), detail, Tone::Normal);
-    draw::verdict(frame, Verdict { from: Some(id.from), ..question });
+    let question = draw::headline(id.to, format!("where did epoch {asked} end?"), String::new(), Tone::Normal);
+    draw::uncaptioned_verdict(frame, Verdict { from: Some(id.from), ..question });
+    let caption = format!("{} asks {leader} where epoch {asked} ended.", sentence_case(asker));
+    caption_if_current(context, frame, asked_at, caption);
+    let Some((answered_at, answer)) = answer else { return };
     let headline = match answer {
-        None => return,
-        Some(Ok(LeaderAnswer::EndsAt(end))) => format!("it ended at offset {end}"),
-        Some(Ok(LeaderAnswer::Ends { epoch, end })) => format!("epoch {epoch} ended at offset {end}"),
-        Some(Ok(LeaderAnswer::Undefined)) => "that epoch is unknown".into(),
-        Some(Err(error)) => error.name().into(),
+        Ok(LeaderAnswer::EndsAt(end)) => format!("it ended at offset {end}"),
+        Ok(LeaderAnswer::Ends { epoch, end }) => format!("epoch {epoch} ended at offset {end}"),
+        Ok(LeaderAnswer::Undefined) => "that epoch is unknown".into(),
+        Err(error) => error.name().into(),
     };
-    let caption = format!("Asked about epoch {asked}, {leader} answered: {headline}.");
-    let answer = draw::headline(id.from, headline, format!("{leader} answered"), Tone::Accent);
-    draw::verdict(frame, Verdict { from: Some(id.to), ..answer });
-    draw::caption(frame, caption);
+    caption_if_current(context, frame, answered_at, format!("{} answers: {headline}.", sentence_case(leader)));
+    let answer = draw::headline(id.from, headline, String::new(), Tone::Accent);
+    draw::uncaptioned_verdict(frame, Verdict { from: Some(id.to), ..answer });
     consequence(context, id.from, frame);
 }
 
@@ -142,7 +147,8 @@ fn consequence(context: &Context<'_>, asker: Endpoint, frame: &mut Frame) {
     if let Some((id, moment)) = kept
         && let Some(broker) = context.run.world_at(moment).default_partition().broker(id)
     {
-        let cut = Annotation::Cut { at: broker.log.log_end(), label: "cuts nothing".into(), tone: Tone::Accent };
+        let cut =
+            Annotation::Truncation { at: broker.log.log_end(), dropped: Vec::new(), label: "cuts nothing".into() };
         draw::annotate(frame, &TapeId::Broker(id), cut);
     }
 }

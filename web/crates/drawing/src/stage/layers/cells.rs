@@ -1,14 +1,16 @@
 //! Cells: one an offset. The kind is told by shape, the key by colour and text, the state by filling.
 
+use std::ops::Range;
+
 use kafka_lab_model::ids::{Offset, PartitionId, TopicName};
 use kafka_lab_view::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
 
 use super::{annotations, n, tape_key};
-use crate::stage::labels;
 use crate::stage::layout::{Layout, TapeRow};
 use crate::stage::record::{self, RADIUS};
-use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, label, point};
 use crate::stage::subject::Subject;
+use crate::stage::{labels, text};
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -17,7 +19,10 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         // A ghost says which record was lost.
         let has_ghost = |cell: &Cell| annotations::ghosts(frame, tape).any(|offset| offset == cell.offset);
         let seen = seen.filter(|cell| cell.state != CellState::Lost || !has_ghost(cell));
-        shapes.extend(seen.map(|cell| draw(tape, cell, row, layout)));
+        shapes.extend(seen.filter_map(|cell| match layout.fold_at(cell.offset) {
+            Some(fold) => (fold.start == cell.offset).then(|| folded_gaps(tape, fold, row, layout)),
+            None => Some(draw(tape, cell, row, layout)),
+        }));
         // Where a file's log begins is not known.
         let is_known = tape.role != ReplicaRole::None;
         if is_known && tape.log_start > Offset::ZERO && layout.shows(tape.log_start) {
@@ -27,9 +32,32 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     shapes
 }
 
+pub(super) fn key(tape: &Tape, offset: Offset) -> String {
+    format!("cell/{}/{offset}", tape_key(&tape.id))
+}
+
+/// One column for a run of gaps, with their number.
+fn folded_gaps(tape: &Tape, fold: &Range<Offset>, row: &TapeRow, layout: &Layout) -> Shape {
+    let bounds = layout.cell_bounds(row, fold.start);
+    let area = Bounds { x: 0.0, y: 0.0, ..bounds };
+    let line = |y, text| label(area.width / 2.0, area.height / 2.0 + y, text, "quiet").centred();
+    let count = text::elide(&(fold.end.0 - fold.start.0).to_string(), TextStyle::Small, area.width);
+    let name = format!(
+        "gaps left by compaction at offsets {} to {} on {}",
+        fold.start,
+        fold.end.plus(-1),
+        labels::tape(&tape.id)
+    );
+    Shape::new(key(tape, fold.start), point(bounds.x, bounds.y), "cell")
+        .rect(inset(area), RADIUS, "cell-gap")
+        .text(line(-3.0, count))
+        .text(line(11.0, "gone".to_owned()))
+        .target(Subject::Cell { tape: tape.id.clone(), offset: fold.start }, name, area)
+}
+
 fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
     let bounds = layout.cell_bounds(row, cell.offset);
-    let key = format!("cell/{}/{}", tape_key(&tape.id), cell.offset);
+    let key = key(tape, cell.offset);
     let class = match cell.state {
         // The cleaning that is under way leaves it out.
         _ if tape.compaction.as_ref().is_some_and(|view| view.gone.contains(&cell.offset)) => "cell goes",

@@ -2,21 +2,40 @@
 //! has no record yet gets a dashed band where its first one will go.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{EpochBand, Frame, Tape, TapeId};
+use kafka_lab_view::frame::{EpochBand, Frame, ReplicaRole, Tape, TapeId};
 
 use super::{n, readers, tape_key};
 use crate::stage::layout::{Layout, SizeClass, TapeRow};
 use crate::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
-use crate::stage::text;
+use crate::stage::{epoch_stamp, text};
 
 /// Closer to a band's end, its words would run into the next one's.
 const BETWEEN: f64 = 4.5;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    layout.rows(frame).flat_map(|(tape, row)| bands(tape, row, layout)).collect()
+    layout.rows(frame).flat_map(|(tape, row)| bands(frame, tape, row, layout)).collect()
 }
 
-fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
+pub(super) fn stamp_key(tape: &Tape, offset: Offset) -> String {
+    format!("epoch-stamp/{}/{offset}", tape_key(&tape.id))
+}
+
+/// Each record's epoch, on its corner. A leader's new record gets it from the leader's own stamp.
+pub fn stamps(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (tape, row) in layout.rows(frame).filter(|_| frame.picture.has_epoch_stamps) {
+        for cell in tape.cells.iter().filter(|cell| cell.offset < tape.log_end && layout.shows(cell.offset)) {
+            let Some(band) = tape.epochs.iter().rfind(|band| band.start <= cell.offset) else { continue };
+            let corner = point(layout.x_from_offset(cell.offset), row.cell_top);
+            let stamp = epoch_stamp::on_record(stamp_key(tape, cell.offset), corner, band.epoch, &layout.metrics);
+            let is_leader = tape.role == ReplicaRole::Leader;
+            shapes.push(if is_leader { stamp.entering_from(epoch_stamp::leader_key(band.epoch)) } else { stamp });
+        }
+    }
+    shapes
+}
+
+fn bands(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
     let taken = readers::taken(tape, row, layout);
     let drop = baseline(layout);
     // A band that begins out of sight has its number where it can be seen.
@@ -35,10 +54,12 @@ fn bands(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         let right = layout.x_from_offset(end) - (layout.metrics.pitch - layout.metrics.cell_width);
         let key = format!("epoch/{}/{}", tape_key(&tape.id), band.epoch);
         let class = if end > tape.log_end { "epoch-band epoch-empty" } else { "epoch-band" };
-        let mut shape = Shape::new(key, point(left, row.epoch_top), "epoch")
+        let colour = if frame.picture.has_epoch_stamps { epoch_stamp::class(band.epoch) } else { "epoch" };
+        let mut shape = Shape::new(key, point(left, row.epoch_top), colour)
             .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), class);
         // A band of one narrow cell has room for less.
         let right = if end < last_end { right - BETWEEN } else { right };
+        let right = right.min(layout.content_width_px - layout.metrics.lane - 2.0);
         let is_tight = layout.size == SizeClass::Phone && all().count() > 1;
         for name in ["epoch ", "ep. ", ""].into_iter().skip(is_tight.into()) {
             let words = format!("{name}{}", band.epoch);

@@ -74,15 +74,18 @@ pub(in crate::stage) fn flag_width(words: &str) -> f64 {
 /// says only its number where there is room for no more.
 pub(super) fn own_flag(tape: &Tape, layout: &Layout) -> (String, Flies) {
     const CLEAR: f64 = 6.0;
-    let (words, mark) = (layout.flag_words(tape), tape.high_watermark);
-    let Some((answer, _)) = layout.answer_span(&tape.id).filter(|(answer, _)| *answer >= mark) else {
-        return (words, Flies::Right);
-    };
+    let (words, mark) = (Layout::flag_words(tape), tape.high_watermark);
+    let usual = if layout.flag_flies_left(tape) { Flies::Left } else { Flies::Right };
+    let Some((answer, _)) = layout.answer_span(&tape.id) else { return (words, usual) };
+    if answer < mark {
+        return (if usual == Flies::Left { mark.to_string() } else { words }, Flies::Right);
+    }
     let at = layout.border_x(mark);
     let before = (Flies::Right, layout.border_x(answer) - at - CLEAR);
     let behind = (Flies::Left, at - layout.scroll_px - layout.metrics.tape_x);
-    for said in [words.clone(), words.replace("high watermark", "mark"), mark.to_string()] {
-        if let Some((flies, _)) = [before, behind].into_iter().find(|(_, room)| flag_width(&said) <= *room) {
+    let sides = if usual == Flies::Left { [behind, before] } else { [before, behind] };
+    for said in [words.clone(), mark.to_string()] {
+        if let Some((flies, _)) = sides.into_iter().find(|(_, room)| flag_width(&said) <= *room) {
             return (said, flies);
         }
     }

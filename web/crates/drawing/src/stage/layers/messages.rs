@@ -124,14 +124,9 @@ fn draw(message: &FlyingMessage, route: &Route, frame: &Frame, layout: &Layout) 
     let words =
         if count == 0 || faces < count || is_copy && message.label.contains('+') { message.label.as_str() } else { "" };
     let lines = if in_lane {
-        let words = words.replace("high watermark", "mark");
         let longest = words.split(' ').map(|word| text::width_px(word, TextStyle::SmallBold)).fold(0.0, f64::max);
-        let third = text::width_px(&words, TextStyle::SmallBold) / 2.2;
-        text::wrap(
-            &words,
-            TextStyle::SmallBold,
-            longest.max(third).max(metrics.lane - 3.0 * PADDING).clamp(58.0, 130.0),
-        )
+        let third = text::width_px(words, TextStyle::SmallBold) / 2.2;
+        text::wrap(words, TextStyle::SmallBold, longest.max(third).max(metrics.lane - 3.0 * PADDING).clamp(58.0, 130.0))
     } else {
         text::wrap(words, TextStyle::SmallBold, (layout.width_px / 4.0).max(102.0))
     };

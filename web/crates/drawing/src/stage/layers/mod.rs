@@ -17,6 +17,7 @@ pub mod parted;
 pub mod readers;
 pub mod readers_over_time;
 pub mod ruler;
+pub mod truncation;
 pub mod verdicts;
 pub mod wires;
 
@@ -55,7 +56,7 @@ pub const STANDARD: &[Layer] = &[
 
 /// Everything that is placed by its offset.
 fn logs(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    const LAYERS: [Layer; 10] = [
+    const LAYERS: [Layer; 12] = [
         ruler::layer,
         ruler::margin,
         epochs::layer,
@@ -66,6 +67,8 @@ fn logs(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         annotations::layer,
         readers::layer,
         marks::layer,
+        truncation::layer,
+        epochs::stamps,
     ];
     layout.per_ruler(&|layout| LAYERS.iter().flat_map(|layer| layer(frame, layout)).collect())
 }

@@ -31,7 +31,8 @@ fn key(frame: &Frame, layout: &Layout, name: &str) -> String {
 fn drawn_offsets(layout: &Layout) -> impl Iterator<Item = Offset> {
     let right = layout.content_width_px - if layout.bodies.is_empty() { 0.0 } else { layout.metrics.lane };
     let last_column = layout.offset_from_x(right).0;
-    (layout.visible.start..layout.visible.end.min(last_column)).map(Offset)
+    let starts_column = |offset: &Offset| layout.fold_at(*offset).is_none_or(|fold| fold.start == *offset);
+    (layout.visible.start..layout.visible.end.min(last_column)).map(Offset).filter(starts_column)
 }
 
 fn columns(frame: &Frame, layout: &Layout) -> Shape {
@@ -56,10 +57,16 @@ fn numbers(frame: &Frame, layout: &Layout) -> Vec<Shape> {
                 anchor: Anchor::Middle,
                 style: TextStyle::Small,
                 class: "ruler-number",
-                text: offset.to_string(),
+                text: number(offset, layout),
             })
         })
         .collect()
+}
+
+/// A run of gaps has its range, if that fits.
+fn number(offset: Offset, layout: &Layout) -> String {
+    let range = layout.fold_at(offset).map(|fold| format!("{offset}–{}", fold.end.plus(-1)));
+    range.filter(|range| text::width_px(range, TextStyle::Small) < layout.metrics.pitch).unwrap_or(offset.to_string())
 }
 
 fn label_step(layout: &Layout) -> i64 {

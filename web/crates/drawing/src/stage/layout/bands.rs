@@ -36,16 +36,11 @@ pub struct VerdictPlace {
 type Band<'a> = Vec<&'a Member<'a>>;
 
 impl Layout {
-    /// Some of the `spare` height lengthens the messages' paths, and the rest centres the picture.
-    pub(super) fn stack(&mut self, frame: &Frame, members: &[Member<'_>], spare: f64) {
+    pub(super) fn stack(&mut self, frame: &Frame, members: &[Member<'_>]) {
         let bands = self.bands(frame, members);
         let is_channel = |pair: &[Band<'_>]| pair.iter().any(|band| band[0].logs.is_empty());
-        let channels = bands.windows(2).filter(|pair| is_channel(pair)).count() as f64;
-        let stretch = (spare / (channels + 1.0)).min(44.0).floor();
         let gap = self.metrics.gap;
-        // Narrow pictures usually come in pairs, which are easier to compare if they start level.
-        let above = if self.size == SizeClass::Phone { 0.0 } else { (spare - stretch * channels) / 2.0 };
-        self.height_px = gap + above.floor();
+        self.height_px = gap + self.spacing.top_px;
         self.stack_strip(frame, Host::Top);
         if frame.metadata.is_some() {
             self.metadata = Some(self.take(metadata::HEIGHT_PX));
@@ -54,7 +49,14 @@ impl Layout {
         self.stack_groups(frame);
         for index in 0..=bands.len() {
             let pair = index.checked_sub(1).and_then(|above| bands.get(above..=index));
-            let height = pair.map_or(0.0, |pair| if is_channel(pair) { self.metrics.channel + stretch } else { gap });
+            let height = match pair {
+                Some(pair) if is_channel(pair) => {
+                    self.spacing.channels[usize::from(!self.tapes.is_empty())] += 1;
+                    self.metrics.channel + self.spacing.stretch_px
+                }
+                Some(_) => gap + self.next_log_pad_px(),
+                None => 0.0,
+            };
             self.stack_channel(frame, &bands, height);
             match bands.get(index).map(Vec::as_slice) {
                 Some([broker]) if !broker.logs.is_empty() => {
@@ -79,7 +81,9 @@ impl Layout {
                 _ if !member.logs.is_empty() => logs.push(vec![member]),
                 Host::Node(Endpoint::Broker(_)) => brokers.push(member),
                 Host::Node(Endpoint::Producer(_)) if !has_metadata => above.push(member),
-                Host::Node(Endpoint::Controller(_)) if has_metadata || self.size == SizeClass::Wide => {
+                Host::Node(Endpoint::Controller(_))
+                    if has_metadata || self.size == SizeClass::Wide || frame.picture.has_epoch_stamps =>
+                {
                     above.push(member)
                 }
                 Host::Node(Endpoint::Consumer(_)) if !frame.groups.is_empty() => above.push(member),

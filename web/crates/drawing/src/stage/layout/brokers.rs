@@ -4,6 +4,7 @@ use kafka_lab_view::frame::picture::{Chip, Host, Tone};
 use kafka_lab_view::frame::{Frame, Membership, Tape, TapeId, Term};
 
 use super::cast::{Member, host_key, instruments_of};
+use super::fit::SIDE;
 use super::{Layout, SizeClass, TapeRow};
 use crate::stage::body::PADDING;
 use crate::stage::instruments::{self, Block};
@@ -28,7 +29,7 @@ impl Layout {
                 width = width.max(text::width_px(&labels::tape(&tape.id), TextStyle::Small) + 11.0);
             }
         }
-        self.fit.reserve("side".into(), width.min(width_max.max(164.0)).ceil() + PADDING + 4.0)
+        self.fit.reserve(SIDE.into(), width.min(width_max.max(164.0)).ceil() + PADDING + 4.0)
     }
 
     pub(super) fn log_instruments(&self, frame: &Frame, id: &TapeId, width: f64) -> Block {
@@ -46,6 +47,11 @@ impl Layout {
         let mut own = instruments::draw(&host_key(&member.host), &member.instruments, inner, &self.metrics);
         let mut y = 3.0_f64;
         for (index, tape) in member.logs.iter().enumerate() {
+            if index > 0 {
+                let pad = self.next_log_pad_px();
+                y += pad;
+                content.height += if is_stacked { pad } else { 0.0 };
+            }
             let name = log_name(frame, tape, inner);
             let name_right = name_end + name.width;
             if is_stacked && index == 0 && name_right <= width - PADDING {

@@ -75,7 +75,7 @@ impl Layout {
                 let pitch = GroupPlace::LANE_PITCH.max(block.height - lift + 4.0);
                 self.contents.add(block, edge - side, y - lift);
                 placed.push((lane.partition, y));
-                y += pitch;
+                y += pitch + self.spacing.row_gap_px;
             }
             let bottom = y + GroupPlace::FOOT;
             let window = frame.picture.time_window.clone();

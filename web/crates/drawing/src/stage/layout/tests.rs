@@ -3,6 +3,7 @@ use crate::stage::question::{Asks, Place, Question};
 use crate::stage::shape::{Plane, Shape, point};
 use crate::stage::{layers, sample};
 use kafka_lab_model::ids::ConsumerIndex;
+use kafka_lab_view::frame::ReplicaRole;
 
 const WIDTHS_PX: [f64; 7] = [360.0, 390.0, 465.0, 614.0, 820.0, 928.0, 1_200.0];
 

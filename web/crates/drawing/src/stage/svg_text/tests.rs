@@ -59,7 +59,9 @@ fn what_a_record_says_can_not_become_markup() {
 #[test]
 fn the_picture_says_what_the_frame_holds() {
     let svg = draw(&sample::replication(), 928.0);
-    for words in ["broker 1", "leader", "high watermark 7", "knows 6", "log end 9", "offset 8", "c1 at 5", "epoch 5"] {
+    for words in
+        ["broker 1", "leader", "high watermark 7", "high watermark 6", "log end 9", "offset 8", "c1 at 5", "epoch 5"]
+    {
         assert!(svg.contains(&format!(">{words}<")), "{words} is not in the picture");
     }
 }

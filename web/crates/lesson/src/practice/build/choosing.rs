@@ -22,13 +22,13 @@ pub(super) fn ModeSwitch(shop: Workshop) -> impl IntoView {
 }
 
 pub(super) fn choices(shop: Workshop) -> AnyView {
-    let picks = Memo::new(move |_| shop.text.read_value().lines.picks(&shop.source.read()).unwrap_or_default());
+    let picks = Memo::new(move |_| shop.with_level(|level| level.lines.picks(&shop.source.read())).unwrap_or_default());
     let choose = move |gap: usize, pick: usize| {
         let mut picks = picks.get_untracked();
         if let Some(chosen) = picks.get_mut(gap) {
             *chosen = pick;
         }
-        let code = shop.text.read_value().lines.code(&picks);
+        let code = untrack(|| shop.with_level(|level| level.lines.code(&picks)));
         shop.edit(code);
         shop.is_editing.set(true);
     };
@@ -44,6 +44,6 @@ pub(super) fn choices(shop: Workshop) -> AnyView {
         });
         view! { <fieldset><legend>{question}</legend>{lines.collect_view()}</fieldset> }
     };
-    let groups = shop.text.read_value().lines.choices.clone().into_iter().enumerate().map(group).collect_view();
+    let groups = shop.with_level(|level| level.lines.choices.clone()).into_iter().enumerate().map(group).collect_view();
     view! { <div class="workshop-lines">{groups}</div> }.into_any()
 }

@@ -2,20 +2,24 @@
 
 mod calls;
 mod choosing;
+mod hints;
+mod levels;
 mod state;
 mod verdict;
 #[path = "../../../../../content/workshop.rs"]
 mod words;
 
 use kafka_lab_model::seam::{CodeError, Part};
-use kafka_lab_parts::attack::{Verdict, promises};
+use kafka_lab_parts::attack::Verdict;
 use kafka_lab_view::link::RUN;
 use leptos::prelude::*;
 
 use self::calls::Calls;
 use self::choosing::{ModeSwitch, choices};
+use self::hints::Hints;
+use self::levels::Levels;
 use self::state::Workshop;
-use crate::prose::{spans, still};
+use crate::prose::still;
 use web_drawing::sentence::{unbroken, with_code};
 use web_platform::content::BuildText;
 use web_platform::course::SceneId;
@@ -75,6 +79,7 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
     view! {
         <div class="beat-body workshop" class:is-editing=move || shop.is_editing.get()>
             {introduction}
+            <Levels shop/>
             <Promises shop/>
             <ModeSwitch shop/>
             {move || if shop.is_choosing.get() { choices(shop) } else { editor() }}
@@ -106,9 +111,10 @@ fn Promises(shop: Workshop) -> impl IntoView {
             </li>
         }
     };
+    let promises = move || shop.attack_level().promises(shop.part);
     view! {
         <p class="kicker">{words::PROMISES}</p>
-        <ul class="conditions">{move || promises(shop.part).into_iter().enumerate().map(item).collect_view()}</ul>
+        <ul class="conditions">{move || promises().into_iter().enumerate().map(item).collect_view()}</ul>
     }
 }
 
@@ -125,7 +131,7 @@ fn Versions(shop: Workshop) -> impl IntoView {
         }
         .into_any()
     };
-    let starts = shop.text.read_value().starts.iter().map(|it| button(&it.name, it.code.clone(), false)).collect_view();
+    let starts = move || shop.with_level(|level| level.starts.clone());
     let own = Memo::new(move |_| {
         let saved = shop.store.read(shop.part);
         let passed = saved.passed.filter(|code| !saved.versions.contains(code) && !shop.is_start(code));
@@ -135,7 +141,7 @@ fn Versions(shop: Workshop) -> impl IntoView {
     view! {
         <div class="choices" role="group" aria-label=words::START_FROM>
             <span class="kicker" aria-hidden="true">{words::START_FROM}</span>
-            {starts}
+            {move || starts().into_iter().map(|it| button(&it.name, it.code, false)).collect_view()}
             {move || own.get().into_iter().map(|(name, code)| button(&name, code, true)).collect_view()}
         </div>
     }
@@ -155,31 +161,23 @@ fn Actions(shop: Workshop) -> impl IntoView {
             </div>
         })
     };
-    let (given, all) = (RwSignal::new(0), shop.text.read_value().hints.len());
-    let hints = move || {
-        let text = shop.text.read_value();
-        text.hints.iter().take(given.get()).map(|hint| view! { <li>{spans(hint)}</li> }).collect_view()
-    };
+    let hints = Hints::new(shop);
     let is_asking = RwSignal::new(false);
     let reveal =
         move |_| if untrack(|| shop.is_at_stake()) { is_asking.update(|it| *it = !*it) } else { shop.reveal() };
-    let is_out_of_hints = move || (given.get() >= all).to_string();
     view! {
         <div class="workshop-actions">
             <button class="button primary" type="button" on:click=toggle>
                 {move || if is_attacking.get() { words::CANCEL } else { words::ATTACK }}
             </button>
             {move || progress()}
-            <button class="button-plain" type="button" hidden=move || is_attacking.get() aria-disabled=is_out_of_hints
-                on:click=move |_| given.update(|given| *given += 1)>
-                {move || if given.get() == 0 { words::HINT } else { words::NEXT_HINT }}
-            </button>
+            {hints.button(is_attacking)}
             <button class="button-plain" type="button" hidden=move || is_attacking.get() on:click=reveal
                 aria-expanded=move || is_asking.get().to_string()>{words::REVEAL}</button>
             <span class="note" role="status">{move || shop.is_cancelled.get().then_some(words::CANCELLED)}</span>
         </div>
         <div class="workshop-reveal" role="status">{move || solution_note(shop, is_asking)}</div>
-        <ol class="workshop-hints" aria-live="polite">{move || hints()}</ol>
+        {hints.list()}
     }
 }
 
@@ -194,7 +192,7 @@ fn solution_note(shop: Workshop, is_asking: RwSignal<bool>) -> Option<AnyView> {
         let button = view! { <button class="button" type="button" on:click=confirm>{words::REVEAL_ANYWAY}</button> };
         return Some(view! { <p class="workshop-why">{words::REVEAL_COST}</p> {button} }.into_any());
     }
-    let note = if shop.was_revealed() {
+    let note = if shop.was_revealed() && shop.is_last_level() {
         words::REVEALED
     } else {
         is_solution(&shop.source.read()).then_some(words::IS_SOLUTION)?

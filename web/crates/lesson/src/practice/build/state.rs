@@ -5,18 +5,18 @@ use std::sync::Arc;
 use gloo_timers::callback::Timeout;
 use kafka_lab_model::seam::{CodeError, Part};
 use kafka_lab_parts::Code;
-use kafka_lab_parts::attack::{Attack, Progress as AttackProgress, Refutation, Verdict};
+use kafka_lab_parts::attack::{Attack, Level, Progress as AttackProgress, Refutation, Verdict};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{BranchId, Run};
 use kafka_lab_sim::world::{Decision, World};
 use leptos::prelude::*;
 
 use web_platform::animation::wants_motion;
-use web_platform::content::{BuildText, PracticeText};
+use web_platform::content::{BuildText, LevelText, PracticeText};
 use web_platform::course::SceneId;
 use web_platform::dom::matches_media;
 use web_platform::exercise::{self, ExerciseResult};
-use web_platform::parts::{BUILD_STEP, SOLUTION_MARK, Standing, Store, is_solution};
+use web_platform::parts::{BUILD_STEP, LEVEL_ONE, SOLUTION_MARK, Standing, Store, is_solution};
 use web_platform::progress::{Answer, Progress};
 use web_platform::slices::Slices;
 use web_playback::player::Moment;
@@ -36,6 +36,8 @@ pub(super) struct Workshop {
     pub part: Part,
     pub store: Store,
     pub text: StoredValue<BuildText>,
+    /// An index into the text's levels.
+    pub level: RwSignal<usize>,
     /// What is in the editor.
     pub source: RwSignal<String>,
     /// The source as of the last pause in typing.
@@ -61,16 +63,23 @@ pub(super) struct Workshop {
 
 impl Workshop {
     pub(super) fn new(lab: Lab, scene: SceneId, part: Part, mut text: BuildText) -> Self {
-        text.solution.code = format!("{SOLUTION_MARK}\n{}", text.solution.code);
-        let store = Store::new();
-        let naive = || text.starts.first().map(|start| start.code.clone());
-        let source = untrack(|| store.read(part)).open.or_else(naive).unwrap_or_default();
+        let last = text.levels.len() - 1;
+        text.levels[last].solution.code.insert_str(0, &format!("{SOLUTION_MARK}\n"));
+        let (store, progress) = (Store::new(), Progress::use_context());
+        let saved = untrack(|| store.read(part));
+        let is_past_level_one = saved.passed.is_some()
+            || saved.open.as_ref().is_some_and(|code| text.levels[last].lines.picks(code).is_some())
+            || untrack(|| [LEVEL_ONE, BUILD_STEP].iter().any(|id| progress.is_solved(scene, id)));
+        let level = if is_past_level_one { last } else { 0 };
+        let naive = || text.levels[level].starts.first().map(|start| start.code.clone());
+        let source = saved.open.or_else(naive).unwrap_or_default();
         let calls = move || lab.run().end().decisions().into_iter().filter(move |call| call.question.part() == part);
         Workshop {
             lab,
             part,
             store,
-            is_choosing: RwSignal::new(text.lines.picks(&source).is_some()),
+            is_choosing: RwSignal::new(text.levels[level].lines.picks(&source).is_some()),
+            level: RwSignal::new(level),
             text: StoredValue::new(text),
             code: RwSignal::new(Code::compile_part(part, &source)),
             source: RwSignal::new(source),
@@ -82,26 +91,61 @@ impl Workshop {
             selected_call: RwSignal::new(None),
             shown: RwSignal::new(None),
             scene,
-            progress: Progress::use_context(),
+            progress,
             slices: Slices::default(),
             typing_pause: StoredValue::new_local(None),
         }
     }
 
+    pub(super) fn with_level<T>(self, read: impl FnOnce(&LevelText) -> T) -> T {
+        read(&self.text.read_value().levels[self.level.get()])
+    }
+
+    /// Only a pass at the last level builds the part.
+    pub(super) fn is_last_level(self) -> bool {
+        self.level.get() + 1 == self.text.read_value().levels.len()
+    }
+
+    pub(super) fn attack_level(self) -> Level {
+        if self.is_last_level() { Level::Whole } else { Level::Taught }
+    }
+
+    pub(super) fn has_passed_level(self, level: usize) -> bool {
+        self.progress.is_solved(self.scene, BUILD_STEP) || level == 0 && self.progress.is_solved(self.scene, LEVEL_ONE)
+    }
+
+    /// The learner's own code stays in the editor. Chosen lines and starting points give way to the level's.
+    pub(super) fn go_to_level(self, level: usize) {
+        self.level.set(level);
+        let source = self.source.get_untracked();
+        let source = untrack(|| match self.is_choosing.get() {
+            true => self.last_choices(),
+            false if self.is_start(&source) => self.with_level(|level| level.starts[0].code.clone()),
+            false => source,
+        });
+        self.open(source);
+    }
+
     /// Whether the lab supplied this code.
     pub(super) fn is_start(self, source: &str) -> bool {
-        let text = self.text.read_value();
-        text.starts.iter().chain([&text.solution]).any(|start| start.code == source) || text.lines.code(&[]) == source
+        self.text.read_value().levels.iter().any(|level| {
+            let mut starts = level.starts.iter().chain([&level.solution]);
+            starts.any(|start| start.code == source) || level.lines.code(&[]) == source
+        })
+    }
+
+    /// The code of the lines that were last chosen at this level, or else of its first lines.
+    fn last_choices(self) -> String {
+        let versions = self.store.read(self.part).versions;
+        self.with_level(|LevelText { lines, .. }| {
+            versions.into_iter().rfind(|code| lines.picks(code).is_some()).unwrap_or_else(|| lines.code(&[]))
+        })
     }
 
     /// Switches to choosing, and brings back the last choices if the editor has other code.
     pub(super) fn start_choosing(self) {
-        let lines = self.text.read_value().lines.clone();
-        if lines.picks(&self.source.read_untracked()).is_none() {
-            let versions = untrack(|| self.store.read(self.part)).versions;
-            self.open(
-                versions.into_iter().rfind(|code| lines.picks(code).is_some()).unwrap_or_else(|| lines.code(&[])),
-            );
+        if untrack(|| self.with_level(|level| level.lines.picks(&self.source.read())).is_none()) {
+            self.open(untrack(|| self.last_choices()));
         }
         self.is_choosing.set(true);
     }
@@ -113,7 +157,7 @@ impl Workshop {
     /// Whether seeing the solution would cost the learner the credit for this part.
     pub(super) fn is_at_stake(self) -> bool {
         let is_built = Standing::of(self.part, self.store, self.progress) == Standing::Built;
-        !(is_built || self.was_revealed() || self.progress.is_solved(self.scene, BUILD_STEP))
+        self.is_last_level() && !(is_built || self.was_revealed() || self.progress.is_solved(self.scene, BUILD_STEP))
     }
 
     /// Whether a pass of the code in the editor would be the learner's own.
@@ -125,8 +169,10 @@ impl Workshop {
         if untrack(|| self.is_at_stake()) {
             self.progress.set_answer(self.scene, BUILD_STEP.to_owned(), Answer::Shown);
         }
-        let code = self.text.read_value().solution.code.clone();
-        self.store.update(self.part, |saved| saved.pass(code.clone()));
+        let code = untrack(|| self.with_level(|level| level.solution.code.clone()));
+        if untrack(|| self.is_last_level()) {
+            self.store.update(self.part, |saved| saved.pass(code.clone()));
+        }
         self.is_choosing.set(false);
         self.open(code);
     }
@@ -159,7 +205,7 @@ impl Workshop {
         self.show_demo(true);
     }
 
-    fn compile(self) {
+    pub(super) fn compile(self) {
         self.code.set(Code::compile_part(self.part, &self.source.read_untracked()));
     }
 
@@ -211,7 +257,7 @@ impl Workshop {
         self.reset();
         let Ok(code) = self.code.get_untracked() else { return web_platform::focus::focus(".workshop textarea") };
         self.lab.playback.pause();
-        let mut attack = Attack::new(self.part, &code);
+        let mut attack = Attack::at_level(untrack(|| self.attack_level()), self.part, &code);
         self.attacking.set(Some(attack.progress()));
         self.slices.run(move || {
             let verdict = attack.step();
@@ -239,11 +285,7 @@ impl Workshop {
                 look_at(".workshop-actions", ".workshop-actions");
             }
             Verdict::Passed(_) => {
-                self.store.update(self.part, |saved| saved.pass(self.source.get_untracked()));
-                if untrack(|| self.counts()) {
-                    self.progress.solve(self.scene, BUILD_STEP);
-                    exercise::report(ExerciseResult::Part { function: self.part.name().to_owned() });
-                }
+                untrack(|| self.record_pass());
                 self.show_demo(false);
                 look_at(".workshop-actions", ".workshop .workshop-pass");
             }
@@ -258,6 +300,17 @@ impl Workshop {
         }
         look_at_stage();
         self.verdict.set(Some(Arc::new(verdict)));
+    }
+
+    fn record_pass(self) {
+        if !self.is_last_level() {
+            return self.progress.solve(self.scene, LEVEL_ONE);
+        }
+        self.store.update(self.part, |saved| saved.pass(self.source.get()));
+        if self.counts() {
+            self.progress.solve(self.scene, BUILD_STEP);
+            exercise::report(ExerciseResult::Part { function: self.part.name().to_owned() });
+        }
     }
 
     /// Plays a counterexample up to the decision that is to blame.

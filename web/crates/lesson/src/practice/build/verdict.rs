@@ -9,6 +9,7 @@ use kafka_lab_sim::world::Decision;
 use leptos::prelude::*;
 
 use super::calls::{answer, caller, inputs, new_answer, recorded_answer};
+use super::levels::first_pass;
 use super::state::Workshop;
 use super::words;
 use crate::prose::spans;
@@ -40,8 +41,8 @@ pub(super) fn above_stage(shop: Workshop, is_wide: bool) -> Option<AnyView> {
 /// What doesn't fit above the stage.
 pub(super) fn under_editor(shop: Workshop, is_wide: bool) -> Option<AnyView> {
     let verdict = shop.verdict.get()?;
-    let text = shop.text.read_value();
-    let mut starts = text.starts.iter().chain([&text.solution]);
+    let level = shop.with_level(Clone::clone);
+    let mut starts = level.starts.iter().chain([&level.solution]);
     let start = starts.find(|start| start.code == *shop.source.read() && !start.why.is_empty());
     let why =
         start.filter(|_| shop.is_current()).map(|start| view! { <p class="workshop-why">{spans(&start.why)}</p> });
@@ -152,6 +153,7 @@ fn comparison(shop: Workshop, call: &Decision) -> AnyView {
 
 fn headline(shop: Workshop, pass: &Pass) -> &'static str {
     match (untrack(|| shop.counts()), pass.warnings.is_empty()) {
+        _ if !untrack(|| shop.is_last_level()) => words::LEVEL_ONE_PASSED,
         (false, _) => words::SOLUTION_PASSED,
         (true, true) => words::PASSED,
         (true, false) => words::PASSED_WITH_WARNING,
@@ -159,6 +161,9 @@ fn headline(shop: Workshop, pass: &Pass) -> &'static str {
 }
 
 fn report(shop: Workshop, pass: &Pass) -> AnyView {
+    if !untrack(|| shop.is_last_level()) {
+        return first_pass(shop, pass);
+    }
     let description = describe(shop.part);
     let difference = match &pass.difference {
         Some(difference) => view! {

@@ -10,6 +10,7 @@ fn player() -> Player {
         message: None,
         sides: Sides::Left,
         real_time: false,
+        is_slow: false,
     };
     Player::new(vec![beat(0, false), beat(5, true), beat(10, false), beat(20, false)].into())
 }

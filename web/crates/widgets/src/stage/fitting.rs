@@ -1,0 +1,56 @@
+//! Chooses the proportions that each of a stage's pictures starts from, so that as little as possible moves.
+
+use std::sync::Arc;
+
+use kafka_lab_view::frame::Frame;
+use leptos::prelude::*;
+
+use web_drawing::stage::layout::{Fit, Layout, Stop, View};
+use web_platform::content::PictureText;
+use web_playback::player::Playback;
+
+#[derive(Default)]
+pub(super) struct Fitting {
+    /// The proportions that the current picture has needed so far.
+    pub(super) fit: Option<Fit>,
+    /// What `fit` was made for, and its place in the storyboard.
+    picture: (Option<Arc<PictureText>>, Option<usize>),
+    /// The storyboard's frames, and their fits at the current size. Both are computed when they are first needed.
+    stops: Vec<Stop>,
+    planned: Vec<Fit>,
+}
+
+impl Fitting {
+    pub(super) fn resize(&mut self) {
+        self.fit = None;
+        self.planned.clear();
+    }
+
+    /// Keeps the proportions for as long as a step shows the same things, and makes room for its next stop in advance.
+    pub(super) fn next(&mut self, playback: Playback, [before, frame]: [&Frame; 2], view: &View) -> Option<Fit> {
+        let current = (playback.picture(), playback.panel_index().filter(|_| view.height_px.is_some()));
+        let earlier = std::mem::replace(&mut self.picture, current);
+        let outline =
+            |frame: &Frame| (frame.picture.step, frame.picture.subject.is_some(), frame.has_lanes(), frame.tapes.len());
+        let same_ideas = earlier.0.as_ref().map(|old| &old.ideas) == self.picture.0.as_ref().map(|new| &new.ideas);
+        let fit = self.fit.take().filter(|_| same_ideas && outline(frame) == outline(before));
+        // Whatever the frames on the way needed, a stop is laid out as planned.
+        let is_at_stop = self.picture.0.as_ref().is_some_and(|it| it.moments.end == playback.moment.get().0);
+        if fit.is_some() && earlier == self.picture && !(is_at_stop && self.picture.1.is_some()) {
+            return fit;
+        }
+        let fit = self.picture.1.and_then(|index| self.planned(playback, index, view)).or(fit);
+        let Some(stop) = playback.frame_at_stop() else { return fit.filter(|_| self.picture.1.is_some()) };
+        Some(Layout::of(&stop, &View { fit, ..view.clone() }).fit)
+    }
+
+    fn planned(&mut self, playback: Playback, index: usize, view: &View) -> Option<Fit> {
+        if self.stops.is_empty() {
+            self.stops = playback.storyboard_stops();
+        }
+        if self.planned.is_empty() {
+            self.planned = Fit::of_stops(&self.stops, &View { scroll_px: None, ..view.clone() });
+        }
+        self.planned.get(index).cloned()
+    }
+}
