@@ -2,7 +2,6 @@
 
 use web_platform::content::{Content, SceneText};
 use web_platform::course::SceneId;
-use web_platform::features;
 use web_platform::late::chunk;
 use web_platform::route::{EmbedTarget, Route};
 
@@ -28,7 +27,6 @@ pub async fn preload(route: &Route) {
         return;
     }
     if scene.is_optional() {
-        features::prefetch();
         leptos::task::spawn_local(async { _ = load_opener().await });
         let _ = load_close_up().await;
     }

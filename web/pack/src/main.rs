@@ -13,7 +13,6 @@ mod exports {
     #[expect(unreachable_pub, reason = "JavaScript calls it")]
     pub fn pack(root: &str, cache: &str, build_id: &str) -> Result<Map, JsError> {
         console_error_panic_hook::set_once();
-        kafka_lab_view::words::install_features();
         let cache = Cache::in_folder(Path::new(cache), build_id);
         let files = kafka_lab_pack::pack(Path::new(root), &cache).map_err(|error| JsError::new(&error))?;
         Ok(files.iter().fold(Map::new(), |map, (name, bytes)| map.set(&name.into(), &Uint8Array::from(&bytes[..]))))

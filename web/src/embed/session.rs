@@ -19,7 +19,6 @@ use web_lesson::steps::Steps;
 use web_platform::animation::wants_motion;
 use web_platform::course::SceneId;
 use web_platform::dom::find;
-use web_platform::features;
 use web_platform::focus::focus_without_scrolling;
 use web_platform::query::{OPENER, with};
 use web_platform::route::{EmbedTarget, Query, Route};
@@ -75,14 +74,6 @@ impl Shown {
     }
 }
 
-fn uses_features(order: &Order) -> bool {
-    let Order::Load(Load { given: Some(given), .. }) = order else { return false };
-    match given {
-        Given::Script(script) => Scenario::parse(script).scenario.uses_features(),
-        Given::Run(link) => shared_run::read(link).shared.is_some_and(|shared| shared.uses_features()),
-    }
-}
-
 impl Session {
     /// Listens to the page around.
     pub(super) fn begin(route: Signal<Route>, options: Memo<Options>) -> Self {
@@ -130,7 +121,7 @@ impl Session {
             self.host.report(problem, &heard.id);
         }
         if let Some(order) = heard.order {
-            features::in_turn(uses_features(&order), move || self.carry_out(heard.id, order));
+            self.carry_out(heard.id, order);
         }
     }
 

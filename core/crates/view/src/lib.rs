@@ -8,7 +8,6 @@ pub mod cluster;
 mod compat;
 pub mod explain;
 pub mod external;
-mod features;
 pub mod fold;
 pub mod frame;
 pub mod goal;

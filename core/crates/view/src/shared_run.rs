@@ -40,12 +40,6 @@ pub struct Decoded {
 }
 
 impl SharedRun {
-    /// Whether it, or the run beside it, needs the code of an optional feature.
-    #[must_use]
-    pub fn uses_features(&self) -> bool {
-        self.scenario.uses_features() || self.beside.as_ref().is_some_and(|beside| beside.shared.uses_features())
-    }
-
     /// Where the link opens in this engine's run of its scenario.
     #[must_use]
     pub fn open(&self, run: &Run) -> Opened {

@@ -11,7 +11,6 @@ pub mod drafts;
 pub mod dropped;
 pub mod events;
 pub mod exercise;
-pub mod features;
 pub mod fetch;
 pub mod focus;
 pub mod history;

@@ -17,13 +17,6 @@ impl Slices {
         self.schedule(self.0.get_value(), Box::new(step));
     }
 
-    /// The same, for a job that may have to wait for the engine's late features.
-    pub fn run_when_loaded(self, needs_features: bool, step: impl FnMut() -> bool + 'static) {
-        self.stop();
-        let job = self.0.get_value();
-        super::features::in_turn(needs_features, move || self.schedule(job, Box::new(step)));
-    }
-
     pub fn stop(self) {
         self.0.update_value(|latest| *latest += 1);
     }

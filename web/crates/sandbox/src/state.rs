@@ -71,7 +71,6 @@ pub(super) struct Sandbox {
 
 impl Sandbox {
     pub(super) fn new() -> Self {
-        kafka_lab_view::words::install_features();
         Sandbox {
             session: RwSignal::new(Session::new(&Scenario::default(), None)),
             playing: RwSignal::new(false),

@@ -96,7 +96,7 @@ pub fn TerminalPanel(host: TerminalHost) -> impl IntoView {
     };
     let ways = move || terminal.ways.get().into_iter().map(|way| view! { <code>{way} " "</code> }).collect_view();
     view! {
-        <div class="terminal" on:focusin=|_| web_platform::features::prefetch()>
+        <div class="terminal">
             // So that keys can scroll it.
             <div class="terminal-log" role="log" aria-label=words::LOG
                 tabindex=move || (!terminal.said.with(Vec::is_empty)).then_some("0")>

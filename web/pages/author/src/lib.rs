@@ -39,7 +39,6 @@ pub fn AuthorPage(route: Signal<Route>) -> impl IntoView {
 
 chunk! { author:
 fn editor_page(route: Signal<Route>) -> AnyView {
-    kafka_lab_view::words::install_features();
     view! { <page::EditorPage route/> }.into_any()
 }
 }

@@ -37,7 +37,6 @@ fn late_sections() -> AnyView {
 
 chunk! { author:
 fn package_builder() -> AnyView {
-    kafka_lab_view::words::install_features();
     crate::package::builder()
 }
 }

@@ -77,10 +77,9 @@ impl Attacking {
         self.is_running.set(true);
         let Target { system, launched } = target;
         let is_connected = system.gap().is_none();
-        let needs_features = system.topology.uses_features();
         let attack = move |it: Promise| (Attack::new(Arc::clone(&system), &it.check, launched.clone()), it);
         let mut attacks = promises.into_iter().map(attack).peekable();
-        self.slices.run_when_loaded(needs_features, move || {
+        self.slices.run(move || {
             let Some((attack, promise)) = attacks.peek_mut() else {
                 let broken = self.findings.read_untracked().iter().position(|(_, it)| !it.verdict.is_kept());
                 self.expanded.set(broken.filter(|_| is_connected));

@@ -51,15 +51,11 @@ impl Player {
     }
 
     fn restart(self, system: Arc<System>) {
-        let (needs_features, mut steps) = (system.topology.uses_features(), 0);
+        let mut steps = 0;
         let is_still = !self.is_model_running.get_untracked();
-        self.model.set_value((!needs_features).then(|| LiveModel::new(Arc::clone(&system))));
+        self.model.set_value(Some(LiveModel::new(system)));
         self.show();
-        self.slices.run_when_loaded(needs_features, move || {
-            if needs_features && steps == 0 {
-                self.model.set_value(Some(LiveModel::new(Arc::clone(&system))));
-                self.show();
-            }
+        self.slices.run(move || {
             if is_still {
                 self.advance_model(STILL_STEP_MS);
             }

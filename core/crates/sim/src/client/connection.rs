@@ -1,14 +1,13 @@
 //! External connections: their inputs, their events and their state.
 
 use super::admin::{ConfigUpdate, DelayedRequest};
-use super::{ApiKey, ApiResult, Erased, NodeId, RecordErrors, Request, RequestHeader, Response};
+use super::{ApiKey, ApiResult, NodeId, RecordErrors, Request, RequestHeader, Response};
 use crate::command::{Acks, Link};
 use crate::ids::names::DYNAMIC;
 use crate::ids::{
     BrokerId, GroupId, MessageId, MessageKind, NameId, PartitionId, ProducerId, ProducerIndex, RecordId, Tick,
 };
 use crate::state::RequestContext;
-use crate::world::RequestHandler;
 use litemap::LiteMap;
 use std::collections::VecDeque;
 use std::fmt;
@@ -86,10 +85,7 @@ pub enum CloseReason {
 
 /// What a [`Gateway`](super::Gateway) adds to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ExternalInput {
-    pub(crate) input: Input,
-    pub(crate) handler: RequestHandler,
-}
+pub struct ExternalInput(pub(crate) Input);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Input {
@@ -170,14 +166,14 @@ pub enum ConnectionEventKind {
         id: NameId,
         name: String,
     },
-    Opened(RequestHandler),
+    Opened,
     RequestSent {
         envelope: Envelope,
         due: Tick,
     },
     RequestRead(ApiKey),
     RequestValidated(MessageId, Validated),
-    RequestDelayed(Erased<DelayedRequest>),
+    RequestDelayed(Arc<DelayedRequest>),
     ConfigsChanged(ConfigUpdate),
     /// A changed quota moves a throttled follower's next fetch.
     FetchRescheduled {
@@ -210,8 +206,6 @@ pub enum ConnectionEventKind {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Connections {
     pub open: LiteMap<ConnectionId, Arc<Connection>>,
-    /// Set by the first connection.
-    pub handler: Option<RequestHandler>,
     pub next_connection: u64,
     pub next_request: u32,
     pub next_record: u32,
@@ -228,7 +222,7 @@ pub(crate) struct Connection {
     /// The broker reads no further until it has completed this.
     pub in_progress: Option<(Envelope, Vec<ApiResult<PartitionId>>)>,
     /// What the request in progress waits for, if it is an admin request.
-    pub delayed: Option<Erased<DelayedRequest>>,
+    pub delayed: Option<Arc<DelayedRequest>>,
     pub is_closed_by_client: bool,
     pub has_lost_message: bool,
 }

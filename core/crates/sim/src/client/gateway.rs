@@ -15,7 +15,7 @@ use crate::event::{ClusterRefusal, Event, EventKind, ProducerEvent, Refusal};
 use crate::ids::{BrokerId, Offset, PartitionId, Tick, TopicName};
 use crate::scenario::{ParsedScenario, Scenario, Statement};
 use crate::timeline::LiveRun;
-use crate::world::{RequestHandler, World};
+use crate::world::World;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -83,7 +83,7 @@ impl Inbox {
 }
 
 fn external(input: Input) -> Statement {
-    Statement::External(ExternalInput { input, handler: RequestHandler::new() })
+    Statement::External(ExternalInput(input))
 }
 
 fn is_name(statement: &Statement) -> bool {

@@ -5,7 +5,6 @@
 pub mod admin;
 mod batch;
 mod connection;
-mod erased;
 mod error;
 mod gateway;
 mod node_ids;
@@ -16,7 +15,6 @@ mod response;
 pub use crate::state::{IsolationLevel, OffsetAndMetadata};
 pub use batch::Batch;
 pub use connection::*;
-pub use erased::Erased;
 pub use error::{ApiError, ApiResult, Errors};
 pub use gateway::{ExecuteError, Gateway, Output, ServeOptions};
 pub use node_ids::{NodeId, NodeIds};

@@ -1,10 +1,11 @@
 //! Requests. Where Kafka nests partitions in topics, these have one flat list.
 
+use super::Batch;
 use super::admin::AdminRequest;
-use super::{Batch, Erased};
 use crate::ids::{LeaderEpoch, MessageKind, Offset, ProducerIdAndEpoch};
 use crate::state::{IsolationLevel, OffsetAndMetadata};
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 pub type Uuid = [u8; 16];
 
@@ -38,7 +39,7 @@ macro_rules! requests {
         #[non_exhaustive]
         pub enum Request {
             $($name($body),)+
-            Admin(ApiKey, Erased<AdminRequest>),
+            Admin(ApiKey, Arc<AdminRequest>),
         }
 
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,9 +1,10 @@
 //! Responses. A list of results has one for each item of the request, in the same order.
 
 use super::admin::{AdminResponse, AdminResult};
-use super::{ApiError, ApiResult, Batch, Erased, Errors, NodeId, Request, TopicPartition, Uuid};
+use super::{ApiError, ApiResult, Batch, Errors, NodeId, Request, TopicPartition, Uuid};
 use crate::ids::{LeaderEpoch, Offset, ProducerId, ProducerIdAndEpoch};
 use crate::state::OffsetAndMetadata;
+use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -36,7 +37,7 @@ pub enum Response {
     /// Read it with [`AdminApi::read`](super::admin::AdminApi::read).
     Admin {
         first_error: Option<Errors>,
-        result: Erased<AdminResult<AdminResponse>>,
+        result: Arc<AdminResult<AdminResponse>>,
     },
 }
 

@@ -22,6 +22,7 @@ pub use cluster::*;
 pub use complete::{Known, complete, complete_with_names};
 pub(crate) use consumer::parse::read_reset;
 pub use consumer::*;
+pub(crate) use features::write_settings;
 #[doc(hidden)]
 pub use parse::read_partition;
 pub use parse::{Expected, Parsed, Problem};

@@ -65,20 +65,9 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
         }
         _ => match super::features::statement(word, rest)? {
             Some(statement) => Statement::Feature(statement),
-            None => configured_command(word, rest, version)?,
+            None => scoped_command(word, rest, version)?,
         },
     })
-}
-
-fn configured_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
-    let (statement, settings) = (scoped_command(word, rest, version)?, super::features::added_settings(word, rest)?);
-    match statement.unscoped() {
-        _ if !settings.is_empty() => Ok(Statement::Configured { statement: Box::new(statement), settings }),
-        Some(Command::Config(change)) if *change == super::TopicChange::default() => {
-            Err(rest.problem_at_end(Expected::Option("min.insync.replicas")))
-        }
-        _ => Ok(statement),
-    }
 }
 
 const ADDRESS: Expected = Expected::Rule("a host that clients can reach and its port, such as kafka-2:9092");
@@ -98,14 +87,17 @@ fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statem
     let is_bare = rest.tokens.iter().any(|token| token.is_option("partition") && !token.text.contains('-'));
     let partition = if HAVE_PARTITION.contains(&word) { partition(rest, topic)? } else { None };
     let command = command(word, rest, version)?;
-    Ok(match (partition, topic) {
-        (Some(PartitionId { index, .. }), None) if is_bare && infers_topics => {
-            Statement::InPartition { index, command }
-        }
-        (Some(partition), _) => Command::On { partition, command: Box::new(command) }.into(),
-        (None, Some(topic)) => Command::OnTopic { topic, command: Box::new(command) }.into(),
-        (None, None) => command.into(),
-    })
+    let settings = super::features::added_settings(word, rest)?;
+    if settings.is_empty() && command == Command::Config(super::TopicChange::default()) {
+        return Err(rest.problem_at_end(Expected::Option("min.insync.replicas")));
+    }
+    let (command, index) = match (partition, topic) {
+        (Some(PartitionId { index, .. }), None) if is_bare && infers_topics => (command, Some(index)),
+        (Some(partition), _) => (Command::On { partition, command: Box::new(command) }, None),
+        (None, Some(topic)) => (Command::OnTopic { topic, command: Box::new(command) }, None),
+        (None, None) => (command, None),
+    };
+    Ok(Statement::with_options(command, index, settings))
 }
 
 /// The commands that can be about a partition.

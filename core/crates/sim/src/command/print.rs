@@ -53,10 +53,12 @@ impl fmt::Display for Statement {
             Statement::ResizeDisk { broker, bytes } => write!(f, "resize-disk {broker} bytes={bytes}"),
             Statement::Supervise { consumer, delay_ms } => write!(f, "supervise {consumer} delay.ms={delay_ms}"),
             Statement::Feature(statement) => write!(f, "{} {statement}", self.word()),
-            Statement::Configured { statement, settings } => write!(f, "{statement}{settings}"),
             // The parser rejects this line, so a script never loses a request unnoticed.
             Statement::External(_) => f.write_str(self.word()),
-            Statement::InPartition { index, command } => write!(f, "{command} partition={index}"),
+            Statement::WithOptions { command, index: None, settings } => write!(f, "{command}{settings}"),
+            Statement::WithOptions { command, index: Some(index), settings } => {
+                write!(f, "{command} partition={index}{settings}")
+            }
             Statement::DeliverOldest { kind, link } | Statement::DropOldest { kind, link } => {
                 write!(f, "{} {}.{link}", self.word(), kind.word())
             }

@@ -2,6 +2,7 @@
 
 use super::parse::{Arguments, Parser, Read};
 use super::{Command, Expected};
+use crate::features::AddedSettings;
 use crate::scenario::{Scenario, Statement};
 
 /// The version of a script that names none. A single command is printed in this version.
@@ -80,8 +81,11 @@ pub(super) fn reject_removed_options(version: u32, verb: &str, rest: &mut Argume
 
 /// Prints a statement so that it means the same in this version.
 pub(super) fn print(version: u32, statement: &Statement) -> String {
-    if let Statement::Configured { statement, settings } = statement {
-        return format!("{}{settings}", print(version, statement));
+    if let Statement::WithOptions { command, index, settings } = statement
+        && !settings.is_empty()
+    {
+        let plain = Statement::with_options(command.clone(), *index, AddedSettings::default());
+        return format!("{}{settings}", print(version, &plain));
     }
     let line = statement.to_string();
     let Some(command) = statement.unscoped() else { return line };

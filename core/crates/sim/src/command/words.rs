@@ -67,9 +67,8 @@ macro_rules! commands {
             #[must_use]
             pub fn word(&self) -> &'static str {
                 match self {
-                    Statement::Command(command) | Statement::InPartition { command, .. } => command.word(),
+                    Statement::Command(command) | Statement::WithOptions { command, .. } => command.word(),
                     Statement::External(_) => "external-client",
-                    Statement::Configured { statement, .. } => statement.word(),
                     $($($statement => $word,)?)+
                 }
             }

@@ -78,7 +78,7 @@ impl EventKind {
             | EventKind::MessageDropped { message } => message.is_quiet(),
             // The story shows commits, so it has to say that some are left out.
             EventKind::Routine(super::RoutineEvent::Postponed(postponement)) => postponement.commits() == 0,
-            EventKind::Routine(super::RoutineEvent::Feature(update)) => update.is_bookkeeping,
+            EventKind::Routine(super::RoutineEvent::Feature(event)) => event.is_bookkeeping(),
             EventKind::Routine(_) => true,
             EventKind::Consumer(_, event) => event.is_bookkeeping(),
             EventKind::Producer { event, .. } => event.is_bookkeeping(),

@@ -13,8 +13,8 @@ pub enum RoutineEvent {
     FetchParked { broker: BrokerId, request: MessageId, until: Tick, partitions: Vec<(PartitionId, Wants)> },
     /// A loop of a quiet cluster skips a number of its periods.
     Postponed(Postponement),
-    /// Not routine: the released [`EventKind`](super::EventKind) has no other variant that can hold it.
-    Feature(crate::features::FeatureUpdate),
+    /// Not routine. [`EventKind`](super::EventKind) is released, and its one open type, `ClusterEvent`, as `Copy`.
+    Feature(Box<crate::features::FeatureEvent>),
 }
 
 /// A kind of request, with its sender and receiver.
@@ -63,7 +63,7 @@ impl Postponement {
 impl RoutineEvent {
     pub(super) fn subjects(&self) -> Vec<Subject> {
         match self {
-            RoutineEvent::Feature(update) => update.subjects.clone(),
+            RoutineEvent::Feature(event) => event.subjects(),
             RoutineEvent::FetchParked { request, .. } => vec![Subject::Message(*request)],
             RoutineEvent::FollowerSeen { .. } | RoutineEvent::Postponed(_) => Vec::new(),
         }

@@ -1,12 +1,17 @@
 //! What the three features do. An event with offsets is about its `Event::partition`.
 
 use super::{
-    AcknowledgeType, Delivery, FeatureState, GroupName, InFlightRecord, MemberId, ReadReplica, RemoteSegment,
-    RemoteStore, Settings,
+    AcknowledgeType, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, InFlightRecord, MemberId,
+    ReadReplica, Remark, RemoteSegment, RemoteStore, SessionKey, ShareConsumer, ShareMessage, SharePartition,
+    ShareSession, TierSettings,
 };
-use crate::client::{Erased, Errors};
+use crate::client::Errors;
+use crate::command::ConsumerSettings;
 use crate::event::{EventKind, RoutineEvent, Subject};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, RecordId, TopicName};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick, TopicName,
+};
+use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum FeatureEvent {
@@ -17,35 +22,81 @@ pub enum FeatureEvent {
     Noted(Note),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    Settings,
-    /// A fetch begins or ends its wait.
-    Fetch(BrokerId),
-    Session(BrokerId),
-    Heartbeat(Endpoint),
-    Client(ConsumerIndex),
+    /// The cluster has started with settings of these features.
+    BrokersConfigured,
+    ClientConfigured(Endpoint, ClientOptions),
+    /// A share group's topics have changed, so its members get new targets.
+    Rebalanced(GroupName),
+    Fetch(BrokerId, MessageId, FetchNote),
+    Session(SessionKey, SessionNote),
+    Heartbeat(GroupName, MemberId, HeartbeatNote),
+    Client(ConsumerIndex, ClientNote),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum FetchNote {
+    Delayed(DelayedFetch),
+    Resumed,
+    /// It fails in the same way as the last one.
+    FailedAgain(Remark),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[rustfmt::skip]
+pub enum SessionNote {
+    Stored(ShareSession),
+    Closed,
+    /// The leader answers a simulated consumer's fetch. `last` is the last partition that had records.
+    RecordsSent { consumer: ConsumerIndex, message: Arc<ShareMessage>, last: PartitionId, bytes: u64 },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[rustfmt::skip]
+pub enum HeartbeatNote {
+    /// It leaves the member's assignment as it is.
+    Heard { expires: Option<Tick> },
+    Missed { expires: Tick },
+    Resubscribed { topics: Vec<String> },
+}
+
+/// `index` is a message's place in [`ShareConsumer::in_flight`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[rustfmt::skip]
+pub enum ClientNote {
+    PollStarted { deadline: Option<Tick> },
+    Marked(super::Acknowledge),
+    Renewing,
+    RecordsArrived { index: usize, records: Vec<Delivery> },
+    AcknowledgementAnswered { index: usize, response: Arc<ShareMessage> },
+    /// The next poll returns the renewed records again.
+    AcknowledgementConfirmed { index: usize, renewed: Vec<Delivery> },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[rustfmt::skip]
 pub enum ShareEvent {
-    Configured(Settings),
+    Configured(GroupOverrides),
     /// Takes the place of `ConsumerAdded`.
-    ConsumerStarted { consumer: ConsumerIndex, settings: Box<crate::command::ConsumerSettings> },
-    Joined { member: MemberId },
-    Assigned { member: MemberId, partitions: Vec<PartitionId> },
+    ConsumerStarted { consumer: ConsumerIndex, settings: Box<ConsumerSettings>, share: Box<ShareConsumer> },
+    Joined { member: MemberId, topics: Vec<String>, rack: Option<String> },
+    Assigned { member: MemberId, partitions: Vec<PartitionId>, expires: Option<Tick> },
     Left { member: MemberId, timed_out: bool },
     /// A leader has read the persisted state. If there was none, `share.auto.offset.reset` chose the offset.
-    Loaded { broker: BrokerId, start_offset: Offset, is_reset: bool },
-    /// The only way in which records change their state. `start_offset` is the one afterwards.
-    RecordsChanged { broker: BrokerId, cause: ShareCause, records: Vec<RecordChange>, start_offset: Offset },
+    Loaded { broker: BrokerId, epoch: LeaderEpoch, start_offset: Offset, is_reset: bool },
+    /// The only way in which records change their state. `window` is the one afterwards.
+    RecordsChanged { broker: BrokerId, cause: ShareCause, records: Vec<RecordChange>, window: SharePartition },
     /// Takes the place of `RecordsRead`, once for each partition. Only a `poll` command returns no records.
     Polled { consumer: ConsumerIndex, records: Vec<Delivery> },
     /// Under `on.error=release`, the handler gives up on its first task.
     HandlerFailed { consumer: ConsumerIndex, offset: Offset },
-    AcknowledgementSent { consumer: ConsumerIndex, broker: BrokerId, records: Vec<(Offset, AcknowledgeType)> },
-    AcknowledgementFailed { consumer: ConsumerIndex, offsets: Vec<Offset>, error: Errors },
+    /// `kept` is what the consumer still holds once all of this commit's requests are sent.
+    AcknowledgementSent {
+        consumer: ConsumerIndex, broker: BrokerId, records: Vec<(Delivery, AcknowledgeType)>, kept: Vec<Delivery>,
+    },
+    /// `index` is the request's place in [`ShareConsumer::in_flight`].
+    AcknowledgementFailed { consumer: ConsumerIndex, index: usize, offsets: Vec<Offset>, error: Errors },
     /// An operator has set the start offset, or deleted it.
     OffsetAltered { to: Option<Offset> },
     Deleted,
@@ -79,7 +130,7 @@ pub struct RecordChange {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[rustfmt::skip]
 pub enum TierEvent {
-    Configured { topic: TopicName, settings: Settings },
+    Configured { topic: TopicName, settings: TierSettings },
     StoreChanged(RemoteStore),
     CopyStarted { broker: BrokerId, segment: RemoteSegment },
     Copied { broker: BrokerId, segment: RemoteSegment },
@@ -93,9 +144,9 @@ pub enum TierEvent {
     /// `to` is exclusive.
     RemoteRead { broker: BrokerId, client: Endpoint, from: Offset, to: Offset, took_ms: i64 },
     /// Repeats aren't reported. If the store is up, it is slower than `remote.fetch.max.wait.ms`.
-    RemoteReadFailed { broker: BrokerId, client: Endpoint, offset: Offset, is_store_down: bool },
+    RemoteReadFailed { broker: BrokerId, request: MessageId, offset: Offset, is_store_down: bool },
     /// `OFFSET_MOVED_TO_TIERED_STORAGE`. The follower can't go on while the store is down.
-    OffsetMoved { leader: BrokerId, follower: BrokerId, is_store_down: bool },
+    OffsetMoved { leader: BrokerId, follower: BrokerId, request: MessageId, is_store_down: bool },
     /// The follower, whose log ended at `from`, starts again at the leader's local start offset.
     ReplicaRebuilt { broker: BrokerId, leader: BrokerId, from: Offset, to: Offset },
 }
@@ -104,7 +155,7 @@ pub enum TierEvent {
 #[rustfmt::skip]
 pub enum ZoneEvent {
     /// The leader answers with a preferred read replica instead of records.
-    Redirected { leader: BrokerId, client: Endpoint, replica: BrokerId },
+    Redirected { leader: BrokerId, request: MessageId, replica: BrokerId },
     ReplicaPreferred { consumer: ConsumerIndex, replica: ReadReplica },
     ReturnedToLeader { consumer: ConsumerIndex, from: BrokerId, why: ReturnCause },
 }
@@ -118,30 +169,23 @@ pub enum ReturnCause {
     Error(crate::state::ErrorCode),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FeatureRefusal {
-    /// See [`install`](super::install).
-    NotInstalled,
-    /// Says what is wrong, as a clause.
-    Invalid(&'static str),
-    /// The same, to follow the consumer's name.
-    Consumer(ConsumerIndex, &'static str),
-}
-
-/// An event with the state that it leads to.
-#[derive(Debug, PartialEq, Eq)]
-pub struct FeatureUpdate {
-    pub event: Erased<FeatureEvent>,
-    pub state: Erased<FeatureState>,
-    pub(crate) subjects: Vec<Subject>,
-    pub(crate) is_bookkeeping: bool,
-}
-
 impl EventKind {
     #[doc(hidden)]
     #[must_use]
     pub fn feature(&self) -> Option<&FeatureEvent> {
-        if let EventKind::Routine(RoutineEvent::Feature(update)) = self { Some(&update.event) } else { None }
+        if let EventKind::Routine(RoutineEvent::Feature(event)) = self { Some(event) } else { None }
+    }
+}
+
+impl ShareEvent {
+    /// The share partition's start offset afterwards, for an event at its leader.
+    #[must_use]
+    pub fn start_offset(&self) -> Option<Offset> {
+        match self {
+            Self::Loaded { start_offset, .. } => Some(*start_offset),
+            Self::RecordsChanged { window, .. } => Some(window.start_offset()),
+            _ => None,
+        }
     }
 }
 
@@ -151,7 +195,7 @@ impl FeatureEvent {
     pub fn actor(&self) -> Option<Endpoint> {
         use {ShareEvent as S, TierEvent as T, ZoneEvent as Z};
         match self {
-            Self::Share(_, S::Joined { member } | S::Assigned { member, .. } | S::Left { member, .. }) => {
+            Self::Share(_, S::Joined { member, .. } | S::Assigned { member, .. } | S::Left { member, .. }) => {
                 Some(member.client)
             }
             Self::Share(
@@ -218,11 +262,5 @@ impl FeatureEvent {
             }
             _ => matches!(self, Self::Noted(_)),
         }
-    }
-}
-
-impl From<FeatureRefusal> for crate::event::Refusal {
-    fn from(refusal: FeatureRefusal) -> Self {
-        crate::event::ClusterRefusal::Feature(refusal).into()
     }
 }

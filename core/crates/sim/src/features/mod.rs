@@ -3,6 +3,7 @@
 //! The handlers are in `world/features/`. `kafka-lab` doesn't re-export this module.
 
 mod event;
+mod refusal;
 mod settings;
 mod share;
 mod statement;
@@ -13,8 +14,8 @@ pub use crate::rules::share_partition::{
     AcknowledgeType, AcquireMode, ArchiveReason, Checkpoint, InFlightRecord, MemberId, RecordState, ShareLimits,
     SharePartition,
 };
-pub use crate::world::features::{install, is_installed};
 pub use event::*;
+pub use refusal::*;
 pub use settings::*;
 pub use share::*;
 pub use statement::*;
@@ -32,9 +33,9 @@ pub struct FeatureState {
     pub share_consumers: Map<ConsumerIndex, ShareConsumer>,
     pub(crate) share_sessions: Map<SessionKey, ShareSession>,
     /// Only the settings that were set. A group needn't exist to have some.
-    pub group_settings: Map<GroupName, Settings>,
+    pub group_settings: Map<GroupName, GroupOverrides>,
     /// Likewise.
-    pub topic_settings: Map<TopicName, Settings>,
+    pub topic_settings: Map<TopicName, TierSettings>,
     pub store: RemoteStore,
     /// Has every topic with `remote.storage.enable`.
     pub tiered_topics: Map<TopicName, TierConfig>,

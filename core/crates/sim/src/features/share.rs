@@ -67,7 +67,7 @@ impl ShareProgress {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct SessionKey {
+pub struct SessionKey {
     pub broker: BrokerId,
     pub group: GroupName,
     pub member: MemberId,
@@ -75,11 +75,11 @@ pub(crate) struct SessionKey {
 
 /// A simulated consumer's session has only the defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct ShareSession {
-    pub connection: Option<ConnectionId>,
-    pub next_epoch: i32,
-    pub partitions: Vec<crate::client::TopicPartition>,
-    pub waiting: Option<WaitingShareFetch>,
+pub struct ShareSession {
+    pub(crate) connection: Option<ConnectionId>,
+    pub(crate) next_epoch: i32,
+    pub(crate) partitions: Vec<crate::client::TopicPartition>,
+    pub(crate) waiting: Option<WaitingShareFetch>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

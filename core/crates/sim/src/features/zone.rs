@@ -32,9 +32,15 @@ pub struct DelayedFetch {
 
 /// What a fetch response without records says, for which the released `Fetched` has no room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Remark {
+pub enum Remark {
     PreferredReadReplica(BrokerId),
     OffsetMovedToTieredStorage,
     RemoteReadFailed,
     RemoteReadTimedOut,
+}
+
+impl Remark {
+    pub(crate) fn of_failed_read(is_store_down: bool) -> Self {
+        if is_store_down { Remark::RemoteReadFailed } else { Remark::RemoteReadTimedOut }
+    }
 }

@@ -24,10 +24,12 @@ impl From<&Script> for Scenario {
 
 impl Line {
     fn to_script_line(&self) -> Option<ScriptLine> {
-        let statement =
-            if let Statement::Configured { statement, .. } = &self.statement { statement } else { &self.statement };
-        let is_empty = |command: &Command| *command.unscoped() == Command::Config(TopicChange::default());
-        let command = statement.as_command().filter(|it| !(self.statement.uses_features() && is_empty(it)))?;
+        let command = match &self.statement {
+            Statement::WithOptions { command, index: None, .. } => {
+                Some(command).filter(|it| *it.unscoped() != Command::Config(TopicChange::default()))?
+            }
+            statement => statement.as_command()?,
+        };
         Some(ScriptLine { number: self.number, command: command.clone() })
     }
 
@@ -37,8 +39,8 @@ impl Line {
         let problem = |found: &str, expected| Problem { line: self.number, column: 1, found: found.into(), expected };
         match &self.statement {
             Statement::Command(_) => Vec::new(),
-            Statement::Configured { statement, settings } if statement.as_command().is_some() => {
-                settings.iter().map(|(name, _)| problem(name, Expected::SimulatedSetting)).collect()
+            Statement::WithOptions { index: None, settings, .. } => {
+                settings.entries().iter().map(|(name, _)| problem(name, Expected::SimulatedSetting)).collect()
             }
             statement => vec![problem(statement.word(), TOO_NEW)],
         }
@@ -220,18 +222,5 @@ impl LiveRun {
 
     pub fn advance(&mut self, script: &mut Script, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
         edit(script, |scenario| self.play_to(scenario, to, on_discard));
-    }
-
-    pub fn insert_into(&self, script: &mut Script, commands: &[Command]) {
-        edit(script, |scenario| self.insert(scenario, &statements(commands)));
-    }
-
-    pub fn record_from(&mut self, script: &Script, from: Tick) {
-        self.arm_recording(&script.into(), from);
-    }
-
-    #[must_use]
-    pub fn into_recording(self, script: &Script) -> (Run, usize) {
-        self.finish_recording(&script.into())
     }
 }

@@ -15,7 +15,7 @@ use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::command::parse::Parser;
 use crate::command::{Command, ElectionType, Link, Problem, VERSION};
-use crate::features::{BrokerFeatures, FeatureStatement, Settings};
+use crate::features::{AddedSettings, BrokerFeatures, FeatureStatement};
 use crate::host::Address;
 use crate::ids::{BrokerId, ConsumerIndex, MessageKind, Names, ProducerIndex};
 use crate::timeline::Moment;
@@ -26,10 +26,12 @@ use std::sync::Arc;
 #[non_exhaustive]
 pub enum Statement {
     Command(Command),
-    /// A command with `partition=2`, whose topic is inferred when it runs.
-    InPartition {
-        index: u16,
+    /// A command with options that the released [`Command`] has no room for. It has at least one.
+    WithOptions {
         command: Command,
+        /// `partition=2`, whose topic is inferred when it runs.
+        index: Option<u16>,
+        settings: Box<AddedSettings>,
     },
     /// `deliver fetch.2-1`: delivers the oldest such message in flight.
     DeliverOldest {
@@ -68,16 +70,20 @@ pub enum Statement {
         delay_ms: u32,
     },
     Feature(FeatureStatement),
-    /// A command, with options that it has no room for.
-    Configured {
-        statement: Box<Statement>,
-        settings: Settings,
-    },
     /// An input from outside the simulation. It has no text form.
     External(ExternalInput),
 }
 
 impl Statement {
+    /// A plain [`Statement::Command`] if there are no such options.
+    #[must_use]
+    pub fn with_options(command: Command, index: Option<u16>, settings: AddedSettings) -> Self {
+        match index {
+            None if settings.is_empty() => command.into(),
+            _ => Statement::WithOptions { command, index, settings: Box::new(settings) },
+        }
+    }
+
     /// The command that this is, if a [`Command`] can express all of it.
     #[must_use]
     pub fn as_command(&self) -> Option<&Command> {
@@ -88,8 +94,7 @@ impl Statement {
     #[must_use]
     pub fn unscoped(&self) -> Option<&Command> {
         match self {
-            Statement::Command(command) | Statement::InPartition { command, .. } => Some(command.unscoped()),
-            Statement::Configured { statement, .. } => statement.unscoped(),
+            Statement::Command(command) | Statement::WithOptions { command, .. } => Some(command.unscoped()),
             Statement::DeliverOldest { .. }
             | Statement::DropOldest { .. }
             | Statement::NodeIds(_)
@@ -105,12 +110,13 @@ impl Statement {
         }
     }
 
-    /// Whether it needs [`install`](crate::features::install).
+    /// Whether it is about share groups, tiered storage or fetching from followers.
     #[must_use]
     pub fn uses_features(&self) -> bool {
         match self {
             Statement::Command(command) => command.uses_features(),
-            _ => matches!(self, Statement::Feature(_) | Statement::Configured { .. }),
+            Statement::WithOptions { settings, .. } => !settings.is_empty(),
+            _ => matches!(self, Statement::Feature(_)),
         }
     }
 
@@ -194,11 +200,6 @@ impl Scenario {
 
     pub fn statements(&self) -> impl Iterator<Item = &Statement> {
         self.lines.iter().map(|line| &line.statement)
-    }
-
-    #[must_use]
-    pub fn uses_features(&self) -> bool {
-        self.statements().any(Statement::uses_features)
     }
 
     /// The sum of its waits.

@@ -1,11 +1,12 @@
 //! The cluster-wide configuration, and the settings that it gives to new topics.
 
 use super::MetadataRecord;
+use crate::client::NodeIds;
 use crate::client::admin::DynamicConfigs;
-use crate::client::{Erased, NodeIds};
 use crate::command::{BrokerConfig, CleanupPolicy, ClusterSettings, LogSettings, TopicSettings};
 use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, PartitionId, TopicName};
+use std::sync::Arc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct ClusterConfig {
@@ -21,7 +22,7 @@ pub(crate) struct ClusterConfig {
     /// Replicas that don't fetch until their broker restarts.
     pub stalled_replicas: HashedIfSet<Vec<(PartitionId, BrokerId)>>,
     /// Set by the first admin request that changes a setting.
-    pub dynamic: HashedIfSet<Option<Erased<DynamicConfigs>>>,
+    pub dynamic: HashedIfSet<Option<Arc<DynamicConfigs>>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,7 +4,7 @@ use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, Wor
 use crate::client::CloseReason;
 use crate::command::{Command, ConsumerSettings};
 use crate::event::{EventKind, Refusal};
-use crate::features::{FeatureRefusal, Settings};
+use crate::features::AddedSettings;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
 use crate::state::{Call, Destination};
 use std::sync::Arc;
@@ -44,15 +44,15 @@ impl World {
 
 impl Acting<'_> {
     pub(super) fn perform(&mut self, command: &Command) {
-        self.perform_with(command, &Settings::default());
+        self.perform_with(command, &AddedSettings::default());
     }
 
-    pub(super) fn perform_with(&mut self, command: &Command, settings: &Settings) {
+    pub(super) fn perform_with(&mut self, command: &Command, settings: &AddedSettings) {
         let inferred = self.world.with_inferred_topic(command);
         let command = if let Ok(Some(scoped)) = &inferred { scoped } else { command };
         self.attempt(EventKind::Commanded(command.clone()), |acting| match &inferred {
             Ok(_) if acting.world.features().is_some() || !settings.is_empty() || command.uses_features() => {
-                (super::features::installed().ok_or(FeatureRefusal::NotInstalled)?.carry_out)(acting, command, settings)
+                acting.carry_out_with(command, settings)
             }
             Ok(_) => acting.carry_out(command),
             Err(refusal) => Err(*refusal),

@@ -52,7 +52,6 @@ pub use broker::cleaning::CLEANING_MS;
 pub use consumer::readers::Turn;
 pub use coordinator::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 #[doc(hidden)]
-pub use external::RequestHandler;
 pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
@@ -65,7 +64,6 @@ pub use recording::{Recording, SNAPSHOT_EVERY};
 #[doc(hidden)]
 pub use seam::Decision;
 
-use crate::client::Erased;
 use crate::command::Schedule;
 use crate::event::{Event, EventKind, Subject};
 use crate::features::FeatureState;
@@ -117,7 +115,7 @@ pub struct World {
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
     stores: HashedIfSet<application::Stores>,
-    features: HashedIfSet<Option<Erased<FeatureState>>>,
+    features: HashedIfSet<Option<Arc<FeatureState>>>,
     names: Names,
     shown: compat::Shown,
     copies: compat::Copies,

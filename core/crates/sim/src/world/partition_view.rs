@@ -114,7 +114,7 @@ impl<'a> PartitionView<'a> {
     #[must_use]
     pub fn max_message_bytes(self, broker: BrokerId) -> u32 {
         let of_topic = self.state.known.get(&broker.into()).and_then(|known| known.max_message_bytes);
-        let of_broker = self.world.network.external.handler.and_then(|it| (it.max_message_bytes)(self, broker));
+        let of_broker = self.broker_max_message_bytes(broker);
         of_broker.or(of_topic).unwrap_or(self.world.topic.config.broker.message_max_bytes)
     }
 

@@ -3,7 +3,7 @@
 use super::{Acting, Recording, World};
 use crate::command::{Command, Link};
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
-use crate::features::{FeatureRefusal, Settings};
+use crate::features::AddedSettings;
 use crate::ids::{MessageId, MessageKind, PartitionId};
 use crate::scenario::Statement;
 
@@ -11,20 +11,11 @@ impl World {
     /// [`World::perform`] for any statement. It emits at least one event, which is how links find its moments.
     #[doc(hidden)]
     pub fn execute(&mut self, statement: &Statement, recording: &mut Recording) {
-        self.execute_with(statement, &Settings::default(), recording);
-    }
-
-    fn execute_with(&mut self, statement: &Statement, settings: &Settings, recording: &mut Recording) {
+        let mut settings = &AddedSettings::default();
         let resolved = match *statement {
-            Statement::Command(ref command) => {
-                return self.act(self.entry_partition(), recording, |acting| acting.perform_with(command, settings));
-            }
-            Statement::Configured { ref statement, ref settings } => {
-                return self.execute_with(statement, settings, recording);
-            }
+            Statement::Command(ref command) => return self.perform(command, recording),
             Statement::Feature(ref feature) => {
-                let hooks = super::features::installed().ok_or(FeatureRefusal::NotInstalled);
-                return self.handle(statement, recording, |acting| (hooks?.execute)(acting, feature));
+                return self.handle(statement, recording, |acting| acting.execute_feature(feature));
             }
             Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
             Statement::AddPartition(ref new) => {
@@ -47,16 +38,25 @@ impl World {
                 return self.handle(statement, recording, |acting| acting.supervise(consumer, delay_ms));
             }
             Statement::External(ref input) => return self.handle_external_input(input, recording),
-            Statement::InPartition { index, ref command } => self.infer_topic(command, Some(index)).map(|topic| {
-                Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) }
-            }),
+            Statement::WithOptions { ref command, index, settings: ref given } => {
+                settings = given;
+                index.map_or_else(
+                    || Ok(command.clone()),
+                    |index| {
+                        let topic = self.infer_topic(command, Some(index))?;
+                        Ok(Command::On { partition: PartitionId { topic, index }, command: Box::new(command.clone()) })
+                    },
+                )
+            }
             Statement::DeliverOldest { kind, link } => {
                 self.oldest(kind, link).map(|message| Command::Deliver { message })
             }
             Statement::DropOldest { kind, link } => self.oldest(kind, link).map(|message| Command::Drop { message }),
         };
         match resolved {
-            Ok(command) => self.execute_with(&command.into(), settings, recording),
+            Ok(command) => {
+                self.act(self.entry_partition(), recording, |acting| acting.perform_with(&command, settings))
+            }
             Err(refusal) => self.handle(statement, recording, |_| Err(refusal)),
         }
     }

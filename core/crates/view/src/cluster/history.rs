@@ -34,9 +34,8 @@ pub struct Sample {
 
 impl Sample {
     fn read(world: &World, at: Tick, records_per_second: i64) -> Sample {
-        let shared = crate::features::views().map(|views| (views.share_lag)(world));
-        let lag =
-            groups_with_offsets(world).into_iter().filter_map(|group| committed_lag(world, group)).chain(shared).sum();
+        let lags = groups_with_offsets(world).into_iter().filter_map(|group| committed_lag(world, group));
+        let lag = lags.sum::<i64>() + super::features::share_lag(world);
         let (mut under_replicated, mut offline) = (0, 0);
         for known in world.partitions_of_users().into_iter().filter_map(|id| metadata(world.partition(id))) {
             match PartitionHealth::of(known) {

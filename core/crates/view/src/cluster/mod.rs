@@ -326,8 +326,8 @@ impl Source<'_> {
             broken_links: self.broken_links(),
             lesson: None,
         };
-        if let Some(views) = self.world.features().and(crate::features::views()) {
-            (views.annotate)(self, &mut state);
+        if self.world.features().is_some() {
+            features::annotate(self, &mut state);
         }
         state
     }

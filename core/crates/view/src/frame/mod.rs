@@ -5,7 +5,7 @@
 
 mod beside;
 mod compaction;
-pub(crate) mod features;
+mod features;
 pub(crate) mod group_records;
 mod groups;
 mod lanes;
@@ -78,8 +78,8 @@ impl Frame {
         let health = nodes.map(|node| (node, cluster::Health::of(view.world, node)));
         self.picture.unhealthy = health.filter(|(_, health)| *health != cluster::Health::Up).collect();
         self.picture.connections = links::connections(view, &self);
-        if let Some(views) = view.world.features().and(crate::features::views()) {
-            (views.annotate_stage)(view, &mut self);
+        if view.world.features().is_some() {
+            features::annotate(view, &mut self);
         }
         for line in self.actors.iter_mut().flat_map(|actor| &mut actor.lines).chain([&mut self.caption]) {
             *line = std::mem::take(line).with_names(names);

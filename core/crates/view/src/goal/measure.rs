@@ -42,7 +42,7 @@ impl Measure {
     pub fn read(&self, sight: &Sight) -> Option<i64> {
         match *self {
             Self::Quantity(ref quantity) => quantity.read(sight),
-            Self::Feature(feature, None) => (crate::features::views()?.read)(feature, sight),
+            Self::Feature(feature, None) => feature.read(sight),
             Self::Feature(feature, Some(partition)) => Self::from(feature).read(&sight.scoped(partition)?),
         }
     }

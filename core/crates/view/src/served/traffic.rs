@@ -201,7 +201,7 @@ impl Traffic {
             ConnectionEventKind::NameBound { id, name } if id.kind == NameKind::Producer => {
                 self.handles.insert(handle, name.as_str().into());
             }
-            ConnectionEventKind::Opened(_) => self.open(Arc::clone(self.handles.get(&handle)?), id),
+            ConnectionEventKind::Opened => self.open(Arc::clone(self.handles.get(&handle)?), id),
             ConnectionEventKind::RequestCompleted { .. } | ConnectionEventKind::Closed(_) => {
                 self.producing.retain(|(connection, ..)| *connection != id);
             }

@@ -1,6 +1,6 @@
 //! The part of the fold that follows share groups and the remote store, and their lines in the account.
 
-use kafka_lab_sim::features::{ClientOptions, FeatureEvent, GroupName, ShareEvent, TierEvent};
+use kafka_lab_sim::features::{ClientOptions, FeatureEvent, GroupName, Note, ShareEvent, TierEvent};
 use rpds::RedBlackTreeMapSync;
 
 use super::account::{Account, ShareCounts, TierCounts};
@@ -8,7 +8,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::log::OFFSET_MAX;
 use super::shares::Tally;
 use super::{Cause, Summarizer, partition_of};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, RoutineEvent};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId};
 use crate::world::{PartitionView, World};
 
@@ -39,17 +39,17 @@ impl Features {
 }
 
 impl Summarizer {
-    pub(crate) fn fold_features(&mut self, event: &Event) {
+    pub(super) fn fold_features(&mut self, event: &Event) {
         let (partition, at, features) = (partition_of(event), Stamp::from(event), &mut self.features);
         match &event.kind {
-            EventKind::Routine(RoutineEvent::Feature(update)) => {
-                features.clients.clone_from(&update.state.clients);
-                match &*update.event {
-                    FeatureEvent::Share(group, event) => self.fold_share(group, event, partition, at),
-                    FeatureEvent::Tier(event) => self.fold_tier(event, partition, at),
-                    _ => {}
+            kind if let Some(event) = kind.feature() => match event {
+                FeatureEvent::Share(group, event) => self.fold_share(group, event, partition, at),
+                FeatureEvent::Tier(event) => self.fold_tier(event, partition, at),
+                FeatureEvent::Noted(Note::ClientConfigured(id, options)) => {
+                    features.clients.insert_mut(*id, options.clone())
                 }
-            }
+                _ => {}
+            },
             EventKind::Consumer(id, ConsumerEvent::Handler(detail))
                 if let Some((_, group)) = features.members.iter().find(|(member, _)| member == id) =>
             {
@@ -88,10 +88,10 @@ impl Summarizer {
                 self.cluster.not_running.remove(&(*consumer).into());
             }
             ShareEvent::Polled { records, .. } => self.consumers.read += records.len(),
-            ShareEvent::Loaded { start_offset, .. } | ShareEvent::RecordsChanged { start_offset, .. } => {
+            _ if let Some(start_offset) = event.start_offset() => {
                 let tally = features.tally(group, partition, at);
                 tally.push(event, log, at);
-                tally.settle(log.entries.first().map_or(log.end, |(id, _)| id.0).min(*start_offset));
+                tally.settle(log.entries.first().map_or(log.end, |(id, _)| id.0).min(start_offset));
             }
             ShareEvent::OffsetAltered { .. } => features.tally(group, partition, at).settle(OFFSET_MAX),
             ShareEvent::Deleted => features.start_over(&|it| it.group == *group),
@@ -123,7 +123,7 @@ impl Summarizer {
         self.features.tallies.iter().filter(is_meant).fold(ShareCounts::default(), |sum, it| sum.plus(it.counts))
     }
 
-    pub(crate) fn report_features(&self, world: &World, account: &mut Account, findings: &mut Findings) {
+    pub(super) fn report_features(&self, world: &World, account: &mut Account, findings: &mut Findings) {
         let Some(state) = world.features() else { return };
         for tally in &self.features.tallies {
             let counts = self.balance_share(world, tally, findings);

@@ -127,9 +127,7 @@ impl Summarizer {
         }
         self.outboxes.push(event, &self.producers);
         self.transactions.push(event);
-        if let Some(views) = crate::features::views() {
-            (views.fold)(self, event);
-        }
+        self.fold_features(event);
         if let EventKind::SegmentsDeleted { .. }
         | EventKind::LogStartMoved { .. }
         | EventKind::LogCleaned { .. }
@@ -257,9 +255,7 @@ impl Summarizer {
         findings.merge(&self.consumers.warnings);
         self.outboxes.report(world, &mut findings);
         self.transactions.report(&mut findings);
-        if let Some(views) = crate::features::views() {
-            (views.report)(self, world, &mut account, &mut findings);
-        }
+        self.report_features(world, &mut account, &mut findings);
         self.report_warnings(world, &mut findings);
         let mut findings = findings.into_sorted();
         for finding in &mut findings {

@@ -53,7 +53,8 @@ impl Tally {
 
     pub(super) fn push(&mut self, event: &ShareEvent, log: &Log, at: Stamp) {
         self.changed = at;
-        let ShareEvent::RecordsChanged { cause, records, start_offset, .. } = event else { return };
+        let ShareEvent::RecordsChanged { cause, records, window, .. } = event else { return };
+        let start_offset = window.start_offset();
         records.iter().for_each(|change| self.change(cause, change, at));
         if let ShareCause::LogStartMoved { from } = *cause {
             let is_deleted = |it: &&RecordChange| it.after.state == RecordState::Archived(ArchiveReason::Deleted);
@@ -61,7 +62,7 @@ impl Tally {
             let in_flight = records.iter().filter(is_deleted).filter(|it| it.offset < untouched).count();
             self.delete(
                 log,
-                from..*start_offset,
+                from..start_offset,
                 in_flight + usize::try_from(start_offset.0 - untouched.0).unwrap_or(0),
             );
         }

@@ -9,7 +9,7 @@ pub(super) fn sentence(client: Sentence, event: &ConnectionEvent) -> Option<Sent
         Kind::NameBound { name, .. } => {
             return Some(Sentence::new().say("a client uses the name ").noun(Noun::Data, name).say("."));
         }
-        Kind::Opened(_) => (" connects to ".into(), "."),
+        Kind::Opened => (" connects to ".into(), "."),
         Kind::RequestSent { envelope, .. } => (format!(" sends {:?} to ", envelope.request.api_key()), "."),
         Kind::RequestRead(api_key) => (format!("'s {api_key:?} request reaches "), "."),
         Kind::ConfigsChanged(_) => (" changes settings through ".into(), "."),

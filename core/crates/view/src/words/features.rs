@@ -2,35 +2,51 @@
 
 use super::names::{broker, endpoint, offset, offsets};
 use super::{Sentence, duration};
-use crate::ids::{BrokerId, ConsumerIndex, Offset};
+use crate::ids::{BrokerId, ConsumerIndex, MessageId, Offset};
 use kafka_lab_sim::client::Errors;
 use kafka_lab_sim::features::{
     ArchiveReason, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment, ReturnCause,
-    ShareCause, ShareEvent, TierEvent, ZoneEvent,
+    ShareCause, ShareEvent, ShareProblem, TierEvent, TierProblem, ZoneEvent,
 };
-use std::sync::OnceLock;
-
-static INSTALLED: OnceLock<fn(&FeatureEvent) -> Sentence> = OnceLock::new();
-
-/// Links in the three features' handlers and sentences. A page calls it from code that is loaded late.
-#[doc(hidden)]
-pub fn install_features() {
-    crate::features::install();
-    kafka_lab_sim::features::install();
-    INSTALLED.get_or_init(|| sentence);
-}
-
-pub(super) fn story(event: &FeatureEvent) -> Sentence {
-    #[cfg(not(target_family = "wasm"))]
-    install_features();
-    INSTALLED.get().map(|sentence| sentence(event)).unwrap_or_default()
-}
 
 pub(super) fn refusal(refusal: FeatureRefusal) -> String {
-    match refusal {
-        FeatureRefusal::NotInstalled => "this page hasn't loaded that feature; try it in the sandbox".into(),
-        FeatureRefusal::Invalid(problem) => problem.into(),
-        FeatureRefusal::Consumer(id, problem) => format!("consumer {id} {problem}"),
+    let reason = match refusal {
+        FeatureRefusal::Consumer(id, problem) => return format!("consumer {id} {}", share_problem(problem)),
+        FeatureRefusal::LockDurationOutOfBounds => {
+            "the lock duration must be between the cluster's `group.share.min.record.lock.duration.ms` and \
+             `group.share.max.record.lock.duration.ms`, which are 15 s and 60 s by default"
+        }
+        FeatureRefusal::IsShareGroup => "that is a share group; join it with `share-consumer`, or use another name",
+        FeatureRefusal::IsConsumerGroup => "that is a consumer group; a share group needs a name of its own",
+        FeatureRefusal::Tiering(TierProblem::NoRemoteStorage) => {
+            "the cluster has no remote store; start it with `remote.log.storage.system.enable=true`"
+        }
+        FeatureRefusal::Tiering(TierProblem::Compacted) => {
+            "a tiered topic can't be compacted; use `cleanup.policy=delete`"
+        }
+        FeatureRefusal::Tiering(TierProblem::LocalExceedsTotal { .. }) => {
+            "local retention can't exceed the topic's total retention"
+        }
+        FeatureRefusal::Tiering(TierProblem::LocalDiffersWithoutCopying { .. }) => {
+            "with `remote.log.copy.disable=true`, local retention must equal the total; set it to -2"
+        }
+        FeatureRefusal::Tiering(TierProblem::DisabledWithoutDeleting) => {
+            "turning tiering off deletes the remote segments, so it needs `remote.log.delete.on.disable=true`"
+        }
+    };
+    reason.into()
+}
+
+fn share_problem(problem: ShareProblem) -> &'static str {
+    match problem {
+        ShareProblem::NotShareConsumer => "isn't a share consumer; use `commit`",
+        ShareProblem::NotExplicit => "needs `share.acknowledgement.mode=explicit` for that",
+        ShareProblem::CannotRelease => "isn't a share consumer with explicit acknowledgements",
+        ShareProblem::NoPosition => "is a share consumer, which has no position of its own",
+        ShareProblem::NoOffsets => "has no offsets for a transaction or a database",
+        ShareProblem::UnacknowledgedRecords => "has to acknowledge all of its last poll's records first",
+        ShareProblem::NoSuchRecord => "has no such record to acknowledge; `poll` and `wait` first",
+        ShareProblem::AmbiguousOffset => "holds that offset in several partitions; add `partition=`",
     }
 }
 
@@ -46,18 +62,20 @@ fn plain(text: impl Into<String>) -> Sentence {
     Sentence::new().say(text)
 }
 
-fn sentence(event: &FeatureEvent) -> Sentence {
+pub(super) fn sentence(event: &FeatureEvent) -> Sentence {
     match *event {
         FeatureEvent::Share(ref group, ref event) => share(group, event),
         FeatureEvent::Tier(ref event) => tier(event),
         FeatureEvent::Zone(event) => zone(event),
-        FeatureEvent::Noted(Note::Settings) => plain("the change takes effect."),
-        FeatureEvent::Noted(Note::Fetch(id)) => at(id).say(" works on a fetch."),
-        FeatureEvent::Noted(Note::Session(id)) => at(id).say(" updates a share session."),
-        FeatureEvent::Noted(Note::Heartbeat(client)) => {
-            plain("the coordinator notes when it last heard from ").span(endpoint(client)).say(".")
+        FeatureEvent::Noted(Note::BrokersConfigured | Note::ClientConfigured(..) | Note::Rebalanced(_)) => {
+            plain("the change takes effect.")
         }
-        FeatureEvent::Noted(Note::Client(id)) => consumer(id).say(" keeps track of its requests."),
+        FeatureEvent::Noted(Note::Fetch(id, ..)) => at(id).say(" works on a fetch."),
+        FeatureEvent::Noted(Note::Session(ref key, _)) => at(key.broker).say(" updates a share session."),
+        FeatureEvent::Noted(Note::Heartbeat(_, ref member, _)) => {
+            plain("the coordinator notes when it last heard from ").span(endpoint(member.client)).say(".")
+        }
+        FeatureEvent::Noted(Note::Client(id, _)) => consumer(id).say(" keeps track of its requests."),
     }
 }
 
@@ -98,8 +116,8 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
         ShareEvent::Configured(settings) if settings.is_empty() => plain(format!("group {group} has the defaults.")),
         ShareEvent::Configured(settings) => plain(format!("group {group} now has{settings}.")),
         ShareEvent::ConsumerStarted { consumer: id, .. } => consumer(*id).say(" starts as a share consumer."),
-        ShareEvent::Joined { member } => client(member).say(format!(" joins share group {group}.")),
-        ShareEvent::Assigned { member, partitions } => client(member).say(match partitions.len() {
+        ShareEvent::Joined { member, .. } => client(member).say(format!(" joins share group {group}.")),
+        ShareEvent::Assigned { member, partitions, .. } => client(member).say(match partitions.len() {
             0 => " has no partition to read.".into(),
             1..=4 => {
                 format!(" can now take records from {}.", listed(partitions.iter().map(ToString::to_string).collect()))
@@ -110,14 +128,15 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
         ShareEvent::Left { member, timed_out: true } => {
             plain("a session of ").then(client(member)).say(format!(" times out, and share group {group} drops it."))
         }
-        ShareEvent::Loaded { broker, start_offset, is_reset } => at(*broker)
+        ShareEvent::Loaded { broker, start_offset, is_reset, .. } => at(*broker)
             .say(match is_reset {
                 true => format!(" finds no saved state for {group}, so share.auto.offset.reset starts it at offset "),
                 false => format!(" loads the saved state of {group}, which starts at offset "),
             })
             .span(offset(*start_offset))
             .say("."),
-        ShareEvent::RecordsChanged { broker, cause, records, start_offset } => {
+        ShareEvent::RecordsChanged { broker, cause, records, window } => {
+            let start_offset = &window.start_offset();
             records_changed(group, *broker, cause, records, *start_offset)
         }
         ShareEvent::Polled { consumer: id, records } if records.is_empty() => {
@@ -130,11 +149,11 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
             consumer(*id).say(" fails to process offset ").span(offset(*failed)).say(".")
         }
         ShareEvent::AcknowledgementSent { consumer: id, records, .. } => {
-            let kinds = grouped(records.iter().map(|(offset, kind)| (kind.word(), *offset)));
+            let kinds = grouped(records.iter().map(|(delivery, kind)| (kind.word(), delivery.offset)));
             let clauses = kinds.iter().map(|(verb, all)| format!("{verb}s {}", offset_list(all)));
             consumer(*id).say(format!(" {}.", listed(clauses.collect())))
         }
-        ShareEvent::AcknowledgementFailed { consumer: id, offsets, error } => consumer(*id)
+        ShareEvent::AcknowledgementFailed { consumer: id, offsets, error, .. } => consumer(*id)
             .say(format!(" fails to acknowledge {} ({})", offset_list(offsets), error.name()))
             .say(match error {
                 Errors::NotLeaderOrFollower | Errors::UnknownTopicOrPartition => {
@@ -236,12 +255,14 @@ fn tier(event: &TierEvent) -> Sentence {
             .say(format!(" reads {} from the remote store for ", offsets(from, to.plus(-1))))
             .span(endpoint(client))
             .say(format!(", which takes {}.", duration(took_ms))),
-        TierEvent::RemoteReadFailed { broker, client, offset, is_store_down } => at(broker)
-            .say(format!(" can't read offset {offset} for "))
-            .span(endpoint(client))
-            .say(", because the remote store is ")
-            .say(if is_store_down { "down." } else { "slower than remote.fetch.max.wait.ms." }),
-        TierEvent::OffsetMoved { leader, follower, is_store_down } => at(leader)
+        TierEvent::RemoteReadFailed { broker, request: MessageId { from: client, .. }, offset, is_store_down } => {
+            at(broker)
+                .say(format!(" can't read offset {offset} for "))
+                .span(endpoint(client))
+                .say(", because the remote store is ")
+                .say(if is_store_down { "down." } else { "slower than remote.fetch.max.wait.ms." })
+        }
+        TierEvent::OffsetMoved { leader, follower, is_store_down, .. } => at(leader)
             .say(" tells ")
             .span(broker(follower))
             .say(" that its next offset is only in the remote store (OFFSET_MOVED_TO_TIERED_STORAGE).")
@@ -255,7 +276,7 @@ fn tier(event: &TierEvent) -> Sentence {
 
 fn zone(event: ZoneEvent) -> Sentence {
     match event {
-        ZoneEvent::Redirected { leader, client, replica } => at(leader)
+        ZoneEvent::Redirected { leader, request: MessageId { from: client, .. }, replica } => at(leader)
             .say(" sends no records, and points ")
             .span(endpoint(client))
             .say(" to ")

@@ -44,8 +44,6 @@ pub(crate) use captions::caption_in;
 pub use captions::{caption, caption_of_partitions, differs_caption};
 pub(crate) use cluster::metadata_label;
 pub use differences::{DifferenceRow, frame_difference};
-#[doc(hidden)]
-pub use features::install_features;
 pub use folding::{Fold, Passage, folded_story};
 pub(crate) use frames::{actor_line_term, consumer_lines_in, controller_lines_in, producer_lines_in};
 pub use frames::{consumer_lines, describe, describe_cell, describe_table, endpoint_name, producer_lines};

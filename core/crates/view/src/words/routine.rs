@@ -5,7 +5,7 @@ use crate::event::RoutineEvent;
 
 pub(super) fn routine(event: &RoutineEvent) -> Sentence {
     Sentence::new().say(match event {
-        RoutineEvent::Feature(update) => return super::features::story(&update.event),
+        RoutineEvent::Feature(event) => return super::features::sentence(event),
         RoutineEvent::Postponed(skip) if skip.commits() > 0 => {
             format!("The cluster is idle, so the lab skips repeated auto-commits: {} in all.", skip.commits())
         }

@@ -10,7 +10,6 @@ use serde::de::DeserializeOwned;
 use super::authored::{self, AuthoredLesson};
 use super::{PracticeText, RuleText, SceneText};
 use crate::course::SceneId;
-use crate::features;
 use crate::fetch::NotFetched;
 #[cfg(not(target_family = "wasm"))]
 use crate::route::Route;
@@ -94,9 +93,6 @@ impl Content {
                 let name = wanted.clone();
                 async move {
                     let scene = name.strip_suffix(".bin").and_then(SceneId::from_slug);
-                    if scene.is_some_and(|it| it.is_optional() || it.is_authored()) {
-                        features::load().await.map_err(|_| NotFetched(notices::PART_NOT_LOADED.to_owned()))?;
-                    }
                     match scene.filter(|it| it.is_authored()) {
                         Some(lesson) => authored::load(lesson).await,
                         None => unpacked(&name, &crate::fetch::fetch(&name).await?),

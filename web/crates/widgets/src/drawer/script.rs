@@ -52,7 +52,6 @@ fn Lines(lab: Lab) -> impl IntoView {
 /// The text, what of it is not understood, and the button that plays the rest.
 #[component]
 fn Editor(lab: Lab) -> impl IntoView {
-    web_platform::features::prefetch();
     let written = RwSignal::new(untrack(move || lab.run().scenario().to_string()));
     let problems = move || {
         let problems = Scenario::parse(&written.get()).problems;

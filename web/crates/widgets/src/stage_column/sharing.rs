@@ -1,11 +1,9 @@
 //! Links to what is shown: of the lesson the moment, of a run of one's own the whole script.
 
 use kafka_lab_view::link::{self, Place, RUN};
-use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use crate::share::{self, ShareButton, ShareTarget};
-use web_platform::features;
 use web_platform::parts::{with_linked_rules, with_rules};
 use web_platform::route::Route;
 use web_platform::words::sharing as words;
@@ -20,15 +18,11 @@ pub(crate) fn Sharing(lab: Lab, base: Route, route: Signal<Route>) -> impl IntoV
     Effect::new(move |_| {
         let Some(query) = linked.get() else { return };
         let text = query.get(RUN).unwrap_or_default().to_owned();
-        let uses_features = shared_run::read(&text).shared.is_some_and(|shared| shared.uses_features());
         // Disposed of when the address changes or the page closes.
         let request = StoredValue::new(());
         with_linked_rules(&query, move |rules| match rules {
-            Ok(rules) => features::in_turn(uses_features, move || {
-                if !request.is_disposed() {
-                    notes.set(untrack(|| lab.play_link(&text, rules.as_ref())));
-                }
-            }),
+            Ok(_) if request.is_disposed() => {}
+            Ok(rules) => notes.set(untrack(|| lab.play_link(&text, rules.as_ref()))),
             Err(reason) => notes.set(vec![LinkNote::BadCode(reason)]),
         });
     });

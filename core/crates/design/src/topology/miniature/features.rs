@@ -2,51 +2,19 @@
 
 use super::Miniature;
 use crate::command::{ClusterSettings, Command, ConsumerSettings};
-use crate::features::{FeatureStatement, Settings};
+use crate::features::{
+    AcknowledgementMode, AcquireMode, AddedSettings, ClientSettings, FeatureStatement, GroupSettings,
+    ShareConsumerSettings, ShareOffsetReset, TierSettings,
+};
 use crate::ids::{ConsumerIndex, GroupIndex, Rack, TopicName};
-use crate::scenario::{Scenario, Statement};
-use crate::topology::{NodeId, Setting};
-
-/// The engine only takes these features' settings from a script, which validates them.
-fn parse(line: &str) -> Option<Statement> {
-    let mut parsed = Scenario::parse(&format!("version 1\n{line}"));
-    parsed.scenario.lines.pop().filter(|_| parsed.problems.is_empty()).map(|line| line.statement)
-}
+use crate::scenario::Statement;
+use crate::topology::NodeId;
+use kafka_lab_sim::state::IsolationLevel;
 
 impl Miniature {
-    /// The feature settings in this line.
-    fn settings(&mut self, line: &str) -> Settings {
-        use FeatureStatement::{ShareConsumer, ShareGroup};
-        match parse(line) {
-            Some(
-                Statement::Configured { settings, .. }
-                | Statement::Feature(ShareConsumer { settings, .. } | ShareGroup { settings, .. }),
-            ) => settings,
-            _ => {
-                self.is_refused = true;
-                Settings::default()
-            }
-        }
-    }
-
-    fn configured(&mut self, command: Command, line: Option<String>) -> Statement {
-        match line {
-            Some(line) => Statement::Configured { statement: Box::new(command.into()), settings: self.settings(&line) },
-            None => command.into(),
-        }
-    }
-
-    /// Replaces the brokers' own settings, if the design needs any for its features.
     pub(super) fn enable_features(&self, cluster: &mut ClusterSettings) {
         let is_tiered = self.topology.tiering.iter().any(|it| it.is_enabled);
-        let selector =
-            if self.topology.follower_reads { "replica.selector.class=RackAwareReplicaSelector" } else { "" };
-        if (is_tiered || self.topology.follower_reads)
-            && let Some(Statement::Command(Command::Cluster(parsed))) =
-                parse(&format!("cluster brokers=1 remote.log.storage.system.enable={is_tiered} {selector}"))
-        {
-            cluster.broker = parsed.broker;
-        }
+        cluster.broker.enable_features(is_tiered, self.topology.follower_reads);
     }
 
     /// A zone's name as a script can have it.
@@ -55,39 +23,50 @@ impl Miniature {
         Rack::read(zone).or_else(|| Rack::read(&format!("zone-{number}")))
     }
 
-    pub(super) fn with_tiering(&mut self, topic: Command, node: NodeId) -> Statement {
-        let local_ms = self.topology.local_retention_ms(node);
-        self.configured(topic, local_ms.map(|ms| format!("config remote.storage.enable=true local.retention.ms={ms}")))
+    pub(super) fn with_tiering(&self, topic: Command, node: NodeId) -> Statement {
+        let Some(local_ms) = self.topology.local_retention_ms(node) else { return topic.into() };
+        let tiering = TierSettings {
+            is_enabled: Some(true),
+            local_retention_ms: local_ms.try_into().ok(),
+            ..TierSettings::default()
+        };
+        Statement::with_options(topic, None, AddedSettings { tiering, ..AddedSettings::default() })
     }
 
     /// A group's consumers take the zones in turn.
-    pub(super) fn with_rack(&mut self, consumer: Command, number: usize) -> Statement {
+    pub(super) fn with_rack(&self, consumer: Command, number: usize) -> Statement {
         let zones = self.topology.cluster.zones();
         let rack = self.rack(zones[number % zones.len()]).filter(|_| self.topology.follower_reads);
-        self.configured(consumer, rack.map(|rack| format!("consumer c1 client.rack={rack}")))
+        let client = ClientSettings { rack, ..ClientSettings::default() };
+        Statement::with_options(consumer, None, AddedSettings { client, ..AddedSettings::default() })
     }
 
     pub(super) fn configure_share_group(&mut self, worker: usize, group: GroupIndex) {
-        let settings = self.settings(&format!(
-            "share-group g1 share.auto.offset.reset=earliest share.record.lock.duration.ms={} share.isolation.level={}",
-            self.topology.workers[worker].sharing.lock_ms,
-            self.topology.get(NodeId::Worker(worker), Setting::Isolation),
-        ));
+        let worker = &self.topology.workers[worker];
+        let level =
+            if worker.reads_committed { IsolationLevel::ReadCommitted } else { IsolationLevel::ReadUncommitted };
+        let settings = GroupSettings {
+            offset_reset: Some(ShareOffsetReset::earliest()),
+            lock_duration_ms: Some(worker.sharing.lock_ms),
+            isolation_level: Some(level),
+            ..GroupSettings::default()
+        };
         self.execute(Statement::Feature(FeatureStatement::ShareGroup { group, settings }));
     }
 
     pub(super) fn share_consumer(
-        &mut self,
         id: ConsumerIndex,
         group: GroupIndex,
         topic: TopicName,
         like: ConsumerSettings,
     ) -> Statement {
-        let settings = self.settings(&format!(
-            "share-consumer c1 group=g1 share.acquire.mode=record_limit share.acknowledgement.mode=explicit \
-             max.poll.records={} work.ms={}",
-            like.max_poll_records, like.work_ms
-        ));
+        let settings = ShareConsumerSettings {
+            acquire_mode: Some(AcquireMode::RecordLimit),
+            acknowledgement_mode: Some(AcknowledgementMode::Explicit),
+            max_poll_records: Some(like.max_poll_records),
+            work_ms: Some(like.work_ms),
+            ..ShareConsumerSettings::default()
+        };
         Statement::Feature(FeatureStatement::ShareConsumer { id, group, topic: Some(topic), settings })
     }
 }

@@ -190,7 +190,7 @@ impl Miniature {
             None => Command::OnTopic { topic, command },
         };
         let statement = match settings.member.filter(|_| self.topology.is_share_group(node)) {
-            Some(member) => self.share_consumer(id, member.group, topic, settings),
+            Some(member) => Self::share_consumer(id, member.group, topic, settings),
             None => self.with_rack(command, number),
         };
         self.execute(statement);

@@ -1,7 +1,7 @@
 //! The names and types of the settings that admin requests read and change (Kafka: `ConfigDef`).
 
 use super::ConfigResource;
-use crate::features::{GROUP_SETTINGS, TOPIC_SETTINGS};
+use crate::features::{GroupSettings, NamedSettings, TierSettings};
 use crate::settings::value::{Kind, Limit, Value, Verdict, Words, judge_value};
 use crate::settings::{SETTINGS, Scope};
 
@@ -110,8 +110,8 @@ impl ConfigResource {
     pub fn simulates(&self, name: &str) -> bool {
         let mut simulated = TOPIC_DEFAULTS.iter().filter(|(.., is_simulated)| *is_simulated);
         match self {
-            Self::Group(_) => GROUP_SETTINGS.iter().any(|it| it.0 == name),
-            Self::Topic(_) if TOPIC_SETTINGS.iter().any(|it| it.0 == name) => true,
+            Self::Group(_) => GroupSettings::has_name(name),
+            Self::Topic(_) if TierSettings::has_name(name) => true,
             Self::Topic(_) => [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) || simulated.any(|it| it.0 == name),
             Self::Broker(_) => [LEADER_RATE, FOLLOWER_RATE, "message.max.bytes"].contains(&name),
             Self::BrokerDefaults => [LEADER_RATE, FOLLOWER_RATE].contains(&name) || simulated.any(|it| it.1 == name),

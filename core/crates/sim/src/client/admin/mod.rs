@@ -18,9 +18,10 @@ pub use share::*;
 pub(crate) use state::{Awaited, ConfigMap, DynamicConfigs};
 pub use state::{ConfigUpdate, DelayedRequest};
 
-use super::{ApiError, ApiKey, Erased, Errors, Request, Response, TopicPartition, TopicRef};
+use super::{ApiError, ApiKey, Errors, Request, Response, TopicPartition, TopicRef};
 use crate::ids::Offset;
 use std::fmt;
+use std::sync::Arc;
 
 /// Unlike an [`ApiError`], its message can name what was wrong.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -94,7 +95,7 @@ macro_rules! admin_apis {
 
         $(impl From<$request> for Request {
             fn from(request: $request) -> Self {
-                Request::Admin(ApiKey::$name, Erased::new(AdminRequest::$name(request)))
+                Request::Admin(ApiKey::$name, Arc::new(AdminRequest::$name(request)))
             }
         }
 
@@ -184,6 +185,6 @@ impl AdminResponse {
 impl Response {
     pub(crate) fn admin(result: AdminResult<AdminResponse>) -> Self {
         let first_error = result.as_ref().map_or_else(|error| Some(error.error), AdminResponse::first_error);
-        Response::Admin { first_error, result: Erased::new(result) }
+        Response::Admin { first_error, result: Arc::new(result) }
     }
 }

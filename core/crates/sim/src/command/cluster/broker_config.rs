@@ -85,6 +85,12 @@ impl Default for BrokerConfig {
 }
 
 impl BrokerConfig {
+    /// Sets `remote.log.storage.system.enable`, and whether `replica.selector.class` is the rack-aware one.
+    #[doc(hidden)]
+    pub fn enable_features(&mut self, has_remote_storage: bool, is_rack_aware: bool) {
+        self.features.0 = BrokerFeatures { has_remote_storage, is_rack_aware, ..self.features.0 };
+    }
+
     pub(crate) const AUTO_CREATE: &str = "auto.create.topics.enable";
 
     /// Every id that a broker of this cluster can have.
@@ -161,7 +167,7 @@ impl fmt::Display for BrokerConfig {
         if self.forbids_auto_creation.0 {
             write!(f, " {}=false", Self::AUTO_CREATE)?;
         }
-        self.features.0.changed().fmt(f)?;
+        crate::command::write_settings(f, &self.features.0.changed())?;
         let defaults = BrokerConfig::default().numbers();
         let mut changed = self.numbers().into_iter().filter(|setting| !defaults.contains(setting));
         changed.try_for_each(|(name, value)| write!(f, " {name}={value}"))

@@ -6,12 +6,12 @@ use super::parse::{Arguments, Read, consumer, group, group_name, partition, topi
 use super::print::Value;
 use super::{Expected, OffsetReset, read_reset};
 use crate::features::{
-    Acknowledge, AcknowledgeType, BrokerFeatures, CONSUMER_SETTINGS, FeatureStatement, GROUP_SETTINGS,
-    PRODUCER_SETTINGS, SHARE_CONSUMER_SETTINGS, SettingTable, Settings, TOPIC_SETTINGS, Values,
+    Acknowledge, AcknowledgeType, AddedSettings, BrokerFeatures, FeatureStatement, NamedSettings, TierSettings, Values,
 };
 use crate::ids::{Offset, Rack};
 use std::fmt;
 
+const RACK: Expected = Expected::Rule("up to 8 letters, digits and dashes");
 const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
 
 /// A value that Kafka accepts but the lab can't act on. It is skipped like a setting that isn't simulated.
@@ -28,19 +28,15 @@ pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
 pub(super) fn is_dormant(verb: &str, name: &str, brokers: BrokerFeatures) -> bool {
     match (verb, name) {
         ("consumer", "client.rack" | "metadata.max.age.ms") => !brokers.is_rack_aware,
-        _ => is_tier_setting(name) && !brokers.has_remote_storage,
+        _ => TierSettings::has_name(name) && !brokers.has_remote_storage,
     }
-}
-
-fn is_tier_setting(name: &str) -> bool {
-    TOPIC_SETTINGS.iter().any(|(known, _)| *known == name)
 }
 
 /// What it would take for a skipped setting to act.
 pub(super) fn requirement(name: &str) -> Option<&'static str> {
     match name {
         "client.rack" => Some("up to 8 characters on a `consumer` line, and a cluster with `replica.selector.class`"),
-        _ => is_tier_setting(name)
+        _ => TierSettings::has_name(name)
             .then_some("a `topic` or `config` line, and a cluster with `remote.log.storage.system.enable=true`"),
     }
 }
@@ -52,11 +48,9 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
             id: consumer(rest)?,
             group: group(rest)?.ok_or_else(|| rest.lacks("group"))?,
             topic: topic_of(rest)?,
-            settings: settings(rest, SHARE_CONSUMER_SETTINGS)?,
+            settings: settings(rest)?,
         },
-        "share-group" => {
-            FeatureStatement::ShareGroup { group: group_name(rest)?, settings: settings(rest, GROUP_SETTINGS)? }
-        }
+        "share-group" => FeatureStatement::ShareGroup { group: group_name(rest)?, settings: settings(rest)? },
         "acknowledge" => FeatureStatement::Acknowledge(Acknowledge {
             consumer: consumer(rest)?,
             kind: rest.word(&["accept", "release", "reject", "renew"], |word| {
@@ -74,31 +68,32 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
     }))
 }
 
-/// The options of a released command that its `Command` has no room for.
-pub(super) fn added_settings(word: &str, rest: &mut Arguments) -> Read<Settings> {
-    let table = match word {
-        "topic" | "config" => TOPIC_SETTINGS,
-        "consumer" => CONSUMER_SETTINGS,
-        "producer" => PRODUCER_SETTINGS,
-        _ => &[],
-    };
-    settings(rest, table)
+pub(super) fn added_settings(word: &str, rest: &mut Arguments) -> Read<AddedSettings> {
+    let mut added = AddedSettings::default();
+    match word {
+        "topic" | "config" => added.tiering = settings(rest)?,
+        "consumer" => added.client = settings(rest)?,
+        "producer" => added.client.zone = rest.take("zone", RACK, Rack::read)?,
+        _ => {}
+    }
+    Ok(added)
 }
 
-fn settings(rest: &mut Arguments, table: SettingTable) -> Read<Settings> {
-    let mut settings = Settings::default();
-    for &(name, values) in table {
+fn settings<T: NamedSettings>(rest: &mut Arguments) -> Read<T> {
+    let mut settings = T::default();
+    for &(name, values) in T::TABLE {
         let read = |text: &str| values.accepts(text).then(|| text.to_owned());
         let value = match values {
             Values::Between(least, most) => rest.number::<i64>(name, least, most)?.map(|it| it.to_string()),
             Values::OneOf(words) => rest.option(name, words, read)?,
             Values::Reset => rest.option(name, &["earliest", "latest", "by_duration:P1D"], read)?,
-            Values::Rack => rest.take(name, Expected::Rule("up to 8 letters, digits and dashes"), read)?,
+            Values::Rack => rest.take(name, RACK, read)?,
             Values::Text => rest.text(name)?,
         };
-        settings.set(name, value);
+        settings.set(name, value.as_deref());
     }
-    if settings.get("slow.on").is_some() && settings.get("slow.ms").is_none() {
+    let is_set = |name| settings.entries().iter().any(|(other, _)| *other == name);
+    if is_set("slow.on") && !is_set("slow.ms") {
         return Err(rest.lacks("slow.ms"));
     }
     Ok(settings)
@@ -130,10 +125,9 @@ impl BrokerFeatures {
     }
 }
 
-impl fmt::Display for Settings {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.iter().try_for_each(|(name, value)| write!(f, " {name}={}", Value(Some(value))))
-    }
+/// Puts a space before each.
+pub(crate) fn write_settings(f: &mut fmt::Formatter<'_>, settings: &[(&str, String)]) -> fmt::Result {
+    settings.iter().try_for_each(|(name, value)| write!(f, " {name}={}", Value(Some(value))))
 }
 
 /// What follows the line's first word.

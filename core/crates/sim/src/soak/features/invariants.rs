@@ -62,7 +62,8 @@ impl Invariants {
             (EventKind::MessageSent { message, .. }, _) => self.check_response(world, message)?,
             (_, Some(FeatureEvent::Share(group, event))) => self.check_share(view(), group, event)?,
             (_, Some(FeatureEvent::Tier(event))) => self.check_tier(view(), event)?,
-            (_, Some(&FeatureEvent::Zone(ZoneEvent::Redirected { leader, client, replica }))) => {
+            (_, Some(&FeatureEvent::Zone(ZoneEvent::Redirected { leader, request, replica }))) => {
+                let client = request.from;
                 let is_in_sync = view().leading(leader).is_some_and(|(_, it)| it.isr.committed.contains(replica));
                 let is_near = |broker: Endpoint| world.zone_of(broker) == world.zone_of(client);
                 ensure(is_in_sync && is_near(replica.into()), "a read replica is in sync and in the client's rack")?;
@@ -128,7 +129,8 @@ impl Invariants {
                 start_offset
             }
             ShareEvent::Loaded { start_offset, .. } => start_offset,
-            ShareEvent::RecordsChanged { ref cause, ref records, start_offset, .. } => {
+            ShareEvent::RecordsChanged { ref cause, ref records, ref window, .. } => {
+                let start_offset = window.start_offset();
                 records.iter().try_for_each(|change| self.check_transition(view, group, cause, change))?;
                 start_offset
             }

@@ -3,9 +3,8 @@
 use crate::bytes::Record;
 use crate::command::ProducerSettings;
 use crate::ids::{MessageId, PartitionId, RecordId, Tick};
-use crate::rules::linger::Ready;
 use crate::rules::producer_sequences::Sequences;
-use crate::state::producer::{UnsentBatches, retry_at};
+use crate::state::producer::UnsentBatches;
 use crate::state::{Again, DrainedBatch, LeaderKnown, PendingSend, Producer, StoredBatch};
 use litemap::LiteMap;
 use std::hash::{Hash, Hasher};
@@ -80,16 +79,6 @@ impl Queue {
         let mut rest = self.open.as_slice();
         let batches = self.open.batches.iter().flat_map(|batches| batches.iter());
         batches.filter_map(move |batch| rest.split_off(..batch.records.len()))
-    }
-
-    #[doc(hidden)]
-    pub fn open_batch_is_ready(&self, now: Tick) -> Option<Ready> {
-        self.open.batches.as_ref()?.readiness(self.settings.linger_ms, now)
-    }
-
-    #[doc(hidden)]
-    pub fn may_send_again_at(&self, again: &Again) -> Tick {
-        retry_at(again.not_before, again.tried, self.leader.epoch)
     }
 }
 

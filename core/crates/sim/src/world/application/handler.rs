@@ -6,7 +6,7 @@ use crate::application::{
 };
 use crate::command::TransactionStep;
 use crate::event::{ConsumerEvent, EventKind, Refusal};
-use crate::features::FeatureRefusal;
+use crate::features::{FeatureRefusal, ShareProblem};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick, TopicName};
 use crate::state::{Call, Consumer, Destination, Producer, TxnOffsets};
 use crate::transactions::ProducerStep;
@@ -109,9 +109,9 @@ impl Acting<'_> {
         let share = self.world.share_consumer(id);
         let is_transactional = settings.producer.is_some_and(|it| self.world.transacting(it).is_some());
         if settings.on_error == OnError::Release && !share.is_some_and(|it| it.is_explicit) {
-            return Err(FeatureRefusal::Consumer(id, "isn't a share consumer with explicit acknowledgements").into());
+            return Err(FeatureRefusal::Consumer(id, ShareProblem::CannotRelease).into());
         } else if share.is_some() && (is_transactional || settings.offset_store().is_some()) {
-            return Err(FeatureRefusal::Consumer(id, "has no offsets for a transaction or a database").into());
+            return Err(FeatureRefusal::Consumer(id, ShareProblem::NoOffsets).into());
         }
         if running.is_some_and(|it| it.settings.producer.is_some_and(|old| Some(old) != settings.producer)) {
             return Err(ApplicationRefusal::Busy(id).into());
@@ -197,7 +197,7 @@ impl Acting<'_> {
             _ if handler.failed_attempts < settings.retries => {
                 self.emit_handler(id, HandlerEvent::WillRetry { offset, failed_attempts: handler.failed_attempts + 1 });
             }
-            (OnError::Release, _) => self.world.hooks().into_iter().for_each(|hooks| (hooks.release_task)(self, id)),
+            (OnError::Release, _) => self.release_task(id),
             (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),
             (OnError::DeadLetter(topic), Some(record)) => {
                 self.emit_handler(id, HandlerEvent::DeadLettered { offset, output: (record, topic) });

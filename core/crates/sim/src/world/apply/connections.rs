@@ -18,7 +18,7 @@ impl World {
             Arc::make_mut(connection).apply(kind);
         }
         match kind {
-            ConnectionEventKind::Opened(handler) => {
+            ConnectionEventKind::Opened => {
                 let connection = Connection {
                     client,
                     broker,
@@ -30,7 +30,7 @@ impl World {
                     has_lost_message: false,
                 };
                 external.open.insert(id, Arc::new(connection));
-                (external.handler, external.next_connection) = (Some(*handler), id.0 + 1);
+                external.next_connection = id.0 + 1;
             }
             ConnectionEventKind::RequestSent { envelope, .. } => {
                 (external.next_request, external.next_record) =

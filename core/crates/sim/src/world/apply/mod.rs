@@ -19,7 +19,7 @@ mod transit;
 use super::broker::follower::back_off;
 use super::{History, Premise, World};
 use crate::command::Command;
-use crate::event::{Event, EventKind, RoutineEvent};
+use crate::event::{Event, EventKind};
 use crate::groups::GroupTurn;
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageKind, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
@@ -60,12 +60,7 @@ impl World {
             self.history.recorded_bytes += super::recording::retained_bytes(&event.kind);
         }
         let log_bytes = self.affected_log_bytes(partition, &event.kind);
-        if let EventKind::Routine(RoutineEvent::Feature(update)) = &event.kind {
-            self.features.0 = Some(update.state.clone());
-        }
-        if let Some(hooks) = self.hooks() {
-            (hooks.apply)(self, partition, &event.kind);
-        }
+        self.apply_to_features(partition, &event.kind);
         self.apply_kind(partition, &event.kind);
         if let Some(before) = log_bytes
             && let Some(after) = self.affected_log_bytes(partition, &event.kind)
@@ -83,7 +78,7 @@ impl World {
             EventKind::Commanded(Command::Name { id, name }) => self.names.insert(*id, name),
             // Of passing time only the tick is left, and every event sets that.
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => {}
-            EventKind::Routine(event) => self.apply_routine(event),
+            EventKind::Routine(event) => self.apply_routine(partition, event),
             EventKind::ScheduleSet(schedule) => self.schedule = *schedule,
             EventKind::Cluster(event) => self.apply_to_cluster(partition, *event),
             EventKind::ClusterStarted(settings) => self.start_cluster(settings),

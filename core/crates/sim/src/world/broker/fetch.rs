@@ -13,7 +13,7 @@ const BULK_PARTITIONS_MIN: usize = 4;
 impl Acting<'_> {
     /// `Fetch`. It waits unless there are `min_bytes` to return, or a partition has an error.
     pub(super) fn handle_fetch(&mut self, id: BrokerId, request: MessageId, fetches: &[(PartitionId, PartitionData)]) {
-        if self.world.hooks().is_some_and(|hooks| (hooks.handle_fetch)(self, id, request, fetches)) {
+        if self.handle_consumer_fetch(id, request, fetches) {
             return;
         }
         let params = self.world.fetch_params(request).into_owned();
@@ -127,9 +127,7 @@ impl Acting<'_> {
         request: MessageId,
         mut results: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
     ) {
-        if let Some(hooks) = self.world.hooks() {
-            (hooks.withhold_remote)(self, id, request, &mut results);
-        }
+        self.withhold_remote(id, request, &mut results);
         self.world.limit_response(id, &self.world.fetch_params(request), &mut results);
         let parts = results.into_iter().map(|(partition, answer)| {
             let routine =

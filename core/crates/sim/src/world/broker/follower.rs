@@ -60,7 +60,7 @@ impl Acting<'_> {
         request: MessageId,
         answer: &Result<Fetched, ErrorCode>,
     ) {
-        if self.world.hooks().is_some_and(|hooks| (hooks.rebuild_replica)(self, id, request)) {
+        if self.rebuild_replica(id, request) {
             return;
         }
         let asked = self.view().following(id).and_then(|(_, following)| following.last_asked);
@@ -99,8 +99,8 @@ impl Acting<'_> {
         }
         self.learn_marks(id, fetched);
         let slow_ms = self.view().broker(id).map_or(0, |broker| broker.disk.slow_ms);
-        let quotas = self.world.network.external.handler.filter(|_| wrote);
-        let pause_ms = slow_ms.max(quotas.map_or(0, |it| (it.throttle_ms)(self.view(), id, fetched)));
+        let may_throttle = wrote && self.world.has_external_clients();
+        let pause_ms = if may_throttle { slow_ms.max(self.view().throttle_ms(id, fetched)) } else { slow_ms };
         if wrote && pause_ms > 0 {
             let until = self.world.tick.plus_ms(i64::from(pause_ms));
             self.emit(EventKind::AskLater { request, until: Some(until) });

@@ -81,7 +81,7 @@ impl Acting<'_> {
 
     /// Deletes the segments that are too old or too many.
     pub(in crate::world) fn check_retention(&mut self, id: BrokerId) {
-        if self.world.hooks().is_some_and(|hooks| (hooks.check_retention)(self, id)) {
+        if self.check_local_retention(id) {
             return;
         }
         let Some(broker) = self.view().broker(id) else { return };

@@ -173,9 +173,7 @@ impl Acting<'_> {
     }
 
     fn finish_close(&mut self, id: ConsumerIndex) {
-        if let Some(hooks) = self.world.hooks() {
-            (hooks.close)(self, id);
-        }
+        self.close_share_consumer(id);
         self.step_member(id, Member::close);
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Closed));
         self.end_handler_producer(id, true);

@@ -130,9 +130,7 @@ impl Acting<'_> {
     /// `commitSync()`.
     pub(in crate::world) fn commit_now(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         self.world.running(id.into())?;
-        if let Some(hooks) = self.world.hooks() {
-            (hooks.commit)(self, id);
-        }
+        self.commit_acknowledgements(id);
         let consumer = self.world.consumer(id)?;
         let Some(first) = consumer.consumed_partitions().next() else { return Ok(()) };
         match consumer.local_commit_error() {

@@ -39,11 +39,7 @@ impl World {
 impl Acting<'_> {
     /// Sends this partition's leader or read replica one request for all that it serves, unless one is in flight.
     pub(in crate::world) fn send_to_leader(&mut self, id: ConsumerIndex) {
-        let target = match self.world.hooks() {
-            Some(hooks) => (hooks.fetch_target)(self, id),
-            None => self.connected_leader(id.into()),
-        };
-        let Some(leader) = target else { return };
+        let Some(leader) = self.choose_fetch_target(id) else { return };
         let may_send = |world: &World| {
             world.consumers.get(&id).is_some_and(|at| at.can_consume() && !at.fetcher.in_flight.contains_key(&leader))
         };
@@ -60,9 +56,7 @@ impl Acting<'_> {
 
     /// Buffers the records. They are only returned now if the application is waiting in `poll()`.
     pub(super) fn on_fetch_response(&mut self, id: ConsumerIndex, broker: BrokerId, message: &Message) {
-        if let Some(hooks) = self.world.hooks() {
-            (hooks.fetch_answered)(self, id, broker, message);
-        }
+        self.update_read_replicas(id, broker, message);
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         // A loop that finishes its work at this very moment has yet to rebalance and auto-commit.
         let is_between_polls = self.world.runs_by_itself()

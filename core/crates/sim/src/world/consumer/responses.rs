@@ -58,9 +58,7 @@ impl Acting<'_> {
         } else if request.kind == MessageKind::OffsetCommit {
             self.on_commit_error(id, error);
         } else {
-            if let Some(hooks) = self.world.hooks() {
-                (hooks.fetch_failed)(self, id, request);
-            }
+            self.leave_read_replica(id, request.to);
             self.doubt_leader(id.into());
         }
     }

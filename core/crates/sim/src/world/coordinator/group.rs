@@ -108,8 +108,7 @@ impl Acting<'_> {
         let (topics, now) = (self.world.topics_known_to(id), self.world.tick);
         let known = self.world.coordinated(id, group);
         let mut coordinated = known.map_or_else(|| Coordinated::for_first(said, now), |known| (**known).clone());
-        let matching =
-            |pattern: &str| (self.world.network.external.handler?.match_topics)(self.world, &topics, pattern);
+        let matching = |pattern: &str| self.world.match_topics(&topics, pattern);
         let answers = coordinated.take_with_patterns(request, said, &topics, &matching, now);
         self.group_turned(id, group, coordinated, answers);
     }

@@ -193,9 +193,7 @@ impl World {
         self.due_offset_expiry(&mut soonest);
         #[cfg(test)]
         assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
-        if let Some(hooks) = self.hooks() {
-            soonest.offer_if((hooks.next_due)(self, soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at)), Due::Feature);
-        }
+        soonest.offer_if(self.next_task_at(soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at)), Due::Feature);
         soonest.next
     }
 
@@ -411,13 +409,9 @@ impl Acting<'_> {
             Due::Elect(controller) => self.elect_unasked(controller),
             Due::QuorumTime(controller) => self.quorum_time_over(controller),
             Due::QuorumFetch(controller) => self.fetch_of_voter(controller),
-            Due::Connection(client, id) => {
-                if let Some(handler) = self.world.external_handler(client.into()) {
-                    (handler.poll)(self, id);
-                }
-            }
+            Due::Connection(_, id) => self.poll_connection(id),
             Due::Restart(consumer) => _ = self.start(consumer.into()),
-            Due::Feature => self.world.hooks().into_iter().for_each(|hooks| (hooks.run_due)(self)),
+            Due::Feature => self.run_next_task(),
             Due::TimeOut(request) => self.time_out(request),
         }
     }

@@ -1,6 +1,5 @@
 //! Carries external requests and responses over the simulated links (Kafka: `SocketServer`).
 
-use super::RequestHandler;
 use crate::client::{
     CLIENT_ID_BYTES_MAX, CONNECTIONS_PER_BROKER_MAX, CloseReason, Connection, ConnectionError, ConnectionEvent,
     ConnectionEventKind, ConnectionId, Envelope, Input, NodeId, QUEUED_MESSAGES_MAX, Request, RequestHeader, Response,
@@ -56,8 +55,7 @@ impl World {
         let can_read = || !is_muted && is_open(link) && self.process(link.to) == Process::Up;
         let request = connection.requests.front().filter(|_| can_read()).map(|(at, _)| (*at, Step::ReadRequest));
         let response = connection.responses.front().filter(|_| !is_closed && is_open(link.back()));
-        let delayed = connection.delayed.as_ref().zip(self.network.external.handler);
-        let resume = delayed.and_then(|(it, handler)| (handler.resume_time)(self, connection.broker, it));
+        let resume = connection.delayed.as_ref().and_then(|it| self.resume_time(connection.broker, it));
         let request = request.or(resume.map(|at| (at, Step::Resume)));
         request.into_iter().chain(response.map(|(at, _)| (*at, Step::DeliverResponse))).min()
     }
@@ -117,7 +115,7 @@ impl Acting<'_> {
         if world.names.get(id) != Some(client_id) {
             self.emit_on(channel, ConnectionEventKind::NameBound { id, name: client_id.to_owned() });
         }
-        self.emit_on(channel, ConnectionEventKind::Opened(RequestHandler::new()));
+        self.emit_on(channel, ConnectionEventKind::Opened);
         Ok(())
     }
 
@@ -142,7 +140,7 @@ impl Acting<'_> {
         Ok(())
     }
 
-    pub(super) fn poll_connection(&mut self, id: ConnectionId) {
+    pub(in crate::world) fn poll_connection(&mut self, id: ConnectionId) {
         let Some(connection) = self.world.network.external.open.get(&id) else { return };
         let (channel, link) = (Channel::of(id, connection), connection.link());
         match self.world.next_step(connection) {

@@ -168,7 +168,7 @@ impl Acting<'_> {
     }
 
     /// Takes the place of sending a message.
-    pub(super) fn respond_externally(&mut self, body: Body) {
+    pub(in crate::world) fn respond_externally(&mut self, body: Body) {
         let Some(id) = body.request() else { return };
         let parts = if let Body::Parts(parts) = body { parts } else { vec![Part { partition: self.partition, body }] };
         let response = self.world.connection_handling(id).and_then(|(_, connection)| {

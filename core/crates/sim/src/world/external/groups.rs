@@ -182,7 +182,7 @@ impl Acting<'_> {
 }
 
 impl World {
-    pub(super) fn match_topics(&self, topics: &GroupTopics, pattern: &str) -> Option<BTreeSet<String>> {
+    pub(in crate::world) fn match_topics(&self, topics: &GroupTopics, pattern: &str) -> Option<BTreeSet<String>> {
         let pattern = whole_name_pattern(pattern)?;
         Some(topics.keys().filter(|it| pattern.is_match(&self.names.resolve(it))).map(ToString::to_string).collect())
     }

@@ -1,6 +1,6 @@
 //! What the three features do next. Like all timers, this is derived from the state.
 
-use crate::features::{GroupName, MemberId, SessionKey};
+use crate::features::{GroupName, MemberId, Note, SessionKey};
 use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId, Tick};
 use crate::world::{Acting, World};
 
@@ -46,7 +46,13 @@ impl Agenda {
 }
 
 impl World {
-    pub(super) fn next_task(&self, horizon: Tick) -> Option<(Tick, Task)> {
+    /// It may overlook what is due after `horizon`.
+    pub(in crate::world) fn next_task_at(&self, horizon: Tick) -> Option<Tick> {
+        self.features()?;
+        self.next_task(horizon).map(|(at, _)| at)
+    }
+
+    fn next_task(&self, horizon: Tick) -> Option<(Tick, Task)> {
         if let Some(task) = self.share_cleanup() {
             return Some((self.tick, task));
         }
@@ -61,7 +67,7 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(super) fn run_next_task(&mut self) {
+    pub(in crate::world) fn run_next_task(&mut self) {
         if let Some((_, task)) = self.world.next_task(self.world.tick) {
             self.run_task(task);
         }
@@ -79,12 +85,8 @@ impl Acting<'_> {
             Task::Unload(group, partition) => self.on(partition, |acting| acting.unload_share_partition(&group)),
             Task::CloseSession(key) => self.close_share_session(&key),
             Task::ExpireLocks(group, partition) => self.on(partition, |acting| acting.expire_locks(&group)),
-            Task::AnswerShareFetch(key) => {
-                if let Some(handler) = self.world.external_handler(key.member.client) {
-                    (handler.answer_share_fetch)(self, &key);
-                }
-            }
-            Task::Rebalance(group) => self.rebalance_share_group(&group),
+            Task::AnswerShareFetch(key) => self.answer_share_fetch(&key),
+            Task::Rebalance(group) => self.emit_note(Note::Rebalanced(group)),
             Task::Heartbeat(id) => self.send_share_heartbeat(id),
             Task::MissHeartbeat(group, member) => self.miss_share_heartbeat(&group, &member),
             Task::ExpireMember(group, member) => self.leave_share_group(&group, &member, true),

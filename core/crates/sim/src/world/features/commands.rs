@@ -2,46 +2,26 @@
 
 use crate::command::{Command, LogChange, LogSettings, TopicChange};
 use crate::event::{EventKind, Refusal};
-use crate::features::FeatureRefusal::{Consumer, Invalid};
 use crate::features::{
-    ClientOptions, FeatureEvent, FeatureRefusal, FeatureStatement, GroupName, LOCK_DURATION, Note, RemoteStore,
-    Settings, ShareEvent, TierConfig, TierEvent, TierProblem,
+    AddedSettings, ClientOptions, ClientSettings, FeatureRefusal, FeatureStatement, GroupName, GroupOverrides, Note,
+    RemoteStore, ShareEvent, ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
 };
 use crate::ids::{Endpoint, PartitionId, TopicName};
 use crate::world::{Acting, World};
 
-const LOCK_OUT_OF_BOUNDS: FeatureRefusal = Invalid(
-    "the lock duration must be between the cluster's `group.share.min.record.lock.duration.ms` and \
-     `group.share.max.record.lock.duration.ms`, which are 15 s and 60 s by default",
-);
-
-impl From<TierProblem> for Refusal {
-    fn from(problem: TierProblem) -> Self {
-        Refusal::from(Invalid(match problem {
-            TierProblem::NoRemoteStorage => {
-                "the cluster has no remote store; start it with `remote.log.storage.system.enable=true`"
-            }
-            TierProblem::Compacted => "a tiered topic can't be compacted; use `cleanup.policy=delete`",
-            TierProblem::LocalExceedsTotal { .. } => "local retention can't exceed the topic's total retention",
-            TierProblem::LocalDiffersWithoutCopying { .. } => {
-                "with `remote.log.copy.disable=true`, local retention must equal the total; set it to -2"
-            }
-            TierProblem::DisabledWithoutDeleting => {
-                "turning tiering off deletes the remote segments, so it needs `remote.log.delete.on.disable=true`"
-            }
-        }))
-    }
-}
-
 impl World {
+    fn tier_settings_of(&self, topic: TopicName) -> TierSettings {
+        self.feature_state().topic_settings.get(&topic).cloned().unwrap_or_default()
+    }
+
     /// Checks all of a topic's settings as they would be after a change.
     pub(in crate::world) fn validate_tiering(
         &self,
         topic: TopicName,
-        settings: &Settings,
+        settings: &TierSettings,
         log: LogSettings,
     ) -> Result<(), TierProblem> {
-        let may_delete = settings.get("remote.log.delete.on.disable") == Some("true");
+        let may_delete = settings.deletes_on_disable == Some(true);
         match TierConfig::of(settings) {
             Some(_) if !self.has_remote_storage() => Err(TierProblem::NoRemoteStorage),
             Some(config) => config.validate(log),
@@ -52,62 +32,67 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(super) fn execute_feature(&mut self, statement: &FeatureStatement) -> Result<(), Refusal> {
+    pub(in crate::world) fn execute_feature(&mut self, statement: &FeatureStatement) -> Result<(), Refusal> {
         match *statement {
             FeatureStatement::ShareConsumer { id, group, topic, ref settings } => {
                 self.add_share_consumer(id, group, topic, settings)?;
-                self.set_client_options(id.into(), settings);
+                self.set_client_options(id.into(), &settings.client(), !settings.is_empty());
             }
             FeatureStatement::ShareGroup { group, ref settings } => {
-                if settings
-                    .parsed(LOCK_DURATION)
-                    .is_some_and(|ms| !self.world.broker_features().allows_lock_duration(ms))
-                {
-                    return Err(LOCK_OUT_OF_BOUNDS.into());
+                if settings.lock_duration_ms.is_some_and(|ms| !self.world.broker_features().allows_lock_duration(ms)) {
+                    return Err(FeatureRefusal::LockDurationOutOfBounds.into());
                 }
                 let group = GroupName::from(self.world.names.resolve(group));
-                self.configure_group(&group, settings.over(self.world.feature_state().group_settings.get(&group)));
+                let mut all = self.world.feature_state().group_settings.get(&group).cloned().unwrap_or_default();
+                all.share = settings.over(&all.share);
+                self.configure_group(&group, all);
             }
             FeatureStatement::Acknowledge(acknowledge) => self.acknowledge_by_hand(acknowledge)?,
 
             FeatureStatement::RemoteStore { is_up, latency_ms } => {
                 let latency_ms = latency_ms.unwrap_or(self.world.feature_state().store.latency_ms);
-                let store = RemoteStore { is_up, latency_ms };
-                self.emit_feature(FeatureEvent::Tier(TierEvent::StoreChanged(store)), |state| state.store = store);
+                self.emit_tier(TierEvent::StoreChanged(RemoteStore { is_up, latency_ms }));
             }
         }
         Ok(())
     }
 
-    pub(super) fn carry_out_with(&mut self, command: &Command, settings: &Settings) -> Result<(), Refusal> {
+    pub(in crate::world) fn carry_out_with(
+        &mut self,
+        command: &Command,
+        settings: &AddedSettings,
+    ) -> Result<(), Refusal> {
         let is_share_group = |id| self.world.feature_state().share_groups.contains_key(&*self.world.names.resolve(id));
         match *command.unscoped() {
             Command::Cluster(cluster) => {
                 let features = cluster.broker.features.0;
-                features.allows_lock_duration(features.lock_duration_ms).then_some(()).ok_or(LOCK_OUT_OF_BOUNDS)?;
+                features
+                    .allows_lock_duration(features.lock_duration_ms)
+                    .then_some(())
+                    .ok_or(FeatureRefusal::LockDurationOutOfBounds)?;
                 self.carry_out(command)?;
-                self.emit_feature(FeatureEvent::Noted(Note::Settings), |_| {});
+                self.emit_note(Note::BrokersConfigured);
             }
             Command::Topic { topic, settings: change, .. } => {
-                self.change_topic(command, topic, change.log, settings)?
+                self.change_topic(command, topic, change.log, &settings.tiering)?
             }
             Command::Config(change) => {
                 let topic = match command {
                     Command::OnTopic { topic, .. } | Command::On { partition: PartitionId { topic, .. }, .. } => *topic,
                     _ => self.partition.topic,
                 };
-                self.change_topic(command, topic, change.log, settings)?;
+                self.change_topic(command, topic, change.log, &settings.tiering)?;
             }
             Command::Consumer { settings, .. } if settings.member.is_some_and(|it| is_share_group(it.group)) => {
-                return Err(Invalid("that is a share group; join it with `share-consumer`, or use another name").into());
+                return Err(FeatureRefusal::IsShareGroup.into());
             }
             Command::Consumer { id, .. } => {
                 self.carry_out(command)?;
-                self.set_client_options(id.into(), settings);
+                self.set_client_options(id.into(), &settings.client, !settings.is_empty());
             }
             Command::Producer { id, .. } => {
                 self.carry_out(command)?;
-                self.set_client_options(id.into(), settings);
+                self.set_client_options(id.into(), &settings.client, !settings.is_empty());
             }
             Command::Poll { consumer } if self.world.share_consumer(consumer).is_some() => {
                 self.poll_by_hand(consumer)?
@@ -117,7 +102,7 @@ impl Acting<'_> {
             | Command::Deploy { consumer, .. }
                 if self.world.share_consumer(consumer).is_some() =>
             {
-                return Err(Consumer(consumer, "is a share consumer, which has no position of its own").into());
+                return Err(FeatureRefusal::Consumer(consumer, ShareProblem::NoPosition).into());
             }
             // A fork can split these between any two steps.
             Command::Wait { .. } | Command::WaitSteps { .. } | Command::Step { .. } => return self.carry_out(command),
@@ -127,10 +112,9 @@ impl Acting<'_> {
         Ok(())
     }
 
-    fn set_client_options(&mut self, client: Endpoint, settings: &Settings) {
-        if !settings.is_empty() || self.world.client_options(client).is_some() {
-            let options = ClientOptions::of(settings);
-            self.emit_feature(FeatureEvent::Noted(Note::Settings), |state| state.clients.insert_mut(client, options));
+    fn set_client_options(&mut self, client: Endpoint, settings: &ClientSettings, is_configured: bool) {
+        if is_configured || self.world.client_options(client).is_some() {
+            self.emit_note(Note::ClientConfigured(client, ClientOptions::of(settings)));
         }
     }
 
@@ -139,7 +123,7 @@ impl Acting<'_> {
         command: &Command,
         topic: TopicName,
         change: LogChange,
-        settings: &Settings,
+        settings: &TierSettings,
     ) -> Result<(), Refusal> {
         let view = self.world.partition(PartitionId { topic, index: 0 });
         let known = view.active_controller().map(|it| it.known).or(view.state.known.values().next());
@@ -148,7 +132,7 @@ impl Acting<'_> {
             return self.carry_out(command);
         }
         let log = change.of(known.map_or(self.world.topic.config.log_defaults, |it| it.log));
-        let all = settings.over(self.world.feature_state().topic_settings.get(&topic));
+        let all = settings.over(&self.world.tier_settings_of(topic));
         self.world.validate_tiering(topic, &all, log.unwrap_or_default())?;
         if known.is_none() || *command.unscoped() != Command::Config(TopicChange::default()) {
             self.carry_out(command)?;
@@ -160,21 +144,13 @@ impl Acting<'_> {
     }
 
     /// Replaces a topic's settings with validated ones.
-    pub(in crate::world) fn configure_tiering(&mut self, topic: TopicName, settings: Settings) {
-        if *self.world.feature_state().topic_settings.get(&topic).unwrap_or(&Settings::default()) == settings {
+    pub(in crate::world) fn configure_tiering(&mut self, topic: TopicName, settings: TierSettings) {
+        if self.world.tier_settings_of(topic) == settings {
             return;
         }
-        let config = TierConfig::of(&settings);
-        let is_disabled = config.is_none() && self.world.tier_config(topic).is_some();
+        let is_disabled = TierConfig::of(&settings).is_none() && self.world.tier_config(topic).is_some();
         let emptied: Vec<_> = self.world.partitions_of(topic).filter(|_| is_disabled).collect();
-        self.emit_feature(FeatureEvent::Tier(TierEvent::Configured { topic, settings: settings.clone() }), |state| {
-            state.topic_settings.insert_mut(topic, settings);
-            emptied.iter().for_each(|partition| _ = state.remote_logs.remove_mut(partition));
-            match config {
-                Some(config) => state.tiered_topics.insert_mut(topic, config),
-                None => _ = state.tiered_topics.remove_mut(&topic),
-            }
-        });
+        self.emit_tier(TierEvent::Configured { topic, settings });
         for partition in emptied {
             let logs =
                 self.world.partition(partition).brokers().map(|it| (it.id, it.log.log_start, it.log.local_start()));
@@ -185,9 +161,7 @@ impl Acting<'_> {
     }
 
     /// Replaces a group's settings with validated ones.
-    pub(in crate::world) fn configure_group(&mut self, group: &GroupName, settings: Settings) {
-        self.emit_share(group, ShareEvent::Configured(settings.clone()), |state| {
-            state.group_settings.insert_mut(group.clone(), settings);
-        });
+    pub(in crate::world) fn configure_group(&mut self, group: &GroupName, settings: GroupOverrides) {
+        self.emit_share(group, ShareEvent::Configured(settings));
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Fetches;
 use super::agenda::{Agenda, Task};
-use crate::features::{DelayedFetch, FeatureEvent, Note, Remark, TierEvent, ZoneEvent};
+use crate::features::{DelayedFetch, FeatureEvent, FetchNote, Note, Remark, TierEvent, ZoneEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::rules::read_replica::{ReadCandidate, preferred_read_replica};
 use crate::state::{ErrorCode, Fetched, Process};
@@ -64,9 +64,15 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(super) fn handle_consumer_fetch(&mut self, broker: BrokerId, request: MessageId, fetches: &Fetches) -> bool {
+    /// Returns whether the fetch is one of these.
+    pub(in crate::world) fn handle_consumer_fetch(
+        &mut self,
+        broker: BrokerId,
+        request: MessageId,
+        fetches: &Fetches,
+    ) -> bool {
         let (world, client) = (&*self.world, request.from);
-        if matches!(client, Endpoint::Broker(_)) {
+        if world.features().is_none() || matches!(client, Endpoint::Broker(_)) {
             return false;
         }
         let (mut redirects, mut remote_reads, mut is_at_follower) = (Vec::new(), Vec::new(), false);
@@ -91,35 +97,31 @@ impl Acting<'_> {
         let fetch = DelayedFetch { broker, since, until, remote_reads, partitions };
         let is_ready = fetch.remote_reads.is_empty() && (!redirects.is_empty() || world.is_satisfied(request, &fetch));
         for (partition, replica) in redirects {
-            let event = FeatureEvent::Zone(ZoneEvent::Redirected { leader: broker, client, replica });
-            self.on(partition, |acting| acting.add_remark(request, Remark::PreferredReadReplica(replica), event));
+            let event = FeatureEvent::Zone(ZoneEvent::Redirected { leader: broker, request, replica });
+            self.on(partition, |acting| acting.emit_feature(event));
         }
         if is_ready {
             self.answer_fetch(request, &fetch);
         } else {
-            self.emit_feature(FeatureEvent::Noted(Note::Fetch(broker)), |it| {
-                it.delayed_fetches.insert_mut(request, fetch)
-            });
+            self.emit_note(Note::Fetch(broker, request, FetchNote::Delayed(fetch)));
         }
         true
     }
 
     /// A failure that repeats the last one is only noted.
-    pub(super) fn add_remark(&mut self, request: MessageId, remark: Remark, event: FeatureEvent) {
-        let key = (request.from, self.partition);
-        let is_repeat = self.world.feature_state().remarks.get(&key).is_some_and(|(_, last)| *last == remark);
-        let event = match (&event, request.to) {
-            (FeatureEvent::Tier(_), Endpoint::Broker(broker)) if is_repeat => FeatureEvent::Noted(Note::Fetch(broker)),
-            _ => event,
-        };
-        self.emit_feature(event, |state| state.remarks.insert_mut(key, (request, remark)));
+    pub(super) fn fail_fetch(&mut self, broker: BrokerId, request: MessageId, remark: Remark, event: TierEvent) {
+        match self.world.feature_state().remarks.get(&(request.from, self.partition)) {
+            Some((_, last)) if *last == remark => {
+                self.emit_note(Note::Fetch(broker, request, FetchNote::FailedAgain(remark)));
+            }
+            _ => self.emit_tier(event),
+        }
     }
 
     pub(super) fn answer_delayed_fetch(&mut self, request: MessageId) {
         let Some(fetch) = self.world.feature_state().delayed_fetches.get(&request).cloned() else { return };
         self.trigger = self.view().last_touch(crate::event::Subject::Message(request)).or(self.trigger);
-        let note = FeatureEvent::Noted(Note::Fetch(fetch.broker));
-        self.emit_feature(note, |state| _ = state.delayed_fetches.remove_mut(&request));
+        self.emit_note(Note::Fetch(fetch.broker, request, FetchNote::Resumed));
         self.answer_fetch(request, &fetch);
     }
 
@@ -152,14 +154,12 @@ impl Acting<'_> {
         let segment = self.view().remote_segment_with(offset).ok_or(ErrorCode::OffsetOutOfRange)?;
         fetched.batches.retain(|batch| batch.base_offset() < segment.end);
         if !store.is_up || store.latency_ms > self.world.broker_features().remote_fetch_wait_ms {
-            let remark = if store.is_up { Remark::RemoteReadTimedOut } else { Remark::RemoteReadFailed };
-            let event = TierEvent::RemoteReadFailed { broker, client, offset, is_store_down: !store.is_up };
-            self.add_remark(request, remark, FeatureEvent::Tier(event));
+            let event = TierEvent::RemoteReadFailed { broker, request, offset, is_store_down: !store.is_up };
+            self.fail_fetch(broker, request, Remark::of_failed_read(!store.is_up), event);
             fetched.batches.clear();
         } else if let Some(last) = fetched.batches.last() {
-            let (to, took_ms, key) = (last.next_offset(), self.world.tick.0 - fetch.since.0, (client, self.partition));
-            let event = TierEvent::RemoteRead { broker, client, from: offset, to, took_ms };
-            self.emit_feature(FeatureEvent::Tier(event), |state| _ = state.remarks.remove_mut(&key));
+            let (to, took_ms) = (last.next_offset(), self.world.tick.0 - fetch.since.0);
+            self.emit_tier(TierEvent::RemoteRead { broker, client, from: offset, to, took_ms });
         }
         Ok(fetched)
     }

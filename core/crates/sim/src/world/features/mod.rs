@@ -1,7 +1,4 @@
 //! The handlers of share groups, tiered storage and fetching from followers.
-//!
-//! The rest of the engine only reaches them through [`Hooks`]. So they cost a world that doesn't use them one check,
-//! and a page that doesn't call [`install`] doesn't download them.
 
 mod agenda;
 mod apply;
@@ -17,79 +14,17 @@ pub(super) use share_leader::Acquired;
 
 use super::broker::read::PartitionData;
 use super::{Acting, World};
-use crate::client::Erased;
-use crate::command::Command;
-use crate::event::{EventKind, Refusal, RoutineEvent};
+use crate::event::{EventKind, RoutineEvent};
 use crate::features::{
-    BrokerFeatures, ClientOptions, FeatureEvent, FeatureState, FeatureStatement, FeatureUpdate, GroupName, RemoteLog,
-    Settings, ShareConfig, ShareConsumer, ShareEvent, ShareProgress, TierConfig,
+    BrokerFeatures, ClientOptions, FeatureEvent, FeatureState, GroupName, GroupSettings, Note, RemoteLog, ShareConfig,
+    ShareConsumer, ShareEvent, ShareProgress, TierConfig, TierEvent,
 };
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, PartitionId, Rack, Tick, TopicName};
-use crate::state::{ErrorCode, Fetched, Message};
-use std::sync::{LazyLock, OnceLock};
+use crate::ids::{ConsumerIndex, Endpoint, PartitionId, Rack, TopicName};
+use crate::state::{ErrorCode, Fetched};
+use std::sync::LazyLock;
 
 type Fetches = [(PartitionId, PartitionData)];
 type FetchResults = [(PartitionId, Result<Fetched, ErrorCode>)];
-type KeyAndValue<'a> = [Option<&'a [u8]>; 2];
-
-/// A hook that returns `true` has taken the place of the usual handler.
-pub(super) struct Hooks {
-    pub execute: fn(&mut Acting<'_>, &FeatureStatement) -> Result<(), Refusal>,
-    pub carry_out: fn(&mut Acting<'_>, &Command, &Settings) -> Result<(), Refusal>,
-    /// Sees every event just before it is applied.
-    pub apply: fn(&mut World, PartitionId, &EventKind),
-    /// It may overlook what is due after the given tick.
-    pub next_due: fn(&World, Tick) -> Option<Tick>,
-    pub run_due: fn(&mut Acting<'_>),
-    pub next_lease_end: fn(&World) -> Option<Tick>,
-    pub handle_fetch: fn(&mut Acting<'_>, BrokerId, MessageId, &Fetches) -> bool,
-    pub withhold_remote: fn(&mut Acting<'_>, BrokerId, MessageId, &mut FetchResults),
-    pub rebuild_replica: fn(&mut Acting<'_>, BrokerId, MessageId) -> bool,
-    pub check_retention: fn(&mut Acting<'_>, BrokerId) -> bool,
-    pub fetch_target: fn(&mut Acting<'_>, ConsumerIndex) -> Option<BrokerId>,
-    pub fetch_answered: fn(&mut Acting<'_>, ConsumerIndex, BrokerId, &Message),
-    pub fetch_failed: fn(&mut Acting<'_>, ConsumerIndex, MessageId),
-    pub commit: fn(&mut Acting<'_>, ConsumerIndex),
-    pub close: fn(&mut Acting<'_>, ConsumerIndex),
-    pub release_task: fn(&mut Acting<'_>, ConsumerIndex),
-    pub slow_ms: fn(&World, ConsumerIndex, KeyAndValue<'_>) -> Option<u32>,
-}
-
-static INSTALLED: OnceLock<Hooks> = OnceLock::new();
-
-/// Links the handlers in. In wasm, lines that need them are refused until this has been called.
-pub fn install() {
-    INSTALLED.get_or_init(|| Hooks {
-        execute: |acting, statement| acting.execute_feature(statement),
-        carry_out: |acting, command, settings| acting.carry_out_with(command, settings),
-        apply: World::apply_to_features,
-        next_due: |world, horizon| world.next_task(horizon).map(|(at, _)| at),
-        run_due: |acting| acting.run_next_task(),
-        next_lease_end: World::next_lease_end,
-        handle_fetch: |acting, broker, request, fetches| acting.handle_consumer_fetch(broker, request, fetches),
-        withhold_remote: |acting, broker, request, results| acting.withhold_remote(broker, request, results),
-        rebuild_replica: |acting, broker, request| acting.rebuild_replica(broker, request),
-        check_retention: |acting, broker| acting.check_local_retention(broker),
-        fetch_target: |acting, id| acting.choose_fetch_target(id),
-        fetch_answered: |acting, id, broker, message| acting.update_read_replicas(id, broker, message),
-        fetch_failed: |acting, id, request| acting.leave_read_replica(id, request.to),
-        commit: |acting, id| acting.commit_acknowledgements(id),
-        close: |acting, id| acting.close_share_consumer(id),
-        release_task: |acting, id| acting.release_task(id),
-        slow_ms: |world, id, texts| world.client_options(id.into())?.slow_ms(texts),
-    });
-}
-
-#[must_use]
-pub fn is_installed() -> bool {
-    installed().is_some()
-}
-
-pub(super) fn installed() -> Option<&'static Hooks> {
-    #[cfg(not(target_family = "wasm"))]
-    install();
-    INSTALLED.get()
-}
 
 #[doc(hidden)]
 impl World {
@@ -113,7 +48,7 @@ impl World {
     #[must_use]
     pub fn share_config(&self, group: &str) -> ShareConfig {
         let own = self.features().and_then(|it| it.group_settings.get(group));
-        ShareConfig::of(own.unwrap_or(&Settings::default()), self.broker_features())
+        ShareConfig::of(own.map_or(&GroupSettings::default(), |it| &it.share), self.broker_features())
     }
 
     #[must_use]
@@ -146,11 +81,6 @@ impl World {
 }
 
 impl World {
-    #[inline]
-    pub(super) fn hooks(&self) -> Option<&'static Hooks> {
-        self.features.0.as_ref().and_then(|_| INSTALLED.get())
-    }
-
     pub(super) fn broker_features(&self) -> BrokerFeatures {
         self.topic.config.broker.features.0
     }
@@ -160,8 +90,8 @@ impl World {
     }
 
     /// How long a consumer works on a record.
-    pub(super) fn work_ms(&self, id: ConsumerIndex, record: KeyAndValue<'_>) -> i64 {
-        let slow_ms = self.hooks().and_then(|hooks| (hooks.slow_ms)(self, id, record));
+    pub(super) fn work_ms(&self, id: ConsumerIndex, key_and_value: [Option<&[u8]>; 2]) -> i64 {
+        let slow_ms = self.client_options(id.into()).and_then(|options| options.slow_ms(key_and_value));
         slow_ms.or_else(|| Some(self.consumers.get(&id)?.settings.work_ms)).unwrap_or(0).into()
     }
 
@@ -172,20 +102,19 @@ impl World {
 }
 
 impl Acting<'_> {
-    /// Emits an event, with the state that `change` leads to.
-    pub(super) fn emit_feature(&mut self, event: FeatureEvent, change: impl FnOnce(&mut FeatureState)) {
-        let mut state = self.world.feature_state().clone();
-        change(&mut state);
-        self.emit_update(event, state);
+    pub(super) fn emit_feature(&mut self, event: FeatureEvent) {
+        self.emit_then(EventKind::Routine(RoutineEvent::Feature(Box::new(event))));
     }
 
-    pub(super) fn emit_share(&mut self, group: &GroupName, event: ShareEvent, change: impl FnOnce(&mut FeatureState)) {
-        self.emit_feature(FeatureEvent::Share(group.clone(), event), change);
+    pub(super) fn emit_share(&mut self, group: &GroupName, event: ShareEvent) {
+        self.emit_feature(FeatureEvent::Share(group.clone(), event));
     }
 
-    fn emit_update(&mut self, event: FeatureEvent, state: FeatureState) {
-        let (subjects, is_bookkeeping) = (event.subjects(), event.is_bookkeeping());
-        let update = FeatureUpdate { event: Erased::new(event), state: Erased::new(state), subjects, is_bookkeeping };
-        self.emit_then(EventKind::Routine(RoutineEvent::Feature(update)));
+    fn emit_tier(&mut self, event: TierEvent) {
+        self.emit_feature(FeatureEvent::Tier(event));
+    }
+
+    fn emit_note(&mut self, note: Note) {
+        self.emit_feature(FeatureEvent::Noted(note));
     }
 }

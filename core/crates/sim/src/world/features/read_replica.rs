@@ -8,11 +8,14 @@ use crate::world::{Acting, World};
 
 impl World {
     fn read_replicas(&self, id: ConsumerIndex) -> Vec<(PartitionId, ReadReplica)> {
+        if !self.has_rack_aware_selector() {
+            return Vec::new();
+        }
         self.places(id).filter_map(|(partition, place)| Some((partition, place.preferred.0?))).collect()
     }
 
     /// A lease is only checked before a fetch, so no timer would stop idle time from being skipped past its end.
-    pub(super) fn next_lease_end(&self) -> Option<Tick> {
+    pub(in crate::world) fn next_lease_end(&self) -> Option<Tick> {
         let leases = self.consumers.keys().flat_map(|id| self.read_replicas(*id));
         leases.map(|(_, replica)| replica.until).filter(|until| *until >= self.tick).min()
     }
@@ -25,11 +28,14 @@ impl World {
 impl Acting<'_> {
     fn return_to_leader(&mut self, consumer: ConsumerIndex, partition: PartitionId, from: BrokerId, why: ReturnCause) {
         let event = FeatureEvent::Zone(ZoneEvent::ReturnedToLeader { consumer, from, why });
-        self.on(partition, |acting| acting.emit_feature(event, |_| {}));
+        self.on(partition, |acting| acting.emit_feature(event));
     }
 
     /// The broker that gets the next request for this partition, if one can be sent now.
-    pub(super) fn choose_fetch_target(&mut self, id: ConsumerIndex) -> Option<BrokerId> {
+    pub(in crate::world) fn choose_fetch_target(&mut self, id: ConsumerIndex) -> Option<BrokerId> {
+        if !self.world.has_rack_aware_selector() {
+            return self.connected_leader(id.into());
+        }
         let mut backs_off = false;
         for (partition, replica) in self.world.read_replicas(id) {
             let consumer = self.world.partition(partition).consumer(id)?;
@@ -51,7 +57,10 @@ impl Acting<'_> {
     }
 
     /// After an error from a follower, even an offset out of range, the leader is asked before anything is reset.
-    pub(super) fn update_read_replicas(&mut self, id: ConsumerIndex, broker: BrokerId, message: &Message) {
+    pub(in crate::world) fn update_read_replicas(&mut self, id: ConsumerIndex, broker: BrokerId, message: &Message) {
+        if !self.world.has_rack_aware_selector() {
+            return;
+        }
         let mut redirected = Vec::new();
         for (partition, body) in message.parts() {
             let Body::FetchResponse { request, answer } = body else { continue };
@@ -63,7 +72,7 @@ impl Acting<'_> {
                     let until = self.world.tick.plus_ms(self.world.metadata_max_age_ms(id.into()));
                     let replica = ReadReplica { broker, until, leader_epoch: place.leader.epoch };
                     let event = FeatureEvent::Zone(ZoneEvent::ReplicaPreferred { consumer: id, replica });
-                    self.on(partition, |acting| acting.emit_feature(event, |_| {}));
+                    self.on(partition, |acting| acting.emit_feature(event));
                     redirected.extend(self.world.can_connect(broker).then_some(partition));
                 }
                 (&Err(error), _) if error != ErrorCode::UnknownLeaderEpoch && place.read_replica().is_some() => {
@@ -82,7 +91,7 @@ impl Acting<'_> {
         }
     }
 
-    pub(super) fn leave_read_replica(&mut self, id: ConsumerIndex, failed: Endpoint) {
+    pub(in crate::world) fn leave_read_replica(&mut self, id: ConsumerIndex, failed: Endpoint) {
         for (partition, replica) in self.world.read_replicas(id) {
             if failed == replica.broker.into() {
                 self.return_to_leader(id, partition, replica.broker, ReturnCause::Unreachable);

@@ -7,10 +7,11 @@ use crate::application::{ApplicationRefusal, Phase};
 use crate::client::Errors;
 use crate::command::{Command, ConsumerSettings, Link, Polls};
 use crate::event::Refusal;
-use crate::features::FeatureRefusal::{Consumer, Invalid};
+use crate::features::FeatureRefusal::{Consumer, IsConsumerGroup};
 use crate::features::{
-    Acknowledge, AcknowledgeType, AcquireMode, Delivery, FeatureEvent, FeatureState, FetchSize, GroupName, MemberId,
-    Note, SessionKey, Settings, ShareBody, ShareConsumer, ShareEvent, ShareGroup, ShareMessage, ShareSession,
+    Acknowledge, AcknowledgeType, AcknowledgementMode, ClientNote, Delivery, FetchSize, GroupName, MemberId, Note,
+    SessionKey, SessionNote, ShareBody, ShareConsumer, ShareConsumerSettings, ShareEvent, ShareMessage, ShareProblem,
+    ShareSession,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick, TopicName};
 use crate::state::Process;
@@ -19,42 +20,7 @@ use crate::world::{Acting, FETCH_WAIT_MS, REQUEST_TIMEOUT_MS, World};
 use rpds::VectorSync;
 use std::sync::Arc;
 
-const NEEDS_EXPLICIT: &str = "needs `share.acknowledgement.mode=explicit` for that";
-
-impl FeatureState {
-    /// It may be new, or have been deleted while the consumer was down.
-    pub(super) fn create_group_of(&mut self, id: ConsumerIndex) {
-        if let Some(consumer) = self.share_consumers.get(&id).filter(|it| !self.share_groups.contains_key(&it.group)) {
-            self.share_groups.insert_mut(consumer.group.clone(), ShareGroup::default());
-        }
-    }
-
-    pub(super) fn at_consumer(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut ShareConsumer)) {
-        if let Some(consumer) = self.share_consumers.get_mut(&id) {
-            change(consumer);
-        }
-    }
-}
-
 impl ShareConsumer {
-    /// Forgets what was in memory, and takes the id of its next run.
-    pub(super) fn end_process(&mut self, name: &str) {
-        self.starts += 1;
-        self.member.id = format!("{name}-{}", self.starts).into();
-        (self.held, self.buffer, self.in_flight) = Default::default();
-        (self.fetching_since, self.poll_deadline) = (None, None);
-    }
-
-    pub(super) fn mark(
-        &mut self,
-        kind: AcknowledgeType,
-        is_meant: impl Fn(&Delivery, Option<AcknowledgeType>) -> bool,
-    ) {
-        for (index, (delivery, _)) in self.held.clone().iter().enumerate().filter(|(_, it)| is_meant(&it.0, it.1)) {
-            self.held.set_mut(index, (delivery.clone(), Some(kind)));
-        }
-    }
-
     fn session(&self, broker: BrokerId) -> SessionKey {
         SessionKey { broker, group: self.group.clone(), member: self.member.clone() }
     }
@@ -65,7 +31,7 @@ impl World {
         sent.plus_ms(self.network.links.get(&Link { from, to }).copied().unwrap_or(self.network.latency_ms).into())
     }
 
-    fn share_message(&self, id: ConsumerIndex, broker: BrokerId, body: ShareBody) -> Arc<ShareMessage> {
+    pub(super) fn share_message(&self, id: ConsumerIndex, broker: BrokerId, body: ShareBody) -> Arc<ShareMessage> {
         let due = match body {
             ShareBody::Acknowledge(_) => self.arrival(id.into(), broker.into(), self.tick),
             _ => self.arrival(broker.into(), id.into(), self.tick),
@@ -124,21 +90,20 @@ impl World {
 
     fn running_share_consumer(&self, id: ConsumerIndex) -> Result<&ShareConsumer, Refusal> {
         self.running(id.into())?;
-        Ok(self.share_consumer(id).ok_or(Consumer(id, "isn't a share consumer; use `commit`"))?)
+        Ok(self.share_consumer(id).ok_or(Consumer(id, ShareProblem::NotShareConsumer))?)
     }
 }
 
 impl Acting<'_> {
-    /// Without an event, the change is only noted.
-    fn change_share_consumer(
-        &mut self,
-        id: ConsumerIndex,
-        event: Option<ShareEvent>,
-        change: impl FnOnce(&mut ShareConsumer),
-    ) {
-        let Some(group) = self.world.share_consumer(id).map(|consumer| consumer.group.clone()) else { return };
-        let event = event.map_or(FeatureEvent::Noted(Note::Client(id)), |event| FeatureEvent::Share(group, event));
-        self.emit_feature(event, |state| state.at_consumer(id, change));
+    /// Emits an event in a share consumer's group.
+    fn emit_share_of(&mut self, id: ConsumerIndex, event: ShareEvent) {
+        if let Some(group) = self.world.share_consumer(id).map(|consumer| consumer.group.clone()) {
+            self.emit_share(&group, event);
+        }
+    }
+
+    fn note_client(&mut self, id: ConsumerIndex, note: ClientNote) {
+        self.emit_note(Note::Client(id, note));
     }
 
     pub(super) fn add_share_consumer(
@@ -146,23 +111,23 @@ impl Acting<'_> {
         id: ConsumerIndex,
         index: GroupIndex,
         topic: Option<TopicName>,
-        options: &Settings,
+        options: &ShareConsumerSettings,
     ) -> Result<(), Refusal> {
         let (world, default) = (&*self.world, ConsumerSettings::default());
-        let is_explicit = options.get("share.acknowledgement.mode") == Some("explicit");
+        let is_explicit = options.acknowledgement_mode == Some(AcknowledgementMode::Explicit);
         if !world.is_consumer_id_free(id) {
             return Err(Refusal::ConsumerExists(id));
         } else if world.consumers.values().any(|it| it.group() == GroupId::Named(index))
             || world.brokers.values().any(|it| it.groups.contains_key(&index))
         {
-            return Err(Invalid("that is a consumer group; a share group needs a name of its own").into());
-        } else if options.get("renew.ms").is_some() && !is_explicit {
-            return Err(Consumer(id, NEEDS_EXPLICIT).into());
+            return Err(IsConsumerGroup.into());
+        } else if options.renew_ms.is_some() && !is_explicit {
+            return Err(Consumer(id, ShareProblem::NotExplicit).into());
         }
         let settings = ConsumerSettings {
-            polls: if options.get("poll") == Some("hand") { Polls::ByHand } else { Polls::InALoop },
-            max_poll_records: options.parsed("max.poll.records").unwrap_or(default.max_poll_records),
-            work_ms: options.parsed("work.ms").unwrap_or(default.work_ms),
+            polls: options.polls.unwrap_or(Polls::InALoop),
+            max_poll_records: options.max_poll_records.unwrap_or(default.max_poll_records),
+            work_ms: options.work_ms.unwrap_or(default.work_ms),
             assigned: true,
             ..default
         };
@@ -170,15 +135,14 @@ impl Acting<'_> {
         let peer = world.feature_state().share_consumers.values().find(|it| it.group == group);
         let topic = topic.or(peer.map(|it| it.topic)).or((!world.infers_topics).then_some(TopicName::FIRST));
         let topic = topic.map_or_else(|| world.infer_topic(&Command::Consumer { id, settings }, None), Ok)?;
-        let is_limited = options.get("share.acquire.mode") == Some("record_limit");
         let starts = world.share_consumer(id).map_or(1, |earlier| earlier.starts);
         let consumer = ShareConsumer {
             group: group.clone(),
             topic,
             member: MemberId { client: id.into(), id: format!("{}-{starts}", world.names.resolve(id)).into() },
-            mode: if is_limited { AcquireMode::RecordLimit } else { AcquireMode::BatchOptimized },
+            mode: options.acquire_mode.unwrap_or_default(),
             is_explicit,
-            renew_ms: options.parsed("renew.ms"),
+            renew_ms: options.renew_ms,
             held: VectorSync::new_sync(),
             buffer: Vec::new(),
             fetching_since: None,
@@ -188,13 +152,9 @@ impl Acting<'_> {
             last_fetched: None,
             starts,
         };
-        let event = ShareEvent::ConsumerStarted { consumer: id, settings: Box::new(settings) };
-        self.on(PartitionId { topic, index: 0 }, |acting| {
-            acting.emit_share(&group, event, |state| {
-                state.share_consumers.insert_mut(id, consumer);
-                state.create_group_of(id);
-            });
-        });
+        let event =
+            ShareEvent::ConsumerStarted { consumer: id, settings: Box::new(settings), share: Box::new(consumer) };
+        self.on(PartitionId { topic, index: 0 }, |acting| acting.emit_share(&group, event));
         self.start_handler_producer(id);
         Ok(())
     }
@@ -204,7 +164,7 @@ impl Acting<'_> {
         if self.world.consumer(id)?.is_handling() {
             return Err(ApplicationRefusal::Busy(id).into());
         } else if consumer.is_explicit && consumer.held.iter().any(|(_, kind)| kind.is_none()) {
-            return Err(Consumer(id, "has to acknowledge all of its last poll's records first").into());
+            return Err(Consumer(id, ShareProblem::UnacknowledgedRecords).into());
         }
         self.start_share_poll(id, Some(self.world.tick.plus_ms(2 * FETCH_WAIT_MS)));
         Ok(())
@@ -212,13 +172,10 @@ impl Acting<'_> {
 
     fn start_share_poll(&mut self, id: ConsumerIndex, deadline: Option<Tick>) {
         self.send_acknowledgements(id, Some(AcknowledgeType::Accept));
-        let now = self.world.tick;
         if self.world.share_consumer(id).is_some_and(|consumer| !consumer.buffer.is_empty()) {
             return self.finish_share_poll(id);
         }
-        self.change_share_consumer(id, None, |it| {
-            (it.fetching_since, it.poll_deadline) = (it.fetching_since.or(Some(now)), deadline);
-        });
+        self.note_client(id, ClientNote::PollStarted { deadline });
     }
 
     pub(super) fn continue_share_poll(&mut self, id: ConsumerIndex) {
@@ -230,16 +187,10 @@ impl Acting<'_> {
 
     fn finish_share_poll(&mut self, id: ConsumerIndex) {
         let Some(ShareConsumer { buffer, topic, .. }) = self.world.share_consumer(id).cloned() else { return };
-        let now = self.world.tick;
         for records in buffer.chunk_by(|a, b| a.partition == b.partition).chain(buffer.is_empty().then_some(&[][..])) {
-            let event = Some(ShareEvent::Polled { consumer: id, records: records.to_vec() });
-            self.on(records.first().map_or(PartitionId { topic, index: 0 }, |it| it.partition), |acting| {
-                acting.change_share_consumer(id, event, |it| {
-                    it.held.extend(it.buffer.drain(..records.len()).map(|delivery| (delivery, None)));
-                    it.fetching_since = it.fetching_since.filter(|_| records.is_empty());
-                    (it.poll_deadline, it.renewed_at) = (None, now);
-                });
-            });
+            let event = ShareEvent::Polled { consumer: id, records: records.to_vec() };
+            let partition = records.first().map_or(PartitionId { topic, index: 0 }, |it| it.partition);
+            self.on(partition, |acting| acting.emit_share_of(id, event));
         }
     }
 
@@ -259,31 +210,19 @@ impl Acting<'_> {
         let bytes: u64 = acquired.iter().map(|it| it.size_bytes).sum();
         let records = ShareBody::Records(acquired.into_iter().flat_map(|it| it.records).collect());
         let message = self.world.share_message(id, broker, records);
-        let (from, to) = (self.world.zone_of(broker.into()), self.world.zone_of(id.into()));
-        self.emit_feature(FeatureEvent::Noted(Note::Session(broker)), |state| {
-            state.traffic(from, to).into_iter().for_each(|traffic| traffic.consume += bytes);
-            state.at_consumer(id, |consumer| {
-                consumer.in_flight.push(message);
-                consumer.last_fetched = Some(last);
-            });
-        });
+        self.emit_note(Note::Session(key, SessionNote::RecordsSent { consumer: id, message, last, bytes }));
     }
 
     pub(super) fn acknowledge_by_hand(&mut self, command: Acknowledge) -> Result<(), Refusal> {
-        let Acknowledge { consumer: id, kind, offset, partition, commits } = command;
+        let Acknowledge { consumer: id, offset, commits, .. } = command;
         let consumer = self.world.running_share_consumer(id)?;
-        // It reads one topic, so the index is enough.
-        let is_meant = |it: &Delivery, earlier: Option<AcknowledgeType>| {
-            offset.map_or(earlier.is_none(), |offset| offset == it.offset)
-                && partition.is_none_or(|partition| partition.index == it.partition.index)
-        };
-        match consumer.held.iter().filter(|(it, earlier)| is_meant(it, *earlier)).count() {
-            _ if !consumer.is_explicit => Err(Consumer(id, NEEDS_EXPLICIT)),
-            0 => Err(Consumer(id, "has no such record to acknowledge; `poll` and `wait` first")),
-            2.. if offset.is_some() => Err(Consumer(id, "holds that offset in several partitions; add `partition=`")),
+        match consumer.held.iter().filter(|(it, earlier)| command.covers(it, *earlier)).count() {
+            _ if !consumer.is_explicit => Err(Consumer(id, ShareProblem::NotExplicit)),
+            0 => Err(Consumer(id, ShareProblem::NoSuchRecord)),
+            2.. if offset.is_some() => Err(Consumer(id, ShareProblem::AmbiguousOffset)),
             _ => Ok(()),
         }?;
-        self.change_share_consumer(id, None, |consumer| consumer.mark(kind, is_meant));
+        self.note_client(id, ClientNote::Marked(command));
         if commits {
             self.send_acknowledgements(id, None);
         }
@@ -291,22 +230,22 @@ impl Acting<'_> {
     }
 
     /// `commitSync()`. A handler has marked what it has finished, unless it commits before it starts.
-    pub(super) fn commit_acknowledgements(&mut self, id: ConsumerIndex) {
+    pub(in crate::world) fn commit_acknowledgements(&mut self, id: ConsumerIndex) {
         let Some((share, consumer)) = self.world.share_consumer(id).zip(self.world.consumers.get(&id)) else { return };
         let accepts_all = consumer.handler().map_or(!share.is_explicit, |it| it.phase == Phase::CommittingFirst);
         self.send_acknowledgements(id, accepts_all.then_some(AcknowledgeType::Accept));
     }
 
     pub(super) fn renew_locks(&mut self, id: ConsumerIndex) {
-        let now = self.world.tick;
-        self.change_share_consumer(id, None, |consumer| consumer.renewed_at = now);
+        self.note_client(id, ClientNote::Renewing);
         self.send_acknowledgements(id, Some(AcknowledgeType::Renew));
     }
 
-    pub(super) fn release_task(&mut self, id: ConsumerIndex) {
+    pub(in crate::world) fn release_task(&mut self, id: ConsumerIndex) {
         let task = self.world.consumers.get(&id).and_then(|consumer| consumer.handler()?.tasks.peek());
-        let event = task.map(|task| ShareEvent::HandlerFailed { consumer: id, offset: task.offset });
-        self.change_share_consumer(id, event, |_| {});
+        if let Some(offset) = task.map(|task| task.offset) {
+            self.emit_share_of(id, ShareEvent::HandlerFailed { consumer: id, offset });
+        }
     }
 
     /// Sends the marked records' acknowledgements, and `default` for the others. A handler keeps what it renews.
@@ -316,19 +255,13 @@ impl Acting<'_> {
         let decided = consumer.held.iter().map(|(delivery, kind)| (delivery.clone(), kind.or(default)));
         let all: Vec<_> = decided.collect();
         let kept = all.iter().filter(|(_, kind)| kind.is_none_or(|it| is_handling && it == AcknowledgeType::Renew));
-        let kept: VectorSync<_> = kept.map(|(delivery, _)| (delivery.clone(), None)).collect();
+        let kept: Vec<_> = kept.map(|(delivery, _)| delivery.clone()).collect();
         let sent: Vec<_> = all.into_iter().filter_map(|(delivery, kind)| Some((delivery, kind?))).collect();
         for chunk in sent.chunk_by(|(a, _), (b, _)| (a.partition, a.broker) == (b.partition, b.broker)) {
             let Delivery { partition, broker, .. } = chunk[0].0;
-            let message = self.world.share_message(id, broker, ShareBody::Acknowledge(chunk.to_vec()));
-            let records = chunk.iter().map(|(delivery, kind)| (delivery.offset, *kind)).collect();
-            let event = Some(ShareEvent::AcknowledgementSent { consumer: id, broker, records });
-            self.on(partition, |acting| {
-                acting.change_share_consumer(id, event, |consumer| {
-                    consumer.held = kept.clone();
-                    consumer.in_flight.push(message);
-                });
-            });
+            let (records, kept) = (chunk.to_vec(), kept.clone());
+            let event = ShareEvent::AcknowledgementSent { consumer: id, broker, records, kept };
+            self.on(partition, |acting| acting.emit_share_of(id, event));
         }
     }
 
@@ -342,38 +275,33 @@ impl Acting<'_> {
         });
         let failure = if let ShareBody::Acknowledged(_, error) = message.body { lost.or(error) } else { lost };
         match (&message.body, failure) {
-            (ShareBody::Records(records), _) => self.change_share_consumer(id, None, |consumer| {
-                consumer.in_flight.remove(index);
-                consumer.buffer.extend(records.iter().filter(|_| lost.is_none()).cloned());
-            }),
+            (ShareBody::Records(records), _) => {
+                let records = if lost.is_none() { records.clone() } else { Vec::new() };
+                self.note_client(id, ClientNote::RecordsArrived { index, records });
+            }
             (ShareBody::Acknowledge(records), None) => {
                 let offsets: Vec<_> = records.iter().map(|(delivery, kind)| (delivery.offset, *kind)).collect();
                 let result = self.on(records[0].0.partition, |acting| acting.share_acknowledge(&key, &offsets));
                 let body = ShareBody::Acknowledged(records.clone(), result.err().map(|it| it.error));
                 let response = self.world.share_message(id, broker, body);
-                self.change_share_consumer(id, None, |consumer| consumer.in_flight[index] = response);
+                self.note_client(id, ClientNote::AcknowledgementAnswered { index, response });
             }
             (ShareBody::Acknowledged(records, _), None) => {
                 let is_manual = self.world.consumers.get(&id).is_some_and(|it| it.handler().is_none());
                 let renewed = records.iter().filter(|(_, kind)| is_manual && *kind == AcknowledgeType::Renew);
-                self.change_share_consumer(id, None, |consumer| {
-                    consumer.in_flight.remove(index);
-                    consumer.buffer.extend(renewed.map(|(delivery, _)| delivery.clone()));
-                    consumer.buffer.sort_by_key(|delivery| (delivery.partition, delivery.offset));
-                });
+                let renewed = renewed.map(|(delivery, _)| delivery.clone()).collect();
+                self.note_client(id, ClientNote::AcknowledgementConfirmed { index, renewed });
             }
             (ShareBody::Acknowledge(records) | ShareBody::Acknowledged(records, _), Some(error)) => {
                 let offsets = records.iter().map(|(delivery, _)| delivery.offset).collect();
-                let event = Some(ShareEvent::AcknowledgementFailed { consumer: id, offsets, error });
-                self.on(records[0].0.partition, |acting| {
-                    acting.change_share_consumer(id, event, |consumer| _ = consumer.in_flight.remove(index));
-                });
+                let event = ShareEvent::AcknowledgementFailed { consumer: id, index, offsets, error };
+                self.on(records[0].0.partition, |acting| acting.emit_share_of(id, event));
             }
         }
     }
 
     /// Sends what has been marked, and leaves. The end of its sessions then releases the rest.
-    pub(super) fn close_share_consumer(&mut self, id: ConsumerIndex) {
+    pub(in crate::world) fn close_share_consumer(&mut self, id: ConsumerIndex) {
         let Some(ShareConsumer { group, member, .. }) = self.world.share_consumer(id).cloned() else { return };
         self.send_acknowledgements(id, None);
         while self.world.share_consumer(id).is_some_and(|consumer| !consumer.in_flight.is_empty()) {

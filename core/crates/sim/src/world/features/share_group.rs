@@ -4,7 +4,7 @@
 
 use super::agenda::{Agenda, Task};
 use crate::features::{
-    FeatureEvent, FeatureState, GroupName, MemberId, Note, ShareConsumer, ShareEvent, ShareGroup, ShareMember,
+    FeatureState, GroupName, HeartbeatNote, MemberId, Note, ShareConsumer, ShareEvent, ShareGroup, ShareMember,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, Tick, TopicName};
 use crate::rules::regular_check::next_check;
@@ -15,13 +15,6 @@ use crate::world::{Acting, World};
 impl FeatureState {
     pub(in crate::world) fn member(&self, group: &str, id: &MemberId) -> Option<&ShareMember> {
         self.share_groups.get(group)?.members.iter().find(|member| member.id.id == id.id)
-    }
-
-    fn at_member(&mut self, group: &str, id: &MemberId, change: impl FnOnce(&mut ShareMember)) {
-        let mut members = self.share_groups.get_mut(group).into_iter().flat_map(|group| &mut group.members);
-        if let Some(member) = members.find(|member| member.id.id == id.id) {
-            change(member);
-        }
     }
 }
 
@@ -40,7 +33,7 @@ impl World {
     }
 
     /// The group in its next epoch, with a new target for each member.
-    fn rebalanced(&self, mut group: ShareGroup) -> ShareGroup {
+    pub(super) fn rebalanced(&self, mut group: ShareGroup) -> ShareGroup {
         let subscriptions: Vec<_> = group.members.iter().map(|member| member.topics.clone()).collect();
         let initialized = group.partitions.len();
         group.topic_sizes.clear();
@@ -100,17 +93,6 @@ impl World {
 }
 
 impl Acting<'_> {
-    fn change_members(&mut self, name: &GroupName, event: FeatureEvent, change: impl FnOnce(&mut Vec<ShareMember>)) {
-        let mut group = self.world.feature_state().share_groups.get(name).cloned().unwrap_or_default();
-        change(&mut group.members);
-        let group = self.world.rebalanced(group);
-        self.emit_feature(event, |state| state.share_groups.insert_mut(name.clone(), group));
-    }
-
-    pub(super) fn rebalance_share_group(&mut self, group: &GroupName) {
-        self.change_members(group, FeatureEvent::Noted(Note::Settings), |_| {});
-    }
-
     /// Adds a member, or changes its subscription.
     pub(in crate::world) fn subscribe(
         &mut self,
@@ -119,52 +101,28 @@ impl Acting<'_> {
         topics: Vec<String>,
         rack: Option<String>,
     ) {
-        let event = match self.world.feature_state().member(group, id) {
-            Some(member) if member.topics == topics => return,
-            Some(_) => FeatureEvent::Noted(Note::Heartbeat(id.client)),
-            None => FeatureEvent::Share(group.clone(), ShareEvent::Joined { member: id.clone() }),
-        };
-        let joined = self.world.tick;
-        self.change_members(group, event, |members| match members.iter_mut().find(|it| it.id.id == id.id) {
-            Some(member) => member.topics = topics,
-            None => members.push(ShareMember {
-                id: id.clone(),
-                epoch: 0,
-                rack,
-                topics,
-                assignment: Vec::new(),
-                target: Vec::new(),
-                expires: None,
-                previous_epoch: 0,
-                joined,
-            }),
-        });
+        match self.world.feature_state().member(group, id) {
+            Some(member) if member.topics == topics => {}
+            Some(_) => self.note_heartbeat(group, id, HeartbeatNote::Resubscribed { topics }),
+            None => self.emit_share(group, ShareEvent::Joined { member: id.clone(), topics, rack }),
+        }
+    }
+
+    fn note_heartbeat(&mut self, group: &GroupName, id: &MemberId, note: HeartbeatNote) {
+        self.emit_note(Note::Heartbeat(group.clone(), id.clone(), note));
     }
 
     /// Gives a member its target at once, because nobody has to give up a partition first.
     pub(in crate::world) fn share_heartbeat(&mut self, group: &GroupName, id: &MemberId, expires: Option<Tick>) {
-        let state = self.world.feature_state();
-        let Some((member, &ShareGroup { epoch, .. })) = state.member(group, id).zip(state.share_groups.get(group))
-        else {
-            return;
-        };
-        let event = if member.assignment == member.target {
-            FeatureEvent::Noted(Note::Heartbeat(id.client))
+        let Some(member) = self.world.feature_state().member(group, id) else { return };
+        if member.assignment == member.target {
+            self.note_heartbeat(group, id, HeartbeatNote::Heard { expires });
         } else {
-            let (member, partitions) = (id.clone(), member.target.clone());
-            FeatureEvent::Share(group.clone(), ShareEvent::Assigned { member, partitions })
-        };
-        self.emit_feature(event, |state| {
-            if let Some(group) = state.share_groups.get_mut(group) {
-                group.assignment_epoch = epoch;
-            }
-            state.at_member(group, id, |member| {
-                if member.epoch != epoch {
-                    (member.previous_epoch, member.epoch) = (member.epoch, epoch);
-                }
-                (member.assignment, member.expires) = (member.target.clone(), expires);
-            });
-        });
+            self.emit_share(
+                group,
+                ShareEvent::Assigned { member: id.clone(), partitions: member.target.clone(), expires },
+            );
+        }
     }
 
     pub(super) fn send_share_heartbeat(&mut self, id: ConsumerIndex) {
@@ -178,17 +136,15 @@ impl Acting<'_> {
         let Some(member) = self.world.feature_state().member(group, id) else { return };
         let config = self.world.share_config(group);
         let left_ms = config.session_timeout_ms - config.heartbeat_interval_ms;
-        let expires = Some(self.world.next_share_heartbeat(group, member).plus_ms(left_ms.into()));
-        let note = FeatureEvent::Noted(Note::Heartbeat(id.client));
-        self.emit_feature(note, |state| state.at_member(group, id, |member| member.expires = expires));
+        let expires = self.world.next_share_heartbeat(group, member).plus_ms(left_ms.into());
+        self.note_heartbeat(group, id, HeartbeatNote::Missed { expires });
     }
 
     /// Its locks aren't affected: they belong to its sessions with the leaders.
     pub(in crate::world) fn leave_share_group(&mut self, group: &GroupName, id: &MemberId, timed_out: bool) {
         let is_heard = self.world.share_coordinator(group).is_some_and(|it| self.world.can_reach(id.client, it.into()));
         if self.world.feature_state().member(group, id).is_some() && (timed_out || is_heard) {
-            let event = FeatureEvent::Share(group.clone(), ShareEvent::Left { member: id.clone(), timed_out });
-            self.change_members(group, event, |members| members.retain(|member| member.id.id != id.id));
+            self.emit_share(group, ShareEvent::Left { member: id.clone(), timed_out });
         }
     }
 }

@@ -4,8 +4,8 @@ use super::agenda::{Agenda, Task};
 use crate::client::{ApiResult, Errors};
 use crate::command::OffsetReset;
 use crate::features::{
-    AcknowledgeType, ArchiveReason, Delivery, FeatureEvent, FetchSize, GroupName, Note, RecordChange, RecordState,
-    SessionKey, ShareCause, ShareEvent, SharePartition, ShareProgress, ShareSession, TierEvent,
+    AcknowledgeType, Delivery, FetchSize, GroupName, Note, RecordChange, SessionKey, SessionNote, ShareCause,
+    ShareEvent, SharePartition, ShareSession, TierEvent,
 };
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, Offset, PartitionId, Tick};
 use crate::rules::list_offsets::Asked;
@@ -39,7 +39,7 @@ impl<'a> PartitionView<'a> {
     }
 
     /// The persisted state, or else a new one. `None` while the leader can't tell where that starts.
-    fn window_to_load(self, group: &str) -> Option<SharePartition> {
+    pub(super) fn window_to_load(self, group: &str) -> Option<SharePartition> {
         if let Some(saved) = self.world.share_progress(group, self.id).filter(|it| it.window.checkpoint().is_some()) {
             return Some(saved.window.clone());
         }
@@ -136,44 +136,24 @@ impl Acting<'_> {
         cause: ShareCause,
         operation: impl FnOnce(&mut SharePartition) -> Changes,
     ) -> Changes {
-        let Some(mut progress) = self.world.share_progress(group, self.partition).cloned() else { return Vec::new() };
-        let Some((broker, _)) = progress.leader else { return Vec::new() };
-        let changes = operation(&mut progress.window);
-        match cause {
-            ShareCause::Unloaded => progress.leader = None,
-            ShareCause::LogStartMoved { .. } => {}
-            _ if changes.is_empty() => return changes,
-            _ => {}
-        }
-        for (offset, record) in changes.iter().filter(|(_, record)| record.is_finished()) {
-            match record.state {
-                RecordState::Acknowledged => progress.accepted += 1,
-                RecordState::Archived(ArchiveReason::Gap) => {}
-                _ => progress.archived += 1,
-            }
-            if !self.world.is_served() {
-                progress.finished.insert_mut(*offset, record.clone());
-            }
+        let Some((broker, window)) = self.view().loaded(group) else { return Vec::new() };
+        let mut window = window.clone();
+        let changes = operation(&mut window);
+        if changes.is_empty() && !matches!(cause, ShareCause::Unloaded | ShareCause::LogStartMoved { .. }) {
+            return changes;
         }
         let name =
             |offset| self.world.replica(broker, self.partition)?.log.batches_from(offset).next()?.name_at(offset);
         let records =
             changes.iter().cloned().map(|(offset, after)| RecordChange { offset, record: name(offset), after });
-        let (key, start_offset) = ((group.clone(), self.partition), progress.window.start_offset());
-        let event = ShareEvent::RecordsChanged { broker, cause, records: records.collect(), start_offset };
-        self.emit_share(group, event, |state| state.share_partitions.insert_mut(key, progress));
+        self.emit_share(group, ShareEvent::RecordsChanged { broker, cause, records: records.collect(), window });
         changes
     }
 
     fn load_share_partition(&mut self, group: &GroupName) -> Option<()> {
-        let (window, leader) = (self.view().window_to_load(group)?, self.view().share_leader()?);
+        let (window, (broker, epoch)) = (self.view().window_to_load(group)?, self.view().share_leader()?);
         let (start_offset, is_reset) = (window.start_offset(), window.checkpoint().is_none());
-        let earlier = self.world.share_progress(group, self.partition).cloned();
-        let earlier = earlier.unwrap_or_else(|| ShareProgress::new(window.clone()));
-        let (key, progress) =
-            ((group.clone(), self.partition), ShareProgress { window, leader: Some(leader), ..earlier });
-        let event = ShareEvent::Loaded { broker: leader.0, start_offset, is_reset };
-        self.emit_share(group, event, |state| state.share_partitions.insert_mut(key, progress));
+        self.emit_share(group, ShareEvent::Loaded { broker, epoch, start_offset, is_reset });
         Some(())
     }
 
@@ -193,8 +173,7 @@ impl Acting<'_> {
     }
 
     pub(in crate::world) fn store_share_session(&mut self, key: &SessionKey, session: ShareSession) {
-        let note = FeatureEvent::Noted(Note::Session(key.broker));
-        self.emit_feature(note, |state| state.share_sessions.insert_mut(key.clone(), session));
+        self.emit_note(Note::Session(key.clone(), SessionNote::Stored(session)));
     }
 
     pub(in crate::world) fn close_share_session(&mut self, key: &SessionKey) {
@@ -206,7 +185,7 @@ impl Acting<'_> {
                 self.on(*partition, |acting| acting.change_window(group, cause, release));
             }
         }
-        self.emit_feature(FeatureEvent::Noted(Note::Session(key.broker)), |it| _ = it.share_sessions.remove_mut(key));
+        self.emit_note(Note::Session(key.clone(), SessionNote::Closed));
     }
 
     /// Acquires from each partition in turn, until the fetch is full. The session's broker must lead them.
@@ -258,8 +237,7 @@ impl Acting<'_> {
         let batches = &read.iter().map(|batch| batch.base_offset()..batch.next_offset()).collect::<Vec<_>>();
         if view.is_remote(broker, from) {
             let took_ms = self.world.feature_state().store.latency_ms.into();
-            let event = TierEvent::RemoteRead { broker, client: member.client, from, to, took_ms };
-            self.emit_feature(FeatureEvent::Tier(event), |_| {});
+            self.emit_tier(TierEvent::RemoteRead { broker, client: member.client, from, to, took_ms });
         }
         let waiting = self.world.feature_state().share_sessions.get(key).and_then(|it| it.waiting.as_ref());
         let released = waiting.and_then(|it| it.released.iter().find(|(id, _)| *id == partition));

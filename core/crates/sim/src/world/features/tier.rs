@@ -4,7 +4,7 @@
 use super::FetchResults;
 use super::agenda::{Agenda, Task};
 use crate::event::EventKind;
-use crate::features::{FeatureEvent, Remark, RemoteLog, RemoteSegment, SegmentCopy, TierEvent};
+use crate::features::{Remark, RemoteSegment, SegmentCopy, TierEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, Tick};
 use crate::rules::regular_check::next_check;
 use crate::rules::retention::{Retention, SegmentFacts, Verdict, judge_segment, segments_to_delete};
@@ -141,35 +141,22 @@ impl World {
 }
 
 impl Acting<'_> {
-    fn emit_remote(&mut self, event: TierEvent, change: impl FnOnce(&mut RemoteLog)) {
-        let (partition, mut log) = (self.partition, self.world.remote_log(self.partition).cloned().unwrap_or_default());
-        change(&mut log);
-        self.emit_feature(FeatureEvent::Tier(event), |state| state.remote_logs.insert_mut(partition, log));
-    }
-
     /// Ends the copy in progress, if there is one, and starts the next.
     pub(super) fn copy_segments(&mut self) {
-        let (store, now) = (self.world.feature_state().store, self.world.tick);
+        let store = self.world.feature_state().store;
         let copying = self.world.remote_log(self.partition).and_then(|log| log.copying);
         if let Some(SegmentCopy { broker, segment, .. }) = copying {
             if !store.is_up || self.view().working_leader().is_none_or(|leader| leader.id != broker) {
-                let event = TierEvent::CopyFailed { broker, segment, is_store_down: !store.is_up };
-                return self.emit_remote(event, |log| (log.copying, log.is_stalled) = (None, !store.is_up));
+                return self.emit_tier(TierEvent::CopyFailed { broker, segment, is_store_down: !store.is_up });
             }
-            self.emit_remote(TierEvent::Copied { broker, segment }, |log| {
-                log.copying = None;
-                log.segments.push_back_mut(segment);
-            });
+            self.emit_tier(TierEvent::Copied { broker, segment });
         }
         let Some(leader) = self.view().working_leader() else { return };
         let (broker, Some(segment)) = (leader.id, self.view().next_copy(leader)) else { return };
         if store.is_up {
-            let copy = Some(SegmentCopy { broker, segment, started: now, until: now.plus_ms(store.latency_ms.into()) });
-            self.emit_remote(TierEvent::CopyStarted { broker, segment }, |it| {
-                (it.copying, it.is_stalled) = (copy, false)
-            });
+            self.emit_tier(TierEvent::CopyStarted { broker, segment });
         } else {
-            self.emit_remote(TierEvent::CopyFailed { broker, segment, is_store_down: true }, |it| it.is_stalled = true);
+            self.emit_tier(TierEvent::CopyFailed { broker, segment, is_store_down: true });
         }
     }
 
@@ -189,13 +176,12 @@ impl Acting<'_> {
         let view = self.view();
         let segments: Vec<_> = view.broker(broker).into_iter().flat_map(|it| view.deletable_remote(it)).collect();
         if !segments.is_empty() {
-            let kept = view.remote_segments().filter(|segment| !segments.contains(segment)).collect();
-            self.emit_remote(TierEvent::RemoteDeleted { broker, segments }, |log| log.segments = kept);
+            self.emit_tier(TierEvent::RemoteDeleted { broker, segments });
         }
     }
 
     /// Returns whether the topic is tiered.
-    pub(super) fn check_local_retention(&mut self, broker: BrokerId) -> bool {
+    pub(in crate::world) fn check_local_retention(&mut self, broker: BrokerId) -> bool {
         let view = self.view();
         let Some(replica) = view.broker(broker) else { return false };
         let Some((aging, end)) = view.local_aging(replica) else { return false };
@@ -206,17 +192,21 @@ impl Acting<'_> {
             if to > view.copied_end(replica) {
                 self.emit_then(EventKind::SegmentsDeleted { broker, files: files.clone(), to, why });
             }
-            let event = TierEvent::LocalDeleted { broker, files, to, by_size: why == Verdict::TooLarge };
-            self.emit_feature(FeatureEvent::Tier(event), |_| {});
+            self.emit_tier(TierEvent::LocalDeleted { broker, files, to, by_size: why == Verdict::TooLarge });
         }
         if cleanup.rolls {
-            self.emit_feature(FeatureEvent::Tier(TierEvent::Rolled { broker, base }), |_| {});
+            self.emit_tier(TierEvent::Rolled { broker, base });
         }
         true
     }
 
     /// A leader never reads the remote store for a follower.
-    pub(super) fn withhold_remote(&mut self, leader: BrokerId, request: MessageId, results: &mut FetchResults) {
+    pub(in crate::world) fn withhold_remote(
+        &mut self,
+        leader: BrokerId,
+        request: MessageId,
+        results: &mut FetchResults,
+    ) {
         let Endpoint::Broker(follower) = request.from else { return };
         for (partition, result) in results {
             if let Ok(fetched) = result
@@ -225,14 +215,16 @@ impl Acting<'_> {
             {
                 fetched.batches.clear();
                 let is_store_down = !self.world.feature_state().store.is_up;
-                let event = FeatureEvent::Tier(TierEvent::OffsetMoved { leader, follower, is_store_down });
-                self.on(*partition, |acting| acting.add_remark(request, Remark::OffsetMovedToTieredStorage, event));
+                let event = TierEvent::OffsetMoved { leader, follower, request, is_store_down };
+                self.on(*partition, |acting| {
+                    acting.fail_fetch(leader, request, Remark::OffsetMovedToTieredStorage, event)
+                });
             }
         }
     }
 
     /// Returns whether the response was `OFFSET_MOVED_TO_TIERED_STORAGE`.
-    pub(super) fn rebuild_replica(&mut self, broker: BrokerId, request: MessageId) -> bool {
+    pub(in crate::world) fn rebuild_replica(&mut self, broker: BrokerId, request: MessageId) -> bool {
         let (Some(_), Endpoint::Broker(leader)) = (self.world.remark(request, self.partition), request.to) else {
             return false;
         };
@@ -241,9 +233,8 @@ impl Acting<'_> {
             && let Ok((source, _)) = view.leader_in_epoch(leader, Some(following.epoch))
             && view.is_remote(leader, follower.log.log_end())
         {
-            let (from, to, key) = (follower.log.log_end(), source.log.local_start(), (request.from, view.id));
-            let event = FeatureEvent::Tier(TierEvent::ReplicaRebuilt { broker, leader, from, to });
-            self.emit_feature(event, |state| _ = state.remarks.remove_mut(&key));
+            let (from, to) = (follower.log.log_end(), source.log.local_start());
+            self.emit_tier(TierEvent::ReplicaRebuilt { broker, leader, from, to });
             pause_ms = store.latency_ms.into();
         }
         self.emit(EventKind::AskLater { request, until: Some(self.world.tick.plus_ms(pause_ms)) });

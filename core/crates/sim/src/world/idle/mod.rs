@@ -59,8 +59,7 @@ impl Acting<'_> {
     pub(super) fn skip_idle_time(&mut self, mut until: Tick, periods: &mut KnownPeriods) -> Tick {
         let next_send = self.world.next_traffic_at();
         until = next_send.map_or(until, |at| until.min(at.plus_ms(-1)));
-        until =
-            self.world.hooks().and_then(|hooks| (hooks.next_lease_end)(self.world)).map_or(until, |at| until.min(at));
+        until = self.world.next_lease_end().map_or(until, |at| until.min(at));
         while until.0 - self.world.tick.0 >= SKIP_MS_MIN {
             let start = self.world.clone();
             let recorded = (self.recording.events.len(), self.recording.steps.len(), self.recording.snapshots.len());

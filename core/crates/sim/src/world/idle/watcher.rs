@@ -72,7 +72,7 @@ impl<'a> Watcher<'a> {
             EventKind::QuorumTurned { turn, .. } => {
                 matches!(turn, QuorumTurn::NotedFetch { .. } | QuorumTurn::HeardLeader | QuorumTurn::Reminded)
             }
-            kind if let Some(event) = kind.feature() => matches!(event, FeatureEvent::Noted(Note::Fetch(_))),
+            kind if let Some(event) = kind.feature() => matches!(event, FeatureEvent::Noted(Note::Fetch(..))),
             EventKind::Routine(_)
             | EventKind::FollowerSeen { .. }
             | EventKind::RequestParked { .. }

@@ -73,7 +73,7 @@ impl Acting<'_> {
     /// its metadata (`KafkaApis.handleProduceRequest`, `DefaultMetadataUpdater.handleServerDisconnect`).
     pub(in crate::world) fn close_after_error(&mut self, broker: BrokerId, produced: &Produced, error: ErrorCode) {
         let MessageId { kind, from, to, .. } = produced.request;
-        if self.world.external_handler(from).is_some() {
+        if self.world.is_external_client(from) {
             return self.close_connections(CloseReason::ProduceFailed, &|it| it.is_handling(produced.request));
         }
         let Endpoint::Producer(id) = from else { return };

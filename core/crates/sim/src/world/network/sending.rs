@@ -13,8 +13,8 @@ impl Acting<'_> {
     /// Sends a message. Its name is its place among those of its kind on its link. If it was said that the next of
     /// these is lost, this one is.
     pub(in crate::world) fn send(&mut self, from: Endpoint, to: Endpoint, body: Body, routine: bool) {
-        if let Some(handler) = self.world.external_handler(to) {
-            return (handler.respond)(self, body);
+        if self.world.is_external_client(to) {
+            return self.respond_externally(body);
         }
         let kind = kind_of(&body);
         let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0).wrapping_add(1);

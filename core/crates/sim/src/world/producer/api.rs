@@ -42,7 +42,7 @@ impl Acting<'_> {
         settings: ProducerSettings,
     ) -> Result<(), Refusal> {
         if self.world.producers.get(&id).is_some_and(|existing| !existing.ended)
-            || self.world.external_handler(id.into()).is_some()
+            || self.world.is_external_client(id.into())
         {
             return Err(Refusal::ProducerExists(id));
         }

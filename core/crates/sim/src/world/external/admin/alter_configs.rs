@@ -6,7 +6,7 @@ use crate::client::admin::{
     AdminResult, ConfigMap, ConfigOp, ConfigResource, ConfigSource, ConfigUpdate, DynamicConfigs, FOLLOWER_REPLICAS,
     LEADER_REPLICAS, config_defaults, is_dynamic, parse_config,
 };
-use crate::client::{ConnectionEventKind, Erased, Errors, STRING_BYTES_MAX};
+use crate::client::{ConnectionEventKind, Errors, STRING_BYTES_MAX};
 use crate::command::TopicChange;
 use crate::ids::{PartitionId, TopicName};
 use crate::settings::Scope;
@@ -170,7 +170,7 @@ impl Acting<'_> {
         if inherited.log != cluster.log_defaults.unwrap_or_default() {
             cluster.log_defaults = Some(inherited.log);
         }
-        cluster.dynamic.0 = Some(Erased::new(configs));
+        cluster.dynamic.0 = Some(Arc::new(configs));
         self.emit_on(channel, ConnectionEventKind::ConfigsChanged(ConfigUpdate(Arc::new(cluster))));
     }
 }

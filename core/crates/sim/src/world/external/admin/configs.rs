@@ -7,6 +7,7 @@ use crate::client::admin::{
 };
 use crate::client::{Errors, NodeId};
 use crate::command::BrokerConfig;
+use crate::features::NamedSettings;
 use crate::ids::{BrokerId, TopicName};
 use crate::settings::{SETTINGS, Scope};
 use crate::state::{Known, TopicId};
@@ -120,7 +121,7 @@ impl World {
         let changed = defaults.difference(TopicConfig::default()).into_iter();
         static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
         static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation.0).to_string());
-        static_broker.extend(self.broker_features().changed().iter().map(|(name, value)| (name.into(), value.into())));
+        static_broker.extend(self.broker_features().changed().into_iter().map(|(name, value)| (name.into(), value)));
         static_broker.retain(|name, value| broker_default(name) != Some(value));
         // With ELR, the first controller copies the minimum into the dynamic defaults.
         let minimum = ("min.insync.replicas".to_owned(), defaults.replication.min_in_sync.to_string());
@@ -130,9 +131,9 @@ impl World {
 
     /// Includes the settings of tiered storage that a script has made.
     pub(super) fn topic_overrides(&self, configs: &DynamicConfigs, topic: TopicName, known: &Known) -> ConfigMap {
-        let of_tiers = self.feature_state().topic_settings.get(&topic).into_iter().flat_map(|it| it.iter());
+        let of_tiers = self.feature_state().topic_settings.get(&topic).into_iter().flat_map(NamedSettings::entries);
         let mut overrides = configs.overrides(topic, known);
-        overrides.extend(of_tiers.map(|(name, value)| (name.into(), value.into())));
+        overrides.extend(of_tiers.map(|(name, value)| (name.into(), value)));
         overrides
     }
 
@@ -200,7 +201,7 @@ impl<'a> PartitionView<'a> {
     }
 
     /// A broker's own `message.max.bytes`, unless the topic overrides it.
-    pub(in crate::world::external) fn broker_max_message_bytes(self, broker: BrokerId) -> Option<u32> {
+    pub(in crate::world) fn broker_max_message_bytes(self, broker: BrokerId) -> Option<u32> {
         let configs = self.world.topic.config.dynamic.0.as_ref()?;
         let bytes = configs.brokers.get(&broker)?.get("message.max.bytes")?.parse().ok();
         let overrides = configs.overrides(self.id.topic, self.broker(broker)?.known);

@@ -35,10 +35,10 @@ fn validate(configs: &DynamicConfigs, name: &str, kind: Kind, text: &str) -> Res
 impl World {
     pub(super) fn describe_group_config(&self, configs: &DynamicConfigs, group: &str) -> AdminResult<Vec<ConfigEntry>> {
         check_name(group, Errors::InvalidRequest)?;
-        let own = self.feature_state().group_settings.get(group);
+        let own = self.feature_state().group_settings.get(group).map(|it| it.entries()).unwrap_or_default();
         Ok(each(&GROUP_CONFIGS, |&(name, kind, default)| {
-            let mut synonyms =
-                Vec::from_iter(synonym(ConfigSource::DynamicGroup, name, own.and_then(|it| it.get(name))));
+            let own = own.iter().find(|(other, _)| *other == name).map(|(_, value)| value.as_str());
+            let mut synonyms = Vec::from_iter(synonym(ConfigSource::DynamicGroup, name, own));
             synonyms.extend(configs.synonyms(None, &format!("group.{name}")));
             synonyms.extend(synonym(ConfigSource::Default, name, default));
             let value = synonyms.first().map(|it| it.value.clone());

@@ -17,11 +17,12 @@ mod transactions;
 
 use super::connections::Channel;
 use crate::client::admin::{AdminRequest, AdminResponse, AdminResult, Awaited, DelayedRequest, PartitionName};
-use crate::client::{ConnectionEventKind, Envelope, Erased, Errors, NodeId, Request, Response};
+use crate::client::{ConnectionEventKind, Envelope, Errors, NodeId, Request, Response};
 use crate::command::Link;
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Tick, TopicName};
 use crate::state::Process;
 use crate::world::{Acting, OFFSETS_COMMIT_TIMEOUT_MS, REQUEST_TIMEOUT_MS, World};
+use std::sync::Arc;
 
 /// The offsets that a response waits for.
 type Writes = Vec<(PartitionId, Offset)>;
@@ -179,7 +180,7 @@ impl Acting<'_> {
     }
 
     fn delay(&mut self, channel: Channel, delayed: DelayedRequest) {
-        self.emit_on(channel, ConnectionEventKind::RequestDelayed(Erased::new(delayed)));
+        self.emit_on(channel, ConnectionEventKind::RequestDelayed(Arc::new(delayed)));
     }
 
     pub(super) fn resume_admin(&mut self, channel: Channel, envelope: &Envelope, delayed: &DelayedRequest) {

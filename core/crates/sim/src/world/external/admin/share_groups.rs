@@ -6,7 +6,7 @@ use crate::client::admin::{
     GroupDescription, GroupListing, MemberDescription, PartitionName, ShareGroupHeartbeatRequest, ShareOffset,
 };
 use crate::client::{Errors, MemberUpdate, TopicPartition, TopicRef, Uuid};
-use crate::features::{GroupName, MemberId, ShareEvent, ShareGroup, SharePartition, ShareProgress};
+use crate::features::{GroupName, MemberId, ShareEvent, ShareGroup};
 use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, TopicName};
 use crate::world::external::handles::check_name;
 use crate::world::{Acting, World};
@@ -187,17 +187,7 @@ impl Acting<'_> {
             if *offset < Offset::ZERO {
                 return Err(Errors::InvalidRequest.because("A start offset can't be negative."));
             }
-            let mut group = self.world.feature_state().share_groups.get(&name).cloned().unwrap_or_default();
-            if let Err(index) = group.partitions.binary_search(&id) {
-                group.partitions.insert(index, id);
-            }
-            self.on(id, |acting| {
-                acting.emit_share(&name, ShareEvent::OffsetAltered { to: Some(*offset) }, |state| {
-                    let progress = ShareProgress::new(SharePartition::reset_to(*offset));
-                    state.share_groups.insert_mut(name.clone(), group);
-                    state.share_partitions.insert_mut((name.clone(), id), progress);
-                });
-            });
+            self.on(id, |acting| acting.emit_share(&name, ShareEvent::OffsetAltered { to: Some(*offset) }));
             Ok(self.world.current_topic_id(id))
         }))
     }
@@ -215,10 +205,7 @@ impl Acting<'_> {
                 return Err(Errors::UnknownTopicOrPartition.because("There is no offset information to delete."));
             }
             for id in partitions.iter().filter(|id| id.topic == first.topic) {
-                let event = ShareEvent::OffsetAltered { to: None };
-                self.on(*id, |acting| {
-                    acting.emit_share(&name, event, |state| state.forget_offsets(&name, |it| it == id))
-                });
+                self.on(*id, |acting| acting.emit_share(&name, ShareEvent::OffsetAltered { to: None }));
             }
             Ok(self.world.current_topic_id(first))
         }))
@@ -227,10 +214,7 @@ impl Acting<'_> {
     /// Its settings stay.
     pub(super) fn delete_share_group(&mut self, broker: BrokerId, name: &str) -> AdminResult<()> {
         self.world.empty_share_group(broker, name)?;
-        self.emit_share(&name.into(), ShareEvent::Deleted, |state| {
-            state.forget_offsets(name, |_| true);
-            state.share_groups.remove_mut(name);
-        });
+        self.emit_share(&name.into(), ShareEvent::Deleted);
         Ok(())
     }
 }

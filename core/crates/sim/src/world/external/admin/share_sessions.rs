@@ -197,7 +197,7 @@ impl Acting<'_> {
     }
 
     /// Acquires what there is, and responds unless the fetch can wait for more.
-    pub(in crate::world::external) fn answer_share_fetch(&mut self, key: &SessionKey) {
+    pub(in crate::world) fn answer_share_fetch(&mut self, key: &SessionKey) {
         let Some(mut session) = self.world.feature_state().share_sessions.get(key).cloned() else { return };
         let Some(mut fetch) = session.waiting.take() else { return };
         let mut led = Vec::new();

@@ -60,7 +60,7 @@ impl PartitionView<'_> {
         self.quotas(follower).map(share).min()
     }
 
-    pub(in crate::world::external) fn throttle_ms(self, follower: BrokerId, fetched: &Fetched) -> u32 {
+    pub(in crate::world) fn throttle_ms(self, follower: BrokerId, fetched: &Fetched) -> u32 {
         let bytes = || fetched.batches.iter().map(|batch| self.batch_size_bytes(batch)).sum();
         self.throttled_rate(follower).map_or(0, |rate| transfer_ms(bytes(), rate))
     }

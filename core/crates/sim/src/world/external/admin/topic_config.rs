@@ -3,7 +3,7 @@
 use crate::client::Errors;
 use crate::client::admin::{AdminResult, ConfigMap};
 use crate::command::{BrokerConfig, CleanupPolicy, LogSettings, TopicSettings};
-use crate::features::{Settings, TOPIC_SETTINGS, TierProblem};
+use crate::features::{NamedSettings, TierProblem, TierSettings};
 use crate::ids::TopicName;
 use crate::state::Known;
 use crate::world::World;
@@ -102,13 +102,9 @@ impl World {
         topic: TopicName,
         overrides: &ConfigMap,
         log: LogSettings,
-    ) -> AdminResult<Settings> {
-        let mut settings = self.feature_state().topic_settings.get(&topic).cloned().unwrap_or_default();
-        for &(name, _) in TOPIC_SETTINGS {
-            if settings.get(name) != overrides.get(name).map(String::as_str) {
-                settings.set(name, overrides.get(name).cloned());
-            }
-        }
+    ) -> AdminResult<TierSettings> {
+        let mut settings = TierSettings::default();
+        overrides.iter().for_each(|(name, value)| settings.set(name, Some(value)));
         self.validate_tiering(topic, &settings, log).map_err(|it| Errors::InvalidConfig.because(message(it)))?;
         Ok(settings)
     }
