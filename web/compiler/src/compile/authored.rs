@@ -9,7 +9,7 @@ use kafka_lab_view::frame::Terms;
 use kafka_lab_view::goal::{Criteria, Criterion, Measure, Sight, Target};
 use kafka_lab_view::words;
 
-use super::{Scene, Settings, beats, minutes, pictures, practice, prose};
+use super::{Scene, Settings, beats, in_ask, minutes, pictures, practice, prose};
 use crate::Sources;
 use crate::lesson::is_id;
 use crate::model::{BeatText, ChallengeText, Inline, PracticeText, SceneText};
@@ -27,6 +27,9 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
     }
     if title.trim().is_empty() {
         return Err("scene.toml, title: the lesson needs a title".to_owned());
+    }
+    if let Some((id, _)) = ask.iter().find(|(_, ask)| ask.event.is_some()) {
+        return Err(in_ask(id, "`event` is only for the course's own scenes. Quote a sentence in `because` instead"));
     }
     if ask.len() > STEPS_MAX {
         return Err(format!("scene.toml: a lesson can have at most {STEPS_MAX} questions"));

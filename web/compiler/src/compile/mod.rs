@@ -4,6 +4,7 @@
 
 pub(crate) mod authored;
 mod build;
+mod event_selector;
 mod minutes;
 mod opener;
 mod pictures;
@@ -15,6 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kafka_lab_sim::command::Command;
+use kafka_lab_sim::event::Event;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::{Term, Terms};
@@ -22,6 +24,7 @@ use kafka_lab_view::goal::{Measure, Sight};
 use kafka_lab_view::words;
 use serde::{Deserialize, Serialize};
 
+use self::event_selector::EventSelector;
 use crate::Sources;
 use crate::model::{Ask, BeatText, Block, Inline, PieceText, PracticeText, SceneText};
 
@@ -56,7 +59,9 @@ struct AskSettings {
     subject: String,
     /// The mark where it is asked; without one, where the beat begins.
     at: Option<String>,
-    /// What the story says of the event that decides (see `deciding`). Empty if the point is that nothing happens.
+    /// The event that decides the question (see `deciding`). Only for the course's own scenes.
+    event: Option<EventSelector>,
+    /// What the story says about that event. Only for teachers' lessons, since sentences change between releases.
     because: Option<String>,
     #[serde(default)]
     guess: bool,
@@ -81,8 +86,8 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let mut settings: Settings = sources.toml("scene.toml")?;
     let script = script_of(sources, "script.lab")?;
     let run = Arc::new(Scenario::parse(&script).scenario.play());
-    if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.because.is_none()) {
-        return Err(in_ask(id, "`because` is missing"));
+    if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.event.is_none() || ask.because.is_some()) {
+        return Err(in_ask(id, "a question of the course needs an `event`, and can't quote a sentence in `because`"));
     }
     let (mut beats, warnings) = beats(sources, &run, &mut settings.ask)?;
     warnings.into_iter().next().map_or(Ok(()), Err)?;
@@ -192,17 +197,17 @@ fn in_ask(id: &str, problem: &str) -> String {
     format!("scene.toml, [ask.{id}]: {problem}")
 }
 
-/// Also returns a warning for each `because` that matches no sentence, since sentences change between releases.
+/// Also returns a warning for each `event` or `because` that matches nothing.
 fn beats(
     sources: &Sources,
     run: &Arc<Run>,
     asks: &mut BTreeMap<String, AskSettings>,
 ) -> Result<(Vec<BeatText>, Vec<String>), String> {
-    let (mut beats, mut because, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut beats, mut settings, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     for section in sections_of(sources, "prose.md")? {
         let ask = asks.remove(&section.id);
-        because.push(ask.as_ref().and_then(|ask| ask.because.clone()).filter(|said| !said.is_empty()));
-        beats.push(BeatText { saved_index: beats.len(), ..beat(section, ask)? });
+        beats.push(BeatText { saved_index: beats.len(), ..beat(section, ask.as_ref())? });
+        settings.push(ask);
     }
     if let Some((id, _)) = asks.first_key_value() {
         return Err(in_ask(id, "prose.md has no step with this id"));
@@ -213,20 +218,17 @@ fn beats(
     check_marks(&beats, run)?;
     let begins: Vec<usize> = beats.iter().map(|beat| run.moment_of_mark(&beat.id).unwrap_or_default()).collect();
     let ends = begins.into_iter().skip(1).chain([run.len()]);
-    for ((beat, because), end) in beats.iter_mut().zip(because).zip(ends) {
+    for ((beat, settings), end) in beats.iter_mut().zip(settings).zip(ends) {
         tell(beat, run, end).map_err(|problem| in_step(&beat.id, &problem))?;
-        let Some(ask) = &mut beat.ask else { continue };
+        let Some((ask, settings)) = beat.ask.as_mut().zip(settings) else { continue };
         // The app reads it without the script's names.
         let quantity = Measure::parse_with_names(&ask.subject, run.end().names());
         let quantity = quantity.ok_or_else(|| in_ask(&beat.id, &format!("`{}` isn't a quantity", ask.subject)))?;
         ask.subject = quantity.to_string();
-        if let Some(because) = because {
-            let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
-            let event = deciding(run, &because, run.moment_of_mark(&ask.at).unwrap_or_default(), shown.unwrap_or(end));
-            match event {
-                Ok(event) => ask.because = event,
-                Err(problem) => warnings.push(in_ask(&beat.id, &problem)),
-            }
+        let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
+        match deciding(run, &settings, run.moment_of_mark(&ask.at).unwrap_or_default(), shown.unwrap_or(end)) {
+            Ok(event) => ask.because = event,
+            Err(problem) => warnings.push(in_ask(&beat.id, &problem)),
         }
     }
     Ok((beats, warnings))
@@ -259,11 +261,20 @@ fn tell(beat: &mut BeatText, run: &Arc<Run>, end: usize) -> Result<(), String> {
     Ok(())
 }
 
-/// The event of which the story says this: the first between the question and its answer, or else the last before.
-fn deciding(run: &Run, said: &str, asked: usize, answered: usize) -> Result<usize, String> {
-    let says_so = |place: &usize| words::story_in(run, &run.events()[*place]).to_string().contains(said);
-    let event = (asked..answered).find(says_so).or_else(|| (0..asked).rfind(says_so));
-    event.ok_or_else(|| format!("no sentence of the story contains `{said}` by then"))
+/// The event that a question names: the first match between the question and its answer, or else the last before.
+fn deciding(run: &Run, ask: &AskSettings, asked: usize, answered: usize) -> Result<usize, String> {
+    let find = |matches: &dyn Fn(&Event) -> bool| {
+        let is_match = |index: &usize| matches(&run.events()[*index]);
+        (asked..answered).find(is_match).or_else(|| (0..asked).rfind(is_match))
+    };
+    match (&ask.event, ask.because.as_deref()) {
+        (Some(EventSelector::Nothing), _) | (None, None | Some("")) => Ok(Ask::NO_EVENT),
+        (Some(selector), _) => {
+            find(&|event| selector.matches(run, event)).ok_or_else(|| "nothing matches `event` by then".to_owned())
+        }
+        (None, Some(quote)) => find(&|event| words::story_in(run, event).to_string().contains(quote))
+            .ok_or_else(|| format!("no sentence of the story contains `{quote}` by then")),
+    }
 }
 
 /// Each step, stop and question has one mark, and the script has them in the order of the prose.
@@ -302,14 +313,14 @@ fn sections_of(sources: &Sources, path: &str) -> Result<Vec<prose::Section>, Str
     prose::sections(&sources.text(path)?).map_err(|problem| format!("{path}: {problem}"))
 }
 
-fn beat(section: prose::Section, ask: Option<AskSettings>) -> Result<BeatText, String> {
+fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, String> {
     let prose::Section { id, title, is_deeper, opens_batch, mut text, question, wrong, mut after } = section;
     let ask = match (question, ask) {
         (Some(question), Some(settings)) => {
-            let at = settings.at.unwrap_or_else(|| id.clone());
+            let at = settings.at.clone().unwrap_or_else(|| id.clone());
             Some(Ask {
                 question,
-                subject: settings.subject,
+                subject: settings.subject.clone(),
                 at,
                 because: Ask::NO_EVENT,
                 wrong,

@@ -77,6 +77,7 @@ fn a_mistake_is_reported_at_its_line() {
         ("lead =", "laed =", "Unknown field"),
         ("subject = \"isr", "subject = \"irs", "isn't a quantity"),
         ("isr@orders-0\"", "isr@orders-9\"", "no value"),
+        ("at = \"crashed\"", "event = { kind = \"nothing\" }", "only for the course"),
         ("at = \"crashed", "at = \"nowhere", "no mark"),
         ("partition = \"orders-0", "partition = \"orders-7", "no partition"),
         ("producer checkout", "prodcuer checkout", "did you mean"),
