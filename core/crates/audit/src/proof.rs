@@ -1,10 +1,11 @@
 //! The run that proves a finding. Other weak settings are corrected first, so that only this one is to blame.
 
-use crate::command::Acks;
+use crate::command::{Acks, Command};
 use crate::design::{Attack, Broker, Check, Design, Knob, Outage, Outcome, Part, Sizing, Verdict, Workload};
 use crate::rules::{Rule, after_zone_outage};
 use crate::{Proof, listed};
 use kafka_lab_sim::client::NodeIds;
+use kafka_lab_sim::scenario::Scenario;
 
 #[derive(Debug)]
 pub(crate) struct Prover {
@@ -51,7 +52,9 @@ impl Prover {
     /// `known_ids` are the brokers that the input names.
     pub(crate) fn proof(&self, verdict: &Verdict, known_ids: &[u32]) -> Option<Proof> {
         let mut script = verdict.script.clone()?;
-        let brokers: usize = script.split_once("brokers=")?.1.split_whitespace().next()?.parse().ok()?;
+        let scenario = Scenario::parse(&script).scenario;
+        let Command::Cluster(cluster) = scenario.statements().next()?.unscoped()? else { return None };
+        let brokers = usize::from(cluster.brokers);
         let ids = self.design.topic.assignment.first().map_or(known_ids, Vec::as_slice);
         let ids = ids.get(..brokers).filter(|ids| !(1..).zip(*ids).all(|(number, id)| number == *id));
         let legend = ids.map(|ids| match ids {
@@ -61,18 +64,18 @@ impl Prover {
         if let Some(legend) = &legend {
             script += &format!("# {legend}\n");
         }
-        let steps = verdict.steps.iter().map(|step| renumber(step, ids.unwrap_or_default())).collect();
-        Some(Proof { promise: self.promise.to_owned(), script, steps, legend })
+        let broker_ids = ids.unwrap_or_default().to_vec();
+        let steps = verdict.steps.iter().map(|step| renumber(step, &broker_ids)).collect();
+        Some(Proof { promise: self.promise.to_owned(), script, steps, legend, broker_ids })
     }
 }
 
 impl Proof {
-    /// The ids that its legend gives for the script's brokers.
+    /// `None` if the script's brokers need no other ids.
     #[doc(hidden)]
     #[must_use]
     pub fn node_ids(&self) -> Option<NodeIds> {
-        let (_, list) = self.legend.as_ref()?.split_once("your broker")?;
-        list.replace(" and ", ",").replace(['s', ' ', '.'], "").parse().ok()
+        self.broker_ids.iter().map(u32::to_string).collect::<Vec<_>>().join(",").parse().ok()
     }
 }
 

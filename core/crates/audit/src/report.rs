@@ -100,6 +100,9 @@ pub struct Proof {
     pub steps: Vec<String>,
     /// A script numbers its brokers from 1. If the cluster doesn't, this sentence matches them up.
     pub legend: Option<String>,
+    /// The cluster's ids for the script's brokers, in order. Empty if there is no legend.
+    #[serde(default)]
+    pub broker_ids: Vec<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

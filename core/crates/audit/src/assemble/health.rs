@@ -137,7 +137,8 @@ impl<'a> Health<'a> {
         let all = || states.values().flatten();
         let ids = all().flat_map(|(_, partition)| missing(partition));
         let ids: BTreeSet<u32> = ids.filter(|id| cause == Cause::Lag || !self.alive.contains(id)).collect();
-        let brokers = if ids.len() == 1 { "broker {} is" } else { "brokers {} are" }.replace("{}", &listed(ids));
+        let brokers =
+            if ids.len() == 1 { format!("broker {} is", listed(ids)) } else { format!("brokers {} are", listed(ids)) };
         let (rule, title, fix) = match cause {
             Cause::BrokerDown => (
                 "broker-down",
