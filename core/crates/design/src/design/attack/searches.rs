@@ -4,11 +4,12 @@ use super::trial::{Trial, judge, producer, script};
 use super::{Failure, Finding, Work};
 use crate::checker::Model;
 use crate::checker::durability::{Action, Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence};
-use crate::command::Acks;
+use crate::command::{Acks, Command};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
 use crate::goal::Quantity;
 use crate::pipeline::{Pipeline, PipelineSearch};
+use crate::scenario::{Line, Scenario};
 use crate::words::{count, sentence_case};
 use crate::worst_case::BYTES_MOST;
 
@@ -141,9 +142,7 @@ fn loss(inquiry: &Inquiry) -> Finding {
     steps.push("Record m0 was acknowledged, but the current leader doesn't have it, so it is lost.".to_owned());
     let (part, knob, why) = weakest(question.knobs(), found.cost.faults);
     let says = format!("A record is lost after {}. {why}", count(found.cost.faults, "failure"));
-    let script = play(question, &run).ok().map(|played| played.script.to_string());
-    // What comes before the first producer only sets the cluster up.
-    let script = script.map(|script| script.replacen("\nproducer ", "\nmark show\nproducer ", 1));
+    let script = play(question, &run).ok().map(|played| with_show_mark(Scenario::from(&played.script)).to_string());
     // The search finds the fewest faults, so this run no longer loses a record if the next search needs more.
     let is_single_copy = question.knobs().acks == Acks::Leader || question.knobs().min_isr == 1;
     let mut finding = Finding::broken(Failure::LostAfter(found.cost.faults), part, knob, says)
@@ -151,6 +150,15 @@ fn loss(inquiry: &Inquiry) -> Finding {
         .hiding(losses_from(found.cost.faults));
     (finding.verdict.script, finding.verdict.steps) = (script, steps);
     finding
+}
+
+/// What comes before the first producer only sets the cluster up.
+fn with_show_mark(mut scenario: Scenario) -> Scenario {
+    let first = scenario.statements().position(|it| matches!(it.as_command(), Some(Command::Producer { .. })));
+    if let Some(index) = first {
+        scenario.lines.insert(index, Line::unnumbered(Command::Mark { name: "show".to_owned() }));
+    }
+    scenario
 }
 
 /// Whatever these faults can lose, more of them can lose too.
