@@ -93,7 +93,8 @@ pub(super) const PASSED_WITH_WARNING: &str = "Your code passed, with a warning."
 pub(super) const WARNING: &str = "Warning: ";
 pub(super) const TRIED: &str = "What the attack tried";
 pub(super) const KAFKAS_RULE: &str = "Kafka's rule";
-pub(super) const SAME: &str = "In the runs that were compared, your code did the same as Kafka's rule.";
+pub(super) const SAME: &str =
+    "In the runs that were compared, your code did the same as Kafka's rule. It could still differ in others.";
 pub(super) const DIFFERS: &str = "How yours differs";
 pub(super) const TO_MY_KAFKA: &str = "Open My Kafka";
 
