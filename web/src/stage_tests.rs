@@ -129,9 +129,9 @@ fn logs_stay_in_place_from_stop_to_stop() {
         02: [1, 0, 1] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops
         03: [3, 2, 4] moves in 17 stops
-        04: [4, 0, 0] moves in 21 stops
+        04: [4, 0, 3] moves in 21 stops
         04a: [0, 0, 0] moves in 19 stops
-        05: [3, 0, 0] moves in 23 stops
+        05: [3, 0, 4] moves in 23 stops
         05a: [0, 0, 0] moves in 18 stops
         06: [1, 0, 1] moves in 29 stops
         07: [0, 0, 0] moves in 20 stops

@@ -13,6 +13,9 @@ const SIDE_BY_SIDE_PX: f64 = 700.0;
 const ZOOM_MIN: i8 = -2;
 /// Keeping logs in place may make them this much smaller than the fullest stop alone would.
 const SHARING_COST_MAX: i8 = 2;
+/// A stage this wide is often read from afar, so sharing keeps its labels at a sixtieth of a 1080p screen or more.
+const LARGE_STAGE_PX: f64 = 1050.0;
+const LARGE_STAGE_ZOOM_MIN: i8 = 5;
 /// The width of the column to the left of the logs.
 pub(super) const SIDE: &str = "side";
 
@@ -54,12 +57,13 @@ impl Fit {
         let mut fits: Vec<Fit> = Vec::new();
         // The stops that share the latest fit, and the lowest zoom that one of them has on its own.
         let (mut first, mut own_zoom) = (0, i8::MAX);
+        let readable_zoom = if view.width_px >= LARGE_STAGE_PX { LARGE_STAGE_ZOOM_MIN } else { 0 };
         for (index, (frame, answer)) in stops.iter().enumerate() {
             let alone = Layout::of(frame, &View { answer: answer.clone(), fit: None, ..view.clone() }).fit.for_logs();
             own_zoom = own_zoom.min(alone.zoom);
             let ids = |frame: &Frame| frame.tapes.iter().map(|tape| tape.id.clone()).collect::<Vec<_>>();
             let has_same_logs = !frame.tapes.is_empty() && ids(frame) == ids(&stops[first].0);
-            let zoom_min = (own_zoom - SHARING_COST_MAX).max(own_zoom.min(0));
+            let zoom_min = (own_zoom - SHARING_COST_MAX).max(own_zoom.min(readable_zoom));
             let shared = fits.last().filter(|_| has_same_logs);
             let shared = shared.and_then(|fit| fit.extended(&stops[first..=index], &alone, zoom_min, view));
             if shared.is_none() {

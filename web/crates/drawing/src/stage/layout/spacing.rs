@@ -6,7 +6,7 @@ use super::{Layout, SizeClass};
 const STRETCH_PX: f64 = 44.0;
 /// Or by up to this much, if the picture would otherwise fill less than [`FILL`] of the height.
 const STRETCH_MAX_PX: f64 = 180.0;
-const FILL: f64 = 0.8;
+const FILL: f64 = 0.85;
 /// If that isn't enough, logs and a group's lanes move apart by up to this much.
 const ROW_GAP_MAX_PX: f64 = 24.0;
 
