@@ -288,7 +288,8 @@ test("a mark that stays is answered with what told it", async () => {
   await page.getByRole("button", { name: "Check answer" }).click();
   await verdict(page).waitFor();
   assert.match(await verdict(page).innerText(), /No, it’s 5\.\s+You said 6/);
+  await verdict(page).getByRole("button", { name: "See where that is decided" }).click();
   const told = /Broker 1 sends 1 record to broker 2, along with its high watermark, 5/;
-  assert.match(await verdict(page).innerText(), told);
+  await page.locator(".drawer").filter({ hasText: told }).waitFor();
   await closeClean(page);
 });

@@ -2,8 +2,6 @@
 
 use std::cell::Cell;
 
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::address::{VISIT, at_beat, page_route, replace};

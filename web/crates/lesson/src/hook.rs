@@ -24,6 +24,12 @@ use web_widgets::scroll::look_at;
 use web_widgets::stage::Stage;
 use web_widgets::transport::asked_by;
 
+/// The worlds share their proportions, so that their logs line up.
+fn share_storyboard(hook: &HookText, worlds: &[World]) {
+    let panels: Vec<_> = worlds.iter().flat_map(|world| of_opener(hook, &world.lab.lesson())).collect();
+    worlds.iter().for_each(|world| world.lab.playback.storyboard.set_value(panels.clone()));
+}
+
 /// The button, and the worlds together, so that their tapes can be compared offset by offset. They stand still until it
 /// is pressed, and say what came of it when all has happened.
 pub fn hook_stage(hook: &HookText) -> AnyView {
@@ -34,9 +40,7 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
     if let (Some(key), Some(world)) = (&hook.key, worlds.first()) {
         return typed_key(key, &hook.button, world);
     }
-    // The worlds share their proportions, so that their logs line up.
-    let panels: Vec<_> = worlds.iter().flat_map(|world| of_opener(hook, &world.lab.lesson())).collect();
-    worlds.iter().for_each(|world| world.lab.playback.storyboard.set_value(panels.clone()));
+    share_storyboard(hook, &worlds);
     let all: Vec<_> = worlds.iter().map(|world| (world.lab, world.press)).collect();
     let at_first = worlds.iter().take_while(|world| world.text.button.is_none()).count();
     let (count, pressed) = (RwSignal::new(at_first), StoredValue::new(all));

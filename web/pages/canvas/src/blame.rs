@@ -37,8 +37,7 @@ impl Blaming {
 
     fn run(self, promise: usize, mut diagnosis: Diagnosis, on_done: impl Fn(Option<Fix>) + 'static) {
         self.trying.set(Some(promise));
-        // Any design's remedies can include a share group or tiered storage.
-        self.slices.run_when_loaded(true, move || {
+        self.slices.run(move || {
             let Some(fix) = SEARCHED.with_borrow_mut(|cache| diagnosis.work(cache)) else { return true };
             self.trying.set(None);
             on_done(fix);

@@ -13,7 +13,6 @@ use crate::course::SceneId;
 use crate::fetch::NotFetched;
 #[cfg(not(target_family = "wasm"))]
 use crate::route::Route;
-use crate::words::notices;
 
 /// What was fetched of a file; none while it is on its way.
 pub type Fetched<T> = Option<Result<Arc<T>, NotFetched>>;

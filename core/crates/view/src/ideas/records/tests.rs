@@ -123,7 +123,7 @@ fn a_slow_partition_piles_up_and_is_overtaken() {
 #[test]
 fn the_cleaner_builds_its_map_and_then_sweeps() {
     let after = |step, facts| check(COMPACTED, step, "cleaner", facts);
-    after("mark now", &["dirty now 100%", "!map"]);
+    after("mark now", &["dirty 100%", "!map"]);
     after("wait 251", &["ada at offset 0", "bo at offset 1", "!gone"]);
     after("wait 501", &["ada at offset 2", "bo at offset 3", "!gone"]);
     after("wait 626", &["offset 0, gone", "!offset 1, gone"]);
