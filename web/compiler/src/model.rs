@@ -301,7 +301,8 @@ pub struct Ask {
 }
 
 impl Ask {
-    pub const NO_EVENT: usize = usize::MAX;
+    /// Content that is packed natively is read in wasm, where a `usize` has 32 bits.
+    pub const NO_EVENT: usize = u32::MAX as usize;
 }
 
 /// What is said to one kind of wrong answer.
