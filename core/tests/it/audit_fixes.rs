@@ -32,7 +32,9 @@ impl Editor {
         if code.contains('\n') || code.starts_with("- {") {
             return self.replace(line, code);
         }
-        let (key, value) = code.trim_start_matches("- ").rsplit_once([' ', '=', ':']).expect("a value");
+        let setting = code.trim_start_matches("- ");
+        let separator = setting[..setting.find("${").unwrap_or(setting.len())].rfind([' ', '=', ':']).expect("a value");
+        let (key, value) = (&setting[..separator], &setting[separator + 1..]);
         let key = key.trim_end_matches([' ', '=', ':']);
         // Only a command goes on beyond the line that a step names.
         let last = if code.starts_with("--") { self.0.len() } else { line + 1 };

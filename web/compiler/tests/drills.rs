@@ -202,11 +202,23 @@ fn the_logs_tell_a_clean_stop_from_a_crash_and_an_unknown_host_from_a_closed_por
 
 /// The input with one of its numeric settings at either extreme, for each of them.
 fn extremes(input: &str) -> Vec<String> {
-    let is_numeric = |word: &&str| word.split_once('=').is_some_and(|(_, value)| value.parse::<u32>().is_ok());
-    let settings = input.split_whitespace().filter(is_numeric);
-    let variants = settings
-        .flat_map(|word| [1, i32::MAX].map(|to| (word, format!("{}={to}", word.split('=').next().unwrap_or(word)))));
-    variants.filter(|(word, new)| word != new).map(|(word, new)| input.replace(word, &new)).collect()
+    /// As many partitions or consumers as the sandbox can show.
+    const MANY: i32 = 24;
+    let words: Vec<_> = input.split_inclusive(char::is_whitespace).collect();
+    let mut variants = Vec::new();
+    for (index, word) in words.iter().map(|word| word.trim_end()).enumerate() {
+        let follows = |distance, other| index.checked_sub(distance).is_some_and(|at| words[at].trim_end() == other);
+        let (name, value) = word.split_at(word.find('=').map_or(0, |at| at + 1));
+        let highest = match value.parse::<u32>() {
+            Ok(_) if !name.is_empty() => i32::MAX,
+            Ok(1..) if follows(1, "--partitions") || follows(2, "scale") => MANY,
+            _ => continue,
+        };
+        let (before, after) = (words[..index].concat(), &words[index..].concat()[word.len()..]);
+        variants.extend([1, highest].map(|to| format!("{before}{name}{to}{after}")));
+    }
+    variants.retain(|variant| variant != input);
+    variants
 }
 
 /// Judges without the judge: by an outage of another length, and by reading the consumers' settings.

@@ -36,6 +36,8 @@ pub(crate) struct Site {
     pub syntax: Syntax,
     pub key: String,
     pub quotes_value: bool,
+    /// The start of a placeholder whose fallback is the value, such as `${ACKS:-`. A fix only changes the fallback.
+    pub placeholder: Option<String>,
 }
 
 /// `min.insync.replicas` as `MIN_INSYNC_REPLICAS`.
@@ -45,7 +47,8 @@ pub(crate) fn variable_name(setting: &str) -> String {
 
 impl Site {
     pub(crate) fn existing(key: &str, syntax: Syntax, place: Place) -> Site {
-        Site { place, is_new: false, parent: None, topic: None, syntax, key: key.to_owned(), quotes_value: false }
+        let key = key.to_owned();
+        Site { place, is_new: false, parent: None, topic: None, syntax, key, quotes_value: false, placeholder: None }
     }
 
     pub(crate) fn vacant(key: &str, syntax: Syntax, place: Place) -> Site {
@@ -53,7 +56,7 @@ impl Site {
     }
 
     pub(crate) fn with_key(&self, key: &str) -> Site {
-        Site { key: key.to_owned(), ..self.clone() }
+        Site { key: key.to_owned(), placeholder: None, ..self.clone() }
     }
 
     /// Spells the setting `other` the way that this site spells `name`. The key may have a prefix, or be nested.
@@ -75,6 +78,7 @@ impl Site {
         let key = &self.key;
         let is_variable = !key.contains(char::is_lowercase);
         let needs_quotes = value.parse::<u32>().is_err() && (self.syntax != Syntax::Yaml || is_variable);
+        let value = &self.placeholder.as_ref().map_or(value.to_owned(), |start| format!("{start}{value}}}"));
         let scalar = if self.quotes_value || needs_quotes { format!("\"{value}\"") } else { value.to_owned() };
         match self.syntax {
             Syntax::Properties | Syntax::Logged => format!("{key}={value}"),

@@ -159,6 +159,22 @@ impl Reader<'_> {
         }
     }
 
+    /// Reads and removes settings under a key that gives them to brokers, such as `brokerOverrides`.
+    pub(super) fn prefixed_brokers(&mut self, properties: &mut Vec<Property>) {
+        const FILLERS: [&str; 8] =
+            ["overrides", "config", "configs", "configuration", "properties", "settings", "defaults", "extra"];
+        let own = extract(properties, |name| {
+            names::BROKER_FIXES.iter().copied().find(|known| {
+                let prefix = name.strip_suffix(known).and_then(|it| it.strip_suffix('.')).unwrap_or_default();
+                matches!(prefix.rsplit('.').find(|word| !FILLERS.contains(word)), Some("broker" | "brokers"))
+            })
+        });
+        if let Some(place) = own.first().map(|(_, fact)| fact.place) {
+            let slots = slots(names::BROKER_FIXES, |name| slot(&own, name));
+            self.broker(own, slots, None, place);
+        }
+    }
+
     /// Reads and removes producers whose settings share a prefix, such as `producer.override.`.
     pub(super) fn prefixed_producers(&mut self, properties: &mut Vec<Property>) {
         let mut producers = BTreeMap::<String, Vec<Property>>::new();

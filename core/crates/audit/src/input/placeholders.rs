@@ -1,7 +1,10 @@
 //! Placeholders such as `${NAME:fallback}`. One with neither a value nor a fallback is unknown.
 
+use std::sync::Arc;
+
 use crate::facts::Fact;
 use crate::platform::UNKNOWN;
+use crate::site::Site;
 
 /// Bounds the work on placeholders that refer to each other.
 const MAX_EXPANSIONS: usize = 32;
@@ -38,6 +41,10 @@ pub(super) fn resolve<'a>(fact: &Fact, syntax: Syntax, lookup: &dyn Fn(&str) -> 
             (Some(found), _) => found.value.as_str(),
             (None, Some((_, fallback))) => {
                 fact.remark = Some("a fallback, which the environment can override");
+                if before.is_empty() && after.is_empty() {
+                    let placeholder = Some(format!("${{{}", &inside[..inside.len() - fallback.len()]));
+                    fact.site = fact.site.as_deref().map(|site| Arc::new(Site { placeholder, ..site.clone() }));
+                }
                 fallback.trim()
             }
             (None, None) => UNKNOWN,

@@ -264,6 +264,7 @@ impl Reader<'_> {
 
     /// Reads a client's settings, and any loose topic settings among them.
     pub(super) fn client(&mut self, title: &str, mut properties: Vec<Property>) {
+        self.prefixed_brokers(&mut properties);
         self.component_topics(&mut properties);
         self.prefixed_producers(&mut properties);
         let Some(place) = properties.first().map(|(_, fact)| fact.place) else { return };

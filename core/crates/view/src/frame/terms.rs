@@ -5,7 +5,7 @@ use super::{
 };
 use crate::event::EventKind;
 use crate::ids::{Endpoint, TopicName};
-use crate::narration::{Noun, actor_line_term, without_high_watermark};
+use crate::narration::{Noun, without_high_watermark};
 
 impl Frame {
     /// Whether each tape is a partition's.
@@ -43,7 +43,7 @@ impl Frame {
             self.messages.retain(|message| !is_one(message.id.from) && !is_one(message.id.to));
         }
         for actor in &mut self.actors {
-            actor.lines.retain(|line| actor_line_term(line).is_none_or(knows));
+            actor.lines.retain(|line| line.required_term().is_none_or(knows));
             actor.pending.iter_mut().for_each(|pending| pending.begins_batch &= knows(Term::Batch));
         }
         if !knows(Term::HighWatermark) {

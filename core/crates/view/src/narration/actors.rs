@@ -2,7 +2,7 @@
 
 use super::members::member_lines;
 use super::names::{broker, endpoint, offset, partition_name, records};
-use super::{Noun, Sentence, Span, Term};
+use super::{Noun, Sentence, Term};
 use crate::ids::{Endpoint, PartitionId};
 use crate::state::Place;
 use crate::world::{Consumer, Controller, PartitionView, Process, Producer, ProducerView, World};
@@ -22,7 +22,7 @@ pub(crate) fn producer_lines_in(view: PartitionView<'_>, producer: &Producer) ->
     let settings = producer.settings;
     let mut lines: Vec<Sentence> = belief(view, producer.id.into()).into_iter().collect();
     let partitions = || view.world.producer_views(producer.id);
-    lines.push(Sentence::new().noun(Noun::Data, format!("{ACKS}{}", settings.acks)));
+    lines.push(Sentence::new().noun(Noun::Data, format!("acks={}", settings.acks)).requiring(Term::Acks));
     let numbered = view.producer(producer.id).map(super::transactions::producer_lines).unwrap_or_default();
     // In scenes about replication, what each producer was told is the point.
     let counts_replies = numbered.is_empty() && view.world.partitions().len() == 1 && view.world.brokers.len() > 1;
@@ -44,8 +44,11 @@ pub(crate) fn producer_lines_in(view: PartitionView<'_>, producer: &Producer) ->
     }
     if counts_replies {
         let told = view.state.ledger.acknowledged.keys().filter(|record| record.producer == producer.id).count();
-        let counts = [(told, ACKNOWLEDGED), (producer.given_up, FAILED)].into_iter().filter(|(count, _)| *count > 0);
-        lines.extend(counts.map(|(count, what)| Sentence::new().say(format!("{count}{what}"))));
+        let counts =
+            [(told, "acknowledged"), (producer.given_up, "failed")].into_iter().filter(|(count, _)| *count > 0);
+        lines.extend(
+            counts.map(|(count, what)| Sentence::new().say(format!("{count} {what}")).requiring(Term::InSyncReplicas)),
+        );
     }
     lines
 }
@@ -75,20 +78,21 @@ pub(crate) fn controller_lines_in(controller: &Controller, unclean: (usize, usiz
         Process::Frozen => say.noun(Noun::Danger, "frozen"),
         Process::Down { clean: false } => say.noun(Noun::Danger, "crashed"),
         Process::Down { clean: true } => say.noun(Noun::Danger, "stopped"),
-        Process::Up if controller.is_active() => say.say(ACTIVE),
+        Process::Up if controller.is_active() => say.say("active").requiring(Term::MetadataLog),
         Process::Up => say.say("standby"),
     };
     let decides = controller.process == Process::Up && controller.is_active();
-    let epoch = decides.then(|| Sentence::new().say(format!("{CONTROLLER_EPOCH}{}", controller.voter.epoch)));
+    let epoch =
+        decides.then(|| Sentence::new().say(format!("epoch {}", controller.voter.epoch)).requiring(Term::MetadataLog));
     let unclean = decides.then(|| match unclean {
-        (0, _) => Sentence::new().say(format!("{UNCLEAN}off")),
+        (0, _) => Sentence::new().say("unclean elections off"),
         (some, all) if some < all => {
-            Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on in {some} of {all} topics"))
+            Sentence::new().noun(Noun::Danger, format!("unclean elections on in {some} of {all} topics"))
         }
-        _ => Sentence::new().noun(Noun::Danger, format!("{UNCLEAN}on")),
+        _ => Sentence::new().noun(Noun::Danger, "unclean elections on"),
     });
-    let log = Sentence::new().say(format!("{METADATA}{}", records(controller.log.size())));
-    [role].into_iter().chain(epoch).chain(unclean).chain([log]).collect()
+    let log = Sentence::new().say(format!("metadata: {}", records(controller.log.size()))).requiring(Term::MetadataLog);
+    [role].into_iter().chain(epoch).chain(unclean.map(|it| it.requiring(Term::UncleanElections))).chain([log]).collect()
 }
 
 /// Where a consumer stands.
@@ -106,15 +110,17 @@ pub(crate) fn consumer_lines_in(view: PartitionView<'_>, consumer: &Consumer) ->
         return reader_of_partitions(view.world, consumer);
     }
     let mut lines: Vec<Sentence> = belief(view, consumer.id.into()).into_iter().collect();
-    lines.extend(consumer.settings.reads_committed.then(|| Sentence::new().say(READS_COMMITTED)));
+    lines.extend(isolation(consumer));
     lines.extend(consumer.stopped.map(|_| Sentence::new().noun(Noun::Danger, "stopped: no offset to read from")));
-    lines.extend(view.place(consumer.id).map(|place| Sentence::new().say(POSITION).span(offset(place.position))));
-    lines.push(match view.committed(consumer.id) {
-        Some(offset) => Sentence::new().say(COMMITTED).noun(Noun::Data, offset.to_string()),
+    let position = view.place(consumer.id).map(|place| Sentence::new().say("position ").span(offset(place.position)));
+    lines.extend(position.map(|it| it.requiring(Term::Position)));
+    let commit = match view.committed(consumer.id) {
+        Some(offset) => Sentence::new().say("committed ").noun(Noun::Data, offset.to_string()),
         // Beside transactions, it could be taken for theirs.
-        None if view.world.has_transactions() => Sentence::new().say(NO_OFFSET),
-        None => Sentence::new().say(NO_COMMIT),
-    });
+        None if view.world.has_transactions() => Sentence::new().say("no offset committed"),
+        None => Sentence::new().say("no commit yet"),
+    };
+    lines.push(commit.requiring(Term::CommittedOffset));
     lines
 }
 
@@ -131,47 +137,10 @@ fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
         [(partition, _)] => format!("reads {}", partition_name(*partition)),
         all => format!("reads {} partitions", all.len()),
     };
-    let behind = (lag > 0).then(|| Sentence::new().noun(Noun::Danger, format!("{lag}{BEHIND}")));
-    let isolation = consumer.settings.reads_committed.then(|| Sentence::new().say(READS_COMMITTED));
-    isolation.into_iter().chain([Sentence::new().say(reads)]).chain(behind).collect()
+    let behind = (lag > 0).then(|| Sentence::new().noun(Noun::Danger, format!("{lag} behind")).requiring(Term::Lag));
+    isolation(consumer).into_iter().chain([Sentence::new().say(reads)]).chain(behind).collect()
 }
 
-const BEHIND: &str = " behind";
-const ACKNOWLEDGED: &str = " acknowledged";
-const FAILED: &str = " failed";
-const ACKS: &str = "acks=";
-const POSITION: &str = "position ";
-const COMMITTED: &str = "committed ";
-const NO_COMMIT: &str = "no commit yet";
-const NO_OFFSET: &str = "no offset committed";
-const CONTROLLER_EPOCH: &str = "epoch ";
-const ACTIVE: &str = "active";
-const UNCLEAN: &str = "unclean elections ";
-const METADATA: &str = "metadata: ";
-const READS_COMMITTED: &str = "read_committed";
-
-/// What one must have been told to make sense of a line beside an actor.
-pub(crate) fn actor_line_term(line: &Sentence) -> Option<Term> {
-    let (Span::Plain(first) | Span::Noun(_, first)) = line.spans.first()?;
-    if first.ends_with(BEHIND) {
-        return Some(Term::Lag);
-    }
-    if first.ends_with(ACKNOWLEDGED) || first.ends_with(FAILED) {
-        return Some(Term::InSyncReplicas);
-    }
-    let terms = [
-        (ACKS, Term::Acks),
-        (POSITION, Term::Position),
-        (COMMITTED, Term::CommittedOffset),
-        (NO_COMMIT, Term::CommittedOffset),
-        (NO_OFFSET, Term::CommittedOffset),
-        (ACTIVE, Term::MetadataLog),
-        (CONTROLLER_EPOCH, Term::MetadataLog),
-        (UNCLEAN, Term::UncleanElections),
-        (METADATA, Term::MetadataLog),
-        (super::transactions::PRODUCER_ID, Term::ProducerId),
-        (super::transactions::PRODUCER_EPOCH, Term::ProducerEpoch),
-        (READS_COMMITTED, Term::Transaction),
-    ];
-    terms.into_iter().find(|(begins, _)| first.starts_with(begins)).map(|(_, term)| term)
+fn isolation(consumer: &Consumer) -> Option<Sentence> {
+    consumer.settings.reads_committed.then(|| Sentence::new().say("read_committed").requiring(Term::Transaction))
 }

@@ -30,8 +30,8 @@ pub(crate) mod terms;
 pub(crate) mod time;
 mod transactions;
 
-pub(crate) use actors::{actor_line_term, consumer_lines_in, controller_lines_in, producer_lines_in};
 pub use actors::{consumer_lines, producer_lines};
+pub(crate) use actors::{consumer_lines_in, controller_lines_in, producer_lines_in};
 pub(crate) use captions::caption_in;
 pub use captions::{caption, caption_of_partitions, differs_caption};
 pub(crate) use cluster::metadata_label;

@@ -89,6 +89,18 @@ impl Sentence {
         self
     }
 
+    /// Marks the whole sentence as meaningless until this term has been explained.
+    pub(crate) fn requiring(self, term: Term) -> Self {
+        self.noun(Noun::Aside(term), "")
+    }
+
+    pub(crate) fn required_term(&self) -> Option<Term> {
+        match self.spans.last()? {
+            Span::Noun(Noun::Aside(term), words) if words.is_empty() => Some(*term),
+            _ => None,
+        }
+    }
+
     /// Leaves out the asides whose term is not among these.
     #[must_use]
     pub fn keep_to(mut self, terms: Terms) -> Self {

@@ -189,12 +189,6 @@ fn not_now(id: ProducerIndex, step: ProducerStep) -> String {
     }
 }
 
-/// Begins the line of a producer's box that says who it is to the brokers.
-pub(super) const PRODUCER_ID: &str = "producer id ";
-
-/// Begins the line that says which instance of its transactional id it is.
-pub(super) const PRODUCER_EPOCH: &str = "producer epoch ";
-
 /// What the box of a producer with an id says of it.
 pub(super) fn producer_lines(producer: ProducerView<'_>) -> Vec<Sentence> {
     let sequences = producer.sequences();
@@ -203,13 +197,15 @@ pub(super) fn producer_lines(producer: ProducerView<'_>) -> Vec<Sentence> {
         return Vec::new();
     }
     // A phone has room for one line, so the counter that matters to this producer comes first.
-    let (id, epoch) = (format!("{PRODUCER_ID}{}", is.id), format!("{PRODUCER_EPOCH}{}", is.epoch));
+    let (id, epoch) = (format!("producer id {}", is.id), format!("producer epoch {}", is.epoch));
     let lines = match producer.node.settings.transactional_id {
-        Some(whose) => [format!("{epoch} for {whose}"), id],
-        None if sequences.next > 0 => [format!("{id}, sequence {}", sequences.next - 1), epoch],
-        None => [id, epoch],
+        Some(whose) => [(format!("{epoch} for {whose}"), Term::ProducerEpoch), (id, Term::ProducerId)],
+        None if sequences.next > 0 => {
+            [(format!("{id}, sequence {}", sequences.next - 1), Term::ProducerId), (epoch, Term::ProducerEpoch)]
+        }
+        None => [(id, Term::ProducerId), (epoch, Term::ProducerEpoch)],
     };
-    let counters = lines.map(|line| Sentence::new().say(line));
+    let counters = lines.map(|(line, term)| Sentence::new().say(line).requiring(term));
     let say = Sentence::new();
     let state = producer.node.transacting.as_deref().and_then(|at| match at.step() {
         ProducerStep::Uninitialized | ProducerStep::Initializing | ProducerStep::Ready => None,

@@ -227,6 +227,7 @@ impl Cause {
             | HandledSeparately
             | Circling { .. }
             | NoEffect { .. }
+            | TransactionAbandoned { .. }
             | MarkerLag { .. } => Vec::new(),
         }
     }

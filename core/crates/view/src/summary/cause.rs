@@ -470,4 +470,8 @@ pub enum Cause {
         setting: &'static str,
         unless: &'static str,
     },
+    /// The producer of a transaction that has been open for long is no longer running.
+    TransactionAbandoned {
+        blocks_compaction: bool,
+    },
 }

@@ -32,7 +32,23 @@ impl Summarizer {
             let tiers = features.and_then(|it| it.topic_settings.get(&view.id.topic)).filter(|_| !is_tiered);
             let never_deletes = log.cleanup == CleanupPolicy::Compact;
             let (deleting, tiering) = ("cleanup.policy includes delete", "remote.storage.enable=true");
+            let (never_compacts, compacting) = (!log.cleanup.compacts(), "cleanup.policy includes compact");
             let settings = [
+                (
+                    "delete.retention.ms",
+                    never_compacts && log.delete_retention_ms != default.delete_retention_ms,
+                    compacting,
+                ),
+                (
+                    "min.compaction.lag.ms",
+                    never_compacts && log.min_compaction_lag_ms != default.min_compaction_lag_ms,
+                    compacting,
+                ),
+                (
+                    "max.compaction.lag.ms",
+                    never_compacts && log.max_compaction_lag_ms != default.max_compaction_lag_ms,
+                    compacting,
+                ),
                 ("retention.ms", never_deletes && (0..default.retention_ms).contains(&log.retention_ms), deleting),
                 ("retention.bytes", never_deletes && log.retention_bytes >= 0, deleting),
                 ("local.retention.ms", tiers.is_some_and(|it| it.local_retention_ms >= Some(0)), tiering),

@@ -91,6 +91,13 @@ impl Summarizer {
         for reason in members.iter().filter_map(|it| self.no_position(it).or_else(|| self.no_coordinator(world, it))) {
             findings.entry(FindingKind::Stuck, Some(client), reason);
         }
+        // Nothing waits here, because every record has been processed. But none of that work is ever committed.
+        for (partition, progress) in group.progress.iter().filter(|_| !members.is_empty()) {
+            let livelock = progress.livelock.filter(|it| matches!(it.cause, Cause::PollIntervalExceeded { .. }));
+            if let Some(reason) = livelock.filter(|_| backlogs.iter().all(|it| it.partition != *partition)) {
+                findings.add(FindingKind::Stuck, client, reason, (*partition, 0));
+            }
+        }
         for backlog in backlogs {
             let (view, progress) = (world.partition(backlog.partition), &group.progress[&backlog.partition]);
             let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));

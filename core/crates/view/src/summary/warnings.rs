@@ -31,6 +31,7 @@ impl Summarizer {
             for reason in [self.unavailability(partition), hanging, self.uncompacted(partition)].into_iter().flatten() {
                 findings.warn(None, reason, Some(partition.id));
             }
+            self.report_abandoned_transaction(partition, findings);
         }
         for &group in self.consumers.groups.keys() {
             let members = live_members(world, group);
@@ -43,6 +44,18 @@ impl Summarizer {
                 self.report_marker_lag(group, findings);
             }
         }
+    }
+
+    fn report_abandoned_transaction(&self, partition: PartitionView<'_>, findings: &mut Findings) -> Option<()> {
+        let (offset, open) =
+            self.open_transaction(partition).filter(|(_, it)| matches!(it.cause, Cause::OpenTransaction { .. }))?;
+        let (leader, _) = partition.leader()?;
+        let id = leader.log.batches_from(offset).next()?.name_at(offset)?.producer;
+        partition.world.producers.get(&id).filter(|producer| producer.ended)?;
+        let blocks_compaction = leader.known.log.is_some_and(|log| log.cleanup.compacts());
+        let reason = Cause::TransactionAbandoned { blocks_compaction }.at(open.at);
+        findings.warn(Some(Client::Producer(id)), reason, Some(partition.id));
+        Some(())
     }
 
     fn report_stalled_operations(&self, world: &World, findings: &mut Findings) {

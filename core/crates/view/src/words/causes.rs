@@ -50,7 +50,9 @@ pub(super) fn explain(cause: Cause) -> String {
             if sent < expected { "a later batch was written first" } else { "an earlier batch is missing" }
         ),
         MissingKey => "A compacted topic rejects any batch that has a record without a key (INVALID_RECORD).".into(),
-        RequestTooLarge { .. } => "The producer rejects any record that is too large for a request.".into(),
+        RequestTooLarge { .. } => "The producer rejects any record that is too large for a request. If you raise that \
+             limit, the record still has to fit the topic's max.message.bytes."
+            .into(),
         BatchTooLarge { .. } => "The batch was larger than the topic allows (MESSAGE_TOO_LARGE).".into(),
         LargerThanBuffer { .. } => "The batch would have been larger than the producer's whole buffer.".into(),
         BufferFull { .. } => {
@@ -286,6 +288,15 @@ pub(super) fn explain(cause: Cause) -> String {
         }
         Circling { topic } => format!("It keeps being sent back to {topic}, and nothing limits its attempts."),
         NoEffect { setting, unless } => format!("{setting} has no effect unless {unless}."),
+        TransactionAbandoned { blocks_compaction } => format!(
+            "It crashed inside a transaction, which stays open until it times out or its transactional id is used \
+             again. {} there until then.",
+            if blocks_compaction {
+                "Compaction and read_committed consumers stop"
+            } else {
+                "Consumers with read_committed stop"
+            }
+        ),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."

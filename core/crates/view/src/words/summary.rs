@@ -224,6 +224,9 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
         FindingKind::Duplicated => ("Duplicated", format!("{records} from {client} {is} in {place} more than once.")),
         FindingKind::Reprocessed => ("Duplicated", format!("{subject} processed {records} in {place} more than once.")),
         FindingKind::Reordered => ("Reordered", format!("{records} from {client} {is} out of order in {place}.")),
+        FindingKind::Stuck if finding.records == 0 && matches!(finding.cause, Cause::PollIntervalExceeded { .. }) => {
+            ("Stuck", format!("{subject} keeps repeating its work in {place}, and never commits it."))
+        }
         FindingKind::Stuck if finding.records == 0 => ("Stuck", format!("{subject} is blocked.")),
         FindingKind::Stuck if matches!(finding.client, Some(Client::Producer(_))) => {
             ("Stuck", format!("{subject} can't deliver {records} to {place}."))

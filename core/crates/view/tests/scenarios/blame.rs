@@ -63,7 +63,10 @@ fn with_remedy(script: &str, setting: &Setting) -> String {
         }
         words.join(" ") + "\n"
     });
-    lines.collect()
+    let script: String = lines.collect();
+    // The finding says that the topic's limit has to rise with the producer's.
+    let topics_limit = Setting { name: "max.message.bytes", value: String::new() };
+    if setting.name == "max.request.size" { with_remedy(&script, &topics_limit) } else { script }
 }
 
 fn findings(script: &str) -> Vec<Finding> {

@@ -6,7 +6,7 @@ use crate::event::EventKind;
 use crate::frame::picture::{Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, Term};
 use crate::ids::{Endpoint, MessageId, PartitionId, RecordId, Tick};
-use crate::words::{actor_line_term, duration, sentence_case};
+use crate::words::{duration, sentence_case};
 use crate::world::{Body, ErrorCode, Message, StoredBatch};
 
 /// One attempt to write a batch.
@@ -205,7 +205,7 @@ pub(super) fn reply(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     };
     for actor in &mut frame.actors {
         if matches!(actor.id, Endpoint::Producer(_)) && is_selected(args, actor.id) {
-            actor.lines.retain(|line| actor_line_term(line) == Some(Term::Acks));
+            actor.lines.retain(|line| line.required_term() == Some(Term::Acks));
         }
     }
     for write in writes.iter().flatten() {
