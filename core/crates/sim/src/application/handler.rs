@@ -1,7 +1,7 @@
 //! The loop of a consumer's application: it handles each polled record, and then commits.
 
-use super::{DatabaseName, Row, RowWrite, WriteMode};
-use crate::ids::{Offset, PartitionId, ProducerIndex, RecordId, TopicName};
+use super::{DatabaseName, JoinTables, Row, RowWrite, Service, WriteMode};
+use crate::ids::{Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName};
 use litemap::LiteMap;
 use rpds::QueueSync;
 use std::sync::Arc;
@@ -20,6 +20,26 @@ pub struct HandlerSettings {
     pub retries: u32,
     pub retry_backoff_ms: u32,
     pub on_error: OnError,
+    /// What the consumer subscribes to, beside its own topic.
+    pub other_topics: Vec<TopicName>,
+    /// It joins its own topic with the one in `other_topics`.
+    pub joins: bool,
+    pub service: Option<Service>,
+    /// Where a record goes after its retries, before `on_error` applies.
+    pub retry_topic: Option<RetryTopic>,
+    /// How old a record must be before it is handled.
+    pub delay_ms: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct RetryTopic {
+    pub topic: TopicName,
+    /// How often one record may go there.
+    pub attempts: u32,
+}
+
+impl RetryTopic {
+    pub const ATTEMPTS: u32 = 3;
 }
 
 impl Default for HandlerSettings {
@@ -34,6 +54,11 @@ impl Default for HandlerSettings {
             retries: 0,
             retry_backoff_ms: 1_000,
             on_error: OnError::Crash,
+            other_topics: Vec::new(),
+            joins: false,
+            service: None,
+            retry_topic: None,
+            delay_ms: 0,
         }
     }
 }
@@ -42,6 +67,12 @@ impl HandlerSettings {
     /// The database that has its offsets, if one does.
     pub(crate) fn offset_store(&self) -> Option<DatabaseName> {
         self.database.filter(|(_, mode)| *mode == WriteMode::WithOffset).map(|(name, _)| name)
+    }
+
+    /// The topic that it joins its own with.
+    #[must_use]
+    pub fn join_topic(&self) -> Option<TopicName> {
+        self.other_topics.first().copied().filter(|_| self.joins)
     }
 
     pub(crate) fn fails_on(&self, row: &Row) -> bool {
@@ -118,6 +149,7 @@ pub struct Task {
     pub partition: PartitionId,
     pub offset: Offset,
     pub record: RecordId,
+    pub timestamp: Tick,
     pub row: Row,
 }
 
@@ -132,9 +164,10 @@ pub struct Handler {
     pub(crate) offsets: LiteMap<PartitionId, (Offset, Offset)>,
     /// [`Producer::given_up`](crate::state::Producer::given_up) when the processing began.
     pub(crate) failures_before: usize,
-    /// Newly assigned partitions whose stored offsets it hasn't looked up.
+    /// Newly assigned partitions whose stored offsets or tables it hasn't restored.
     pub(crate) unrestored: Vec<PartitionId>,
     pub(crate) close_requested: bool,
+    pub tables: JoinTables,
 }
 
 impl Handler {
@@ -148,6 +181,7 @@ impl Handler {
             failures_before: 0,
             unrestored: Vec::new(),
             close_requested: false,
+            tables: JoinTables::default(),
         }
     }
 
@@ -181,7 +215,7 @@ impl Handler {
     }
 
     pub(crate) fn assigned(&mut self, partition: PartitionId) {
-        if self.settings.offset_store().is_some() && !self.unrestored.contains(&partition) {
+        if (self.settings.joins || self.settings.offset_store().is_some()) && !self.unrestored.contains(&partition) {
             self.unrestored.push(partition);
         }
     }
@@ -209,6 +243,31 @@ pub enum HandlerEvent {
     DeadLettered {
         offset: Offset,
         output: (RecordId, TopicName),
+    },
+    /// A join has stored the record, and found no partner.
+    Unmatched {
+        offset: Offset,
+    },
+    /// A join has stored the record, and found its partner. `left` is whichever is from the consumer's own topic.
+    Joined {
+        offset: Offset,
+        left: RecordId,
+        output: (RecordId, TopicName),
+    },
+    /// A join has rebuilt a partition's table from the records before its position.
+    TableRestored {
+        rows: Vec<(RecordId, Row)>,
+    },
+    /// What it does about that is the next event.
+    CallFailed {
+        offset: Offset,
+        service: DatabaseName,
+    },
+    /// The record goes to the retry topic. `attempt` counts from 1.
+    Deferred {
+        offset: Offset,
+        output: (RecordId, TopicName),
+        attempt: u32,
     },
     /// It seeks back to records that it has to handle again.
     Rewound {

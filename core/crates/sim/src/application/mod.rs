@@ -4,13 +4,17 @@
 
 mod database;
 mod handler;
+mod join;
+mod service;
 
 pub(crate) use database::RelayBatch;
 pub use database::{
     Database, DatabaseEvent, DatabaseName, DatabaseRole, Destination, OutboxRow, Relay, Row, RowWrite, SaveMode,
     WriteMode,
 };
-pub use handler::{CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, Task};
+pub use handler::{CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic, Task};
+pub use join::JoinTables;
+pub use service::Service;
 
 use crate::ids::{ConsumerIndex, ProducerIndex};
 
@@ -25,6 +29,10 @@ pub enum ApplicationRefusal {
     Transactional(ProducerIndex),
     /// A transaction commits the offsets itself.
     CommitsOutsideTransaction(ProducerIndex),
+    /// Only a member of a consumer group can read several topics.
+    NeedsGroup(ConsumerIndex),
+    /// A join needs a topic other than the consumer's own.
+    JoinsItself(ConsumerIndex),
     NoOutbox(DatabaseName),
     AlreadyRelayed(DatabaseName, ProducerIndex),
 }

@@ -405,7 +405,8 @@ commands! {
         summary: "creates a topic's next partition, with the given replicas, leader and ISR",
         details: "Needs version 4. Partition 0 creates the topic, and only its line's topic settings apply.",
     }
-    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_DATABASE {
+    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_DATABASE,
+        PROCESS_SERVICE, PROCESS_RETRY {
         example: "process c1 fail.on=bad",
         session: "process c1 database=ledger write=upsert",
         summary: "gives a consumer a handler that writes each record to a topic or a database",

@@ -60,6 +60,7 @@ impl ConsumerEvent {
             Self::Handler(event) => match **event {
                 HandlerEvent::PhaseEntered(phase) => phase != Phase::Aborting,
                 HandlerEvent::Restored { to } => to.is_none(),
+                HandlerEvent::TableRestored { ref rows } => rows.is_empty(),
                 _ => false,
             },
             _ => matches!(self, Self::CommitQueued(_) | Self::CommitAbandoned(_)),

@@ -144,6 +144,8 @@ pub(super) fn stored_bytes(event: &EventKind) -> usize {
         EventKind::Consumer(_, ConsumerEvent::Handler(event)) => match **event {
             HandlerEvent::Processed { row: Some(_), size_bytes, .. } => ENTRY + size_bytes,
             HandlerEvent::Processed { output: Some(_), .. } | HandlerEvent::DeadLettered { .. } => ENTRY,
+            HandlerEvent::Unmatched { .. } | HandlerEvent::Joined { .. } | HandlerEvent::Deferred { .. } => 2 * ENTRY,
+            HandlerEvent::TableRestored { ref rows } => rows.iter().map(|(_, row)| ENTRY + row.size_bytes()).sum(),
             _ => 0,
         },
         EventKind::Producer { event, .. } => match &**event {

@@ -64,7 +64,7 @@ pub fn of_group(world: &World, group: GroupIndex) -> Option<Frame> {
     let is_read = |lane: &GroupLane| {
         world.consumers.values().any(|consumer| {
             let member = consumer.settings.member.filter(|member| member.group == group);
-            member.is_some_and(|member| member.every_topic || consumer.topic() == lane.partition.topic)
+            member.is_some_and(|member| member.every_topic || consumer.subscribes_to(lane.partition.topic))
         })
     };
     frame.groups.iter_mut().for_each(|view| view.lanes.retain(is_read));

@@ -35,6 +35,20 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
             .say(", and sends it to the dead-letter topic ")
             .noun(Noun::Data, topic)
             .say("."),
+        HandlerEvent::Unmatched { offset } => on(who, "finds no partner for", offset).say(" in this partition."),
+        HandlerEvent::Joined { offset, output: (_, topic), .. } => {
+            on(who, "joins", offset).say(" with its partner, and sends the result to ").noun(Noun::Data, topic).say(".")
+        }
+        HandlerEvent::TableRestored { ref rows } => {
+            who.say(format!(" rebuilds its table from {}.", count(rows.len(), "earlier record")))
+        }
+        HandlerEvent::CallFailed { offset, service } => {
+            on(who, &format!("calls {service} for"), offset).say(", but the call ").noun(Noun::Danger, "fails").say(".")
+        }
+        HandlerEvent::Deferred { offset, output: (_, topic), attempt } => on(who, "moves", offset)
+            .say(" to the retry topic ")
+            .noun(Noun::Data, topic)
+            .say(format!(" (retry {attempt}).")),
         HandlerEvent::Rewound { to } => on(who, "seeks back to", to).say("."),
         HandlerEvent::Restored { to: Some(to) } => on(who, "resumes at", to).say(", which its database has stored."),
         HandlerEvent::Restored { to: None } => who.say(" finds no offset in its database."),
@@ -96,6 +110,10 @@ pub(super) fn refusal(refusal: ApplicationRefusal) -> String {
         ApplicationRefusal::CommitsOutsideTransaction(id) => {
             format!("producer {id}'s transaction commits the offsets; leave out `commit=`")
         }
+        ApplicationRefusal::NeedsGroup(id) => {
+            format!("only a member of a consumer group can read several topics; give consumer {id} a `group.id`")
+        }
+        ApplicationRefusal::JoinsItself(id) => format!("consumer {id} already reads that topic; join it with another"),
         ApplicationRefusal::NoOutbox(database) => {
             format!("there is no database {database}; `save PRODUCER database={database} mode=outbox` creates it")
         }

@@ -227,6 +227,7 @@ impl Cause {
             | HandledSeparately
             | Circling { .. }
             | NoEffect { .. }
+            | NotCopartitioned { .. }
             | TransactionAbandoned { .. }
             | MarkerLag { .. } => Vec::new(),
         }

@@ -474,4 +474,10 @@ pub enum Cause {
     TransactionAbandoned {
         blocks_compaction: bool,
     },
+    /// A join has a key's records in partitions with different numbers.
+    NotCopartitioned {
+        keys: usize,
+        left: PartitionId,
+        right: PartitionId,
+    },
 }

@@ -56,10 +56,15 @@ impl Consumers {
                 let effects = (output.map(|(record, _)| record), row.map(|(_, write)| write));
                 self.finish_handled_task(id, effects, producers, at);
             }
-            HandlerEvent::DeadLettered { output: (record, _), .. } => {
+            HandlerEvent::Unmatched { .. } => {
+                self.finish_handled_task(id, (None, Some(RowWrite::Unchanged)), producers, at);
+            }
+            HandlerEvent::DeadLettered { output: (record, _), .. }
+            | HandlerEvent::Deferred { output: (record, _), .. }
+            | HandlerEvent::Joined { output: (record, _), .. } => {
                 self.finish_handled_task(id, (Some(record), None), producers, at);
             }
-            HandlerEvent::PhaseEntered(_) | HandlerEvent::Restored { to: None } | HandlerEvent::CloseRequested => {}
+            HandlerEvent::PhaseEntered(_) | HandlerEvent::Restored { to: None } | HandlerEvent::CloseRequested | HandlerEvent::TableRestored { .. } | HandlerEvent::CallFailed { .. } => {}
         }
     }
 

@@ -156,6 +156,13 @@ impl Journeys {
                 route.detour.get_or_insert((topic, at));
                 Some((letter, topic))
             }
+            HandlerEvent::Deferred { output, .. } => {
+                route.detour.get_or_insert((output.1, at));
+                // Its attempts are limited, so it isn't going round in circles.
+                route.laps = 0;
+                Some(output)
+            }
+            HandlerEvent::Joined { output, .. } => Some(output),
             HandlerEvent::Processed { output, row, .. } => {
                 if let Some((database, RowWrite::Inserted)) = row
                     && entry.key == route.key
@@ -208,6 +215,9 @@ impl Journeys {
             HandlerEvent::Processed { offset, .. }
             | HandlerEvent::WillRetry { offset, .. }
             | HandlerEvent::Skipped { offset }
+            | HandlerEvent::Unmatched { offset }
+            | HandlerEvent::Joined { offset, .. }
+            | HandlerEvent::Deferred { offset, .. }
             | HandlerEvent::DeadLettered { offset, .. }
             | HandlerEvent::Threw(Exception::BadRecord(offset)) => return Some(offset),
             HandlerEvent::Configured(ref settings) => self.producers.extend(settings.producer.map(|it| (consumer, it))),

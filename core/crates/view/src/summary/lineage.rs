@@ -55,9 +55,11 @@ impl Lineage {
             EventKind::Consumer(id, ConsumerEvent::Handler(event)) => match **event {
                 HandlerEvent::Configured(_) => _ = self.handlers.insert(*id),
                 HandlerEvent::Processed { offset, output: Some((output, _)), .. }
+                | HandlerEvent::Deferred { offset, output: (output, _), .. }
                 | HandlerEvent::DeadLettered { offset, output: (output, _) } => {
                     self.derive(output, self.record_at(partition, offset));
                 }
+                HandlerEvent::Joined { left, output: (output, _), .. } => self.derive(output, Some(left)),
                 HandlerEvent::Processed { row: Some((_, RowWrite::Unchanged | RowWrite::Rejected)), .. } => {}
                 HandlerEvent::Processed { offset, .. } => {
                     self.effects.extend(self.record_at(partition, offset).map(|record| (Sink::Handler(*id), record)));

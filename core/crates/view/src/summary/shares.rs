@@ -115,7 +115,7 @@ impl Tally {
     pub(super) fn handle(&mut self, consumer: ConsumerIndex, event: &HandlerEvent, at: Stamp) -> bool {
         let (offset, has_output, row) = match *event {
             HandlerEvent::Processed { offset, output, row, .. } => (offset, output.is_some(), row.map(|it| it.1)),
-            HandlerEvent::DeadLettered { offset, .. } => (offset, true, None),
+            HandlerEvent::DeadLettered { offset, .. } | HandlerEvent::Deferred { offset, .. } => (offset, true, None),
             HandlerEvent::Threw(Exception::BadRecord(_)) => {
                 self.findings.warn(None, Cause::BadRecordCrash { consumer }.at(at), None);
                 return false;

@@ -233,7 +233,7 @@ impl Summarizer {
     ) -> Option<Reason> {
         let (world, topic) = (partition.world, partition.id.topic);
         let subscribes =
-            |it: &&Consumer| it.topic() == topic || it.settings.subscription().is_some_and(|it| it.every_topic);
+            |it: &&Consumer| it.subscribes_to(topic);
         let subscribers = || world.consumers.values().filter(|it| it.group() == group).filter(subscribes);
         let is_active = |it: &&Consumer| {
             it.process() == Process::Up

@@ -11,7 +11,7 @@ use crate::groups::member::Step;
 use crate::ids::{GroupId, PartitionId};
 use crate::world::{Consumer, PartitionView, Process, World};
 use kafka_lab_model::assignors::Assignor;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// After this long, it is surprising that a compacted topic still has a superseded record.
 const COMPACTION_EXPECTED_MS: i64 = 600_000;
@@ -36,7 +36,7 @@ impl Summarizer {
         for &group in self.consumers.groups.keys() {
             let members = live_members(world, group);
             members.iter().for_each(|member| self.report_consumer(world, member, findings));
-            if let Some(reason) = self.idle_members(world, group, &members) {
+            for reason in [self.idle_members(world, group, &members), self.unjoined(&members)].into_iter().flatten() {
                 findings.warn(Some(Client::Group(group)), reason, None);
             }
             // The next automatic commit saves the position, which is past the marker.
@@ -141,6 +141,19 @@ impl Summarizer {
         let cause = Cause::IdleMembers { idle, protocol: busiest.settings.protocol };
         let assigned = self.consumers.applications.get(&id)?.assigned;
         (settled_on_range && idle > 0 && busiest.owned.len() > 1).then(|| cause.at(assigned))
+    }
+
+    /// Keys that a join has seen in both of its topics, without a match.
+    fn unjoined(&self, members: &[&Consumer]) -> Option<Reason> {
+        let (first, mut sides) = (members.first()?, [BTreeMap::new(), BTreeMap::new()]);
+        let topics = [first.topic(), first.handler()?.settings.join_topic()?];
+        for (partition, key, _) in members.iter().filter_map(|it| it.handler()).flat_map(|it| it.tables.unmatched(topics)) {
+            sides[usize::from(partition.topic != topics[0])].insert(key, partition);
+        }
+        let mut pairs = sides[0].iter().filter_map(|(key, left)| Some((*left, *sides[1].get(key)?)));
+        let (left, right) = pairs.next()?;
+        let cause = Cause::NotCopartitioned { keys: 1 + pairs.count(), left, right };
+        Some(cause.at(self.consumers.applications.get(&first.id)?.assigned))
     }
 
     fn report_marker_lag(&self, group: GroupId, findings: &mut Findings) {

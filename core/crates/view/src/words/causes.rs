@@ -297,6 +297,11 @@ pub(super) fn explain(cause: Cause) -> String {
                 "Consumers with read_committed stop"
             }
         ),
+        NotCopartitioned { keys, left, right } => format!(
+            "Its join can't match {}. One is in {left} and in {right}, but only partitions with the same number are \
+             joined. Give both topics the same number of partitions and the same partitioner.",
+            count(keys, "key")
+        ),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."

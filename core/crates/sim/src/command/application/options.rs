@@ -1,6 +1,6 @@
 //! Reference rows for `process`, `save` and `relay`.
 
-use crate::application::{HandlerSettings, Relay, SaveMode, WriteMode};
+use crate::application::{HandlerSettings, Relay, RetryTopic, SaveMode, Service, WriteMode};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
@@ -33,7 +33,36 @@ pub(crate) const PROCESS: OptionSet = untitled(&[
     ),
     option("dead.letter.topic", Described("none"), "Sends the record here after its last attempt instead."),
     option("output.topic", Described("none"), "Sends each record on to this topic, with the same value."),
+    option("other.topics", Described("none"), "A group member also subscribes to these, separated by commas."),
+    option("service", Described("none"), "Calls the service with this name for each record."),
+    option("retry.topic", Described("none"), "Sends a record here once its retries have failed, and moves on."),
+    option(
+        "delay.ms",
+        Value(|| HandlerSettings::default().delay_ms.to_string()),
+        "Waits until each record is this old, without polling. It is for the reader of a retry topic.",
+    ),
 ]);
+
+pub(crate) const PROCESS_SERVICE: OptionSet = OptionSet {
+    requires: "service=mail",
+    ..untitled(&[
+        option("fail.one.in", Described("never"), "The service fails for one record in this many, chosen by the seed."),
+        option(
+            "fail.ms",
+            Value(|| Service::FAIL_MS.to_string()),
+            "How long it keeps failing for that record, from its first call.",
+        ),
+    ])
+};
+
+pub(crate) const PROCESS_RETRY: OptionSet = OptionSet {
+    requires: "retry.topic=again producer=p1",
+    ..untitled(&[option(
+        "retry.attempts",
+        Value(|| RetryTopic::ATTEMPTS.to_string()),
+        "How often one record may go to the retry topic. After that, `on.error` or `dead.letter.topic` applies.",
+    )])
+};
 
 pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
     requires: "output.topic=out producer=p1",
@@ -44,6 +73,11 @@ pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
             "Takes the output's key from this comma-separated field of the value.",
         ),
         option("keys", Described("the input's key"), "Gives the output one of this many keys, by the value's hash."),
+        option(
+            "join.topic",
+            Described("none"),
+            "A group member also reads this topic, and only sends a result when both have a record with the same key.",
+        ),
     ])
 };
 

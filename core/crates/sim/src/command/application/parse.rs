@@ -1,7 +1,7 @@
 //! Parses `process`, `save` and `relay`.
 
 use crate::application::{
-    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, SaveMode, WriteMode,
+    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service, WriteMode,
 };
 use crate::command::Expected;
 use crate::command::parse::{Arguments, Read, consumer, named_producer, producer};
@@ -15,6 +15,7 @@ const DAY_MS: i64 = 86_400_000;
 pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
     let (consumer, default) = (consumer(rest)?, HandlerSettings::default());
     let output = topic(rest, "output.topic")?;
+    let join_topic = if output.is_some() { topic(rest, "join.topic")? } else { None };
     let settings = HandlerSettings {
         producer: named_producer(rest)?,
         output,
@@ -25,8 +26,16 @@ pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
         retries: rest.number("retries", 0, i32::MAX.into())?.unwrap_or(default.retries),
         retry_backoff_ms: rest.number("retry.backoff.ms", 1, DAY_MS)?.unwrap_or(default.retry_backoff_ms),
         on_error: on_error(rest)?.unwrap_or(default.on_error),
+        other_topics: join_topic.map_or_else(|| other_topics(rest), |topic| Ok(vec![topic]))?,
+        joins: join_topic.is_some(),
+        service: service(rest)?,
+        retry_topic: retry_topic(rest)?,
+        delay_ms: rest.number("delay.ms", 0, DAY_MS)?.unwrap_or(default.delay_ms),
     };
-    let writes = settings.output.is_some() || matches!(settings.on_error, OnError::DeadLetter(_));
+    if settings.joins && (settings.database.is_some() || settings.retry_topic.is_some()) {
+        return Err(rest.problem_at_verb(Expected::Rule("no `database` or `retry.topic` with `join.topic`")));
+    }
+    let writes = settings.output.is_some() || settings.retry_topic.is_some() || matches!(settings.on_error, OnError::DeadLetter(_));
     if writes && settings.producer.is_none() {
         return Err(rest.lacks("producer"));
     }
@@ -59,6 +68,22 @@ fn choice<T: Copy>(
 
 fn topic(rest: &mut Arguments, name: &'static str) -> Read<Option<TopicName>> {
     rest.take(name, Expected::TopicName, |text| TopicName::read(text).filter(|topic| !topic.is_internal()))
+}
+
+fn other_topics(rest: &mut Arguments) -> Read<Vec<TopicName>> {
+    let read = |text: &str| text.split(',').map(|it| TopicName::read(it).filter(|it| !it.is_internal())).collect();
+    Ok(rest.take("other.topics", Expected::Rule("topic names, separated by commas"), read)?.unwrap_or_default())
+}
+
+fn service(rest: &mut Arguments) -> Read<Option<Service>> {
+    let Some(name) = rest.take("service", DATABASE, DatabaseName::read)? else { return Ok(None) };
+    let fail_one_in = rest.number("fail.one.in", 1, i32::MAX.into())?;
+    Ok(Some(Service { name, fail_one_in, fail_ms: rest.number("fail.ms", 1, DAY_MS)?.unwrap_or(Service::FAIL_MS) }))
+}
+
+fn retry_topic(rest: &mut Arguments) -> Read<Option<RetryTopic>> {
+    let Some(topic) = topic(rest, "retry.topic")? else { return Ok(None) };
+    Ok(Some(RetryTopic { topic, attempts: rest.number("retry.attempts", 1, 1_000)?.unwrap_or(RetryTopic::ATTEMPTS) }))
 }
 
 fn database(rest: &mut Arguments) -> Read<Option<DatabaseName>> {

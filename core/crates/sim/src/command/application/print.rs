@@ -1,6 +1,6 @@
 //! Prints the options of `process`, `save` and `relay`, leaving out the defaults.
 
-use crate::application::{CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, SaveMode, WriteMode};
+use crate::application::{CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode};
 use crate::command::print::Value;
 use std::fmt;
 
@@ -53,6 +53,20 @@ impl fmt::Display for HandlerSettings {
         }
         if self.retry_backoff_ms != default.retry_backoff_ms {
             write!(f, " retry.backoff.ms={}", self.retry_backoff_ms)?;
+        }
+        if !self.other_topics.is_empty() {
+            let topics: Vec<_> = self.other_topics.iter().map(ToString::to_string).collect();
+            write!(f, " {}={}", if self.joins { "join.topic" } else { "other.topics" }, topics.join(","))?;
+        }
+        if let Some(Service { name, fail_one_in, fail_ms }) = self.service {
+            write!(f, " service={name} fail.ms={fail_ms}")?;
+            fail_one_in.map_or(Ok(()), |records| write!(f, " fail.one.in={records}"))?;
+        }
+        if let Some(RetryTopic { topic, attempts }) = self.retry_topic {
+            write!(f, " retry.topic={topic} retry.attempts={attempts}")?;
+        }
+        if self.delay_ms != default.delay_ms {
+            write!(f, " delay.ms={}", self.delay_ms)?;
         }
         match self.on_error {
             OnError::Crash => Ok(()),

@@ -5,6 +5,7 @@
 mod classic;
 mod consumer;
 
+use crate::fingerprint::HashedIfSet;
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership};
 use crate::ids::{Names, PartitionId, Tick, TopicName};
@@ -109,6 +110,7 @@ pub struct Member {
     pub settings: Membership,
     /// What it subscribes to, unless that is every topic.
     pub topic: TopicName,
+    other_topics: HashedIfSet<Vec<TopicName>>,
     /// The consumer's name, which is also the default for the next two.
     name: String,
     client_id: String,
@@ -156,6 +158,7 @@ impl Member {
         let mut member = Member {
             settings,
             topic,
+            other_topics: HashedIfSet::default(),
             client_id: name.clone(),
             instance_id: name.clone(),
             name,
@@ -237,9 +240,20 @@ impl Member {
         }
     }
 
+    /// Replaces the topics that it subscribes to beside its own.
+    pub(crate) fn also_subscribe(&mut self, topics: Vec<TopicName>) {
+        if std::mem::replace(&mut self.other_topics.0, topics) != self.other_topics.0 {
+            self.rejoins |= self.is_classic() && self.step != Step::Outside;
+            self.needs_full_heartbeat |= !self.is_classic();
+        }
+    }
+
     /// What it subscribes to.
-    fn topics(&self) -> Vec<TopicName> {
-        if self.settings.every_topic { self.heard.keys().copied().collect() } else { vec![self.topic] }
+    #[doc(hidden)]
+    #[must_use]
+    pub fn topics(&self) -> Vec<TopicName> {
+        let named = BTreeSet::from_iter(self.other_topics.0.iter().copied().chain([self.topic]));
+        if self.settings.every_topic { self.heard.keys().copied().collect() } else { Vec::from_iter(named) }
     }
 
     /// The topics as it has last heard of them.

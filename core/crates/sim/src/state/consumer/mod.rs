@@ -94,6 +94,13 @@ impl Consumer {
         self.subscription.topic
     }
 
+    /// Whether it subscribes to this topic.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn subscribes_to(&self, topic: TopicName) -> bool {
+        self.topic() == topic || self.member().is_some_and(|it| it.settings.every_topic || it.topics().contains(&topic))
+    }
+
     #[cfg_attr(clippy, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     pub(crate) fn new(
         id: ConsumerIndex,

@@ -58,7 +58,16 @@ impl World {
         Some(match (handler.phase, transaction) {
             _ if producer.is_some_and(|it| it.ended || it.is_closing()) => Step::Throw(Exception::ProducerGone),
             (_, Some(FatalError(_))) => Step::Throw(Exception::ProducerGone),
-            (Phase::Idle, _) => Step::Restore(*handler.unrestored.first()?),
+            (phase @ (Phase::Idle | Phase::Polled), _)
+                if let Some(&partition) = handler.unrestored.first()
+                    && (phase == Phase::Idle || handler.settings.joins) =>
+            {
+                // A table can only be rebuilt from a partition that has a leader.
+                let is_ready = !handler.settings.joins || self.leader_of(partition).is_some();
+                return is_ready.then_some(Step::Restore(partition));
+            }
+            (Phase::Idle, _) => return None,
+            (Phase::Polled, _) if handler.settings.joins && self.awaits_position(consumer.id) => return None,
             _ if producer.is_some_and(|it| !it.is_free()) => return None,
             (_, Some(AbortableError(_))) => Step::Abort,
             (_, Some(step)) if step != Ready && step != InTransaction => return None,
@@ -82,7 +91,7 @@ impl World {
 }
 
 impl Acting<'_> {
-    fn emit_handler(&mut self, id: ConsumerIndex, event: HandlerEvent) {
+    pub(super) fn emit_handler(&mut self, id: ConsumerIndex, event: HandlerEvent) {
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Handler(Box::new(event))));
     }
 
@@ -112,6 +121,12 @@ impl Acting<'_> {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::CannotRelease).into());
         } else if share.is_some() && (is_transactional || settings.offset_store().is_some()) {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::NoOffsets).into());
+        }
+        let consumer = self.world.consumer(id)?;
+        if !settings.other_topics.is_empty() && (share.is_some() || consumer.member().is_none()) {
+            return Err(ApplicationRefusal::NeedsGroup(id).into());
+        } else if settings.join_topic() == Some(consumer.topic()) {
+            return Err(ApplicationRefusal::JoinsItself(id).into());
         }
         if running.is_some_and(|it| it.settings.producer.is_some_and(|old| Some(old) != settings.producer)) {
             return Err(ApplicationRefusal::Busy(id).into());
@@ -166,6 +181,10 @@ impl Acting<'_> {
     }
 
     fn restore(&mut self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) {
+        if handler.settings.joins {
+            let rows = self.world.rows_behind(id, partition).unwrap_or_default();
+            return self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::TableRestored { rows }));
+        }
         let to = self.stored_offset(id, handler, partition).filter(|_| self.position(id, partition).is_some());
         self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::Restored { to }));
     }
@@ -181,21 +200,45 @@ impl Acting<'_> {
     }
 
     fn attempt_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task) {
-        let (settings, offset) = (&handler.settings, task.offset);
+        let (settings, offset, origin) = (&handler.settings, task.offset, task.row.origin);
         let next_record = self.world.handler_producer(id).map(Producer::current_record);
-        if !settings.fails_on(&task.row) {
+        if settings.fails_on(&task.row) {
+            return self.fail_task(id, handler, task, next_record);
+        }
+        if let Some(service) = settings.service {
+            let first_failure = self.world.stores.0.first_failures.get(&(service.name, origin)).copied();
+            if service.fails(self.world.seed, origin, first_failure, self.world.tick) {
+                self.emit_handler(id, HandlerEvent::CallFailed { offset, service: service.name });
+                return self.fail_task(id, handler, task, next_record);
+            }
+        }
+        let output = next_record.zip(settings.output);
+        let result = if let Some((consumer, other)) = self.world.consumers.get(&id).zip(settings.join_topic()) {
+            self.join(id, (handler, task), [consumer.topic(), other], output)
+        } else {
             let is_stale = self.stored_offset(id, handler, task.partition).is_some_and(|stored| offset < stored);
             let row = settings.database.and_then(|(name, mode)| {
-                Some((name, self.world.databases().get(&name)?.write_outcome(mode, task.row.origin, is_stale)))
+                Some((name, self.world.databases().get(&name)?.write_outcome(mode, origin, is_stale)))
             });
-            let output = next_record.zip(settings.output);
             self.emit_handler(id, HandlerEvent::Processed { offset, output, row, size_bytes: task.row.size_bytes() });
-            let key = settings.rekey.map_or(task.row.key.clone(), |rekey| rekey.key(task.row.value.as_deref()?));
-            return self.send_output(output, Row { key, ..task.row.clone() });
-        }
+            Some(task.row.clone())
+        };
+        let Some(row) = result else { return };
+        let key = settings.rekey.map_or(row.key.clone(), |rekey| rekey.key(row.value.as_deref()?));
+        self.send_output(output, Row { key, ..row });
+    }
+
+    fn fail_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task, next_record: Option<RecordId>) {
+        let (settings, offset) = (&handler.settings, task.offset);
+        let attempt = 1 + self.world.stores.0.deferrals.get(&task.record).copied().unwrap_or(0);
+        let retry_topic = settings.retry_topic.filter(|it| attempt <= it.attempts).map(|it| it.topic);
         match (settings.on_error, next_record) {
             _ if handler.failed_attempts < settings.retries => {
                 self.emit_handler(id, HandlerEvent::WillRetry { offset, failed_attempts: handler.failed_attempts + 1 });
+            }
+            _ if let Some(output) = next_record.zip(retry_topic) => {
+                self.emit_handler(id, HandlerEvent::Deferred { offset, output, attempt });
+                self.send_output(Some(output), task.row.clone());
             }
             (OnError::Release, _) => self.release_task(id),
             (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),

@@ -2,11 +2,13 @@
 
 mod database;
 mod handler;
+mod join;
 
 use crate::application::{ApplicationRefusal, Database, DatabaseName, Row};
+use crate::bytes::Record;
 use crate::command::{Keys, RecordTemplate, Values};
 use crate::event::{ClusterRefusal, Refusal};
-use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
+use crate::ids::{ConsumerIndex, ProducerIndex, RecordId, Tick};
 use crate::state::{Call, Destination, SendCall};
 use crate::world::{Acting, World};
 use litemap::LiteMap;
@@ -19,6 +21,10 @@ pub(super) struct Stores {
     pub databases: LiteMap<DatabaseName, Database>,
     /// The origin of each record that a handler or a relay sent.
     pub origins: RedBlackTreeMapSync<RecordId, RecordId>,
+    /// How often each record in a retry topic has been sent there. It stands for a header.
+    pub deferrals: RedBlackTreeMapSync<RecordId, u32>,
+    /// When a service first failed for the record with this origin.
+    pub first_failures: RedBlackTreeMapSync<(DatabaseName, RecordId), Tick>,
 }
 
 impl World {
@@ -33,6 +39,12 @@ impl World {
     #[must_use]
     pub fn origin_of(&self, record: RecordId) -> RecordId {
         self.stores.0.origins.get(&record).copied().unwrap_or(record)
+    }
+
+    /// A stored record, as a handler sees it.
+    pub(super) fn row_of(&self, id: RecordId, record: &Record) -> Row {
+        let text = |bytes: Option<&[u8]>| bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned());
+        Row { origin: self.origin_of(id), key: text(record.key.as_deref()), value: text(record.value.as_deref()) }
     }
 
     /// The consumer whose handler writes with this producer.

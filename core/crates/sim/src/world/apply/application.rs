@@ -2,9 +2,9 @@
 
 use crate::application::{
     Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings, OutboxRow, Phase,
-    Relay, RelayBatch, Row, RowWrite, Task,
+    Relay, RelayBatch, RowWrite, Task,
 };
-use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::state::Producer;
 use crate::world::World;
 use std::sync::Arc;
@@ -29,12 +29,10 @@ impl World {
     ) -> bool {
         let has_handler = self.consumers.get(&id).is_some_and(|it| it.handler().is_some());
         let Some(place) = self.place(id, partition).filter(|_| has_handler) else { return false };
-        let text = |bytes: Option<&[u8]>| bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned());
         let mut buffered = place.buffer.iter().flat_map(|batch| &batch.batch.records);
         let tasks = polled.iter().filter_map(|&(offset, record)| {
             let found = buffered.find(|it| it.offset == offset)?;
-            let (key, value) = (text(found.key.as_deref()), text(found.value.as_deref()));
-            Some(Task { partition, offset, record, row: Row { origin: self.origin_of(record), key, value } })
+            Some(Task { partition, offset, record, timestamp: Tick(found.timestamp_ms), row: self.row_of(record, found) })
         });
         let tasks: Vec<_> = tasks.collect();
         self.at_handler(id, |handler| tasks.into_iter().for_each(|task| handler.enqueue(task)));
@@ -52,7 +50,29 @@ impl World {
                 self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
                 self.schedule_attempt(id);
             }
-            HandlerEvent::Rewound { to } => self.at_place(partition, id, |place| place.seek(to)),
+            HandlerEvent::Unmatched { .. } => self.finish_join(id, None),
+            HandlerEvent::Joined { left, output: (record, _), .. } => self.finish_join(id, Some((record, left))),
+            HandlerEvent::TableRestored { ref rows } => self.at_handler(id, |handler| {
+                handler.unrestored.retain(|it| *it != partition);
+                handler.tables.clear(partition);
+                rows.iter().for_each(|(record, row)| handler.tables.insert(partition, *record, row));
+            }),
+            HandlerEvent::CallFailed { service, .. } => {
+                let task = self.consumers.get(&id).and_then(|it| it.handler()?.tasks.peek());
+                let failures = &mut self.stores.0.first_failures;
+                if let Some(key) = task.map(|task| (service, task.row.origin)).filter(|it| !failures.contains_key(it)) {
+                    failures.insert_mut(key, self.tick);
+                }
+            }
+            HandlerEvent::Deferred { output: (record, _), attempt, .. } => {
+                self.stores.0.deferrals.insert_mut(record, attempt);
+                self.finish_task(id, Some(record), None);
+            }
+            HandlerEvent::Rewound { to } => {
+                self.at_place(partition, id, |place| place.seek(to));
+                // Its table has the records that it is about to read again.
+                self.at_handler(id, |handler| handler.unrestored.extend(handler.settings.joins.then_some(partition)));
+            }
             HandlerEvent::Restored { to } => {
                 self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
                 to.into_iter().for_each(|to| self.at_place(partition, id, |place| place.seek(to)));
@@ -72,10 +92,31 @@ impl World {
             if old.producer != settings.producer {
                 handler.failures_before = failures;
             }
-            if old.offset_store() != settings.offset_store() {
+            if (old.offset_store(), old.join_topic()) != (settings.offset_store(), settings.join_topic()) {
                 assignment.into_iter().for_each(|partition| handler.assigned(partition));
             }
         });
+        self.subscribe_for_handler(id);
+    }
+
+    pub(super) fn subscribe_for_handler(&mut self, id: ConsumerIndex) {
+        let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
+        let topics = handler.settings.other_topics.clone();
+        self.at_membership(id, |membership| membership.member.also_subscribe(topics));
+    }
+
+    /// `output` is the result, and the record whose origin it takes.
+    fn finish_join(&mut self, id: ConsumerIndex, output: Option<(RecordId, RecordId)>) {
+        self.at_handler(id, |handler| {
+            if let Some(task) = handler.tasks.peek() {
+                handler.tables.insert(task.partition, task.record, &task.row);
+            }
+        });
+        self.finish_task(id, None, None);
+        if let Some((output, left)) = output {
+            let origin = self.origin_of(left);
+            self.stores.0.origins.insert_mut(output, origin);
+        }
     }
 
     fn failures_of(&self, producer: Option<ProducerIndex>) -> usize {
@@ -98,10 +139,11 @@ impl World {
 
     fn schedule_attempt(&mut self, id: ConsumerIndex) {
         let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
-        let Some(Task { row, .. }) = handler.tasks.peek() else { return };
+        let Some(Task { row, timestamp, .. }) = handler.tasks.peek() else { return };
         let backoff_ms = if handler.failed_attempts > 0 { handler.settings.retry_backoff_ms } else { 0 };
         let work_ms = self.work_ms(id, [&row.key, &row.value].map(|text| text.as_deref().map(str::as_bytes)));
-        let busy_until = self.tick.plus_ms(i64::from(backoff_ms) + work_ms);
+        let due = (handler.settings.delay_ms > 0).then(|| timestamp.plus_ms(handler.settings.delay_ms.into()));
+        let busy_until = self.tick.plus_ms(backoff_ms.into()).max(due.unwrap_or(self.tick)).plus_ms(work_ms);
         self.at_consumer(id, |consumer| consumer.busy_until = busy_until);
     }
 

@@ -1,6 +1,6 @@
 //! Applies a consumer's events.
 
-use crate::application::Phase;
+use crate::application::{JoinTables, Phase};
 use crate::command::ConsumerSettings;
 use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::member::{Member, MemberTurn};
@@ -47,6 +47,7 @@ impl World {
         match *kind {
             EventKind::ConsumerAdded { settings, position, .. } => {
                 self.create_consumer(partition, id, settings);
+                self.subscribe_for_handler(id);
                 if settings.member.is_none() {
                     self.assign(partition, id, position, FetchState::Fetching);
                 }
@@ -55,7 +56,10 @@ impl World {
                 let state = if unstable { FetchState::Initializing } else { FetchState::Fetching };
                 self.assign(partition, id, position, state);
             }
-            EventKind::PartitionRevoked { .. } => self.at_place(partition, id, |at| *at = Place::new(at.leader)),
+            EventKind::PartitionRevoked { .. } => {
+                self.at_place(partition, id, |at| *at = Place::new(at.leader));
+                self.at_handler(id, |handler| handler.tables.clear(partition));
+            }
             EventKind::ConsumerRestarted { to, .. } => {
                 self.reset_application(id);
                 self.assign(partition, id, to, FetchState::Fetching);
@@ -254,6 +258,7 @@ impl World {
     pub(super) fn end_consumer(&mut self, id: ConsumerIndex, process: Process) {
         self.set_process(id.into(), process);
         self.reset_requests(id);
+        self.at_handler(id, |handler| handler.tables = JoinTables::default());
         self.at_membership(id, |membership| membership.asked = None);
         if self.share_consumer(id).is_none() {
             self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);

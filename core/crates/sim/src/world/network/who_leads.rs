@@ -119,7 +119,7 @@ impl World {
             Endpoint::Consumer(id) => {
                 let subscriber =
                     self.consumers.get(&id).filter(|it| it.settings.member.is_none_or(|it| !it.every_topic));
-                Vec::from_iter(subscriber.map(|it| it.topic()))
+                subscriber.map(|it| it.member().map_or(vec![it.topic()], |it| it.topics())).unwrap_or_default()
             }
             Endpoint::Broker(_) | Endpoint::Controller(_) => Vec::new(),
         }

@@ -1,9 +1,9 @@
 //! Applies a simulated share consumer's events.
 
-use crate::application::{Row, Task};
+use crate::ids::{Tick, ConsumerIndex, Offset, PartitionId};
+use crate::application::Task;
 use crate::command::{ConsumerSettings, Polls};
 use crate::features::{AcknowledgeType, ClientNote, Delivery, FeatureState, ShareConsumer, ShareGroup};
-use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::world::World;
 use std::sync::Arc;
 
@@ -88,12 +88,10 @@ impl World {
             (it.poll_deadline, it.renewed_at) = (None, now);
         });
         self.at_consumer(id, |consumer| consumer.read += records.len() as u64);
-        let text = |bytes: Option<&[u8]>| bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned());
         for &Delivery { partition, offset, record, ref batch, .. } in records {
             let Some(found) = batch.batch.records.iter().find(|it| it.offset == offset) else { continue };
-            let (key, value) = (text(found.key.as_deref()), text(found.value.as_deref()));
-            let row = Row { origin: self.origin_of(record), key, value };
-            self.at_handler(id, |handler| handler.enqueue(Task { partition, offset, record, row }));
+            let (timestamp, row) = (Tick(found.timestamp_ms), self.row_of(record, found));
+            self.at_handler(id, |handler| handler.enqueue(Task { partition, offset, record, timestamp, row }));
         }
     }
 
