@@ -7,7 +7,7 @@ use serde::Deserialize;
 use crate::design::text::{NAME, found, is_name};
 use crate::design::{Check, Design, GROUPS_MOST, Key, Knob, Part, Problem, Promise, Workload};
 use crate::text::without_mark;
-use crate::topology::{Context, Structure, Topology, is_version_2};
+use crate::topology::{Context, Structure, Topology, version_of};
 
 /// A brief's text is this long at most, so that it fits in a link.
 const BYTES_MOST: usize = 32_000;
@@ -55,6 +55,13 @@ pub struct Surprise {
     librdkafka: Option<bool>,
     other_groups: Option<u8>,
     bad_one_in: Option<u32>,
+    /// The source in `structure.sources` that now uses librdkafka.
+    librdkafka_source: Option<String>,
+    /// How long the flaky service now fails.
+    flaky_ms: Option<u32>,
+    /// The brief is complete without it, and its score doesn't change.
+    #[serde(default)]
+    unscored: bool,
     #[serde(default)]
     keys: Vec<Key>,
     #[serde(default, rename = "promise")]
@@ -133,7 +140,22 @@ impl Brief {
     pub fn context(&self, is_surprised: bool) -> Context {
         let surprise = self.surprise.as_ref().filter(|_| is_surprised);
         let bad_one_in = surprise.and_then(|it| it.bad_one_in).or(self.structure.bad_one_in);
-        Context { workload: self.workload(is_surprised), structure: Structure { bad_one_in, ..self.structure.clone() } }
+        let mut structure = Structure { bad_one_in, ..self.structure.clone() };
+        if let Some(surprise) = surprise {
+            structure.flaky.iter_mut().for_each(|it| it.ms = surprise.flaky_ms.unwrap_or(it.ms));
+            structure
+                .sources
+                .iter_mut()
+                .for_each(|it| it.librdkafka |= surprise.librdkafka_source.as_ref() == Some(&it.name));
+        }
+        Context { workload: self.workload(is_surprised), structure }
+    }
+
+    /// Whether it has a surprise that counts towards its score and its completion.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_scored_surprise(&self) -> bool {
+        self.surprise.as_ref().is_some_and(|it| !it.unscored)
     }
 
     #[doc(hidden)]
@@ -184,7 +206,7 @@ impl Brief {
             return changes
                 .try_fold(Topology::empty(&context).with(&self.start, &context)?, |it, text| it.with(text, &context));
         }
-        if let Some(whole) = example.filter(|it| is_version_2(&it.design) == Ok(true)) {
+        if let Some(whole) = example.filter(|it| version_of(&it.design).is_ok_and(|version| version > 1)) {
             return Topology::parse(&whole.design, &context);
         }
         let start = Design::parse(&self.start, &self.workload)?;
@@ -217,6 +239,12 @@ impl Brief {
                 .iter()
                 .try_for_each(|key| self.check_key(&key.name))
                 .map_err(|says| format!("surprise: {says}"))?;
+            let is_unknown = |name: &&String| self.structure.sources.iter().all(|it| it.name != **name);
+            if let Some(name) = surprise.librdkafka_source.as_ref().filter(is_unknown) {
+                return Err(format!("surprise: {}", found(name, "one of the structure's sources")));
+            } else if surprise.flaky_ms.is_some() && self.structure.flaky.is_none() {
+                return Err("surprise: flaky-ms needs a flaky service in the structure".to_owned());
+            }
             if let Some(source) = surprise.source.as_ref().filter(|source| !source.starts_with("https://")) {
                 return Err(format!("surprise: {}", found(source, "an address that begins with https://")));
             }

@@ -14,6 +14,7 @@ mod model;
 mod model_answer;
 mod placement;
 mod promise;
+pub(crate) mod quantity;
 pub(crate) mod sizing;
 pub(crate) mod text;
 pub mod units;

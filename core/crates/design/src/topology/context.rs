@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::NodeKind;
+use super::{NodeKind, Parameter, SOURCES_MAX};
 use crate::design::text::{NAME, found, is_name};
 use crate::design::{SinkKind, Workload};
 
@@ -30,6 +30,33 @@ pub(crate) struct Structure {
     pub processor_rate: u32,
     /// The consumers' traffic between zones is on the bill.
     pub bills_reads: bool,
+    /// The design also chooses the traffic, the keys and the promises.
+    pub open: bool,
+    /// Beside the workload's.
+    pub sources: Vec<GivenSource>,
+    /// The destination that needs the workload's source joined with the first of `sources`.
+    pub joined: Option<String>,
+    pub flaky: Option<FlakyService>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) struct GivenSource {
+    pub name: String,
+    pub rate: u32,
+    pub peak: Option<u32>,
+    pub record_bytes: u32,
+    #[serde(default)]
+    pub librdkafka: bool,
+}
+
+/// A destination that fails for one record in `one_in`, for `ms`.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) struct FlakyService {
+    pub service: String,
+    pub one_in: u32,
+    pub ms: u32,
 }
 
 impl Default for Structure {
@@ -42,6 +69,10 @@ impl Default for Structure {
             bad_one_in: None,
             processor_rate: 20_000,
             bills_reads: false,
+            open: false,
+            sources: Vec::new(),
+            joined: None,
+            flaky: None,
         }
     }
 }
@@ -56,7 +87,14 @@ impl Context {
     #[must_use]
     pub fn palette(&self) -> Vec<NodeKind> {
         let relay = self.source_database().map(|_| NodeKind::Relay);
-        [NodeKind::Topic, NodeKind::Processor, NodeKind::Consumer].into_iter().chain(relay).collect()
+        use NodeKind::{Consumer, Database, Join, Processor, Source, Topic};
+        [Source, Topic, Processor, Join, Consumer, Database].into_iter().chain(relay).collect()
+    }
+
+    /// Whether a design also chooses the traffic, the keys and the promises.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.structure.open
     }
 
     pub(super) fn source_database(&self) -> Option<super::NodeId> {
@@ -64,13 +102,43 @@ impl Context {
         self.workload.groups.iter().position(|group| group.name == *name).map(super::NodeId::Destination)
     }
 
-    pub(super) fn has_bad_records(&self) -> bool {
-        self.structure.bad_one_in.is_some()
+    fn check_parameters(&self) -> Result<(), String> {
+        let Structure { sources, joined, flaky, .. } = &self.structure;
+        let within = |parameter: Parameter, value: u32| {
+            let text = value.to_string();
+            parameter.parse(&text).map(drop).map_err(|expected| found(&text, &expected))
+        };
+        for (index, source) in sources.iter().enumerate() {
+            if !is_name(&source.name) || sources[..index].iter().any(|it| it.name == source.name) {
+                return Err(found(&source.name, &format!("a new name of {NAME}")));
+            }
+            within(Parameter::Rate, source.rate)?;
+            within(Parameter::Peak, source.peak.unwrap_or(source.rate))?;
+            within(Parameter::RecordBytes, source.record_bytes)?;
+        }
+        flaky
+            .iter()
+            .try_for_each(|it| within(Parameter::FailOneIn, it.one_in).and(within(Parameter::FailDuration, it.ms)))?;
+        match joined {
+            _ if sources.len() >= SOURCES_MAX => Err(format!("a brief can have up to {SOURCES_MAX} sources")),
+            Some(_) if sources.is_empty() => Err("joined needs a second source in sources".to_owned()),
+            Some(name) if self.workload.groups.iter().all(|it| it.name != *name) => {
+                Err(found(name, "one of the workload's groups"))
+            }
+            _ if self.is_open() && (self.source_database().is_some() || self.structure.source_key.is_some()) => {
+                Err("an open brief can't have source-key or source-database".to_owned())
+            }
+            _ => Ok(()),
+        }
     }
 
     pub(crate) fn check(&self) -> Result<(), String> {
         let Structure { topic, source_key, source_database, standby, bad_one_in, processor_rate, .. } = &self.structure;
-        for (name, sink) in [(source_database, SinkKind::Database), (standby, SinkKind::Service)] {
+        self.check_parameters()?;
+        let flaky = &self.structure.flaky.as_ref().map(|it| it.service.clone());
+        for (name, sink) in
+            [(source_database, SinkKind::Database), (standby, SinkKind::Service), (flaky, SinkKind::Service)]
+        {
             let exists = |name: &str| self.workload.groups.iter().any(|it| it.name == name && it.sink == sink);
             if let Some(name) = name.as_deref().filter(|name| !exists(name)) {
                 return Err(found(name, &format!("one of the workload's groups whose sink is a {}", sink.word())));

@@ -1,10 +1,13 @@
 //! What the drawing says about each box, connection and broker.
 
-use super::{Edge, NodeId, NodeKind, Setting, System};
+use super::{Edge, EdgeKind, NodeId, NodeKind, Parameter, Setting, System};
 use crate::application::Relay;
+use crate::design::Commit;
 use crate::design::units::{MILLION, bytes, dollars, percent, scaled, time};
-use crate::design::{Commit, Partitioner};
 use crate::words::{count, counted};
+
+/// How many of a group's consumers get a bar.
+const MEMBERS_SHOWN: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
@@ -19,11 +22,14 @@ pub struct Node {
     pub about: String,
 }
 
-/// The calculated load of a group's busiest consumer at the peak.
+/// The calculated load of a group's consumers at the peak.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Load {
-    pub millionths: u64,
+    /// How busy each is, in millionths and in words. Of a larger group: the busiest, the idlest, and some between.
+    pub members: Vec<(u64, String)>,
+    /// Of the busiest.
     pub says: String,
+    /// Of the whole group.
     pub lag: Option<String>,
 }
 
@@ -35,18 +41,13 @@ pub struct BrokerLoad {
     pub network_millionths: u64,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Difference {
-    pub name: String,
-    pub left: String,
-    pub right: String,
-}
-
 impl System {
     /// Everything that can be selected.
     pub(super) fn boxes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let has_gateway = self.context.workload.librdkafka && self.topology.output(NodeId::Relay).is_none();
-        self.topology.node_ids().chain(has_gateway.then_some(NodeId::Gateway)).chain([NodeId::Cluster])
+        self.topology
+            .node_ids()
+            .chain(self.topology.has_gateway(&self.context).then_some(NodeId::Gateway))
+            .chain([NodeId::Cluster])
     }
 
     /// Without the cluster.
@@ -58,52 +59,72 @@ impl System {
             name: self.name(id),
             instances: self.topology.worker(id).map(|it| it.group.consumers.into()),
             facts: self.facts(id),
-            load: self.busiest_consumer(id),
-            about: self.about(id),
+            load: self.members(id),
+            about: self.purpose(id).to_owned() + &self.speeds(id).unwrap_or_default(),
         };
         self.boxes().filter(|id| *id != NodeId::Cluster).map(node).collect()
     }
 
+    /// With the gateway's, and the way back from each retry topic.
     #[must_use]
     pub fn edges(&self) -> Vec<Edge> {
-        let topic = self.topology.first_topic().filter(|_| self.boxes().any(|it| it == NodeId::Gateway));
-        let gateway = topic.map(|it| Edge { from: NodeId::Gateway, to: NodeId::Topic(it), is_dead_letter: false });
-        self.topology.inputs.values().copied().chain(gateway).collect()
+        let entry = self.topology.entry(NodeId::SOURCE).filter(|_| self.topology.has_gateway(&self.context));
+        let edges = || self.topology.edges.iter().copied();
+        let back = edges().filter(|it| it.kind == EdgeKind::Retries).map(|it| Edge { from: it.to, to: it.from, ..it });
+        edges().chain(entry.map(|it| Edge::records(NodeId::Gateway, it.to))).chain(back).collect()
     }
 
     #[must_use]
     pub fn edge_label(&self, edge: Edge) -> Option<String> {
-        match (edge.from, edge.to) {
-            _ if edge.is_dead_letter => {
-                Some(format!("after {}", count(self.topology.worker(edge.from)?.retries + 1, "failure")))
-            }
+        match (edge.kind, edge.to) {
+            (EdgeKind::DeadLetters, _) => Some(format!("after {}", count(self.tries(edge.from), "attempt"))),
+            (EdgeKind::Retries, NodeId::Topic(_)) => Some("on failure".to_owned()),
             (_, NodeId::Relay) => Some("outbox".to_owned()),
             _ => None,
         }
     }
 
-    fn busiest_consumer(&self, node: NodeId) -> Option<Load> {
+    /// How often a worker tries a record before it gives up.
+    pub(super) fn tries(&self, worker: NodeId) -> u64 {
+        let deferred = self.topology.retry_policy(worker, &self.context).map_or(0, |(_, attempts)| attempts);
+        1 + self.topology.worker(worker).map_or(0, |it| u64::from(it.retries)) + deferred
+    }
+
+    fn members(&self, node: NodeId) -> Option<Load> {
         // A consumer's speed depends on its destination.
-        let demand = self.topology.output(node).and(self.demand(node.worker()?))?;
-        let (millionths, growth) = (demand.utilisation(), demand.lag_growth());
-        let lag = (growth > 0).then(|| format!("lag +{}/s", counted(growth)));
-        Some(Load { millionths, says: format!("{} busy", percent(millionths)), lag })
+        let load = self.topology.output(node).and(self.group_load(node.worker()?))?;
+        let (all, shown) = (load.members.len(), load.members.len().min(MEMBERS_SHOWN));
+        let busy = (0..shown).map(|it| scaled(load.members[it * (all - 1) / (shown - 1).max(1)], MILLION, load.speed));
+        let whole_percent = |millionths: u64| percent(millionths.div_ceil(10_000).saturating_mul(10_000));
+        Some(Load {
+            members: busy.map(|millionths| (millionths, whole_percent(millionths))).collect(),
+            says: format!("{} busy", percent(load.busiest().utilisation())),
+            lag: (load.lag_growth() > 0).then(|| format!("lag +{}/s", counted(load.lag_growth()))),
+        })
+    }
+
+    fn label(&self, node: NodeId, parameter: Parameter) -> String {
+        parameter.label(&self.get(node, Setting::Parameter(parameter)))
     }
 
     fn facts(&self, node: NodeId) -> Vec<String> {
-        let (topology, workload) = (&self.topology, &self.context.workload);
-        let key = |key: &Option<String>| key.as_ref().map_or("no key".to_owned(), |key| format!("key: {key}"));
+        let System { topology, context, .. } = self;
+        let key = topology.producer_of(node).key.map_or("no key".to_owned(), |key| format!("key: {key}"));
+        let hash = if topology.uses_crc(node, context) { "CRC-32" } else { "murmur2" };
         match (node, self.kind(node)) {
-            (NodeId::Source, _) => vec![format!("{}/s", counted(workload.peak_rate())), key(&topology.producer.key)],
-            (NodeId::Gateway, _) => {
-                let hash = if topology.producer.partitioner == Partitioner::Crc32 { "CRC-32" } else { "murmur2" };
-                vec![format!("hash: {hash}"), key(&topology.producer.key)]
+            (NodeId::Source(_), _) => {
+                let client = topology.is_librdkafka(node, context).then(|| format!("librdkafka: {hash}"));
+                [self.label(node, Parameter::Peak), key].into_iter().chain(client).collect()
             }
+            (NodeId::Gateway, _) => vec![format!("hash: {hash}"), key],
             (NodeId::Relay, _) => vec![format!("every {} ms", Relay::INTERVAL_MS)],
             (NodeId::Topic(index), kind) => {
                 let topic = &topology.topics[index];
-                let second =
-                    if kind == NodeKind::Table { "compacted".into() } else { count(topic.replication_factor, "copy") };
+                let second = match kind {
+                    NodeKind::Table => "compacted".into(),
+                    NodeKind::RetryTopic => format!("back in {}", self.label(node, Parameter::RetryDelay)),
+                    _ => count(topic.replication_factor, "copy"),
+                };
                 let tiered = topology.local_retention_ms(node).map(|ms| format!("tiered: {} local", time(ms)));
                 [count(topic.partitions, "partition"), second].into_iter().chain(tiered).collect()
             }
@@ -112,54 +133,56 @@ impl System {
                     self.reading(index).map(|(hop, group)| format!("{} per partition", hop.spread(group).assigned));
                 spread.into_iter().chain(["in any order".to_owned()]).collect()
             }
-            (NodeId::Worker(index), _) => {
-                let worker = &topology.workers[index];
-                let commit = match worker.group.commit {
-                    Commit::BeforeWork => "commits first",
-                    Commit::AfterWork => "commits after work",
-                    Commit::InTransaction => "in a transaction",
-                };
-                let idle = self
-                    .reading(index)
-                    .map_or(0, |(hop, it)| usize::from(it.consumers).saturating_sub(hop.partitions_in_use()));
-                let isolation = topology
-                    .settings(node, &self.context)
-                    .contains(&Setting::Isolation)
-                    .then(|| topology.get(node, Setting::Isolation));
-                let new_key = worker.producer.key.as_ref().map(|key| format!("new key: {key}"));
-                new_key
-                    .into_iter()
-                    .chain((idle > 0).then(|| format!("{idle} idle")))
-                    .chain(isolation)
-                    .chain([commit.to_owned()])
-                    .take(2)
-                    .chain(topology.follower_reads.then(|| "follower reads".to_owned()))
-                    .collect()
-            }
+            (NodeId::Worker(index), _) => self.group_facts(index),
             _ if topology.saves_in() == Some(node) => vec!["saved first".to_owned()],
-            (_, NodeKind::Database) => vec![topology.label(node, Setting::Write)],
+            (_, NodeKind::Database) => vec![Setting::Write.label(&self.get(node, Setting::Write))],
             (_, NodeKind::Region) => {
-                let load = topology.input(node).and_then(|copier| self.busiest_consumer(copier));
-                let state = load.map(|it| if it.lag.is_some() { "falls behind" } else { "keeps up" }.to_owned());
-                [format!("{}/s to copy", bytes(workload.peak_rate() * u64::from(workload.record_bytes)))]
-                    .into_iter()
-                    .chain(state)
-                    .collect()
+                let workload = &context.workload;
+                vec![format!("{}/s to copy", bytes(workload.peak_rate() * u64::from(workload.record_bytes)))]
+            }
+            (_, NodeKind::Service) if topology.parameter(node, Parameter::FailOneIn, context) > 0 => {
+                let [share, duration] = [Parameter::FailOneIn, Parameter::FailDuration].map(|it| self.label(node, it));
+                vec![format!("{share} fails"), format!("for {duration}")]
             }
             (_, kind) => vec![kind.word().to_owned()],
         }
     }
 
-    fn about(&self, node: NodeId) -> String {
-        let (workload, structure) = (&self.context.workload, &self.context.structure);
-        let what = match self.kind(node) {
+    fn group_facts(&self, index: usize) -> Vec<String> {
+        let (topology, node) = (&self.topology, NodeId::Worker(index));
+        let worker = &topology.workers[index];
+        let commit = match worker.group.commit {
+            Commit::BeforeWork => "commits first",
+            Commit::AfterWork => "commits after work",
+            Commit::InTransaction => "in a transaction",
+        };
+        let hops = topology.inputs(node).filter_map(|it| self.hop(it.topic()?));
+        let partitions = hops.map(|hop| hop.partitions_in_use()).max();
+        let idle = partitions.map_or(0, |it| usize::from(worker.group.consumers).saturating_sub(it));
+        let isolation = topology
+            .settings(node, &self.context)
+            .contains(&Setting::Isolation)
+            .then(|| topology.get(node, Setting::Isolation));
+        let new_key = worker.producer.key.as_ref().map(|key| format!("new key: {key}"));
+        new_key
+            .into_iter()
+            .chain((idle > 0).then(|| format!("{idle} idle")))
+            .chain(isolation)
+            .chain([commit.to_owned()])
+            .take(2)
+            .chain(topology.follower_reads.then(|| "follower reads".to_owned()))
+            .collect()
+    }
+
+    fn purpose(&self, node: NodeId) -> &'static str {
+        match self.kind(node) {
             NodeKind::Source if node == NodeId::Gateway => {
                 "These producers use librdkafka, with the same settings as the Java ones."
             }
-            NodeKind::Source if structure.source_key.is_some() => {
+            NodeKind::Source if node == NodeId::SOURCE && self.context.structure.source_key.is_some() => {
                 "The source of the records. You can't change its key."
             }
-            NodeKind::Source => "The source of the records.",
+            NodeKind::Source => "A source of records.",
             NodeKind::Relay => {
                 "The source saves each record to an outbox table, in the same transaction as its row. The relay sends \
                  those records with acks=all, and then deletes them."
@@ -167,8 +190,13 @@ impl System {
             NodeKind::Topic => "Stores records in partitions, for any number of groups to read.",
             NodeKind::Table => "A compacted topic keeps at least the last value of each key, like a table.",
             NodeKind::DeadLetters => "Keeps the records that failed, until somebody repairs them.",
-            NodeKind::Processor => "Reads one topic and writes to another, with acks=all and idempotence.",
-            NodeKind::Consumer => "Reads a topic and writes to a destination.",
+            NodeKind::RetryTopic => "Its group reads each record back after a delay, with a second consumer.",
+            NodeKind::Processor => "Reads topics and writes to another, with acks=all and idempotence.",
+            NodeKind::Join => {
+                "Keeps the latest record of each key from two topics, and sends a result when both have one. It only \
+                 compares partitions with the same number. A result has the id of its record from the first topic."
+            }
+            NodeKind::Consumer => "Reads topics and writes to a destination.",
             NodeKind::ShareGroup => "Its consumers lock records, write them to a destination, and acknowledge them.",
             NodeKind::Database if self.context.source_database() == Some(node) => {
                 "The source's own database. Either the source or a consumer group can write to it."
@@ -176,24 +204,29 @@ impl System {
             NodeKind::Database => "A database. A Kafka transaction can't undo a write to it.",
             NodeKind::Service => "A service. A call to it can't be undone.",
             NodeKind::OutputTopic => "Another team's topic, which they read with read_committed.",
-            NodeKind::Region => "A second cluster. It isn't simulated, and its cost isn't counted.",
-            NodeKind::Cluster => "The brokers that store every topic.",
-        };
-        let speed = match node {
-            NodeId::Worker(index) => self.topology.output(node).and(self.demand(index)).map(|demand| {
-                let [speed, load] = [demand.speed, demand.load].map(counted);
-                format!(
-                    " Each consumer can handle {speed} records a second. At the peak, the busiest gets \
-                     {load}, if everything before it keeps up."
-                )
-            }),
-            NodeId::Destination(_) => {
-                let rate = workload.reader(self.topology.identifier(node)).rate;
-                Some(format!(" One consumer can write up to {} records a second to it.", counted(rate.into())))
+            NodeKind::Region => {
+                "A second cluster, with what has been copied to it. Its brokers and cost aren't modelled."
             }
-            _ => None,
+            NodeKind::Cluster => "The brokers that store every topic.",
+        }
+    }
+
+    /// Sentences that each start with a space.
+    fn speeds(&self, node: NodeId) -> Option<String> {
+        let Some(index) = node.worker() else {
+            let rate = self.context.workload.reader(self.topology.identifier(node)).rate;
+            let is_limited = matches!(node, NodeId::Destination(_)) && self.topology.is_given(node);
+            return is_limited
+                .then(|| format!(" One consumer can write up to {} records a second to it.", counted(rate.into())));
         };
-        what.to_owned() + &speed.unwrap_or_default()
+        let (demand, unhindered) =
+            (self.topology.output(node).and(self.demand(index))?, self.demand_without_failures(index)?);
+        let [speed, load, most] = [demand.speed, demand.load, unhindered.speed].map(counted);
+        let retries =
+            if speed == most { String::new() } else { format!(", instead of {most}, because retries hold it up") };
+        Some(format!(
+            " Each consumer can handle {speed} records a second{retries}. At the peak, the busiest gets {load}."
+        ))
     }
 
     #[must_use]
@@ -213,42 +246,5 @@ impl System {
     #[must_use]
     pub fn remote_store(&self) -> Option<(String, String)> {
         self.load().remote_bytes().map(bytes).zip(self.load().store_cost().map(dollars))
-    }
-
-    /// Boxes are matched by their place in the structure, so their names can differ.
-    #[must_use]
-    pub fn differences(&self, other: &System) -> Vec<Difference> {
-        let title = |system: &System, node| match node {
-            NodeId::Topic(_) | NodeId::Worker(_) => system.topology.heading(node),
-            _ => system.name(node),
-        };
-        let input =
-            |system: &System, node| system.topology.input(node).map_or("nothing".to_owned(), |it| system.name(it));
-        let (mut differences, mut unmatched) = (Vec::new(), other.boxes().collect::<Vec<_>>());
-        let mut add = |name, left: String, right: String| {
-            differences.extend((left != right).then_some(Difference { name, left, right }))
-        };
-        for node in self.boxes() {
-            let Some(index) = unmatched.iter().position(|it| other.topology.role(*it) == self.topology.role(node))
-            else {
-                add(title(self, node), format!("from {}", input(self, node)), "none".to_owned());
-                continue;
-            };
-            let there = unmatched.remove(index);
-            add(format!("{}: input", title(self, node)), input(self, node), input(other, there));
-            let in_use =
-                [self.topology.settings(node, &self.context), other.topology.settings(there, &other.context)].concat();
-            for setting in self.topology.all_settings(node).into_iter().filter(|it| in_use.contains(it)) {
-                add(
-                    format!("{}: {}", title(self, node), setting.name()),
-                    self.topology.label(node, setting),
-                    other.topology.label(there, setting),
-                );
-            }
-        }
-        for node in unmatched {
-            add(title(other, node), "none".to_owned(), format!("from {}", input(other, node)));
-        }
-        differences
     }
 }

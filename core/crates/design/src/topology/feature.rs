@@ -1,7 +1,7 @@
 //! The settings for share groups, tiered storage and fetching from followers, and what each rules out.
 
-use super::setting::Conflict;
-use super::{NodeId, Setting, Topology};
+use super::conflict::Conflict;
+use super::{Context, EdgeKind, NodeId, Setting, Topology};
 use crate::application::WriteMode;
 use crate::design::knob::number;
 use crate::design::sizing::Features;
@@ -107,7 +107,8 @@ impl Topology {
     }
 
     pub(super) fn features(&self, topic: usize) -> Features {
-        let shared = self.readers(topic).map(|it| &self.workers[it]).filter(|it| it.sharing.is_enabled);
+        let shared = self.readers(topic).map(|it| &self.workers[it]);
+        let shared = shared.filter(|it| it.sharing.is_enabled && self.holds(NodeId::Topic(topic)) != EdgeKind::Retries);
         Features {
             local_retention_ms: self.local_retention_ms(NodeId::Topic(topic)),
             follower_reads: self.follower_reads,
@@ -115,7 +116,7 @@ impl Topology {
         }
     }
 
-    /// Whether any [`Feature`] differs from its default. In wasm, the engine loads their code on request.
+    /// Whether any [`Feature`] differs from its default.
     #[must_use]
     pub fn uses_features(&self) -> bool {
         self.node_ids().chain([NodeId::Cluster]).any(|node| self.has_features(node))
@@ -160,7 +161,7 @@ impl Topology {
         Ok(())
     }
 
-    pub(super) fn feature_conflict(&self, node: NodeId) -> Option<Conflict> {
+    pub(super) fn feature_conflict(&self, node: NodeId, context: &Context) -> Option<Conflict> {
         let conflict = |why, one, other| Some(Conflict { why, ways_out: [one, other] });
         let knob = |knob, value: &str| (node, Setting::Knob(knob), value.to_owned());
         match node {
@@ -181,9 +182,12 @@ impl Topology {
             NodeId::Worker(index) if self.is_share_group(node) => {
                 let after = knob(Knob::Commit, "after");
                 let (why, other) = match self.workers[index].group.commit {
+                    _ if self.inputs(node).count() > 1 => {
+                        ("the lab's share groups read one topic", Feature::GroupType.turned_off(node))
+                    }
                     Commit::InTransaction => ("a share group's acknowledgements can't be part of a transaction", after),
                     Commit::BeforeWork => ("the canvas's share groups acknowledge after the work", after),
-                    Commit::AfterWork if self.destination_of(index)?.write == WriteMode::WithOffset => (
+                    Commit::AfterWork if self.write_mode(index, context) == WriteMode::WithOffset => (
                         "a share consumer can't seek to a saved offset",
                         (self.output(node)?, Setting::Write, "insert".to_owned()),
                     ),

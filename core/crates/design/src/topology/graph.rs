@@ -1,105 +1,22 @@
-//! The boxes of a design, and their connections. Each box has at most one input, so a record has one route to each.
+//! The boxes of a design, and their connections.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
-use super::Context;
 use super::feature::{Sharing, Tiering};
+use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Parameter};
 use crate::application::WriteMode;
-use crate::design::{Cluster, Commit, Design, Group, Producer, SinkKind, Topic};
+use crate::design::{Check, Cluster, Commit, Group, Key, Producer, SinkKind, Topic};
 
-pub const TOPICS_MAX: usize = 6;
-
-/// Removing a box shifts the indexes of later ones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum NodeId {
-    Source,
-    /// The source's librdkafka producers, which write wherever its others do.
-    Gateway,
-    Relay,
-    Topic(usize),
-    /// A processor or a consumer group.
-    Worker(usize),
-    Destination(usize),
-    Cluster,
-}
-
-impl fmt::Display for NodeId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            NodeId::Source => f.write_str("source"),
-            NodeId::Gateway => f.write_str("gateway"),
-            NodeId::Relay => f.write_str("relay"),
-            NodeId::Topic(index) => write!(f, "topic-{index}"),
-            NodeId::Worker(index) => write!(f, "worker-{index}"),
-            NodeId::Destination(index) => write!(f, "destination-{index}"),
-            NodeId::Cluster => f.write_str("cluster"),
-        }
-    }
-}
-
-impl NodeId {
-    pub(super) fn topic(self) -> Option<usize> {
-        if let NodeId::Topic(index) = self { Some(index) } else { None }
-    }
-
-    pub(super) fn worker(self) -> Option<usize> {
-        if let NodeId::Worker(index) = self { Some(index) } else { None }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum NodeKind {
-    Source,
-    Relay,
-    Topic,
-    /// A compacted topic.
-    Table,
-    DeadLetters,
-    Processor,
-    Consumer,
-    ShareGroup,
-    Database,
-    Service,
-    /// A destination that is another team's topic.
-    OutputTopic,
-    Region,
-    Cluster,
-}
-
-impl NodeKind {
-    #[must_use]
-    pub fn word(self) -> &'static str {
-        match self {
-            NodeKind::Source => "source",
-            NodeKind::Relay => "relay",
-            NodeKind::Topic => "topic",
-            NodeKind::Table => "table",
-            NodeKind::DeadLetters => "dead-letter topic",
-            NodeKind::Processor => "processor",
-            NodeKind::Consumer => "consumer group",
-            NodeKind::ShareGroup => "share group",
-            NodeKind::Database => "database",
-            NodeKind::Service => "service",
-            NodeKind::OutputTopic => "output topic",
-            NodeKind::Region => "standby region",
-            NodeKind::Cluster => "cluster",
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Edge {
-    pub from: NodeId,
-    pub to: NodeId,
-    pub is_dead_letter: bool,
-}
+pub const SOURCES_MAX: usize = 6;
+pub const TOPICS_MAX: usize = 16;
+pub const WORKERS_MAX: usize = 16;
+pub const DESTINATIONS_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Topology {
     pub cluster: Cluster,
-    /// The source's.
-    pub(super) producer: Producer,
+    /// The brief's come first.
+    pub(super) sources: Vec<Source>,
     pub(super) has_relay: bool,
     pub(super) topics: Vec<Topic>,
     /// Invariant: one for each topic.
@@ -108,22 +25,59 @@ pub struct Topology {
     pub(super) workers: Vec<Worker>,
     /// The brief's come first, in its order.
     pub(super) destinations: Vec<Destination>,
-    /// By the box that they lead to. Invariant: there is no cycle.
-    pub(super) inputs: BTreeMap<NodeId, Edge>,
+    /// By the box that they lead to, and then by age. Invariant: there is no cycle.
+    pub(super) edges: Vec<Edge>,
+    /// Those that the design has set. The brief has the others.
+    pub(super) parameters: BTreeMap<(NodeId, Parameter), u64>,
+    /// Each replaces the brief's key with its name.
+    pub(super) keys: Vec<Key>,
+    /// `None` while they are the brief's. A check names a box by its heading.
+    pub(super) promises: Option<Vec<Check>>,
+    /// Empty until a box is moved.
+    pub positions: BTreeMap<NodeId, Position>,
+}
+
+/// A cell of the drawing's grid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Position {
+    pub row: usize,
+    pub column: usize,
+}
+
+impl Position {
+    /// Room for every box in one row or column.
+    pub const INDEX_MAX: usize = 60;
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Source {
+    /// `None` for the one that the brief's workload names.
+    pub name: Option<String>,
+    pub producer: Producer,
+    /// It is one of the brief's.
+    pub is_given: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Program {
+    Consumer,
+    Processor,
+    /// Its results carry the id of the record from its first input.
+    Join,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Worker {
     /// Its `upserts` is unused, because [`Destination::write`] says that.
     pub group: Group,
-    pub is_processor: bool,
+    pub program: Program,
     /// Always idempotent. Without a key, an output keeps its input's.
     pub producer: Producer,
     pub reads_committed: bool,
     pub retries: u32,
-    /// Without a dead-letter topic, it skips a bad record instead of crashing.
+    /// Without a dead-letter topic, it skips a failed record instead of crashing.
     pub skips: bool,
-    /// Never enabled for a processor.
+    /// Only enabled for a consumer group.
     pub sharing: Sharing,
 }
 
@@ -137,11 +91,10 @@ pub(super) struct Destination {
 }
 
 impl Worker {
-    pub(super) fn new(group: Group, is_processor: bool) -> Worker {
-        let group = Group { upserts: false, ..group };
+    pub(super) fn new(group: Group, program: Program) -> Worker {
         Worker {
-            group,
-            is_processor,
+            group: Group { upserts: false, ..group },
+            program,
             producer: Producer::default(),
             reads_committed: false,
             retries: 2,
@@ -153,92 +106,73 @@ impl Worker {
     pub(super) fn is_transactional(&self) -> bool {
         self.group.commit == Commit::InTransaction
     }
+
+    /// Whether its results go to a topic of the design.
+    pub(super) fn is_processor(&self) -> bool {
+        self.program != Program::Consumer
+    }
 }
 
 impl Topology {
-    /// Only the brief's source and destinations.
+    /// Only the brief's sources and destinations.
     #[must_use]
     pub fn empty(context: &Context) -> Topology {
+        let (structure, is_given) = (&context.structure, !context.is_open());
+        let producer = Producer { key: structure.source_key.clone(), ..Producer::default() };
+        let others =
+            structure.sources.iter().map(|it| Source { name: Some(it.name.clone()), is_given, ..Source::default() });
         let given = |name: &str| Destination { name: name.to_owned(), write: WriteMode::Insert, is_given: true };
         Topology {
-            producer: Producer { key: context.structure.source_key.clone(), ..Producer::default() },
+            sources: [Source { name: None, producer, is_given }].into_iter().chain(others).collect(),
             destinations: context.workload.groups.iter().map(|group| given(&group.name)).collect(),
             ..Topology::default()
         }
     }
 
-    /// Each group writes to the destination with its name.
+    /// For a system of one's own: no source and no promise.
     #[must_use]
-    pub fn from_design(design: &Design, context: &Context) -> Topology {
-        Topology::around(design, Topology::empty(context).destinations)
+    pub fn blank(context: &Context) -> Topology {
+        Topology { sources: Vec::new(), promises: Some(Vec::new()), ..Topology::empty(context) }
     }
 
-    fn around(design: &Design, destinations: Vec<Destination>) -> Topology {
-        let Design { producer, topic, cluster, groups } = design.clone();
-        let mut topology = Topology { cluster, producer, topics: vec![topic], destinations, ..Topology::default() };
-        topology.tiering.push(Tiering::default());
-        topology.link(NodeId::Source, NodeId::Topic(0));
-        for (index, group) in groups.into_iter().enumerate() {
-            let destination =
-                topology.destination_named(&group.name).unwrap_or_else(|| topology.add_destination(&group.name));
-            topology.destinations[destination].write =
-                if group.upserts { WriteMode::Upsert } else { WriteMode::Insert };
-            topology.workers.push(Worker::new(group, false));
-            topology.link(NodeId::Topic(0), NodeId::Worker(index));
-            topology.link(NodeId::Worker(index), NodeId::Destination(destination));
-        }
-        topology
-    }
-
-    /// The inverse of [`Topology::from_design`], if nothing is lost.
+    /// Whether the two differ at most in where their boxes are drawn.
     #[must_use]
-    pub fn as_design(&self) -> Option<Design> {
-        let design = (self.topics.len() == 1).then(|| self.hop(0))?;
-        let is_in_order = design.groups.iter().map(|it| &it.name).eq(self.destinations.iter().map(|it| &it.name));
-        (is_in_order && Topology::around(&design, self.destinations.clone()) == *self).then_some(design)
+    pub fn is_same_design(&self, other: &Topology) -> bool {
+        *self == Topology { positions: self.positions.clone(), ..other.clone() }
     }
 
-    /// A topic with its writer and its readers.
-    pub(super) fn hop(&self, topic: usize) -> Design {
-        let Producer { linger_ms, compression, .. } = self.producer;
-        let producer = match self.input(NodeId::Topic(topic)) {
-            Some(NodeId::Worker(index)) => self.workers[index].producer.clone(),
-            Some(NodeId::Relay) => Producer { linger_ms, compression, ..Producer::default() },
-            _ => self.producer.clone(),
-        };
-        let group = |index: usize| {
-            let upserts = self.destination_of(index).is_some_and(|it| it.write == WriteMode::Upsert);
-            Group { upserts, ..self.workers[index].group.clone() }
-        };
-        Design {
-            producer: Producer { key: self.producer_of(self.key_owner(topic)).key.clone(), ..producer },
-            topic: self.topics[topic].clone(),
-            cluster: self.cluster.clone(),
-            groups: self.readers(topic).map(group).collect(),
+    /// The settings of the producer in a source or a worker. The relay and the gateway have the first source's.
+    pub(super) fn producer_of(&self, node: NodeId) -> Producer {
+        let of_source = || self.sources.get(node.source().unwrap_or(0)).map(|it| &it.producer);
+        self.worker(node).map(|it| &it.producer).or_else(of_source).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn producer_mut(&mut self, node: NodeId) -> Option<&mut Producer> {
+        match node.worker() {
+            Some(index) => self.workers.get_mut(index).map(|it| &mut it.producer),
+            None => self.sources.get_mut(node.source().unwrap_or(0)).map(|it| &mut it.producer),
         }
-    }
-
-    /// The box that chooses the key of a topic's records. A dead letter keeps its key.
-    pub(super) fn key_owner(&self, topic: usize) -> NodeId {
-        let edges = self.route(NodeId::Topic(topic)).into_iter().rev().filter_map(|node| self.inputs.get(&node));
-        let mut writers = edges.filter(|edge| !edge.is_dead_letter).filter_map(|edge| edge.from.worker());
-        writers.find(|index| self.workers[*index].producer.key.is_some()).map_or(NodeId::Source, NodeId::Worker)
-    }
-
-    pub(super) fn producer_of(&self, node: NodeId) -> &Producer {
-        self.worker(node).map_or(&self.producer, |worker| &worker.producer)
-    }
-
-    pub(super) fn producer_mut(&mut self, node: NodeId) -> &mut Producer {
-        node.worker().map_or(&mut self.producer, |index| &mut self.workers[index].producer)
     }
 
     pub(super) fn worker(&self, node: NodeId) -> Option<&Worker> {
         self.workers.get(node.worker()?)
     }
 
-    pub(super) fn link(&mut self, from: NodeId, to: NodeId) {
-        self.inputs.insert(to, Edge { from, to, is_dead_letter: false });
+    pub(super) fn is_join(&self, node: NodeId) -> bool {
+        self.worker(node).is_some_and(|it| it.program == Program::Join)
+    }
+
+    pub(super) fn is_given(&self, node: NodeId) -> bool {
+        match node {
+            NodeId::Source(index) => self.sources.get(index).is_some_and(|it| it.is_given),
+            NodeId::Destination(index) => self.destinations.get(index).is_some_and(|it| it.is_given),
+            NodeId::Gateway | NodeId::Cluster => true,
+            NodeId::Relay | NodeId::Topic(_) | NodeId::Worker(_) => false,
+        }
+    }
+
+    pub(super) fn link(&mut self, edge: Edge) {
+        self.edges.insert(self.edges.partition_point(|it| it.to <= edge.to), edge);
     }
 
     pub(super) fn add_destination(&mut self, name: &str) -> usize {
@@ -250,9 +184,13 @@ impl Topology {
         self.destinations.iter().position(|it| it.name == name)
     }
 
+    pub(super) fn source_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.sources.len()).map(NodeId::Source)
+    }
+
     /// Without the gateway and the cluster.
     pub(super) fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let first = [NodeId::Source].into_iter().chain(self.has_relay.then_some(NodeId::Relay));
+        let first = self.source_ids().chain(self.has_relay.then_some(NodeId::Relay));
         let (topics, workers) =
             ((0..self.topics.len()).map(NodeId::Topic), (0..self.workers.len()).map(NodeId::Worker));
         first.chain(topics).chain(workers).chain((0..self.destinations.len()).map(NodeId::Destination))
@@ -262,30 +200,55 @@ impl Topology {
         matches!(node, NodeId::Gateway | NodeId::Cluster) || self.node_ids().any(|other| other == node)
     }
 
+    pub(super) fn edges_to(&self, node: NodeId) -> impl Iterator<Item = Edge> {
+        self.edges.iter().copied().filter(move |edge| edge.to == node)
+    }
+
+    /// Oldest first.
+    pub fn inputs(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
+        self.edges_to(node).map(|edge| edge.from)
+    }
+
+    /// Its first input.
     #[must_use]
     pub fn input(&self, node: NodeId) -> Option<NodeId> {
-        self.inputs.get(&node).map(|edge| edge.from)
+        self.inputs(node).next()
     }
 
     pub(super) fn outputs(&self, node: NodeId) -> impl Iterator<Item = Edge> {
-        self.inputs.values().copied().filter(move |edge| edge.from == node)
+        self.edges.iter().copied().filter(move |edge| edge.from == node)
+    }
+
+    fn output_of_kind(&self, node: NodeId, kind: EdgeKind) -> Option<NodeId> {
+        self.outputs(node).find(|edge| edge.kind == kind).map(|edge| edge.to)
     }
 
     /// Where a worker or the relay sends good records.
     pub(super) fn output(&self, node: NodeId) -> Option<NodeId> {
-        self.outputs(node).find(|edge| !edge.is_dead_letter).map(|edge| edge.to)
+        self.output_of_kind(node, EdgeKind::Records)
     }
 
     pub(super) fn dead_letters(&self, node: NodeId) -> Option<NodeId> {
-        self.outputs(node).find(|edge| edge.is_dead_letter).map(|edge| edge.to)
+        self.output_of_kind(node, EdgeKind::DeadLetters)
     }
 
-    pub(super) fn holds_dead_letters(&self, node: NodeId) -> bool {
-        self.inputs.get(&node).is_some_and(|edge| edge.is_dead_letter)
+    pub(super) fn retry_topic(&self, node: NodeId) -> Option<NodeId> {
+        self.output_of_kind(node, EdgeKind::Retries)
     }
 
+    /// All of a box's inputs are of one kind.
+    pub(super) fn holds(&self, node: NodeId) -> EdgeKind {
+        self.edges_to(node).next().map_or(EdgeKind::Records, |edge| edge.kind)
+    }
+
+    pub(super) fn holds_failures(&self, node: NodeId) -> bool {
+        self.holds(node) != EdgeKind::Records
+    }
+
+    /// A retry topic is read by its writer.
     pub(super) fn readers(&self, topic: usize) -> impl Iterator<Item = usize> {
-        self.outputs(NodeId::Topic(topic)).filter_map(|edge| edge.to.worker())
+        let writer = self.edges_to(NodeId::Topic(topic)).filter(|it| it.kind == EdgeKind::Retries).map(|it| it.from);
+        self.outputs(NodeId::Topic(topic)).map(|edge| edge.to).chain(writer).filter_map(NodeId::worker)
     }
 
     pub(super) fn destination_of(&self, worker: usize) -> Option<&Destination> {
@@ -293,48 +256,50 @@ impl Topology {
         self.destinations.get(index)
     }
 
-    /// The topic that the source or its relay writes to.
-    pub(super) fn first_topic(&self) -> Option<usize> {
-        self.outputs(NodeId::Source).chain(self.outputs(NodeId::Relay)).find_map(|edge| edge.to.topic())
+    /// The connection by which a source's records enter Kafka, which may be its relay's.
+    pub(super) fn entry(&self, source: NodeId) -> Option<Edge> {
+        let relayed = self.outputs(NodeId::Relay).filter(|_| source == NodeId::SOURCE);
+        self.outputs(source).chain(relayed).find(|edge| edge.to.topic().is_some())
     }
 
-    /// The database that the source saves each record in.
+    /// The topic that a source or its relay writes to.
+    pub(super) fn first_topic(&self, source: NodeId) -> Option<usize> {
+        self.entry(source)?.to.topic()
+    }
+
+    /// Whether the first source also has librdkafka producers, which are drawn as a box of their own.
+    pub(super) fn has_gateway(&self, context: &Context) -> bool {
+        context.workload.librdkafka && self.is_unnamed_source(NodeId::SOURCE) && self.output(NodeId::Relay).is_none()
+    }
+
+    /// The database that the first source saves each record in.
     pub(super) fn saves_in(&self) -> Option<NodeId> {
-        self.outputs(NodeId::Source).map(|edge| edge.to).find(|to| to.topic().is_none())
-    }
-
-    /// The boxes that lead to this one, ending with it.
-    pub(super) fn route(&self, node: NodeId) -> Vec<NodeId> {
-        let mut route: Vec<_> = std::iter::successors(Some(node), |node| self.input(*node)).collect();
-        route.reverse();
-        route
-    }
-
-    pub(super) fn is_reached(&self, node: NodeId) -> bool {
-        self.route(node)[0] == NodeId::Source
-    }
-
-    /// A bad record never gets past the first worker on a route.
-    pub(super) fn meets_bad_records(&self, node: NodeId, context: &Context) -> bool {
-        context.has_bad_records() && self.route(node).into_iter().find(|it| it.worker().is_some()) == Some(node)
+        self.outputs(NodeId::SOURCE).map(|edge| edge.to).find(|to| to.topic().is_none())
     }
 
     /// A box's place in the structure, by which it is matched with a box of another design.
     pub(super) fn role(&self, node: NodeId) -> String {
-        let depth = self.route(node).into_iter().filter_map(NodeId::topic).count();
-        match (node, self.input(node)) {
-            (_, Some(writer)) if self.holds_dead_letters(node) => format!("dead letters of {}", self.role(writer)),
-            (NodeId::Topic(_), _) => format!("topic {depth}"),
-            (NodeId::Worker(index), _) if self.workers[index].is_processor => format!("processor {depth}"),
-            (NodeId::Worker(index), _) => format!("group {}", self.destination_of(index).map_or("", |it| &it.name)),
+        let route = self.route(node);
+        let depth = route.iter().filter_map(|it| it.topic()).count();
+        let origin = if let NodeId::Source(1..) = route[0] { self.identifier(route[0]) } else { "" };
+        match (node, self.input(node), self.holds(node)) {
+            (_, Some(writer), EdgeKind::DeadLetters) => format!("dead letters of {}", self.role(writer)),
+            (_, Some(writer), EdgeKind::Retries) => format!("retries of {}", self.role(writer)),
+            (NodeId::Topic(_), ..) => format!("topic {depth} {origin}"),
+            (NodeId::Worker(index), ..) => match self.workers[index].program {
+                Program::Consumer => format!("group {}", self.destination_of(index).map_or("", |it| &it.name)),
+                Program::Processor => format!("processor {depth} {origin}"),
+                Program::Join => format!("join {depth}"),
+            },
             _ => self.heading(node),
         }
     }
 
     /// The name that the text and Kafka know it by.
-    pub(super) fn identifier(&self, node: NodeId) -> &str {
+    #[must_use]
+    pub fn identifier(&self, node: NodeId) -> &str {
         match node {
-            NodeId::Source => "producer",
+            NodeId::Source(index) => self.sources.get(index).and_then(|it| it.name.as_deref()).unwrap_or("producer"),
             NodeId::Gateway => "librdkafka",
             NodeId::Relay => "relay",
             NodeId::Topic(index) => self.topics.get(index).map_or("", |it| &it.name),
@@ -346,15 +311,21 @@ impl Topology {
 
     pub(super) fn kind(&self, node: NodeId, context: &Context) -> NodeKind {
         match node {
-            NodeId::Source | NodeId::Gateway => NodeKind::Source,
+            NodeId::Source(_) | NodeId::Gateway => NodeKind::Source,
             NodeId::Relay => NodeKind::Relay,
-            NodeId::Topic(_) if self.holds_dead_letters(node) => NodeKind::DeadLetters,
-            NodeId::Topic(index) if self.topics.get(index).is_some_and(|it| it.cleanup.compacts()) => NodeKind::Table,
-            NodeId::Topic(_) => NodeKind::Topic,
-            NodeId::Worker(_) if self.worker(node).is_some_and(|it| it.is_processor) => NodeKind::Processor,
-            NodeId::Worker(_) if self.is_share_group(node) => NodeKind::ShareGroup,
-            NodeId::Worker(_) => NodeKind::Consumer,
-            NodeId::Destination(_) => match context.workload.reader(self.identifier(node)).sink {
+            NodeId::Topic(index) => match self.holds(node) {
+                EdgeKind::DeadLetters => NodeKind::DeadLetters,
+                EdgeKind::Retries => NodeKind::RetryTopic,
+                _ if self.topics.get(index).is_some_and(|it| it.cleanup.compacts()) => NodeKind::Table,
+                EdgeKind::Records => NodeKind::Topic,
+            },
+            NodeId::Worker(_) => match self.worker(node).map(|it| it.program) {
+                Some(Program::Processor) => NodeKind::Processor,
+                Some(Program::Join) => NodeKind::Join,
+                _ if self.is_share_group(node) => NodeKind::ShareGroup,
+                _ => NodeKind::Consumer,
+            },
+            NodeId::Destination(_) => match self.sink(node, context) {
                 _ if context.structure.standby.as_deref() == Some(self.identifier(node)) => NodeKind::Region,
                 SinkKind::Database => NodeKind::Database,
                 SinkKind::Topic => NodeKind::OutputTopic,
@@ -368,12 +339,16 @@ impl Topology {
     pub(super) fn name(&self, node: NodeId, context: &Context) -> String {
         let identifier = self.identifier(node);
         match self.kind(node, context) {
-            _ if node == NodeId::Source => context.workload.source.clone(),
+            _ if self.is_unnamed_source(node) => context.workload.source.clone(),
             NodeKind::Database => format!("{identifier} DB"),
             NodeKind::Service => format!("{identifier} API"),
             NodeKind::OutputTopic => format!("{identifier} output"),
             NodeKind::Region => NodeKind::Region.word().to_owned(),
             _ => identifier.to_owned(),
         }
+    }
+
+    pub(super) fn is_unnamed_source(&self, node: NodeId) -> bool {
+        node.source().and_then(|index| self.sources.get(index)).is_some_and(|it| it.name.is_none())
     }
 }

@@ -38,14 +38,16 @@ impl System {
     }
 
     /// The first worker on this route that has no offsets in a launched topic, and so reads it from the start.
-    pub(super) fn new_reader(&self, launched: &System, end: NodeId) -> Option<usize> {
-        self.topology.route(end).into_iter().filter_map(NodeId::worker).find(|worker| {
-            let Some((hop, group)) = self.reading(*worker) else { return false };
+    pub(super) fn new_reader(&self, launched: &System, route: &[NodeId]) -> Option<usize> {
+        let steps = route.windows(2).filter_map(|pair| Some((self.hop(pair[0].topic()?)?, pair[1].worker()?)));
+        let mut new = steps.filter(|(hop, worker)| {
+            let group = &self.topology.workers[*worker].group;
             // A share group and a consumer group don't inherit each other's progress.
             let is_shared = self.topology.is_share_group(NodeId::Worker(*worker));
             let changed_type = launched.features.iter().any(|it| it.is_share_group(group)) != is_shared;
             launched.same_hop(hop).is_some_and(|old| changed_type || old.design.group_named(&group.name).is_none())
-        })
+        });
+        new.next().map(|(_, worker)| worker)
     }
 
     pub(super) fn same_hop(&self, hop: &Sizing) -> Option<&Sizing> {

@@ -1,34 +1,47 @@
-//! What the design canvas edits: a source, topics, the programs between them, and destinations.
+//! What the design canvas edits: sources, topics, the programs between them, and destinations.
 //!
-//! A [`Topology`] is the boxes and their connections. A [`System`] sizes it, by treating each topic with its writer
-//! and readers as a [`Design`](crate::design::Design), called a hop. An [`Attack`] judges one promise from end to end,
-//! and a [`LiveModel`] or a [`Replay`] turns a small run into a [`Flow`] to draw.
+//! A [`Topology`] is the boxes and their connections. A [`System`] sizes it, by treating each topic with its writers
+//! and readers as a [`Design`](crate::design::Design), called a hop. An [`Attack`] judges one promise along every
+//! route, and a [`LiveModel`] or a [`Replay`] turns a small run into a [`Flow`] to draw.
 //!
 //! `kafka-lab` doesn't re-export this module.
 
 mod attack;
+mod compare;
+mod conflict;
 mod context;
 mod describe;
 mod edit;
 mod export;
+mod failure;
 mod feature;
 mod graph;
+mod hop;
 mod migration;
 mod miniature;
+mod node;
+mod parameter;
+mod promise;
 mod remedy;
+mod route;
 mod setting;
 mod system;
 mod text;
+mod traffic;
+mod wiring;
 
-pub use attack::{Attack, AttackCache, Case, Diagnosis, Finding, Fix, Replay};
+pub use attack::{Attack, AttackCache, Case, Diagnosis, Finding, Fix, MaskedCause, Replay};
+pub use compare::Difference;
 pub use context::Context;
 pub(crate) use context::Structure;
-pub use describe::{BrokerLoad, Difference, Load, Node};
+pub use describe::{BrokerLoad, Load, Node};
 pub use edit::{Applied, Edit};
 pub use export::DecisionRecord;
 pub use feature::Feature;
-pub use graph::{Edge, NodeId, NodeKind, TOPICS_MAX, Topology};
+pub use graph::{DESTINATIONS_MAX, Position, SOURCES_MAX, TOPICS_MAX, Topology, WORKERS_MAX};
 pub use miniature::{BrokerFlow, Chip, Flow, Lane, LiveModel, Mark, NodeFlow, Transfer};
+pub use node::{Edge, EdgeKind, NodeId, NodeKind};
+pub use parameter::Parameter;
 pub use setting::Setting;
 pub use system::{Gap, System};
-pub(crate) use text::is_version_2;
+pub(crate) use text::version_of;

@@ -25,19 +25,32 @@ impl Remedy {
 
 impl System {
     pub(super) fn remedies(&self) -> Vec<Remedy> {
-        let settings = |node| self.topology.settings(node, &self.context).into_iter().map(move |it| (node, it));
+        let is_choice = |it: &Setting| !matches!(it, Setting::Parameter(it) if it.is_fact());
+        let settings =
+            |node| self.topology.settings(node, &self.context).into_iter().filter(is_choice).map(move |it| (node, it));
         let values = self.boxes().flat_map(settings).flat_map(|(node, setting)| self.other_values(node, setting));
         let workers = (0..self.topology.workers.len()).map(NodeId::Worker);
         let structures = workers.flat_map(|node| {
             let rekeyings = self.context.workload.keys.iter().map(move |key| self.rekeying(node, &key.name));
-            [self.dead_letter_topic(node), self.bypass(node)].into_iter().chain(rekeyings).flatten()
+            let others =
+                [self.retry_topic(node), self.dead_letter_topic(node), self.bypass(node), self.no_retry_topic(node)];
+            others.into_iter().chain(rekeyings).flatten()
         });
         values.chain(structures).chain(self.outbox()).collect()
     }
 
     /// The closest first.
     fn other_values(&self, node: NodeId, setting: Setting) -> Vec<Remedy> {
-        let (choices, now) = (setting.choices(&self.context), self.topology.get(node, setting));
+        let (mut choices, now) = (setting.choices(&self.topology, &self.context), self.get(node, setting));
+        // A typed number may be between the choices, and a join may need that number in its other input.
+        let mut joins = self.topology.outputs(node).map(|it| it.to).filter(|it| self.topology.is_join(*it));
+        let partners = joins.next().into_iter().flat_map(|join| self.topology.inputs(join));
+        for value in partners.map(|it| self.get(it, setting)).chain([now.clone()]) {
+            if let Some(number) = value.parse::<u64>().ok().filter(|_| !choices.contains(&value)) {
+                let smaller = choices.iter().take_while(|it| it.parse().is_ok_and(|it: u64| it < number)).count();
+                choices.insert(smaller, value);
+            }
+        }
         let here = choices.iter().position(|value| *value == now).unwrap_or(0);
         let mut others: Vec<_> = choices.into_iter().enumerate().filter(|(_, value)| *value != now).collect();
         // Of two neighbours, the higher one is usually the safer.
@@ -59,106 +72,158 @@ impl System {
         NodeId::Worker(self.topology.workers.len())
     }
 
+    /// A new topic for a worker's failures, with this value of [`Setting::Role`].
+    fn failure_topic(&self, worker: NodeId, role: &str) -> Remedy {
+        let topic = self.next_topic();
+        let edits = vec![
+            Edit::Add(NodeKind::Topic),
+            Edit::Connect(worker, topic),
+            Edit::Set(topic, Setting::Role, role.into()),
+        ];
+        let says =
+            format!("Add a topic for the {}, and connect {} to it", Setting::Role.label(role), self.name(worker));
+        Remedy::structural(&[worker], edits, says)
+    }
+
     fn dead_letter_topic(&self, worker: NodeId) -> Option<Remedy> {
-        let edits = vec![Edit::Add(NodeKind::Topic), Edit::Connect(worker, self.next_topic())];
-        let says = format!("Add a topic for the dead letters, and connect {} to it", self.name(worker));
-        (self.topology.meets_bad_records(worker, &self.context) && self.topology.dead_letters(worker).is_none())
-            .then(|| Remedy::structural(&[worker], edits, says))
+        (self.topology.meets_failures(worker, &self.context) && self.topology.dead_letters(worker).is_none())
+            .then(|| self.failure_topic(worker, "dead-letters"))
+    }
+
+    fn retry_topic(&self, worker: NodeId) -> Option<Remedy> {
+        self.topology.flaky_service(worker, &self.context)?;
+        self.topology.retry_topic(worker).is_none().then(|| self.failure_topic(worker, "retries"))
+    }
+
+    fn no_retry_topic(&self, worker: NodeId) -> Option<Remedy> {
+        let topic = self.topology.retry_topic(worker)?;
+        Some(Remedy::structural(&[topic, worker], vec![Edit::Remove(topic)], format!("Remove {}", self.name(topic))))
     }
 
     /// Only offered where the key can't simply be changed.
     fn rekeying(&self, worker: NodeId, key: &str) -> Option<Remedy> {
         let (input, processor, topic) = (self.topology.input(worker)?, self.next_worker(), self.next_topic());
-        let is_fixed =
-            self.context.structure.source_key.as_ref()? != key && self.topology.first_topic() == input.topic();
+        let is_fixed = self.context.structure.source_key.as_ref()? != key
+            && self.topology.first_topic(NodeId::SOURCE) == input.topic();
         let edits = vec![
             Edit::Add(NodeKind::Processor),
             Edit::Add(NodeKind::Topic),
             Edit::Connect(input, processor),
             Edit::Connect(processor, topic),
+            Edit::Disconnect(input, worker),
             Edit::Connect(topic, worker),
             Edit::Set(processor, Setting::Rekey, key.to_owned()),
         ];
         let [from, to] = [input, worker].map(|node| self.name(node));
         let says = format!("Put a processor and a second topic between {from} and {to}, and make {key} the new key");
         (is_fixed && self.kind(worker) == NodeKind::Consumer)
-            .then(|| Remedy::structural(&[input, NodeId::Source], edits, says))
+            .then(|| Remedy::structural(&[input, NodeId::SOURCE], edits, says))
     }
 
+    /// Only for a processor that is the one link between two topics.
     fn bypass(&self, processor: NodeId) -> Option<Remedy> {
         let topology = &self.topology;
         let (input, output) = (topology.input(processor)?, topology.output(processor)?);
-        let mut edits: Vec<_> =
-            topology.readers(output.topic()?).map(|it| Edit::Connect(input, NodeId::Worker(it))).collect();
+        let is_alone = |node| topology.inputs(node).count() == 1;
+        let readers = topology.readers(output.topic().filter(|_| is_alone(processor) && is_alone(output))?);
+        let rewire = |reader| [Edit::Disconnect(output, reader), Edit::Connect(input, reader)];
+        let mut edits: Vec<_> = readers.map(NodeId::Worker).flat_map(rewire).collect();
         // The last topic goes first, so that no index shifts.
-        edits.extend(topology.inputs.values().rev().filter(|it| it.from == processor).map(|it| Edit::Remove(it.to)));
-        edits.push(Edit::Remove(processor));
+        let own = topology.edges.iter().rev().filter(|it| it.from == processor && is_alone(it.to));
+        edits.extend(own.map(|it| Edit::Remove(it.to)).chain([Edit::Remove(processor)]));
         let [name, input_name, output_name] = [processor, input, output].map(|node| self.name(node));
-        Some(Remedy::structural(
-            &[processor],
-            edits,
-            format!("Remove {name} and {output_name}, and read {input_name} directly"),
-        ))
+        let says = format!("Remove {name} and {output_name}, and read {input_name} directly");
+        Some(Remedy::structural(&[processor], edits, says))
     }
 
     fn outbox(&self) -> Option<Remedy> {
-        let (database, topic) = (self.topology.saves_in()?, NodeId::Topic(self.topology.first_topic()?));
+        let (database, topic) = (self.topology.saves_in()?, self.topology.entry(NodeId::SOURCE)?.to);
         let edits = vec![
             Edit::Add(NodeKind::Relay),
             Edit::Connect(database, NodeId::Relay),
+            Edit::Disconnect(NodeId::SOURCE, topic),
             Edit::Connect(NodeId::Relay, topic),
         ];
-        let says =
-            format!("Add a relay, connect {} to it, and connect it to {}", self.name(database), self.name(topic));
-        Some(Remedy::structural(&[NodeId::Source, database], edits, says))
+        let [source, from, to] = [NodeId::SOURCE, database, topic].map(|node| self.name(node));
+        let says = format!("Add a relay, connect {from} to it, and let it write to {to} instead of {source}");
+        Some(Remedy::structural(&[NodeId::SOURCE, database], edits, says))
     }
 
     /// The next step towards closing the [gap](System::gap) at this box.
     pub(super) fn completion(&self, at: NodeId) -> Remedy {
         let topology = &self.topology;
-        let remedy = |edits, says| Remedy::structural(&[at], edits, says);
-        let connect = |from, to| {
-            remedy(vec![Edit::Connect(from, to)], format!("Connect {} to {}", self.name(from), self.name(to)))
-        };
-        let unfed = || topology.node_ids().filter(|it| topology.input(*it).is_none() && *it != topology.route(at)[0]);
-        let needs_topic = |node: &NodeId| {
-            matches!(self.kind(*node), NodeKind::Processor | NodeKind::Relay) && topology.output(*node).is_none()
-        };
-        let last_topic =
-            self.hops().map(|(it, _)| NodeId::Topic(it)).filter(|it| !topology.holds_dead_letters(*it)).last();
-        let found = match at {
-            NodeId::Relay if topology.input(at).is_none() => self.context.source_database().map(|it| connect(it, at)),
-            NodeId::Worker(_) if topology.input(at).is_none() => last_topic.map(|topic| connect(topic, at)),
-            _ if at == NodeId::Source || needs_topic(&at) => {
-                let first = topology.first_topic().filter(|_| at == NodeId::Relay);
-                Some(match first.or_else(|| unfed().find_map(NodeId::topic)) {
-                    Some(topic) => connect(at, NodeId::Topic(topic)),
-                    None => remedy(
-                        vec![Edit::Add(NodeKind::Topic), Edit::Connect(at, self.next_topic())],
-                        format!("Add a topic, and connect {} to it", self.name(at)),
-                    ),
-                })
-            }
-            NodeId::Worker(_) => unfed().find(|it| matches!(it, NodeId::Destination(_))).map(|it| connect(at, it)),
-            NodeId::Topic(_) => topology.node_ids().find(needs_topic).map(|it| connect(it, at)),
-            _ if self.context.source_database() == Some(at) => Some(connect(NodeId::Source, at)),
-            _ => last_topic.map(|topic| {
-                let edits = vec![
-                    Edit::Add(NodeKind::Consumer),
-                    Edit::Connect(topic, self.next_worker()),
-                    Edit::Connect(self.next_worker(), at),
-                ];
-                remedy(edits, format!("Add a consumer group between {} and {}", self.name(topic), self.name(at)))
-            }),
-        };
-        found.filter(|it| it.applied_to(self).is_some()).unwrap_or_else(|| {
+        let mut remedies = self.connections(at).into_iter().map(|(edits, says)| Remedy::structural(&[at], edits, says));
+        remedies.find(|it| it.applied_to(self).is_some()).unwrap_or_else(|| {
             // A box of the brief's can't go, so make room for what it needs.
-            let spare = [at, NodeId::Relay]
-                .into_iter()
-                .chain(topology.node_ids())
-                .find(|it| topology.contains(*it) && topology.is_removable(*it))
-                .unwrap_or(at);
-            remedy(vec![Edit::Remove(spare)], format!("Remove {}", self.name(spare)))
+            let mut spares =
+                [at].into_iter().chain(topology.inputs(at)).chain([NodeId::Relay]).chain(topology.node_ids());
+            let spare = spares.find(|it| topology.is_removable(*it)).unwrap_or(at);
+            Remedy::structural(&[at], vec![Edit::Remove(spare)], format!("Remove {}", self.name(spare)))
         })
+    }
+
+    /// Ways to give this box what it lacks, the best first.
+    fn connections(&self, at: NodeId) -> Vec<(Vec<Edit>, String)> {
+        let (topology, name) = (&self.topology, self.name(at));
+        let connect =
+            |from, to| (vec![Edit::Connect(from, to)], format!("Connect {} to {}", self.name(from), self.name(to)));
+        let unfed = || topology.node_ids().filter(|it| it.source().is_none() && topology.input(*it).is_none());
+        let needs_topic = |node: &NodeId| match node {
+            NodeId::Source(_) => topology.entry(*node).is_none(),
+            _ => {
+                (*node == NodeId::Relay || topology.worker(*node).is_some_and(|it| it.is_processor()))
+                    && topology.output(*node).is_none()
+            }
+        };
+        let mut topics: Vec<_> =
+            self.hops().map(|(it, _)| NodeId::Topic(it)).filter(|it| !topology.holds_failures(*it)).collect();
+        topics.reverse();
+        let lacks_input = topology.inputs(at).count() < 1 + usize::from(topology.is_join(at));
+        match at {
+            NodeId::Cluster => vec![(vec![Edit::Add(NodeKind::Source)], "Add a source".to_owned())],
+            NodeId::Relay if lacks_input => Vec::from_iter(self.context.source_database().map(|it| connect(it, at))),
+            NodeId::Relay if let Some(entry) = topology.entry(NodeId::SOURCE) => {
+                let (edits, says) = connect(at, entry.to);
+                let says = format!("{says}, instead of {}", self.name(entry.from));
+                vec![([vec![Edit::Disconnect(entry.from, entry.to)], edits].concat(), says)]
+            }
+            NodeId::Worker(_) if lacks_input => topics.iter().map(|topic| connect(*topic, at)).collect(),
+            _ if needs_topic(&at) => {
+                let edits = vec![Edit::Add(NodeKind::Topic), Edit::Connect(at, self.next_topic())];
+                let existing = unfed().filter(|it| it.topic().is_some() && topology.output(*it).is_none());
+                existing
+                    .map(|it| connect(at, it))
+                    .chain([(edits, format!("Add a topic, and connect {name} to it"))])
+                    .collect()
+            }
+            NodeId::Worker(_) => {
+                let waiting = unfed().filter(|it| matches!(it, NodeId::Destination(_)) && self.can_feed(at, *it));
+                waiting.map(|it| connect(at, it)).collect()
+            }
+            NodeId::Topic(_) => topology.node_ids().filter(needs_topic).map(|it| connect(it, at)).collect(),
+            _ if !lacks_input => Vec::new(),
+            _ if self.context.source_database() == Some(at) => vec![connect(NodeId::SOURCE, at)],
+            _ => Vec::from_iter(match topics.iter().find(|topic| self.can_feed(**topic, at)) {
+                Some(&topic) => {
+                    let worker = self.next_worker();
+                    let edits =
+                        vec![Edit::Add(NodeKind::Consumer), Edit::Connect(topic, worker), Edit::Connect(worker, at)];
+                    Some((edits, format!("Add a consumer group between {} and {name}", self.name(topic))))
+                }
+                None => self.joining().filter(|_| self.is_joined(at)),
+            }),
+        }
+    }
+
+    /// Adds a join of the brief's two sources, with a topic for its results.
+    fn joining(&self) -> Option<(Vec<Edit>, String)> {
+        let (left, right) = (self.topology.entry(NodeId::SOURCE)?.to, self.topology.entry(NodeId::Source(1))?.to);
+        let (join, mut edits) = (self.next_worker(), vec![Edit::Add(NodeKind::Join), Edit::Add(NodeKind::Topic)]);
+        edits
+            .extend([(left, join), (right, join), (join, self.next_topic())].map(|(from, to)| Edit::Connect(from, to)));
+        Some((
+            edits,
+            format!("Add a join of {} and {}, and a topic for its results", self.name(left), self.name(right)),
+        ))
     }
 }

@@ -1,8 +1,11 @@
-//! The settings of each box. Most are a hop's [`Knob`]s, and are read and written through a [`Design`].
+//! The settings of each box. Most are a hop's [`Knob`]s, and are read and written through its design.
 
-use super::{Context, Feature, NodeId, NodeKind, Topology};
+use super::graph::Program;
+use super::{Context, EdgeKind, Feature, NodeId, NodeKind, Parameter, Topology};
 use crate::application::WriteMode;
-use crate::design::{Commit, Design, Knob, Part};
+use crate::design::knob::NO_KEY;
+use crate::design::quantity::Unit;
+use crate::design::{Knob, Part};
 
 /// The value of [`Setting::Rekey`] that keeps the input's key.
 const KEEP_KEY: &str = "none";
@@ -13,6 +16,9 @@ const RETRIES_MAX: u32 = 100;
 pub enum Setting {
     Knob(Knob),
     Feature(Feature),
+    Parameter(Parameter),
+    /// Whether a topic is for dead letters or for retries.
+    Role,
     Rekey,
     Isolation,
     Retries,
@@ -20,17 +26,18 @@ pub enum Setting {
     Write,
 }
 
-/// Two settings that Kafka refuses together, each with the value that would settle it.
-pub(super) struct Conflict {
-    pub why: &'static str,
-    pub ways_out: [(NodeId, Setting, String); 2],
-}
-
 impl Setting {
     fn row(self) -> (&'static str, &'static str, &'static [&'static str]) {
         match self {
             Setting::Knob(knob) => (knob.name(), knob.says(), &[]),
             Setting::Feature(feature) => feature.row(),
+            Setting::Parameter(parameter) => parameter.row(),
+            Setting::Role => (
+                "holds",
+                "A dead-letter topic keeps the records that a group has given up on. A retry topic brings them back \
+                 after a delay, which frees the queue but gives up their order.",
+                &["dead-letters", "retries"],
+            ),
             Setting::Rekey => (
                 "new-key",
                 "A new key regroups the records in the next topic. It can't restore an order that was already lost.",
@@ -44,7 +51,7 @@ impl Setting {
             Setting::Retries => (
                 "retries",
                 "How often a failed record is tried again, a second apart, while the records behind it wait. Retries \
-                 help with brief outages, which the canvas doesn't model, but never with a bad record.",
+                 help with a service's brief failures, but never with a bad record.",
                 &["0", "2", "10"],
             ),
             Setting::OnError => (
@@ -74,12 +81,46 @@ impl Setting {
 
     /// The values that the canvas offers.
     #[must_use]
-    pub fn choices(self, context: &Context) -> Vec<String> {
+    pub fn choices(self, topology: &Topology, context: &Context) -> Vec<String> {
         match self {
+            Setting::Knob(Knob::Key) | Setting::Rekey => {
+                [NO_KEY.to_owned()].into_iter().chain(topology.keys(context).into_iter().map(|key| key.name)).collect()
+            }
             Setting::Knob(knob) => knob.choices(&context.workload),
-            Setting::Rekey => Knob::Key.choices(&context.workload),
             _ => self.row().2.iter().map(|word| (*word).to_owned()).collect(),
         }
+    }
+
+    /// `None` unless its values are amounts.
+    fn unit(self) -> Option<Unit> {
+        use Knob::*;
+        match self {
+            Setting::Parameter(parameter) => parameter.unit(),
+            Setting::Knob(Partitions | ReplicationFactor | MinInSync | Brokers | Consumers | MaxPollRecords)
+            | Setting::Retries => Some(Unit::Count),
+            Setting::Knob(Linger | Retention | DeleteRetention | MaxPollInterval)
+            | Setting::Feature(Feature::LockDuration | Feature::LocalRetention) => Some(Unit::Milliseconds),
+            _ => None,
+        }
+    }
+
+    /// An example of what can be typed, if it takes other values than its choices.
+    #[must_use]
+    pub fn example(self, context: &Context) -> Option<&'static str> {
+        Some(match (self, self.unit()) {
+            (Setting::Knob(Knob::Key) | Setting::Rekey, _) if context.is_open() => "order",
+            (Setting::Parameter(Parameter::Peak | Parameter::Rate), _) => "300k",
+            (Setting::Knob(Knob::Retention | Knob::DeleteRetention) | Setting::Feature(Feature::LocalRetention), _) => {
+                "2 days"
+            }
+            (Setting::Knob(Knob::Linger), _) => "50 ms",
+            (Setting::Parameter(Parameter::BadOneIn | Parameter::FailOneIn | Parameter::KeyValues), _) => "500",
+            (_, Some(Unit::Count)) => "5",
+            (_, Some(Unit::Bytes)) => "2 KB",
+            (_, Some(Unit::Milliseconds)) => "45 s",
+            (_, Some(Unit::Microseconds)) => "2.5 ms",
+            (_, None) => return None,
+        })
     }
 
     /// A value as people say it.
@@ -89,6 +130,8 @@ impl Setting {
             (Setting::Knob(Knob::Commit), "transaction") => "in a Kafka transaction",
             (Setting::Knob(knob), _) => return knob.label(value),
             (Setting::Feature(feature), _) => return feature.label(value),
+            (Setting::Parameter(parameter), _) => return parameter.label(value),
+            (Setting::Role, "dead-letters") => "dead letters",
             (Setting::Rekey, KEEP_KEY) => "keep the key",
             (Setting::Write, "upsert") => "upsert by id",
             (Setting::Write, "with-offset") => "with its offset",
@@ -101,73 +144,85 @@ impl Setting {
 impl Topology {
     /// Every setting that a box has, the most important first.
     pub(super) fn all_settings(&self, node: NodeId) -> Vec<Setting> {
+        use Parameter::*;
         let knobs = |knobs: &[Knob]| knobs.iter().copied().map(Setting::Knob).collect::<Vec<_>>();
-        let with = |settings: Vec<Setting>, features: &[Feature]| {
-            settings.into_iter().chain(features.iter().copied().map(Setting::Feature)).collect()
-        };
-        let batching = knobs(&[Knob::Linger, Knob::Compression]);
+        let features = |features: &[Feature]| features.iter().copied().map(Setting::Feature).collect::<Vec<_>>();
+        let parameters = |all: &[Parameter]| all.iter().copied().map(Setting::Parameter).collect::<Vec<_>>();
+        let (batching, of_key) = (knobs(&[Knob::Linger, Knob::Compression]), parameters(&[KeyValues, HotPercent]));
         match node {
             _ if !self.contains(node) => Vec::new(),
-            NodeId::Source => knobs(Part::Producer.knobs()),
+            NodeId::Source(_) => {
+                let mut own = knobs(Part::Producer.knobs());
+                own.splice(1..1, [of_key, parameters(&[Client])].concat());
+                [parameters(&[Peak, Rate, RecordBytes]), own, parameters(&[BadOneIn])].concat()
+            }
             NodeId::Gateway => knobs(&[Knob::Partitioner]),
             NodeId::Relay => batching,
-            NodeId::Topic(_) => with(knobs(Part::Topic.knobs()), &[Feature::RemoteStorage, Feature::LocalRetention]),
+            NodeId::Topic(_) => {
+                let tiering = features(&[Feature::RemoteStorage, Feature::LocalRetention]);
+                [parameters(&[RetryDelay, RetryAttempts]), knobs(Part::Topic.knobs()), tiering, vec![Setting::Role]]
+                    .concat()
+            }
             NodeId::Worker(index) => {
                 let mut settings = knobs(Part::Group(0).knobs());
                 settings.splice(2..2, [Setting::Isolation, Setting::Retries, Setting::OnError]);
-                if self.workers[index].is_processor {
-                    [vec![Setting::Rekey], settings, batching].concat()
-                } else {
-                    with(settings, &[Feature::GroupType, Feature::LockDuration])
+                settings.insert(1, Setting::Parameter(Work));
+                match self.workers[index].program {
+                    Program::Consumer => [settings, features(&[Feature::GroupType, Feature::LockDuration])].concat(),
+                    Program::Processor => [vec![Setting::Rekey], of_key, settings, batching].concat(),
+                    // Only the range assignor gives one member the same partitions of both topics.
+                    Program::Join => {
+                        settings.retain(|it| *it != Setting::Knob(Knob::Rebalance));
+                        [settings, vec![Setting::Rekey], of_key, batching].concat()
+                    }
                 }
             }
-            NodeId::Destination(_) => vec![Setting::Write],
-            NodeId::Cluster => with(knobs(Part::Cluster.knobs()), &[Feature::FollowerReads]),
+            NodeId::Destination(_) => {
+                [parameters(&[Sink]), vec![Setting::Write], parameters(&[FailOneIn, FailDuration])].concat()
+            }
+            NodeId::Cluster => [knobs(Part::Cluster.knobs()), features(&[Feature::FollowerReads])].concat(),
         }
     }
 
     /// The settings that can be changed, and that make a difference now.
     #[must_use]
     pub fn settings(&self, node: NodeId, context: &Context) -> Vec<Setting> {
-        let is_transactional =
-            |node: Option<NodeId>| node.and_then(|it| self.worker(it)).is_some_and(|it| it.is_transactional());
+        let is_transactional = |node| self.worker(node).is_some_and(|it| it.is_transactional());
         let is_in_use = |setting: &Setting| match (node, *setting) {
-            (_, Setting::Knob(Knob::Key)) => context.structure.source_key.is_none(),
-            (NodeId::Source, Setting::Knob(knob)) => knob != Knob::Partitioner && self.output(NodeId::Relay).is_none(),
+            (_, Setting::Parameter(parameter)) => self.is_in_use(node, parameter, context),
+            (_, Setting::Role) => self.holds_failures(node),
+            (_, Setting::Knob(Knob::Key)) => node != NodeId::SOURCE || context.structure.source_key.is_none(),
+            (NodeId::Source(_), Setting::Knob(Knob::Partitioner)) => self.is_librdkafka(node, context),
+            (NodeId::SOURCE, Setting::Knob(_)) => self.output(NodeId::Relay).is_none(),
             (NodeId::Topic(index), Setting::Knob(Knob::Retention)) => self.topics[index].cleanup.deletes(),
             (NodeId::Topic(index), Setting::Knob(Knob::DeleteRetention)) => self.topics[index].cleanup.compacts(),
             (_, Setting::Knob(Knob::Rebalance | Knob::Static | Knob::MaxPollInterval)) => !self.is_share_group(node),
+            (_, Setting::Feature(Feature::GroupType)) => self.inputs(node).count() < 2,
             (_, Setting::Feature(Feature::LockDuration)) => self.is_share_group(node),
             (_, Setting::Feature(Feature::LocalRetention)) => self.local_retention_ms(node).is_some(),
             (_, Setting::Knob(_) | Setting::Feature(_) | Setting::Rekey) => true,
             (_, Setting::Isolation) => {
-                !is_transactional(Some(node)) && is_transactional(self.input(node).and_then(|topic| self.input(topic)))
+                !is_transactional(node) && self.inputs(node).flat_map(|topic| self.inputs(topic)).any(is_transactional)
             }
-            (_, Setting::Retries) => self.meets_bad_records(node, context),
-            (_, Setting::OnError) => self.meets_bad_records(node, context) && self.dead_letters(node).is_none(),
+            (_, Setting::Retries) => self.meets_failures(node, context),
+            (_, Setting::OnError) => self.meets_failures(node, context) && self.dead_letters(node).is_none(),
             (_, Setting::Write) => self.kind(node, context) == NodeKind::Database && self.saves_in() != Some(node),
         };
         self.all_settings(node).into_iter().filter(is_in_use).collect()
     }
 
-    /// A design that has this box's knobs.
-    pub(super) fn project(&self, node: NodeId) -> Design {
-        Design {
-            producer: self.producer_of(node).clone(),
-            topic: node.topic().and_then(|index| self.topics.get(index)).cloned().unwrap_or_default(),
-            cluster: self.cluster.clone(),
-            groups: self.worker(node).map(|it| it.group.clone()).into_iter().collect(),
-        }
-    }
-
-    /// A value as the text has it.
+    /// A value as the text has it. A parameter that the design hasn't set is empty.
     #[must_use]
     pub fn get(&self, node: NodeId, setting: Setting) -> String {
         let choice = match (setting, node, self.worker(node)) {
             (Setting::Knob(knob), ..) => return self.project(node).get(Part::Group(0), knob),
             (Setting::Feature(feature), ..) => return self.get_feature(node, feature).unwrap_or_default(),
+            (Setting::Parameter(it), ..) => {
+                return self.parameters.get(&(node, it)).map(|value| it.print(*value)).unwrap_or_default();
+            }
             (Setting::Rekey, ..) => return self.get(node, Setting::Knob(Knob::Key)),
             (Setting::Retries, _, Some(worker)) => return worker.retries.to_string(),
+            (Setting::Role, ..) => self.holds_failures(node).then(|| (self.holds(node) == EdgeKind::Retries).into()),
             (Setting::Isolation, _, Some(worker)) => Some(worker.reads_committed.into()),
             (Setting::OnError, _, Some(worker)) => Some(worker.skips.into()),
             (Setting::Write, NodeId::Destination(index), _) => {
@@ -178,9 +233,41 @@ impl Topology {
         choice.map_or("", |index| setting.row().2[index]).to_owned()
     }
 
-    #[must_use]
-    pub fn label(&self, node: NodeId, setting: Setting) -> String {
-        setting.label(&self.get(node, setting))
+    /// Sets a value as an edit does, where a key can be new. The error is a sentence.
+    pub(super) fn choose(
+        &mut self,
+        node: NodeId,
+        setting: Setting,
+        value: &str,
+        context: &Context,
+    ) -> Result<(), String> {
+        let expected = |what| format!("Expected {what}.");
+        let is_offered = setting.choices(self, context).iter().any(|it| it.eq_ignore_ascii_case(value));
+        match setting {
+            Setting::Role if is_offered && self.holds_failures(node) => {
+                let is_for_retries = value.eq_ignore_ascii_case(setting.row().2[1]);
+                return self.set_role(
+                    node,
+                    if is_for_retries { EdgeKind::Retries } else { EdgeKind::DeadLetters },
+                    context,
+                );
+            }
+            Setting::Parameter(it) if self.is_locked(node, it, context) => return Err("The brief decides that.".into()),
+            Setting::Knob(Knob::Key) | Setting::Rekey if !is_offered && context.is_open() => {
+                self.drop_unused_keys();
+                self.add_key(value, context).map_err(expected)?;
+            }
+            _ => {}
+        }
+        self.set(node, setting, value, context).map_err(expected)?;
+        // An average can't be above its peak.
+        if let Some(&rate) = self.parameters.get(&(node, Parameter::Rate))
+            && setting == Setting::Parameter(Parameter::Rate)
+            && rate > self.parameter(node, Parameter::Peak, context)
+        {
+            self.set_parameter(node, Parameter::Peak, rate, context);
+        }
+        Ok(())
     }
 
     /// Doesn't look for conflicts. The error is what was expected instead.
@@ -188,27 +275,30 @@ impl Topology {
         if !self.all_settings(node).contains(&setting) {
             return Err("one of this box's settings".to_owned());
         }
-        let choices = setting.choices(context);
+        let choices = setting.choices(self, context);
         let choice = choices
             .iter()
             .position(|it| it == value)
             .or_else(|| choices.iter().position(|it| it.eq_ignore_ascii_case(value)));
         let choice = choice.ok_or_else(|| format!("one of {}", choices.join(", ")));
+        let plain = &setting.unit().and_then(|unit| unit.parse(value)).map_or(value.to_owned(), |it| it.to_string());
         match (setting, node) {
             (Setting::Knob(Knob::Key) | Setting::Rekey, _) => self.set_knob(node, Knob::Key, &choices[choice?])?,
-            (Setting::Knob(knob), _) => self.set_knob(node, knob, value)?,
-            (Setting::Feature(feature), _) => self.set_feature(node, feature, value, choice)?,
+            (Setting::Knob(knob), _) => self.set_knob(node, knob, plain)?,
+            (Setting::Feature(feature), _) => self.set_feature(node, feature, plain, choice)?,
+            (Setting::Parameter(it), _) => self.set_parameter(node, it, it.parse(value)?, context),
+            (Setting::Role, _) => return Err(choice.map_or_else(|it| it, |_| "a topic for a group's failures".into())),
             (Setting::Isolation, NodeId::Worker(index)) => self.workers[index].reads_committed = choice? == 1,
             (Setting::OnError, NodeId::Worker(index)) => self.workers[index].skips = choice? == 1,
             (Setting::Retries, NodeId::Worker(index)) => {
-                let retries = value.parse().ok().filter(|retries| *retries <= RETRIES_MAX);
+                let retries = plain.parse().ok().filter(|retries| *retries <= RETRIES_MAX);
                 self.workers[index].retries = retries.ok_or(format!("a whole number from 0 to {RETRIES_MAX}"))?;
             }
             (Setting::Write, NodeId::Destination(index)) => self.destinations[index].write = WRITE_MODES[choice?],
             _ => {}
         }
         match &context.structure.source_key {
-            Some(key) if node == NodeId::Source && self.producer.key.as_ref() != Some(key) => {
+            Some(key) if node == NodeId::SOURCE && self.producer_of(node).key.as_ref() != Some(key) => {
                 Err(format!("{key}, the key that this source always uses"))
             }
             _ => Ok(()),
@@ -218,7 +308,7 @@ impl Topology {
     fn set_knob(&mut self, node: NodeId, knob: Knob, value: &str) -> Result<(), String> {
         let mut design = self.project(node);
         design.set(Part::Group(0), knob, value)?;
-        *self.producer_mut(node) = design.producer;
+        self.producer_mut(node).into_iter().for_each(|it| it.clone_from(&design.producer));
         match node {
             NodeId::Topic(index) => self.topics[index] = design.topic,
             NodeId::Worker(index) => self.workers[index].group = design.groups.remove(0),
@@ -244,69 +334,23 @@ impl Topology {
         })
     }
 
-    /// The box and the setting behind a knob of this topic's hop.
-    pub(super) fn locate(&self, topic: usize, part: Part, knob: Knob) -> (NodeId, Setting) {
-        let reader = |index| self.readers(topic).nth(index).map(NodeId::Worker);
+    /// The box and the setting behind a knob of this topic's hop, as one of its writers sees it.
+    pub(super) fn locate(&self, topic: usize, writer: NodeId, part: Part, knob: Knob) -> (NodeId, Setting) {
         let node = match (part, knob) {
-            (_, Knob::Key) if self.key_owner(topic) != NodeId::Source => {
-                return (self.key_owner(topic), Setting::Rekey);
+            (_, Knob::Key) => return key_setting(self.key_owners(topic).first().copied().unwrap_or(writer)),
+            (_, Knob::Partitioner) => NodeId::Gateway,
+            (Part::Producer, _) => writer,
+            (Part::Topic, _) => NodeId::Topic(topic),
+            (Part::Cluster, _) => NodeId::Cluster,
+            (Part::Group(index) | Part::Sink(index), _) => {
+                self.readers(topic).nth(index).map_or(writer, NodeId::Worker)
             }
-            (_, Knob::Key) => None,
-            (_, Knob::Partitioner) => Some(NodeId::Gateway),
-            (Part::Producer, _) => self.input(NodeId::Topic(topic)),
-            (Part::Topic, _) => Some(NodeId::Topic(topic)),
-            (Part::Cluster, _) => Some(NodeId::Cluster),
-            (Part::Group(index) | Part::Sink(index), _) => reader(index),
         };
-        (node.unwrap_or(NodeId::Source), Setting::Knob(knob))
+        (node, Setting::Knob(knob))
     }
+}
 
-    pub(super) fn conflict(&self, context: &Context) -> Option<Conflict> {
-        let of_source = self.project(NodeId::Source).conflict(&context.workload).map(|it| Conflict {
-            why: it.why,
-            ways_out: it.ways_out.map(|(_, knob, value)| (NodeId::Source, Setting::Knob(knob), value)),
-        });
-        let of_topics = (0..self.topics.len()).filter_map(|topic| {
-            let mut hop = self.hop(topic);
-            if !self.is_reached(NodeId::Topic(topic)) {
-                // Its records may well have a key, once it is connected.
-                hop.producer.key.get_or_insert_default();
-            }
-            let conflict = hop.conflict(&context.workload)?;
-            let located = conflict.ways_out.map(|(part, knob, value)| (self.locate(topic, part, knob), value));
-            Some(Conflict {
-                why: conflict.why,
-                ways_out: located.map(|((node, setting), value)| (node, setting, value)),
-            })
-        });
-        let of_workers = self.workers.iter().enumerate().filter_map(|(index, worker)| {
-            let (node, stores_offsets) =
-                (NodeId::Worker(index), self.destination_of(index)?.write == WriteMode::WithOffset);
-            let ways_out = [
-                (node, Setting::Knob(Knob::Commit), "after".into()),
-                (self.output(node)?, Setting::Write, "insert".into()),
-            ];
-            let why = "an offset that is saved with its row is committed after the work";
-            (stores_offsets && worker.group.commit != Commit::AfterWork).then_some(Conflict { why, ways_out })
-        });
-        let of_features = self.node_ids().chain([NodeId::Cluster]).filter_map(|node| self.feature_conflict(node));
-        of_source.into_iter().chain(of_topics).chain(of_workers).chain(of_features).next()
-    }
-
-    /// Other settings give way to the one that was `changed`. Returns a sentence for each.
-    pub(super) fn resolve_conflicts(
-        &mut self,
-        changed: Option<(NodeId, Setting)>,
-        context: &Context,
-    ) -> Result<Vec<String>, String> {
-        let mut notes = Vec::new();
-        while let Some(Conflict { why, ways_out: [first, second] }) = self.conflict(context) {
-            let (node, setting, value) = if changed == Some((first.0, first.1)) { second } else { first };
-            self.set(node, setting, &value, context)?;
-            let is_elsewhere = changed.is_none_or(|(other, _)| other != node);
-            let place = if is_elsewhere { format!("In {}, ", self.name(node, context)) } else { String::new() };
-            notes.push(format!("{place}{} is now {value}, because {why}.", setting.name()));
-        }
-        Ok(notes)
-    }
+/// The setting by which a source or a worker chooses its key.
+pub(super) fn key_setting(owner: NodeId) -> (NodeId, Setting) {
+    (owner, if owner.worker().is_some() { Setting::Rekey } else { Setting::Knob(Knob::Key) })
 }

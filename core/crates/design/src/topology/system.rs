@@ -1,10 +1,12 @@
 //! A topology under its workload, with a [`Sizing`] for each topic that records reach.
 
-use super::{Context, NodeId, NodeKind, Topology};
-use crate::application::{HandlerSettings, Relay};
+use std::collections::BTreeMap;
+
+use super::traffic::Stream;
+use super::{Context, NodeId, NodeKind, Setting, Topology};
+use crate::application::Relay;
 use crate::design::sizing::{ClusterLoad, Demand, Features};
-use crate::design::units::scaled;
-use crate::design::{Check, Figure, Gauge, Group, Reader, SinkKind, Sizing, Workload};
+use crate::design::{Check, Figure, Gauge, Group, Sizing};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct System {
@@ -13,6 +15,8 @@ pub struct System {
     pub(super) sizings: Vec<Sizing>,
     /// For each of the sizings.
     pub(super) features: Vec<Features>,
+    /// What flows into each of those topics.
+    pub(super) streams: BTreeMap<usize, Vec<Stream>>,
 }
 
 /// Something that still has to be connected.
@@ -25,83 +29,53 @@ pub struct Gap {
 impl System {
     #[must_use]
     pub fn new(topology: Topology, context: Context) -> System {
-        System { topology: Topology::default(), context, sizings: Vec::new(), features: Vec::new() }
-            .with_topology(topology)
+        System::sized(topology, context, &[])
     }
 
     /// Another topology in the same context. It reuses the slow parts of this one's sizing.
     #[must_use]
     pub fn with_topology(&self, topology: Topology) -> System {
-        let mut next = System { topology, context: self.context.clone(), sizings: Vec::new(), features: Vec::new() };
-        for topic in 0..next.topology.topics.len() {
-            if next.topology.is_reached(NodeId::Topic(topic)) {
-                let known: Vec<_> = self.sizings.iter().chain(&next.sizings).collect();
-                next.sizings.push(Sizing::reusing(next.topology.hop(topic), next.workload_of(topic), &known));
-                next.features.push(next.topology.features(topic));
-            }
-        }
-        next
+        System::sized(topology, self.context.clone(), &self.sizings)
     }
 
-    fn workload_of(&self, topic: usize) -> Workload {
-        let (topology, node) = (&self.topology, NodeId::Topic(topic));
-        let groups = topology.readers(topic).map(|worker| self.reader(worker)).collect();
-        let mut workload = Workload { groups, ..self.context.workload.clone() };
-        let writer = topology.input(node).unwrap_or(NodeId::Source);
-        if writer != NodeId::Source {
-            workload.producers = topology.worker(writer).map_or(1, |it| it.group.consumers.into());
-            workload.librdkafka = false;
+    fn sized(topology: Topology, context: Context, earlier: &[Sizing]) -> System {
+        let mut order: Vec<_> =
+            (0..topology.topics.len()).filter(|it| topology.is_reached(NodeId::Topic(*it))).collect();
+        let features = order.iter().map(|topic| topology.features(*topic)).collect();
+        order.sort_by_cached_key(|topic| topology.ancestors(NodeId::Topic(*topic)).len());
+        let mut system = System { topology, context, sizings: Vec::new(), features, streams: BTreeMap::new() };
+        for topic in order {
+            let streams = system.streams_into(topic);
+            let sizing = system.size(topic, &streams, &Vec::from_iter(earlier.iter().chain(&system.sizings)));
+            system.sizings.insert(system.streams.range(..topic).count(), sizing);
+            system.streams.insert(topic, streams);
         }
-        if topology.first_topic() != Some(topic) {
-            workload.other_groups = 0;
-        }
-        if topology.holds_dead_letters(node) {
-            let share = |rate: u32| rate.div_ceil(self.context.structure.bad_one_in.unwrap_or(u32::MAX));
-            (workload.rate, workload.peak) = (share(workload.rate), workload.peak.map(share));
-        }
-        workload
-    }
-
-    /// A worker's speed, less the time that it spends retrying bad records.
-    fn reader(&self, index: usize) -> Reader {
-        let System { topology, context, .. } = self;
-        let (worker, destination) = (&topology.workers[index], topology.destination_of(index));
-        let Reader { rate, sink, .. } = context.workload.reader(destination.map_or("", |it| &it.name));
-        let (mut rate, sink) =
-            if worker.is_processor { (context.structure.processor_rate, SinkKind::Topic) } else { (rate, sink) };
-        if let Some(records) =
-            context.structure.bad_one_in.filter(|_| topology.meets_bad_records(NodeId::Worker(index), context))
-        {
-            let paused_ms = u64::from(worker.retries * HandlerSettings::default().retry_backoff_ms);
-            let forgone = scaled(rate.into(), paused_ms, 1_000);
-            rate = u32::try_from(scaled(rate.into(), records.into(), u64::from(records) + forgone)).unwrap_or(rate);
-        }
-        Reader { name: worker.group.name.clone(), rate, sink }
+        system
     }
 
     pub(super) fn hop(&self, topic: usize) -> Option<&Sizing> {
-        self.sizings.iter().find(|it| it.design.topic.name == self.topology.identifier(NodeId::Topic(topic)))
+        self.sizings.get(self.streams.keys().position(|it| *it == topic)?)
     }
 
     /// With their topics' indexes.
     pub fn hops(&self) -> impl Iterator<Item = (usize, &Sizing)> {
-        (0..self.topology.topics.len()).filter_map(|topic| Some((topic, self.hop(topic)?)))
+        self.streams.keys().copied().zip(&self.sizings)
     }
 
+    /// The first topic of the first source that has one.
     #[must_use]
     pub fn first_hop(&self) -> Option<&Sizing> {
-        self.hop(self.topology.first_topic()?)
+        self.topology.source_ids().find_map(|source| self.hop(self.topology.first_topic(source)?))
     }
 
-    /// The hop that a worker reads, and its group there.
+    /// The first hop that a worker reads, and its group there.
     pub(super) fn reading(&self, worker: usize) -> Option<(&Sizing, &Group)> {
-        let hop = self.hop(self.topology.input(NodeId::Worker(worker))?.topic()?)?;
+        let hop = self.topology.inputs(NodeId::Worker(worker)).find_map(|it| self.hop(it.topic()?))?;
         Some((hop, &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?]))
     }
 
     pub(super) fn demand(&self, worker: usize) -> Option<Demand> {
-        let ((hop, group), topic) = (self.reading(worker)?, self.topology.input(NodeId::Worker(worker))?.topic()?);
-        Some(hop.demand(group, &self.topology.features(topic)))
+        self.group_load(worker).map(|load| load.busiest())
     }
 
     pub(super) fn load(&self) -> ClusterLoad<'_> {
@@ -122,46 +96,107 @@ impl System {
         self.topology.kind(node, &self.context)
     }
 
+    /// A value as the text has it, whether the design has set it or the brief has.
+    #[must_use]
+    pub fn get(&self, node: NodeId, setting: Setting) -> String {
+        match setting {
+            Setting::Parameter(it) => it.print(self.topology.parameter(node, it, &self.context)),
+            _ => self.topology.get(node, setting),
+        }
+    }
+
     /// The first thing that keeps the design from being complete. A topic may be left unread.
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {
         let topology = &self.topology;
-        let gap = |at, says: &dyn Fn(String) -> String| Gap { at, says: says(self.name(at)) };
-        if self.first_hop().is_none() && !topology.has_relay {
-            return Some(gap(NodeId::Source, &|name| format!("No topic gets the records from {name} yet.")));
+        if topology.sources.is_empty() {
+            return Some(Gap { at: NodeId::Cluster, says: "Records start at a source, so add one first.".to_owned() });
         }
-        topology.node_ids().skip(1).find_map(|node| match node {
-            _ if topology.input(node).is_none() => {
-                Some(gap(node, &|name| format!("Nothing is connected to {name} yet.")))
-            }
-            NodeId::Relay | NodeId::Worker(_) if topology.output(node).is_none() => {
-                Some(gap(node, &|name| format!("The records stop at {name}, which has nowhere to write them.")))
-            }
-            _ => None,
+        topology.node_ids().find_map(|at| {
+            let (name, inputs) = (self.name(at), topology.inputs(at).count());
+            let says = match at {
+                NodeId::SOURCE if topology.has_relay => return None,
+                NodeId::Source(_) if topology.entry(at).is_some() => return None,
+                NodeId::Source(_) => format!("No topic gets the records from {name} yet."),
+                _ if inputs == 0 => format!("Nothing is connected to {name} yet."),
+                _ if inputs == 1 && topology.is_join(at) => {
+                    format!("A join needs two topics, and {name} only has one.")
+                }
+                NodeId::Relay | NodeId::Worker(_) if topology.output(at).is_none() => {
+                    format!("The records stop at {name}, which has nowhere to write them.")
+                }
+                NodeId::Destination(_) if !topology.inputs(at).any(|it| self.can_feed(it, at)) => {
+                    match self.is_joined(at) {
+                        true => format!("{name} needs the brief's two sources joined. Put a join before it."),
+                        false => format!("{name} doesn't get the records from {} yet.", self.name(NodeId::SOURCE)),
+                    }
+                }
+                _ => return None,
+            };
+            Some(Gap { at, says })
         })
     }
 
-    /// `None` unless the check limits cost or latency. The writes along the slowest route add up.
+    pub(super) fn is_joined(&self, destination: NodeId) -> bool {
+        self.context.structure.joined.as_deref() == Some(self.topology.identifier(destination))
+    }
+
+    /// Whether this box has the records that the brief wants in that destination.
+    pub(super) fn can_feed(&self, node: NodeId, destination: NodeId) -> bool {
+        let topology = &self.topology;
+        let joins_both = |join: NodeId| {
+            let sides: Vec<_> = topology.inputs(join).map(|it| topology.sources_of(it)).collect();
+            let has = |side: usize, source| sides.get(side).is_some_and(|it| it.contains(&NodeId::Source(source)));
+            topology.is_join(join) && (has(0, 0) && has(1, 1) || has(0, 1) && has(1, 0))
+        };
+        match topology.is_given(destination) && !self.context.is_open() {
+            true if self.is_joined(destination) => {
+                topology.sources_of(node).len() > 1 && topology.ancestors(node).into_iter().any(joins_both)
+            }
+            true => topology.sources_of(node).contains(&NodeId::SOURCE),
+            false => true,
+        }
+    }
+
+    /// `None` unless the check limits cost or latency. A broker that is full has no latency to give.
     #[must_use]
     pub fn gauge(&self, check: &Check) -> Option<Gauge> {
         match *check {
             Check::Budget { dollars } => Some(Gauge::cost(self.load(), dollars)),
-            Check::Latency { ms } => {
-                let topics = self.hops().map(|(topic, _)| NodeId::Topic(topic));
-                let ends = topics.filter(|node| !self.topology.holds_dead_letters(*node));
-                let gauges = [NodeId::Source].into_iter().chain(ends).map(|end| {
-                    let route = self.topology.route(end);
-                    let hops: Vec<_> = route.iter().filter_map(|node| self.hop(node.topic()?)).collect();
-                    Gauge::latency(
-                        &hops,
-                        if route.contains(&NodeId::Relay) { Relay::INTERVAL_MS.into() } else { 0 },
-                        ms,
-                    )
-                });
-                gauges.max_by_key(Gauge::total)
+            Check::Latency { ms } if !self.load().is_overloaded() => {
+                self.slowest_route().map(|route| self.latency_along(&route, ms))
             }
             _ => None,
         }
+    }
+
+    /// Dollars a month.
+    #[must_use]
+    pub fn cost(&self) -> u64 {
+        self.load().cost()
+    }
+
+    /// Of those that good records take to a topic. `None` if there are too many to compare.
+    pub(super) fn slowest_route(&self) -> Option<Vec<NodeId>> {
+        let routes: Option<Vec<_>> = self.hops().map(|(topic, _)| self.topology.routes(NodeId::Topic(topic))).collect();
+        let good = routes?.concat().into_iter().filter(|it| !it.iter().any(|node| self.topology.holds_failures(*node)));
+        good.chain([Vec::new()]).max_by_key(|route| (self.latency_along(route, 0).total(), route.len()))
+    }
+
+    /// The writes along a route add up.
+    pub(super) fn latency_along(&self, route: &[NodeId], limit_ms: u32) -> Gauge {
+        let hops: Vec<_> = route.windows(2).filter_map(|pair| self.written_by(pair[1].topic()?, pair[0])).collect();
+        let queued_ms = if route.contains(&NodeId::Relay) { Relay::INTERVAL_MS.into() } else { 0 };
+        Gauge::latency(&Vec::from_iter(&hops), queued_ms, limit_ms)
+    }
+
+    /// A hop with the settings of one of its writers.
+    pub(super) fn written_by(&self, topic: usize, writer: NodeId) -> Option<Sizing> {
+        let mut sizing = self.hop(topic)?.clone();
+        let key = sizing.design.producer.key.take();
+        sizing.design.producer = crate::design::Producer { key, ..self.topology.writer(writer) };
+        sizing.workload.librdkafka &= writer == NodeId::SOURCE;
+        Some(sizing)
     }
 
     #[must_use]
@@ -170,10 +205,18 @@ impl System {
     }
 
     fn common_figures(&self) -> Vec<Figure> {
-        let [only] = &self.sizings[..] else { return self.load().figures() };
+        let [only] = &self.sizings[..] else {
+            let of_group = |worker| {
+                let (hop, group) = self.reading(worker)?;
+                let topic = self.topology.input(NodeId::Worker(worker))?.topic()?;
+                Some(hop.lag_figure(group, &self.topology.features(topic), self.demand(worker)?))
+            };
+            return self.load().figures((0..self.topology.workers.len()).filter_map(of_group).collect());
+        };
         let mut figures = only.figures_with(&self.features[0], self.load());
-        // One hop's rules don't know about bad records, an outbox or stored offsets.
-        if self.topology.as_design().is_none() || self.context.has_bad_records() {
+        // One hop's rules don't know about failures, an outbox or stored offsets.
+        let fails = self.topology.node_ids().any(|node| self.topology.meets_failures(node, &self.context));
+        if self.topology.as_design().is_none() || fails {
             figures.retain(|figure| only.design.groups.iter().all(|group| *figure != only.delivery_figure(group)));
         }
         figures

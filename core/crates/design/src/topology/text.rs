@@ -1,108 +1,141 @@
 //! A topology as text. `Display` and `parse` are inverse.
 //!
-//! Version 1 is a [`Design`]'s text, and is printed whenever it can say everything. Version 2 has a section for each
-//! box, whose `from=` names its input.
+//! It is printed in the earliest version that can say everything. Version 1 is a [`Design`]'s text. Version 2 has a
+//! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
+//! parameters, keys, promises and positions.
 
 use std::fmt;
 
-use super::{Context, Edge, Feature, NodeId, NodeKind, Setting, Topology};
+use super::graph::{Program, Source};
+use super::promise::{self, PROMISES_MAX};
+use super::{Context, Edge, EdgeKind, Feature, NodeId, NodeKind, Parameter, Position, Setting, Topology};
 use crate::design::text::{ASSIGNMENT, Line, found, split, statements};
-use crate::design::{Design, Knob, Part, Problem};
+use crate::design::{Design, GROUPS_MOST, Knob, Part, Problem};
 
-const FROM: &str = "from";
-const DEAD_LETTERS_FROM: &str = "dead-letters-from";
-const SECTIONS: &str =
-    "[producer], [relay], [topic NAME], [processor NAME], [group NAME], [destination NAME] or [cluster]";
+const INPUTS: [(&str, EdgeKind); 3] =
+    [("from", EdgeKind::Records), ("dead-letters-from", EdgeKind::DeadLetters), ("retries-from", EdgeKind::Retries)];
+const POSITION: &str = "at";
+const PROMISES: &str = "promises";
+const SECTIONS: &str = "[producer], [source NAME], [relay], [topic NAME], [processor NAME], [join NAME], [group NAME], \
+                        [destination NAME], [cluster], [key NAME] or [promises]";
+const VERSION_2_TOPICS_MAX: usize = 6;
 
 impl fmt::Display for Topology {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(design) = self.as_design() {
             return design.fmt(f);
         }
-        writeln!(f, "version 2")?;
-        for node in self.node_ids().chain([NodeId::Cluster]) {
-            writeln!(f, "\n[{}]", self.heading(node))?;
-            if let Some(edge) = self.inputs.get(&node) {
-                writeln!(
-                    f,
-                    "{}={}",
-                    if edge.is_dead_letter { DEAD_LETTERS_FROM } else { FROM },
-                    self.heading(edge.from)
-                )?;
-            }
-            let (features, others): (Vec<_>, Vec<_>) =
-                self.all_settings(node).into_iter().partition(|it| matches!(it, Setting::Feature(_)));
-            let print = |settings: &[Setting], f: &mut fmt::Formatter<'_>| {
-                settings.iter().try_for_each(|it| writeln!(f, "{}={}", it.name(), self.get(node, *it)))
-            };
-            match node {
-                NodeId::Source => self.project(node).print_settings(Part::Producer, f)?,
-                NodeId::Topic(_) => self.project(node).print_settings(Part::Topic, f)?,
-                NodeId::Cluster => self.project(node).print_settings(Part::Cluster, f)?,
-                // It has the producer's settings.
-                NodeId::Relay => {}
-                _ => print(&others, f)?,
-            }
-            if self.has_features(node) {
-                print(&features, f)?;
-            }
+        writeln!(f, "version {}", if self.fits_version_2() { 2 } else { 3 })?;
+        for key in &self.keys {
+            let [values, hot] = [Parameter::KeyValues, Parameter::HotPercent].map(|it| it.row().0);
+            let percent = key.hot.first().unwrap_or(&0);
+            writeln!(f, "\n[key {}]\n{values}={}\n{hot}={percent}", key.name, key.values.unwrap_or(0))?;
         }
-        Ok(())
+        self.node_ids().chain([NodeId::Cluster]).try_for_each(|node| self.print_section(node, f))?;
+        let Some(checks) = &self.promises else { return Ok(()) };
+        writeln!(f, "\n[{PROMISES}]")?;
+        checks.iter().filter_map(promise::print).try_for_each(|(name, value)| writeln!(f, "{name}={value}"))
     }
 }
 
-pub(crate) fn is_version_2(text: &str) -> Result<bool, Vec<Problem>> {
+/// From 1 to 3.
+pub(crate) fn version_of(text: &str) -> Result<u8, Vec<Problem>> {
     match statements(text).next().map(|(number, line)| (number, split(line))).filter(|(_, (word, _))| word == "version")
     {
-        Some((_, (_, "2"))) => Ok(true),
+        Some((_, (_, "2"))) => Ok(2),
+        Some((_, (_, "3"))) => Ok(3),
         Some((number, (_, other))) => {
-            Err(vec![Problem { line: Some(number), says: found(other, "version 2, or no version") }])
+            Err(vec![Problem { line: Some(number), says: found(other, "version 2 or 3, or no version") }])
         }
-        None => Ok(false),
+        None => Ok(1),
     }
 }
 
 impl Topology {
-    /// Reads a whole design in either version.
+    fn fits_version_2(&self) -> bool {
+        let is_plain = |edge: &Edge| {
+            edge.kind != EdgeKind::Retries && self.inputs(edge.to).count() == 1 && !self.holds_failures(edge.from)
+        };
+        self.has_only_the_briefs_source()
+            && self.edges.iter().all(is_plain)
+            && self.workers.iter().all(|it| it.program != Program::Join)
+            && (self.topics.len() <= VERSION_2_TOPICS_MAX && self.workers.len() <= GROUPS_MOST)
+            && (self.parameters.is_empty()
+                && self.keys.is_empty()
+                && self.promises.is_none()
+                && self.positions.is_empty())
+    }
+
+    fn print_section(&self, node: NodeId, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "\n[{}]", self.heading(node))?;
+        for edge in self.edges_to(node) {
+            let name = INPUTS.iter().find(|(_, kind)| *kind == edge.kind).map_or("", |(name, _)| name);
+            writeln!(f, "{name}={}", self.heading(edge.from))?;
+        }
+        let part = match node {
+            NodeId::Source(_) => Some(Part::Producer),
+            NodeId::Topic(_) => Some(Part::Topic),
+            NodeId::Cluster => Some(Part::Cluster),
+            _ => None,
+        };
+        part.map_or(Ok(()), |part| self.project(node).print_settings(part, f))?;
+        for setting in self.all_settings(node) {
+            let is_printed = match setting {
+                Setting::Feature(_) => self.has_features(node),
+                Setting::Parameter(it) => self.parameters.contains_key(&(node, it)),
+                // The relay has the producer's settings.
+                _ => part.is_none() && node != NodeId::Relay,
+            };
+            if is_printed {
+                writeln!(f, "{}={}", setting.name(), self.get(node, setting))?;
+            }
+        }
+        self.positions.get(&node).map_or(Ok(()), |at| writeln!(f, "{POSITION}={},{}", at.column, at.row))
+    }
+
+    /// Reads a whole design in any version.
     ///
     /// # Errors
     /// Every line that is wrong.
     pub fn parse(text: &str, context: &Context) -> Result<Topology, Vec<Problem>> {
-        match is_version_2(text)? {
-            true => Topology::empty(context).with(text, context),
-            false => Topology::from_design(&Design::parse(text, &context.workload)?, context).checked(context),
+        match version_of(text)? {
+            1 => Topology::from_design(&Design::parse(text, &context.workload)?, context).checked(context),
+            _ => Topology::empty(context).with(text, context),
         }
     }
 
-    /// Adds or changes the boxes in a text of version 2. One that begins with its version is a whole design.
+    /// Adds or changes the boxes in a text with sections. One that begins with its version is a whole design.
     ///
     /// # Errors
     /// Every line that is wrong.
     pub fn with(&self, text: &str, context: &Context) -> Result<Topology, Vec<Problem>> {
-        let is_whole = is_version_2(text)?;
-        let topology = if is_whole { Topology::empty(context) } else { self.clone() };
-        let mut parser = Parser {
-            topology,
-            context,
-            section: None,
-            deferred: Vec::new(),
-            connected: Vec::new(),
-            cluster: String::new(),
-        };
+        let version = version_of(text)?;
+        let mut topology = if version == 1 { self.clone() } else { Topology::empty(context) };
+        // In an open brief, even the first source is only there if the text has it.
+        topology.sources.retain(|source| version < 3 || source.is_given);
+        let mut parser = Parser { topology, context, section: None, deferred: Vec::new(), cluster: String::new() };
         let mut problems = Vec::new();
-        for (number, line) in statements(text).skip(is_whole.into()) {
+        for (number, line) in statements(text).skip((version > 1).into()) {
             problems.extend(parser.line(number, line).err().map(|says| Problem { line: Some(number), says }));
         }
-        for (number, node, name, value) in std::mem::take(&mut parser.deferred) {
-            problems.extend(parser.resolve(node, &name, value).err().map(|says| Problem { line: Some(number), says }));
+        let deferred = std::mem::take(&mut parser.deferred);
+        // A box whose inputs are listed loses those that it had.
+        let is_listed = |to| deferred.iter().any(|it| it.section == Section::Box(to) && it.name != ASSIGNMENT);
+        parser.topology.edges.retain(|edge| !is_listed(edge.to));
+        let inherited = parser.topology.edges.clone();
+        for line in &deferred {
+            problems
+                .extend(parser.resolve(line, &inherited).err().map(|says| Problem { line: Some(line.number), says }));
         }
         if problems.is_empty() { parser.topology.checked(context) } else { Err(problems) }
     }
 
     pub(crate) fn checked(mut self, context: &Context) -> Result<Topology, Vec<Problem>> {
         let problem = |says| vec![Problem { line: None, says }];
-        let key = self.get(NodeId::Source, Setting::Knob(Knob::Key));
-        self.set(NodeId::Source, Setting::Knob(Knob::Key), &key, context).map_err(|it| problem(found(&key, &it)))?;
+        if let Some(source) = self.source_ids().next() {
+            let key = self.get(source, Setting::Knob(Knob::Key));
+            self.set(source, Setting::Knob(Knob::Key), &key, context).map_err(|it| problem(found(&key, &it)))?;
+        }
         let Some(conflict) = self.conflict(context) else { return Ok(self) };
         let [one, other] =
             conflict.ways_out.map(|(node, it, value)| format!("{}={value} in [{}]", it.name(), self.heading(node)));
@@ -111,11 +144,13 @@ impl Topology {
 
     /// Its section's heading, which no other box has.
     pub(super) fn heading(&self, node: NodeId) -> String {
-        let kind = match node {
-            NodeId::Topic(_) => "topic ",
-            NodeId::Worker(index) if self.workers[index].is_processor => "processor ",
-            NodeId::Worker(_) => "group ",
-            NodeId::Destination(_) => "destination ",
+        let kind = match (node, self.worker(node).map(|it| it.program)) {
+            (NodeId::Source(_), _) if !self.is_unnamed_source(node) => "source ",
+            (NodeId::Topic(_), _) => "topic ",
+            (_, Some(Program::Processor)) => "processor ",
+            (_, Some(Program::Join)) => "join ",
+            (_, Some(Program::Consumer)) => "group ",
+            (NodeId::Destination(_), _) => "destination ",
             _ => "",
         };
         format!("{kind}{}", self.identifier(node))
@@ -128,13 +163,27 @@ impl Topology {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Section {
+    Box(NodeId),
+    /// By its index among the design's own.
+    Key(usize),
+    Promises,
+}
+
+/// A line that can refer to a later section.
+struct Reference<'a> {
+    number: usize,
+    section: Section,
+    name: String,
+    value: &'a str,
+}
+
 struct Parser<'a> {
     topology: Topology,
     context: &'a Context,
-    section: Option<NodeId>,
-    /// Lines that can refer to later sections.
-    deferred: Vec<(usize, NodeId, String, &'a str)>,
-    connected: Vec<Edge>,
+    section: Option<Section>,
+    deferred: Vec<Reference<'a>>,
     /// The cluster's lines so far. They depend on each other, so version 1's parser reads them together.
     cluster: String,
 }
@@ -142,47 +191,84 @@ struct Parser<'a> {
 impl<'a> Parser<'a> {
     fn line(&mut self, number: usize, line: &'a str) -> Result<(), String> {
         let (name, value) = match Line::parse(line)? {
-            Line::Heading(heading) => {
-                self.section = Some(self.topology.find(heading).map_or_else(|| self.add(heading), Ok)?);
-                return Ok(());
-            }
+            Line::Heading(heading) => return self.open(heading).map(|section| self.section = Some(section)),
             Line::Setting(name, value) => (name, value),
         };
-        match (self.section.ok_or_else(|| found(line, SECTIONS))?, name.as_str()) {
-            (NodeId::Cluster, _) if name != Setting::Feature(Feature::FollowerReads).name() => {
+        let is_input = INPUTS.iter().any(|(word, _)| *word == name);
+        match self.section.ok_or_else(|| found(line, SECTIONS))? {
+            Section::Box(NodeId::Cluster) if name != Setting::Feature(Feature::FollowerReads).name() => {
                 let earlier = self.cluster.lines().filter(|it| it.split('=').next() != Some(&name));
                 let lines = earlier.flat_map(|it| [it, "\n"]).collect::<String>() + &format!("{name}={value}");
                 let design = self.read_version_1(NodeId::Cluster, &format!("[cluster]\n{lines}"))?;
                 self.topology.set_cluster(design.cluster);
                 self.cluster = lines;
             }
-            (node, FROM | DEAD_LETTERS_FROM) | (node @ NodeId::Topic(_), ASSIGNMENT) => {
-                self.deferred.push((number, node, name, value))
+            Section::Box(node) if name == POSITION => {
+                let index = |text: &str| text.trim().parse().ok().filter(|it| *it <= Position::INDEX_MAX);
+                let at = value.split_once(',').and_then(|(x, y)| Some(Position { column: index(x)?, row: index(y)? }));
+                self.topology
+                    .positions
+                    .insert(node, at.ok_or_else(|| found(value, "a column and a row, such as 2,0"))?);
             }
-            (node, _) => {
-                let settings = self.topology.all_settings(node);
-                let names = || settings.iter().map(|it| it.name()).collect::<Vec<_>>().join(", ");
-                let setting = settings.iter().find(|it| it.name() == name);
-                let setting = setting.ok_or_else(|| found(&name, &format!("one of {}", names())))?;
-                let mut next = self.topology.clone();
-                next.set(node, *setting, value, self.context).map_err(|expected| found(value, &expected))?;
-                self.topology = next;
+            Section::Box(node) if !(is_input || name == ASSIGNMENT && node.topic().is_some()) => {
+                self.set(node, &name, value)?
             }
+            Section::Key(index) => {
+                let parameter = [Parameter::KeyValues, Parameter::HotPercent].into_iter().find(|it| it.row().0 == name);
+                let parameter = parameter.ok_or_else(|| found(&name, "key-values or hot-percent"))?;
+                parameter
+                    .set_in(&mut self.topology.keys[index], parameter.parse(value).map_err(|it| found(value, &it))?);
+            }
+            section => self.deferred.push(Reference { number, section, name, value }),
         }
         Ok(())
     }
 
-    fn add(&mut self, heading: &str) -> Result<NodeId, String> {
-        let (word, name) = split(heading);
+    fn set(&mut self, node: NodeId, name: &str, value: &str) -> Result<(), String> {
+        let mut settings = self.topology.all_settings(node);
+        settings.retain(|it| *it != Setting::Role && !matches!(it, Setting::Parameter(it) if it.is_of_key()));
+        let names = || settings.iter().map(|it| it.name()).collect::<Vec<_>>().join(", ");
+        let setting = settings.iter().find(|it| it.name() == name);
+        let setting = *setting.ok_or_else(|| found(name, &format!("one of {}", names())))?;
+        if matches!(setting, Setting::Parameter(_)) && self.topology.is_given(node) && !self.context.is_open() {
+            return Err(format!("the brief decides this box's {name}"));
+        }
+        let mut next = self.topology.clone();
+        next.set(node, setting, value, self.context).map_err(|expected| found(value, &expected))?;
+        self.topology = next;
+        Ok(())
+    }
+
+    fn open(&mut self, heading: &str) -> Result<Section, String> {
+        if let Some(node) = self.topology.find(heading) {
+            return Ok(Section::Box(node));
+        }
+        let (topology, (word, name)) = (&mut self.topology, split(heading));
         let kind = match word.as_str() {
+            PROMISES if !self.context.is_open() => return Err("the brief decides what is promised".to_owned()),
+            PROMISES => {
+                topology.promises = Some(Vec::new());
+                return Ok(Section::Promises);
+            }
+            "key" => {
+                topology.add_key(name, self.context).map_err(|expected| found(name, &expected))?;
+                return Ok(Section::Key(topology.keys.iter().take_while(|it| it.name != name).count()));
+            }
+            "producer" if name.is_empty() => {
+                let node = topology.add(NodeKind::Source, "producer", self.context)?;
+                topology.sources.last_mut().into_iter().for_each(|it| *it = Source::default());
+                return Ok(Section::Box(node));
+            }
             "relay" if name.is_empty() => NodeKind::Relay,
+            "source" => NodeKind::Source,
             "topic" => NodeKind::Topic,
             "processor" => NodeKind::Processor,
+            "join" => NodeKind::Join,
             "group" => NodeKind::Consumer,
             "destination" => NodeKind::Database,
             _ => return Err(found(heading, SECTIONS)),
         };
-        self.topology.add(kind, name, self.context)
+        topology.add(kind, name, self.context).map(Section::Box)
     }
 
     fn read_version_1(&self, node: NodeId, text: &str) -> Result<Design, String> {
@@ -192,22 +278,37 @@ impl<'a> Parser<'a> {
         read.map_err(|problems| problems.into_iter().map(|it| it.says).next().unwrap_or_default())
     }
 
-    fn resolve(&mut self, to: NodeId, name: &str, value: &str) -> Result<(), String> {
-        if let (NodeId::Topic(index), ASSIGNMENT) = (to, name) {
-            self.topology.topics[index] = self.read_version_1(to, &format!("[topic]\n{name}={value}"))?.topic;
+    /// A connection replaces any `inherited` one that is in its way.
+    fn resolve(
+        &mut self,
+        Reference { section, name, value, .. }: &Reference<'_>,
+        inherited: &[Edge],
+    ) -> Result<(), String> {
+        let Section::Box(to) = *section else {
+            let check = self.topology.parse_promise(name, value, self.context).map_err(|it| found(value, &it))?;
+            let checks = self.topology.promises.get_or_insert_default();
+            checks.extend((!checks.contains(&check)).then_some(check));
+            return if checks.len() > PROMISES_MAX {
+                Err(format!("a design can make up to {PROMISES_MAX} promises"))
+            } else {
+                Ok(())
+            };
+        };
+        let Some((_, kind)) = INPUTS.into_iter().find(|(word, _)| word == name) else {
+            let topic = self.read_version_1(to, &format!("[topic]\n{name}={value}"))?.topic;
+            self.topology.topics[to.topic().unwrap_or(0)] = topic;
             return Ok(());
-        }
+        };
         let from =
             self.topology.find(value).ok_or_else(|| found(value, "a section's heading, such as topic orders"))?;
-        let edge = Edge { from, to, is_dead_letter: name == DEAD_LETTERS_FROM };
-        // A design is read before its surprise, which may be what brings the bad records.
-        let mut context = self.context.clone();
-        context.structure.bad_one_in = Some(u32::MAX);
-        if let Some(other) = self.topology.insert(edge, &context)?.iter().find(|it| self.connected.contains(it)) {
-            let [from, to] = [other.from, other.to].map(|node| self.topology.heading(node));
-            return Err(format!("this conflicts with the connection from [{from}] to [{to}]; remove one of them"));
+        let edge = Edge { from, to, kind };
+        while let Some(other) = self.topology.obstacle(edge).filter(|it| *it != edge) {
+            if !inherited.contains(&other) {
+                let [from, to] = [other.from, other.to].map(|node| self.topology.heading(node));
+                return Err(format!("this conflicts with the connection from [{from}] to [{to}]; remove one of them"));
+            }
+            self.topology.edges.retain(|it| *it != other);
         }
-        self.connected.push(edge);
-        Ok(())
+        self.topology.insert(edge, self.context)
     }
 }

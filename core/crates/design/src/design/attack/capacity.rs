@@ -10,7 +10,7 @@ use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, ti
 use crate::words::count;
 use crate::words::counted;
 
-const BUSIEST_LOAD: &str = "the busiest consumer's load";
+pub(crate) const BUSIEST_LOAD: &str = "the busiest consumer's load";
 
 pub(crate) fn calculated(says: &str) -> Finding {
     Finding::kept(format!("{says} This is a calculation, not a run."))

@@ -12,6 +12,8 @@ pub(crate) enum Failure {
     Unsent,
     /// A record that always fails is dropped, or blocks the others.
     BadRecord,
+    /// A record is abandoned before its service recovers.
+    GivenUp,
     /// A group that was added after launch reads old records.
     Reread,
     /// The producer counts a record as sent before any broker has it.
@@ -60,6 +62,8 @@ pub(crate) struct Finding {
     /// The others that the attack found, or couldn't rule out.
     hidden: Vec<(Failure, String)>,
     measure: Option<Box<Measure>>,
+    /// Of a kept promise: a run that failed to break it, with what would have been said.
+    pub survived: Option<Box<Verdict>>,
 }
 
 /// What a change to the design did for a broken promise.
@@ -87,7 +91,7 @@ impl Effect {
 impl Finding {
     fn new(outcome: Outcome, says: String) -> Finding {
         let verdict = Verdict { outcome, says, script: None, steps: Vec::new(), down: Vec::new() };
-        Finding { verdict, shown: Vec::new(), hidden: Vec::new(), measure: None }
+        Finding { verdict, shown: Vec::new(), hidden: Vec::new(), measure: None, survived: None }
     }
 
     pub(crate) fn kept(says: String) -> Finding {
@@ -163,6 +167,11 @@ impl Finding {
                 })
             }
         }
+    }
+
+    /// Whether an earlier attack found none of the failures that this one shows.
+    pub(crate) fn is_new_since(&self, before: &Finding) -> bool {
+        self.shown.iter().all(|new| before.failures().all(|old| old != new))
     }
 
     pub(crate) fn figure(&self) -> u64 {

@@ -9,7 +9,7 @@ mod consumers;
 mod finding;
 pub(crate) mod order;
 mod outage;
-mod searches;
+pub(crate) mod searches;
 mod trial;
 
 use super::knob::{Knob, Part};

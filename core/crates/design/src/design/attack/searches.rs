@@ -1,6 +1,6 @@
 //! The exhaustive searches of scenes 05 and 08, put to a design.
 
-use super::trial::{Trial, judge, producer, script};
+use super::trial::{Played, Trial, judge, producer, script};
 use super::{Failure, Finding, Work};
 use crate::checker::Model;
 use crate::checker::durability::{
@@ -76,6 +76,32 @@ fn unacknowledged(design: &Design, replicas: u8) -> Finding {
 }
 
 /// For a group that reads, works and writes in transactions.
+/// A leader loses power with a record that no follower has. With `is_alone`, its followers are out of sync by then.
+/// `None` unless this design keeps the record.
+pub(crate) fn survived_power_cut(design: &Design, is_alone: bool) -> Option<String> {
+    let (replicas, producer) = (design.topic.replication_factor.min(REPLICAS_MOST), producer(design, 1));
+    let (min_isr, unclean) = (design.topic.min_in_sync.min(replicas), design.topic.unclean_elections);
+    let links =
+        |verb: &str| String::from_iter((2..=replicas).filter(|_| is_alone).map(|id| format!("{verb} 1-{id}\n")));
+    let (cut, heal, elr, lag_ms) = (links("cut"), links("heal"), design.cluster.elr, if is_alone { 50_000 } else { 1 });
+    let script = script![
+        "cluster brokers={replicas} controllers=1 min.insync.replicas={min_isr} \
+         unclean.leader.election.enable={unclean} elr={elr}",
+        "{producer}",
+        "wait 100",
+        "mark show",
+        "{cut}wait {lag_ms}",
+        "send p1 key=ada value=+50",
+        "flush p1",
+        "wait 15",
+        "crash 1 keep=0",
+        "{heal}wait 12000",
+        "start 1",
+        "wait 12000",
+    ];
+    Played::of(&script).filter(|played| played.number(&Quantity::Stored) > 0).map(|_| script)
+}
+
 pub(super) fn for_a_zombie(group: usize) -> Work {
     Work::Searching(Box::new(Search::Pipeline { search: PipelineSearch::new(Pipeline::default(), 1), group }))
 }

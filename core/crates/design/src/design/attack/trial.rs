@@ -67,7 +67,7 @@ impl Played {
 /// Plays them all. The verdict is that of the shortest run that breaks the promise; `held` is said if none does.
 pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Finding {
     let (runs, mut states) = (trials.len(), 0);
-    let mut broken = Vec::new();
+    let (mut broken, last) = (Vec::new(), trials.last().map(|it| Box::new(it.finding.verdict.clone())));
     for Trial { finding, breaks } in trials {
         let Some(played) = finding.verdict.script.as_deref().and_then(Played::of) else {
             return Finding::unknown("The lab can't play a run with these settings.");
@@ -80,7 +80,9 @@ pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Finding {
     }
     let (runs, states) = (count(runs, "run"), count(states, "state"));
     let Some((_, mut finding)) = broken.iter().min_by_key(|(events, _)| *events).cloned() else {
-        return Finding::kept(format!("{held} Checked with {runs} ({states}), not a full search."));
+        let mut kept = Finding::kept(format!("{held} Checked with {runs} ({states}), not a full search."));
+        kept.survived = last;
+        return kept;
     };
     broken.iter().for_each(|(_, other)| finding.absorb(other));
     finding

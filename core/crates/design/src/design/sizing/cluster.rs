@@ -20,8 +20,16 @@ impl<'a> ClusterLoad<'a> {
         self.topics.iter().zip(self.features.iter().chain(std::iter::repeat(Features::NONE)))
     }
 
+    /// Each once, however many topics it reads.
     pub(crate) fn groups(self) -> impl Iterator<Item = &'a Group> {
-        self.topics.iter().flat_map(|topic| &topic.design.groups)
+        let mut names = std::collections::BTreeSet::new();
+        self.topics.iter().flat_map(|topic| &topic.design.groups).filter(move |group| names.insert(&group.name))
+    }
+
+    /// Whether a broker's disk or network is full.
+    pub(crate) fn is_overloaded(self) -> bool {
+        let size = self.cluster.size;
+        self.disk_bytes().is_none_or(|used| used > size.disk_bytes()) || self.network() > size.network()
     }
 
     pub(crate) fn largest(self) -> Option<&'a Sizing> {

@@ -45,6 +45,30 @@ impl Sizing {
         Demand { load, speed: self.consumer_speed(group) }
     }
 
+    /// Records a second for each of the group's consumers in the worst assignment, the busiest first.
+    pub(crate) fn member_loads(&self, group: &Group, features: &Features) -> Vec<u64> {
+        let (mut shares, spread) = (self.shares.clone(), self.spread(group));
+        shares.sort_unstable_by(|one, other| other.cmp(one));
+        let is_shared = features.is_share_group(group);
+        let members = if is_shared { spread.members as usize } else { group.consumers.max(1).into() };
+        let mut loads: Vec<_> = if is_shared && spread.assigned > 1 {
+            let each = |share: &u64| vec![self.at_peak(*share) / spread.working; spread.working as usize];
+            let mut loads: Vec<_> = shares.iter().flat_map(each).collect();
+            // Some consumers have two partitions, and whoever is free takes the next record.
+            let left_over: u64 = loads.split_off(members.min(loads.len())).iter().sum();
+            loads.into_iter().map(|load| load + left_over / spread.members).collect()
+        } else {
+            let (counts, mut shares) =
+                ((0..members).map(|it| (shares.len() + members - 1 - it) / members), shares.iter());
+            counts.map(|partitions| self.at_peak(shares.by_ref().take(partitions).sum())).collect()
+        };
+        let busiest = self.demand(group, features).load;
+        loads.iter_mut().for_each(|load| *load = busiest.min(*load));
+        loads[0] = busiest;
+        loads.resize(group.consumers.max(1).into(), 0);
+        loads
+    }
+
     pub(crate) fn spread(&self, group: &Group) -> Spread {
         let members = u64::from(group.consumers).clamp(1, SHARE_MEMBERS_MAX);
         let assigned = members.div_ceil(self.shares.len() as u64);

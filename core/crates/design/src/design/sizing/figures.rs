@@ -1,6 +1,6 @@
 //! The numbers under the canvas, each with its calculation in words.
 
-use super::{CONSUMER_PRICE, ClusterLoad, Features, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use super::{CONSUMER_PRICE, ClusterLoad, Demand, Features, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
 use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
@@ -57,8 +57,9 @@ impl Sizing {
     /// `load` has only this topic.
     pub(crate) fn figures_with(&self, features: &Features, load: ClusterLoad<'_>) -> Vec<Figure> {
         let first =
-            [load.cost_figure(), self.latency_figure(), self.disk_figure(features), self.network_figure(features)];
-        let groups = self.design.groups.iter().map(|group| self.lag_figure(group, features));
+            [load.cost_figure(), self.latency_figure(load), self.disk_figure(features), self.network_figure(features)];
+        let groups =
+            self.design.groups.iter().map(|group| self.lag_figure(group, features, self.demand(group, features)));
         let deliveries = self.design.groups.iter().map(|group| self.delivery_figure(group));
         let middle =
             [self.load_figure(), self.parallelism_figure(features)].into_iter().chain(self.guarantees(features));
@@ -79,10 +80,11 @@ impl Sizing {
         }
     }
 
-    fn latency_figure(&self) -> Figure {
-        let (topic, producer) = (&self.design.topic, &self.design.producer);
+    fn latency_figure(&self, load: ClusterLoad<'_>) -> Figure {
+        let (topic, producer, is_overloaded) = (&self.design.topic, &self.design.producer, load.is_overloaded());
         let reading = |in_sync| match in_sync {
             0 => Reading::bad("no leader"),
+            _ if is_overloaded => Reading::bad("no figure: a broker is full"),
             _ if producer.acks == Acks::All && in_sync < topic.needs_in_sync() => Reading::bad("writes are refused"),
             _ => Reading::fine(format!("{}, waits for {}", time(self.latency_ms(in_sync)), self.waits_for(in_sync))),
         };
@@ -160,8 +162,9 @@ impl Sizing {
         }
     }
 
-    fn lag_figure(&self, group: &Group, features: &Features) -> Figure {
-        let (demand, is_shared) = (self.demand(group, features), features.is_share_group(group));
+    /// `demand` includes what the group reads from other topics.
+    pub(crate) fn lag_figure(&self, group: &Group, features: &Features, demand: Demand) -> Figure {
+        let is_shared = features.is_share_group(group);
         let (load, speed, growth) = (demand.load, demand.speed, demand.lag_growth());
         let normal = match growth {
             0 => Reading::fine(format!("{} busy", percent(scaled(load, MILLION, speed)))),
@@ -274,9 +277,9 @@ fn network_reading(used: u64, limit: u64) -> Reading {
 }
 
 impl ClusterLoad<'_> {
-    /// The cluster's totals, then each topic's own figures. What a group delivers depends on its whole route, so that
+    /// The cluster's totals, then `groups`, then each topic's own figures. What a group delivers depends on its whole route, so that
     /// is left to the attacks.
-    pub(crate) fn figures(self) -> Vec<Figure> {
+    pub(crate) fn figures(self, groups: Vec<Figure>) -> Vec<Figure> {
         let mut figures = vec![self.cost_figure()];
         let size = self.cluster.size;
         let total = |figure: fn(&Sizing, &Features) -> Figure, normal, degraded| {
@@ -290,12 +293,16 @@ impl ClusterLoad<'_> {
             [self.network(), self.network_degraded()].map(|it| network_reading(it, size.network()));
         figures.extend(total(Sizing::disk_figure, disk, None));
         figures.extend(total(Sizing::network_figure, normal, Some(degraded)));
-        figures
-            .extend(self.each().flat_map(|(it, uses)| it.design.groups.iter().map(|group| it.lag_figure(group, uses))));
+        figures.extend(groups);
         for (topic, features) in self.each() {
             let [available, copies, ..] = topic.guarantees(features);
-            let own =
-                [topic.latency_figure(), topic.load_figure(), topic.parallelism_figure(features), available, copies];
+            let own = [
+                topic.latency_figure(self),
+                topic.load_figure(),
+                topic.parallelism_figure(features),
+                available,
+                copies,
+            ];
             figures.extend(own.map(|it| Figure { name: format!("{} ({})", it.name, topic.design.topic.name), ..it }));
         }
         figures.extend(self.topics.first().map(|_| self.recovery_figure()));

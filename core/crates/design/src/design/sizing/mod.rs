@@ -73,7 +73,7 @@ impl Sizing {
     pub(crate) fn reusing(design: Design, workload: Workload, known: &[&Sizing]) -> Sizing {
         let key = design.producer.key.as_deref().and_then(|name| workload.key(name));
         let same_size = || known.iter().filter(|it| it.design.topic.partitions == design.topic.partitions);
-        let shares = same_size().find(|it| it.key() == key).map(|it| it.shares.clone());
+        let shares = same_size().find(|it| key.is_some() && it.key() == key).map(|it| it.shares.clone());
         let shares = shares.or_else(|| key?.shares(design.topic.partitions.max(1))).unwrap_or_else(|| {
             let partitions = design.topic.partitions.max(1);
             vec![MILLION / u64::from(partitions); partitions.into()]
@@ -244,9 +244,14 @@ impl Sizing {
     /// Records a second that one consumer of this group can process.
     #[must_use]
     pub fn consumer_speed(&self, group: &Group) -> u64 {
+        self.speed_from(group, self.workload.reader(&group.name).rate)
+    }
+
+    /// What upserts and transactions leave of this many records a second.
+    pub(crate) fn speed_from(&self, group: &Group, rate: u32) -> u64 {
         let upsert = if self.ignores_repeats(group) { UPSERT_SPEED } else { 100 };
         let transaction = if group.commit == Commit::InTransaction { TRANSACTION_SPEED } else { 100 };
-        scaled(self.workload.reader(&group.name).rate.into(), upsert * transaction, 10_000).max(1)
+        scaled(rate.into(), upsert * transaction, 10_000).max(1)
     }
 
     /// How many partitions the consumer with the most of them has.

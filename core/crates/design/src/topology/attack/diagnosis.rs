@@ -62,7 +62,7 @@ impl Diagnosis {
             solutions.iter().map(features).min_by_key(|it| it.symmetric_difference(&now).count()).unwrap_or_default();
         let leads_there = |remedy: &&Remedy| match remedy.edits.last() {
             Some(Edit::Set(node, setting, value)) if remedy.setting.is_some() => {
-                let node = if matches!(node, NodeId::Gateway | NodeId::Relay) { NodeId::Source } else { *node };
+                let node = if matches!(node, NodeId::Gateway | NodeId::Relay) { NodeId::SOURCE } else { *node };
                 nearest.contains(&(case.system.topology.role(node), setting.name(), value.clone()))
             }
             _ => remedy.applied_to(&case.system).is_some_and(|it| {
@@ -114,6 +114,61 @@ impl Diagnosis {
     }
 }
 
+/// Finds out whether a change that doesn't help yet is needed once other failures have been fixed.
+#[derive(Debug)]
+pub struct MaskedCause {
+    /// With the fixes so far.
+    case: Case,
+    blamed: (NodeId, Option<Setting>),
+    solutions: Vec<Topology>,
+    fixes_left: u8,
+    step: Step,
+}
+
+#[derive(Debug)]
+enum Step {
+    Fixing(Diagnosis),
+    Attacking(Attack),
+    Guessing(Diagnosis),
+}
+
+impl MaskedCause {
+    #[must_use]
+    pub fn new(case: Case, node: NodeId, setting: Option<Setting>, solutions: Vec<Topology>) -> MaskedCause {
+        let step = Step::Fixing(Diagnosis::hint(case.clone(), &solutions));
+        MaskedCause { case, blamed: (node, setting), solutions, fixes_left: 3, step }
+    }
+
+    /// Returns the answer once there is one.
+    pub fn work(&mut self, cache: &mut AttackCache) -> Option<bool> {
+        self.step = match &mut self.step {
+            Step::Fixing(diagnosis) => {
+                // A change of structure may move the blamed box.
+                let Some(fix) = diagnosis.work(cache)?.filter(|it| it.effect != Effect::Kept && it.setting.is_some())
+                else {
+                    return Some(false);
+                };
+                self.case.system = Arc::new(self.case.system.with_topology(fix.topology));
+                self.fixes_left -= 1;
+                Step::Attacking(Attack::new(
+                    Arc::clone(&self.case.system),
+                    &self.case.check,
+                    self.case.launched.clone(),
+                ))
+            }
+            Step::Attacking(attack) => {
+                self.case.finding = attack.work(cache)?;
+                Step::Guessing(Diagnosis::guess(self.case.clone(), self.blamed.0, self.blamed.1))
+            }
+            Step::Guessing(diagnosis) => match diagnosis.work(cache)? {
+                None if self.fixes_left > 0 => Step::Fixing(Diagnosis::hint(self.case.clone(), &self.solutions)),
+                fix => return Some(fix.is_some()),
+            },
+        };
+        None
+    }
+}
+
 impl Case {
     fn remedies(&self) -> Vec<Remedy> {
         self.system.gap().map_or_else(|| self.system.remedies(), |gap| vec![self.system.completion(gap.at)])
@@ -122,7 +177,7 @@ impl Case {
     fn suspects(&self, remedy: &Remedy) -> bool {
         self.finding.suspect.is_some_and(|(node, setting)| {
             remedy.blames.contains(&node)
-                && (remedy.setting == setting || remedy.setting.is_none() && node == NodeId::Source)
+                && (remedy.setting == setting || remedy.setting.is_none() && node == NodeId::SOURCE)
         })
     }
 
@@ -138,7 +193,7 @@ const INPUT: &str = "input";
 fn features(topology: &Topology) -> BTreeSet<(String, &'static str, String)> {
     let of_node = |node| {
         let settings = topology.all_settings(node).into_iter().map(move |it| (it.name(), topology.get(node, it)));
-        let input = topology.input(node).map(|it| (INPUT, topology.role(it)));
+        let input = topology.inputs(node).map(|it| (INPUT, topology.role(it)));
         settings.chain(input).map(move |(name, value)| (topology.role(node), name, value))
     };
     topology.node_ids().chain([NodeId::Cluster]).flat_map(of_node).collect()

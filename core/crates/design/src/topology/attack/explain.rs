@@ -1,21 +1,24 @@
 //! Says why a trial's fault did harm, and names the first suspect.
 
 use super::Finding;
-use super::trial::{Fault, Trial};
+use super::fault::Fault;
+use super::join::JoinFault;
+use super::trial::Trial;
 use crate::design::attack::Failure;
+use crate::design::units::time;
 use crate::design::{Commit, Knob};
-use crate::topology::{Feature, NodeId, NodeKind, Setting, System};
+use crate::topology::{Feature, NodeId, NodeKind, Parameter, Setting, System};
 
 impl Trial {
     pub(super) fn explain(&self, system: &System) -> Finding {
-        let end = system.name(self.end);
+        let end = system.name(self.end());
         let knob = |node, knob| (node, Some(Setting::Knob(knob)));
-        let write = (system.kind(self.end) == NodeKind::Database).then_some((self.end, Some(Setting::Write)));
+        let write = (system.kind(self.end()) == NodeKind::Database).then_some((self.end(), Some(Setting::Write)));
         let name = |worker| system.name(NodeId::Worker(worker));
         let (failure, suspect, says) = match self.fault {
             Fault::SourceCrash => (
                 Failure::Unsent,
-                (NodeId::Source, None),
+                (self.route[0], None),
                 "Saving a row and sending its record are two separate writes. After a crash between them, \
                      nobody sends it."
                     .to_owned(),
@@ -39,21 +42,25 @@ impl Trial {
             Fault::CrashBeforeCommit(worker) => return self.explain_repeat(system, worker),
             Fault::LostReply => (
                 Failure::Duplicated,
-                knob(NodeId::Source, Knob::Idempotence),
+                knob(self.route[0], Knob::Idempotence),
                 format!(
                     "When a reply is lost, the producer sends the record again. The topic stores it twice, and \
                      {end} gets both."
                 ),
             ),
-            Fault::FailedRequest(_) | Fault::Scatter(_) => (
+            Fault::FailedRequest { .. } | Fault::Scatter(_) => (
                 Failure::Reordered,
-                knob(NodeId::Source, Knob::Idempotence),
+                knob(self.route[0], Knob::Idempotence),
                 "With several requests in flight and no sequence numbers, a retry can land after a newer \
                      record."
                     .to_owned(),
             ),
             Fault::Stall { worker, .. } => return explain_stall(system, worker),
             Fault::BadRecord => return self.explain_bad_record(system),
+            Fault::ServiceFailure { worker, by } => {
+                return explain_service(system, NodeId::Worker(worker), by.is_some());
+            }
+            Fault::SecondRoute(_) | Fault::Join(..) => return self.explain_structure(system),
             Fault::NewGroup(worker) => (
                 Failure::Reread,
                 write.unwrap_or((NodeId::Worker(worker), None)),
@@ -67,8 +74,29 @@ impl Trial {
         system.broken(failure, suspect, says)
     }
 
+    fn explain_structure(&self, system: &System) -> Finding {
+        let (source, end) = (system.name(self.route[0]), self.end());
+        let (failure, suspect, says) = match self.fault {
+            Fault::Join(join, JoinFault::LatePartner { .. }) => {
+                let says = format!(
+                    "A result leaves {} when its second record arrives, in whichever order that is.",
+                    system.name(join)
+                );
+                (Failure::Reordered, (join, None), says)
+            }
+            Fault::Join(join, _) => {
+                (Failure::Skipped(0), (join, None), format!("Two partners don't meet in {}.", system.name(join)))
+            }
+            _ => {
+                let says = format!("The records from {source} have two ways to {}, and take both.", system.name(end));
+                (Failure::Duplicated, (end, (system.kind(end) == NodeKind::Database).then_some(Setting::Write)), says)
+            }
+        };
+        system.broken(failure, suspect, says)
+    }
+
     fn explain_bad_record(&self, system: &System) -> Finding {
-        let worker = system.topology.route(self.end).into_iter().find_map(NodeId::worker).unwrap_or(0);
+        let worker = self.route.iter().copied().find_map(NodeId::worker).unwrap_or(0);
         let fate = match &system.topology.workers[worker] {
             it if it.skips => "drops it, and nothing keeps a copy to repair",
             it if it.group.commit == Commit::BeforeWork => "crashes, and has already committed past it",
@@ -82,19 +110,19 @@ impl Trial {
 
     fn explain_repeat(&self, system: &System, index: usize) -> Finding {
         let (node, worker) = (NodeId::Worker(index), &system.topology.workers[index]);
-        let next = system.topology.route(self.end).into_iter().skip_while(|it| *it != node).nth(2);
+        let next = self.route.iter().copied().skip_while(|it| *it != node).nth(2);
         let (suspect, more) = match next {
             Some(next) if worker.is_transactional() => (
                 (next, Setting::Isolation),
                 format!(" The first copy was aborted, but the {} group reads aborted records too.", system.name(next)),
             ),
-            None if system.kind(self.end) != NodeKind::OutputTopic && worker.is_transactional() => {
-                ((self.end, Setting::Write), " A Kafka transaction can't undo a write outside Kafka.".to_owned())
+            None if system.kind(self.end()) != NodeKind::OutputTopic && worker.is_transactional() => {
+                ((self.end(), Setting::Write), " A Kafka transaction can't undo a write outside Kafka.".to_owned())
             }
-            None if system.kind(self.end) == NodeKind::Database => ((self.end, Setting::Write), String::new()),
+            None if system.kind(self.end()) == NodeKind::Database => ((self.end(), Setting::Write), String::new()),
             _ => ((node, Setting::Knob(Knob::Commit)), String::new()),
         };
-        let [name, end] = [node, self.end].map(|it| system.name(it));
+        let [name, end] = [node, self.end()].map(|it| system.name(it));
         let commit = if worker.sharing.is_enabled { "acknowledgement" } else { "commit" };
         let says = format!(
             "A consumer in {name} that crashes before its {commit} does the work again, so {end} gets it twice.{more}"
@@ -119,4 +147,28 @@ fn explain_stall(system: &System, worker: usize) -> Finding {
          {other} can finish the next."
     );
     system.broken(Failure::Reordered, (node, Some(Setting::Feature(Feature::GroupType))), says)
+}
+
+fn explain_service(system: &System, node: NodeId, is_about_order: bool) -> Finding {
+    let (topology, name) = (&system.topology, system.name(node));
+    let retry_topic = topology.retry_topic(node);
+    if let Some(topic) = retry_topic.filter(|_| is_about_order) {
+        let says = format!("While a record waits in {}, later ones with its key go ahead.", system.name(topic));
+        return system.broken(Failure::Reordered, (topic, None), says);
+    }
+    let mode = topology.failure_modes(node, &system.context).pop();
+    let [lasts, waits] =
+        mode.map_or([0; 2], |it| [it.duration_ms.unwrap_or(0), it.retrying_ms + it.deferred_ms]).map(time);
+    let fate = if topology.dead_letters(node).is_some() {
+        "It is set aside, although nothing is wrong with it"
+    } else {
+        "It is dropped"
+    };
+    let says =
+        format!("The service fails for {lasts}, but the {name} group gives up on a record after {waits}. {fate}.");
+    let suspect = retry_topic.map_or((node, None), |topic| (topic, Some(Setting::Parameter(Parameter::RetryDelay))));
+    let mut finding = system.broken(Failure::GivenUp, suspect, says);
+    let short_ms = mode.and_then(|it| it.duration_ms?.checked_sub(it.retrying_ms + it.deferred_ms));
+    finding.detail = finding.detail.measured("the time that the retries fall short by", short_ms.unwrap_or(0), time);
+    finding
 }

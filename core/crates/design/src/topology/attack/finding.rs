@@ -1,5 +1,6 @@
 //! What an attack found, and where on the drawing it shows.
 
+use super::overload::Overload;
 use super::trial::{Harm, Trial};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Effect, Knob, Outcome, Part, Verdict};
@@ -16,18 +17,29 @@ pub struct Finding {
     /// The harm in a few words, without its cause.
     pub harm: String,
     pub(super) suspect: Option<Suspect>,
-    pub(super) run: Option<Counterexample>,
+    /// The run that breaks the promise.
+    pub(super) run: Option<Run>,
+    /// The runs that didn't.
+    pub(super) survived: Vec<Run>,
     pub(super) detail: hop::Finding,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Counterexample {
+pub(super) enum Run {
     /// With what happens to which record.
-    Trial { trial: Trial, harm: Harm, number: u32 },
-    /// The verdict's script, whose topic and consumers stand for these.
-    Hop { topic: usize, reader: Option<usize>, check: Check },
-    /// This worker under its peak load.
-    Overload(usize),
+    Trial(Trial, Option<(Harm, u32)>),
+    Hop(Box<HopRun>),
+    Overload(Overload),
+}
+
+/// A verdict's script, and the boxes that its topic and clients stand for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct HopRun {
+    pub topic: usize,
+    pub writer: NodeId,
+    pub reader: Option<usize>,
+    pub check: Check,
+    pub verdict: Verdict,
 }
 
 impl Finding {
@@ -38,6 +50,7 @@ impl Finding {
             harm: String::new(),
             suspect: None,
             run: None,
+            survived: Vec::new(),
             detail,
         }
     }
@@ -65,6 +78,14 @@ impl Finding {
         self.detail.failure() == Some(Failure::Disconnected)
     }
 
+    /// Whether a change has caused the failure shown, while removing an earlier one. Only trials can tell, because an
+    /// attack plays all of them.
+    #[must_use]
+    pub fn is_traded_for(&self, before: &Finding) -> bool {
+        [self, before].iter().all(|it| matches!(it.run, Some(Run::Trial(..))))
+            && self.detail.is_new_since(&before.detail)
+    }
+
     /// Compares this with an earlier attack on the same promise. Disconnecting a box fixes nothing.
     #[must_use]
     pub fn effect_since(&self, before: &Finding) -> Option<Effect> {
@@ -85,13 +106,18 @@ impl System {
         Finding { suspect: Some(suspect), ..Finding::new(detail) }
     }
 
-    /// Translates a hop's finding. `reader` is its only group, if it has one.
-    pub(super) fn found_in(&self, topic: usize, reader: Option<usize>, found: hop::Finding) -> Finding {
+    /// Translates the finding for a topic and one of its writers. `reader` is its only group, if it has one.
+    pub(super) fn found_in(
+        &self,
+        (topic, writer): (usize, NodeId),
+        reader: Option<usize>,
+        found: hop::Finding,
+    ) -> Finding {
         let suspect = match (found.verdict.outcome, reader) {
             (Outcome::Broken(Part::Group(_), knob), Some(reader)) => {
                 Some((NodeId::Worker(reader), Setting::Knob(knob)))
             }
-            (Outcome::Broken(part, knob), _) => Some(self.topology.locate(topic, part, knob)),
+            (Outcome::Broken(part, knob), _) => Some(self.topology.locate(topic, writer, part, knob)),
             _ => None,
         };
         Finding { at: NodeId::Topic(topic), suspect: suspect.map(|(node, it)| (node, Some(it))), ..Finding::new(found) }

@@ -5,15 +5,20 @@
 
 mod diagnosis;
 mod explain;
+mod fault;
 mod finding;
+mod join;
+mod load;
 mod order;
+mod overload;
 mod plan;
 mod replay;
+mod routing;
 #[cfg(test)]
 mod soak;
 mod trial;
 
-pub use diagnosis::{Case, Diagnosis, Fix};
+pub use diagnosis::{Case, Diagnosis, Fix, MaskedCause};
 pub use finding::Finding;
 pub use replay::Replay;
 
@@ -24,6 +29,8 @@ use super::{NodeId, System};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Outcome, SearchCache};
 use crate::words::count;
+use fault::Fault;
+use finding::Run;
 use plan::{Plan, Task};
 
 /// The searches and trials that have been finished, for later attacks to reuse.
@@ -42,8 +49,9 @@ pub struct Attack {
     /// The first task's search, while it is under way.
     search: Option<hop::Attack>,
     findings: Vec<Finding>,
-    /// How many trials did no harm, and their events.
-    survived: (usize, usize),
+    /// The runs that did no harm, and the events in the trials among them.
+    survived: Vec<Run>,
+    events: usize,
 }
 
 impl Attack {
@@ -64,7 +72,8 @@ impl Attack {
             tasks: tasks.into(),
             search: None,
             findings: Vec::new(),
-            survived: (0, 0),
+            survived: Vec::new(),
+            events: 0,
         }
     }
 
@@ -72,10 +81,11 @@ impl Attack {
     pub fn work(&mut self, cache: &mut AttackCache) -> Option<Finding> {
         let system = &*self.system;
         match self.tasks.front() {
-            None => return Some(self.conclusion()),
+            None => return Some(Finding { survived: self.survived.clone(), ..self.conclusion() }),
             Some(Task::Known(finding)) => self.findings.push((**finding).clone()),
             Some(Task::Hop(task)) => {
                 let found = cache.searches.find(self.search.get_or_insert_with(|| task.attack(system)))?;
+                self.survived.extend(task.survived(system, &found));
                 self.findings.push(task.finding(system, found));
             }
             Some(Task::Transactions) => {
@@ -86,7 +96,10 @@ impl Attack {
                 None => self.findings.push(Finding::unknown("The lab can't play a run with these settings.")),
                 Some(result) => match task.finding(system, &result) {
                     Some(finding) => self.findings.push(finding),
-                    None => self.survived = (self.survived.0 + 1, self.survived.1 + result.events),
+                    None => {
+                        self.survived.push(Run::Trial(task.trial.clone(), None));
+                        self.events += result.events;
+                    }
                 },
             },
         }
@@ -128,11 +141,23 @@ impl Attack {
 
     fn trials_in_words(&self) -> Option<String> {
         let crashes = "The lab crashed each program on the way, and lost a reply.";
-        let bad =
-            if self.system.context.has_bad_records() { " A bad record was kept, and held nothing up." } else { "" };
+        let trials =
+            || self.survived.iter().filter_map(|it| if let Run::Trial(trial, _) = it { Some(trial) } else { None });
+        let others = [
+            (trials().any(|it| it.fault == Fault::BadRecord), " A bad record was kept, and held nothing up."),
+            (
+                trials().any(|it| matches!(it.fault, Fault::ServiceFailure { .. })),
+                " A record that its service failed arrived later.",
+            ),
+            (
+                trials().any(|it| matches!(it.fault, Fault::Join(..))),
+                " Partners met, even across a crash of their join.",
+            ),
+        ];
+        let bad: String = others.into_iter().filter(|(was_tried, _)| *was_tried).map(|(_, says)| says).collect();
         let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
         let limit = if is_shared { " A share group gives up on a record that reaches its delivery limit." } else { "" };
-        let bad = [bad, limit].concat();
+        let bad = bad + limit;
         let held = match &self.check {
             Check::Ordered { by } => format!(
                 "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
@@ -145,7 +170,7 @@ impl Attack {
                 format!("{crashes} No record was skipped.{bad} This only covers records that the topics get and keep.")
             }
         };
-        let (runs, states) = (count(self.survived.0, "run"), count(self.survived.1, "state"));
-        (self.survived.0 > 0).then(|| format!("{held} Checked with {runs} ({states}), not a full search."))
+        let (runs, states) = (count(trials().count(), "run"), count(self.events, "state"));
+        trials().next().map(|_| format!("{held} Checked with {runs} ({states}), not a full search."))
     }
 }

@@ -1,31 +1,22 @@
 //! Sends records that belong together, and has a group read their partitions in the worst order.
 
+use super::Finding;
+use super::fault::Fault;
+use super::join::JoinFault;
 use super::plan::{Plan, Task, TrialTask};
-use super::trial::{Fault, Harm, QUIET_MS, Trial};
+use super::routing::Routing;
+use super::trial::{Harm, QUIET_MS, Trial};
 use crate::command::{Command, TopicChange};
 use crate::design::attack::order::{VALUES_TRIED, scattered};
 use crate::design::attack::{self as hop, Failure};
-use crate::design::{Check, Commit, Knob, Partitioner, Sizing};
-use crate::rules::librdkafka_partition::librdkafka_partition;
-use crate::rules::partition_for_key::partition_for_key;
+use crate::design::{Check, Commit, Key, Knob, Partitioner};
 use crate::topology::migration::KeyMove;
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
 use crate::topology::{Context, NodeId, Topology};
 
-/// Up to this size, the run's partitions are the design's.
-const PARTITIONS_MAX: u16 = 96;
-
-/// How a topic's writer picks a partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Routing {
-    key: Option<String>,
-    partitions: u16,
-    uses_crc: bool,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Scatter {
-    topic: usize,
+    pub topic: usize,
     reader: usize,
     /// The index of the key that all the records share.
     by: usize,
@@ -34,93 +25,102 @@ pub(super) struct Scatter {
     after: Routing,
 }
 
-impl Routing {
-    fn of(hop: &Sizing) -> Routing {
-        Routing {
-            key: hop.design.producer.key.clone(),
-            partitions: hop.design.topic.partitions.min(PARTITIONS_MAX),
-            uses_crc: false,
-        }
-    }
-
-    /// `None` without a key.
-    fn partition(&self, record: &Record, context: &Context) -> Option<u32> {
-        let (key, value) =
-            context.workload.keys.iter().zip(&record.values).find(|(it, _)| Some(&it.name) == self.key.as_ref())?;
-        let hash = if self.uses_crc { librdkafka_partition } else { partition_for_key };
-        hash(key.value(*value).as_bytes(), self.partitions.into())
-    }
+fn task(route: &[NodeId], fault: Fault, explanation: Option<Finding>) -> TrialTask {
+    TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks: &[Harm::Reordered], explanation }
 }
 
 impl Plan<'_> {
-    pub(super) fn order(&self, by: &str) -> Vec<Task> {
+    /// Order only holds among one source's records.
+    pub(super) fn order(&self, by: &str) -> Option<Vec<Task>> {
+        let (topology, context) = (&self.system.topology, &self.system.context);
+        let mut routes = self.destinations().map(|end| topology.routes(end)).collect::<Option<Vec<_>>>()?.concat();
+        routes.retain(|route| route.iter().any(|it| it.worker().is_some()) && topology.gives_up_at(route).is_none());
+        let Some(key) = topology.keys(context).iter().position(|it| it.name == by).filter(|_| !routes.is_empty())
+        else {
+            let entries = topology.source_ids().filter_map(|source| topology.entry(source));
+            let check = || Check::Ordered { by: by.to_owned() };
+            return Some(entries.filter_map(|it| self.hop((it.to.topic()?, it.from), None, check())).collect());
+        };
+        let (joined, routes): (Vec<_>, Vec<_>) =
+            routes.iter().partition(|it| it.iter().any(|it| topology.is_join(*it)));
+        let mut trials = Vec::new();
+        let on_workers = |fault: &dyn Fn(usize) -> Option<Fault>| -> Vec<_> {
+            let first =
+                |route: &&Vec<NodeId>| Some(task(route, route.iter().find_map(|it| fault(it.worker()?))?, None));
+            routes.iter().filter_map(first).collect()
+        };
+        let stall = |worker| Fault::Stall { worker, by: key };
+        trials.extend(on_workers(&|worker| topology.is_share_group(NodeId::Worker(worker)).then(|| stall(worker))));
+        // Routes that agree up to a topic scatter its records alike.
+        let (mut tried, mut migrations) = (Vec::new(), Vec::new());
+        for (route, index) in routes.iter().flat_map(|route| (1..route.len()).map(move |index| (route, index))) {
+            if !tried.contains(&&route[..=index]) {
+                tried.push(&route[..=index]);
+                let mut scatters = self.scatters(route, index, (key, by)).unwrap_or_default().into_iter();
+                trials.extend(scatters.next());
+                migrations.extend(scatters);
+            }
+        }
+        let firsts = topology.source_ids().filter_map(|source| routes.iter().find(|it| it[0] == source));
+        trials.extend(firsts.map(|route| task(route, Fault::FailedRequest { by: key }, None)));
+        // After any other commit, a replacement starts with the stalled consumer's records.
+        trials.extend(on_workers(&|worker| {
+            (topology.workers[worker].group.commit == Commit::BeforeWork).then(|| stall(worker))
+        }));
+        trials.extend(on_workers(&|worker| {
+            topology
+                .flaky_service(NodeId::Worker(worker), context)
+                .map(|_| Fault::ServiceFailure { worker, by: Some(key) })
+        }));
+        let late = |route: &&Vec<NodeId>| {
+            let join = *route.iter().find(|it| topology.is_join(**it))?;
+            Some(task(route, Fault::Join(join, JoinFault::LatePartner { by: key }), None))
+        };
+        trials.extend(joined.iter().filter_map(late).chain(migrations));
+        let rest = joined.first().map(|_| Finding::unknown("The lab can't show that this order holds through a join."));
+        Some(trials.into_iter().map(|it| Task::Trial(Box::new(it))).chain(rest.map(Task::from)).collect())
+    }
+
+    /// For the topic at this index of a route: the design as it is, and then each change since its launch.
+    fn scatters(&self, route: &[NodeId], index: usize, (key, by): (usize, &str)) -> Option<Vec<TrialTask>> {
         let (system, topology) = (self.system, &self.system.topology);
-        // A destination that this topic leads to, with the topic's reader on the way there.
-        let towards = |topic| {
-            self.destinations().find_map(|end| {
-                Some((
-                    end,
-                    topology.route(end).into_iter().skip_while(|it| *it != NodeId::Topic(topic)).nth(1)?.worker()?,
-                ))
-            })
-        };
-        let (first, key) =
-            (topology.first_topic().unwrap_or(0), system.context.workload.keys.iter().position(|it| it.name == by));
-        let Some(((end, _), key)) = towards(first).zip(key) else {
-            return Vec::from_iter(self.hop(first, None, Check::Ordered { by: by.to_owned() }));
-        };
-        let task = |end, fault, explanation| {
-            Task::Trial(Box::new(TrialTask { trial: Trial { end, fault }, breaks: &[Harm::Reordered], explanation }))
-        };
-        let (mut tasks, mut migrations) = (Vec::new(), Vec::new());
-        for end in self.destinations() {
-            let shared = topology.input(end).filter(|it| topology.is_share_group(*it)).and_then(NodeId::worker);
-            tasks.extend(shared.map(|worker| task(end, Fault::Stall { worker, by: key }, None)));
-        }
-        for (topic, hop) in system.hops() {
-            let Some((end, reader)) = towards(topic) else { continue };
-            let scatter = |before, after, found: Option<hop::Finding>| {
-                let explanation =
-                    found.map(|it| system.found_in(topic, None, it.in_box(&topology.role(NodeId::Topic(topic)))));
-                task(end, Fault::Scatter(Scatter { topic, reader, by: key, before, after }), explanation)
-            };
-            let (mut now, found) = (Routing::of(hop), scattered(hop, by));
-            if found.is_none() && hop.key().is_some_and(|it| it.keeps_together(by)) && !hop.hashes_differ() {
-                now.partitions = now.partitions.min(3);
-            }
-            let uses_crc = found.as_ref().is_some_and(|it| it.failure() == Some(Failure::Scattered));
-            tasks.push(scatter(now.clone(), Routing { uses_crc, ..now }, found));
-            let Some(old) = self.launched.and_then(|launched| launched.same_hop(hop)) else { continue };
-            for KeyMove { part, knob, says } in KeyMove::between(old, hop) {
-                let (mut before, mut after) = (Routing::of(hop), Routing::of(hop));
-                match knob {
-                    Knob::Partitions => before.partitions = old.design.topic.partitions.min(after.partitions - 1),
-                    Knob::Key => before.key = Routing::of(old).key,
-                    _ => (before.uses_crc, after.uses_crc) = (old.hashes_differ(), !old.hashes_differ()),
+        let (topic, writer, reader) = (route[index].topic()?, route[index - 1], route.get(index + 1)?.worker()?);
+        let mut hop = system.written_by(topic, writer)?;
+        hop.design.producer.key = topology.along(&[route]).hop(topic).producer.key;
+        let scatter = |before, after, found: Option<hop::Finding>| {
+            let explain = |it: hop::Finding| {
+                let mut finding = system.found_in((topic, writer), None, it.in_box(&topology.role(route[index])));
+                if finding.suspect.is_some_and(|(node, _)| !route.contains(&node) && node.source().is_some()) {
+                    finding.suspect = finding.suspect.map(|(_, setting)| (route[0], setting));
                 }
-                let says = format!("{says}. Older records stay where they are, so a later record can be read first.");
-                migrations.push(scatter(
-                    before,
-                    after,
-                    Some(hop::Finding::broken(Failure::KeysMoved(knob), part, knob, says)),
-                ));
+                finding
+            };
+            task(route, Fault::Scatter(Scatter { topic, reader, by: key, before, after }), found.map(explain))
+        };
+        let (mut now, found) = (Routing::of(&hop), scattered(&hop, by));
+        if found.is_none() && hop.key().is_some_and(|it| it.keeps_together(by)) && !hop.hashes_differ() {
+            now.partitions = now.partitions.min(3);
+        }
+        let uses_crc = found.as_ref().is_some_and(|it| it.failure() == Some(Failure::Scattered));
+        let mut tasks = vec![scatter(now.clone(), Routing { uses_crc, ..now }, found)];
+        let Some(old) = self.launched.and_then(|launched| launched.same_hop(&hop)) else { return Some(tasks) };
+        for KeyMove { part, knob, says } in KeyMove::between(old, system.hop(topic)?) {
+            let (mut before, mut after) = (Routing::of(&hop), Routing::of(&hop));
+            match knob {
+                Knob::Partitions => before.partitions = old.design.topic.partitions.min(after.partitions - 1),
+                Knob::Key => before.key = Routing::of(old).key,
+                _ => (before.uses_crc, after.uses_crc) = (old.hashes_differ(), !old.hashes_differ()),
             }
+            let says = format!("{says}. Older records stay where they are, so a later record can be read first.");
+            tasks.push(scatter(before, after, Some(hop::Finding::broken(Failure::KeysMoved(knob), part, knob, says))));
         }
-        tasks.push(task(end, Fault::FailedRequest(key), None));
-        for end in self.destinations() {
-            // After any other commit, a replacement starts with the stalled consumer's records.
-            let mut workers = topology.route(end).into_iter().filter_map(NodeId::worker);
-            let worker = workers.find(|it| topology.workers[*it].group.commit == Commit::BeforeWork);
-            tasks.extend(worker.map(|worker| task(end, Fault::Stall { worker, by: key }, None)));
-        }
-        tasks.into_iter().chain(migrations).collect()
+        Some(tasks)
     }
 }
 
 impl Scatter {
     /// Two records with the same `by` that go to different partitions, if there are any.
-    fn records(&self, context: &Context) -> [Record; 2] {
-        let keys = &context.workload.keys;
+    fn records(&self, keys: &[Key]) -> [Record; 2] {
         let pair = |number: u64| {
             [(&self.before, 0), (&self.after, number + 1)].map(|(routing, other)| {
                 let values = keys.iter().map(|key| {
@@ -130,19 +130,21 @@ impl Scatter {
                 Record { values: values.collect(), is_bad: false, from_gateway: routing.uses_crc }
             })
         };
-        let is_apart = |[first, second]: &[Record; 2]| {
-            self.before.partition(first, context) != self.after.partition(second, context)
-        };
+        let is_apart =
+            |[first, second]: &[Record; 2]| self.before.partition(first, keys) != self.after.partition(second, keys);
         (0..VALUES_TRIED).map(pair).find(is_apart).unwrap_or_else(|| pair(0))
     }
 
     pub(super) fn play(&self, topology: &Topology, context: &Context) -> Option<Miniature> {
-        let (node, mut initial, [first, second]) = (NodeId::Topic(self.topic), topology.clone(), self.records(context));
+        let (node, mut initial, keys) = (NodeId::Topic(self.topic), topology.clone(), topology.keys(context));
+        let [first, second] = self.records(&keys);
         let writer = topology.input(node)?;
         initial.topics[self.topic].partitions = self.before.partitions;
-        initial.producer_mut(writer).key.clone_from(&self.before.key);
+        initial.producer_mut(writer)?.key.clone_from(&self.before.key);
         // Only the records that are routed by CRC-32 come from the gateway.
-        initial.producer.partitioner = Partitioner::Crc32;
+        if topology.has_gateway(context) {
+            initial.producer_mut(NodeId::Gateway)?.partitioner = Partitioner::Crc32;
+        }
         let (grows, is_sticky) =
             (self.after.partitions > self.before.partitions, self.after.key.is_none() && self.after.partitions > 1);
         let options = Options { late: Some(self.reader), repartitions: grows || is_sticky, ..Options::default() };
@@ -150,7 +152,7 @@ impl Scatter {
         run.trace.cast.ordered_by = Some(self.by + 1);
         run.wait(Miniature::JOIN_MS);
         run.mark(SHOW);
-        run.mark(format!("These records are all for {}.", context.workload.keys[self.by].value(first.values[self.by])));
+        run.mark(format!("These records are all for {}.", keys[self.by].value(first.values[self.by])));
         run.send(&first);
         run.wait(QUIET_MS);
         if grows {
@@ -164,7 +166,7 @@ impl Scatter {
             run.wait(2_200);
             run.mark(format!("The topic grows from {} to {partitions} partitions.", self.before.partitions));
         } else if self.before.key != self.after.key {
-            run.topology.producer_mut(writer).key.clone_from(&self.after.key);
+            run.topology.producer_mut(writer)?.key.clone_from(&self.after.key);
             if let Some(worker) = writer.worker() {
                 run.set_handler(worker, run.consumer(writer)?, run.producer(writer));
             }

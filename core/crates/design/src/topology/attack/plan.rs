@@ -1,13 +1,14 @@
 //! What has to be tried for each kind of promise.
 
 use super::Finding;
-use super::finding::Counterexample;
-use super::trial::{Fault, Harm, Trial, TrialResult};
+use super::fault::Fault;
+use super::finding::{HopRun, Run};
+use super::trial::{Harm, Trial, TrialResult};
 use crate::command::Acks;
 use crate::design::attack::{self as hop, Failure, aging, capacity};
-use crate::design::sizing::Demand;
 use crate::design::units::{dollars, time};
-use crate::design::{Check, Commit, Knob, Outcome, Part, Sizing};
+use crate::design::{Check, Commit, Knob, Outcome, Part, Sizing, Verdict};
+use crate::topology::route::ROUTES_MAX;
 use crate::topology::{NodeId, NodeKind, Setting, System};
 
 #[derive(Debug)]
@@ -22,6 +23,7 @@ pub(super) enum Task {
 #[derive(Debug)]
 pub(super) struct HopTask {
     topic: usize,
+    writer: NodeId,
     /// The one group that `sizing` has.
     reader: Option<usize>,
     sizing: Sizing,
@@ -50,45 +52,66 @@ pub(super) struct Plan<'a> {
 
 impl Plan<'_> {
     pub(super) fn tasks(&self, check: &Check) -> Vec<Task> {
-        let (system, topology) = (self.system, &self.system.topology);
-        let Some(end) = check.group().map_or(Some(0), |name| topology.destination_named(name)).map(NodeId::Destination)
-        else {
+        let topology = &self.system.topology;
+        let find = |name| topology.destination_named(name).map(NodeId::Destination).or_else(|| topology.find(name));
+        let Some(end) = check.group().map_or(Some(NodeId::Cluster), find) else {
             return vec![Finding::unknown("This design doesn't have that destination.").into()];
         };
+        self.tasks_up_to(check, end).unwrap_or_else(|| {
+            vec![
+                Finding::unknown(&format!(
+                    "The lab attacks up to {ROUTES_MAX} routes to one box, and this design has more."
+                ))
+                .into(),
+            ]
+        })
+    }
+
+    /// `None` if there are too many routes.
+    fn tasks_up_to(&self, check: &Check, end: NodeId) -> Option<Vec<Task>> {
+        let (system, topology) = (self.system, &self.system.topology);
         let on_each = |applies: &dyn Fn(usize) -> bool| -> Vec<Task> {
-            system
-                .hops()
-                .filter(|(topic, _)| applies(*topic))
-                .filter_map(|(topic, _)| self.hop(topic, None, check.clone()))
-                .collect()
+            let topics = system.hops().map(|(topic, _)| topic).filter(|topic| applies(*topic));
+            topics.flat_map(|topic| self.writers(topic)).filter_map(|it| self.hop(it, None, check.clone())).collect()
         };
-        let is_main = |topic| !topology.holds_dead_letters(NodeId::Topic(topic));
-        let on_group = |check: &dyn Fn(String) -> Check| {
-            let worker = topology.input(end)?;
-            self.hop(topology.input(worker)?.topic()?, worker.worker(), check(topology.identifier(worker).to_owned()))
+        let is_main = |topic| !topology.holds_failures(NodeId::Topic(topic));
+        let on_groups = |check: &dyn Fn(String) -> Check| {
+            let task = |worker: NodeId| {
+                let topic = topology.input(worker)?;
+                self.hop(
+                    (topic.topic()?, topology.input(topic)?),
+                    worker.worker(),
+                    check(topology.identifier(worker).to_owned()),
+                )
+            };
+            topology.inputs(end).filter_map(task).collect()
         };
-        match *check {
+        Some(match *check {
             Check::Durable { .. } | Check::Available { .. } | Check::StoredOnce => on_each(&|_| true),
-            Check::Replay { .. } => on_each(&is_main),
+            Check::Replay { .. } => on_each(&|topic| topology.readers(topic).next().is_some() || is_main(topic)),
             // A topic that only feeds processors may expire, as long as it passes everything on.
             Check::Rebuild { .. } => on_each(&|topic| {
                 let only_feeds =
-                    topology.readers(topic).map(|it| topology.workers[it].is_processor).min() == Some(true);
+                    topology.readers(topic).map(|it| topology.workers[it].is_processor()).min() == Some(true);
                 is_main(topic) && (!only_feeds || topology.topics[topic].cleanup.compacts())
             }),
             Check::Deletes { .. } => {
-                let skips = self.destinations().flat_map(|end| self.trials(end, &[Harm::Missing]));
+                let routes = self.destinations().map(|end| self.routes(end)).collect::<Option<Vec<_>>>()?.concat();
+                let skips = routes.iter().flat_map(|route| self.trials(route, &[Harm::Missing]));
                 self.rekeyed_tombstones().into_iter().chain(on_each(&is_main)).chain(skips).collect()
             }
-            Check::AtLeastOnce { .. } => self.delivery(end, &[Harm::Missing]),
-            Check::ExactlyOnce { .. } => self.delivery(end, &[Harm::Missing, Harm::Duplicated]),
-            Check::Ordered { ref by } => self.order(by),
-            Check::Deploys { seconds, .. } => Vec::from_iter(on_group(&|group| Check::Deploys { group, seconds })),
-            Check::SlowRecords { seconds, .. } => {
-                Vec::from_iter(on_group(&|group| Check::SlowRecords { group, seconds }))
-            }
+            Check::AtLeastOnce { .. } => self.delivery(&self.routes(end)?, &[Harm::Missing]),
+            Check::ExactlyOnce { .. } => self.delivery(&self.routes(end)?, &[Harm::Missing, Harm::Duplicated]),
+            Check::Ordered { ref by } => self.order(by)?,
+            Check::Deploys { seconds, .. } => on_groups(&|group| Check::Deploys { group, seconds }),
+            Check::SlowRecords { seconds, .. } => on_groups(&|group| Check::SlowRecords { group, seconds }),
             Check::KeepsUp => self.keeps_up(),
-            Check::Latency { ms } => Vec::from_iter(self.latency(ms)),
+            Check::Latency { .. } if system.load().is_overloaded() => {
+                let mut found = capacity::fits(system.load());
+                found.verdict.says = format!("A broker that is full has no latency to promise. {}", found.verdict.says);
+                vec![self.of_cluster(found, "a broker is full")]
+            }
+            Check::Latency { ms } => Vec::from_iter(self.latency(&system.slowest_route()?, ms)),
             Check::Fits => vec![self.of_cluster(capacity::fits(system.load()), "a broker is full")],
             Check::Recovers { hours } => {
                 vec![self.of_cluster(capacity::recovers(system.load(), hours), "no recovery in time")]
@@ -97,16 +120,50 @@ impl Plan<'_> {
                 let excess = dollars(system.load().cost().saturating_sub(limit.into()));
                 vec![self.of_cluster(capacity::budget(system.load(), limit), &format!("{excess} over budget"))]
             }
-        }
+        })
     }
 
     pub(super) fn destinations(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.system.topology.destinations.len()).map(NodeId::Destination)
     }
 
-    /// A hop with no group but this one.
-    fn narrowed(&self, topic: usize, reader: Option<usize>) -> Option<Sizing> {
-        let mut sizing = self.system.hop(topic)?.clone();
+    /// The routes that a trial can send records along, to a destination or to a join's results.
+    fn routes(&self, end: NodeId) -> Option<Vec<Vec<NodeId>>> {
+        let (topology, context) = (&self.system.topology, &self.system.context);
+        let mut routes = topology.routes(end)?;
+        routes.iter_mut().for_each(|route| route.extend(topology.output(end).filter(|_| topology.is_join(end))));
+        // Only a bad record is sure to become a dead letter, and only in the first worker that it meets.
+        routes.retain(|route| {
+            let pruned = topology.along(&[route]);
+            let first = route.iter().copied().find(|it| it.worker().is_some());
+            let ancestors = pruned.ancestors(route[route.len() - 1]);
+            match ancestors.iter().filter(|it| pruned.holds_failures(**it)).count() {
+                0 => true,
+                1 => {
+                    topology
+                        .gives_up_at(route)
+                        .is_some_and(|it| Some(it) == first && pruned.meets_bad_records(it, context))
+                        && !ancestors.iter().any(|it| pruned.is_join(*it))
+                }
+                _ => false,
+            }
+        });
+        Some(routes)
+    }
+
+    /// A topic with each of its writers, leaving out any that has the same settings as an earlier one.
+    fn writers(&self, topic: usize) -> Vec<(usize, NodeId)> {
+        let (topology, mut writers) = (&self.system.topology, Vec::<(usize, NodeId)>::new());
+        for writer in topology.inputs(NodeId::Topic(topic)) {
+            let is_new = writers.iter().all(|(_, other)| topology.writer(*other) != topology.writer(writer));
+            writers.extend(is_new.then_some((topic, writer)));
+        }
+        writers
+    }
+
+    /// A hop with one of its writers, and no group but this one.
+    pub(super) fn narrowed(&self, (topic, writer): (usize, NodeId), reader: Option<usize>) -> Option<Sizing> {
+        let mut sizing = self.system.written_by(topic, writer)?;
         sizing
             .design
             .groups
@@ -114,58 +171,74 @@ impl Plan<'_> {
         Some(sizing)
     }
 
-    pub(super) fn hop(&self, topic: usize, reader: Option<usize>, check: Check) -> Option<Task> {
-        Some(Task::Hop(Box::new(HopTask { topic, reader, sizing: self.narrowed(topic, reader)?, check })))
+    pub(super) fn hop(&self, (topic, writer): (usize, NodeId), reader: Option<usize>, check: Check) -> Option<Task> {
+        let sizing = self.narrowed((topic, writer), reader)?;
+        Some(Task::Hop(Box::new(HopTask { topic, writer, reader, sizing, check })))
     }
 
-    fn trials(&self, end: NodeId, breaks: &'static [Harm]) -> Vec<Task> {
+    fn trials(&self, route: &[NodeId], breaks: &'static [Harm]) -> Vec<Task> {
         let (system, topology) = (self.system, &self.system.topology);
-        let mut faults = Vec::from_iter(system.context.has_bad_records().then_some(Fault::BadRecord));
-        faults.extend(topology.saves_in().map(|_| Fault::SourceCrash));
-        for node in topology.route(end) {
+        let (pruned, is_of_good_records) = (topology.along(&[route]), topology.gives_up_at(route).is_none());
+        let meets_bad = route
+            .iter()
+            .find(|it| it.worker().is_some())
+            .is_some_and(|it| pruned.meets_bad_records(*it, &system.context));
+        let mut faults = Vec::from_iter((meets_bad && is_of_good_records).then_some(Fault::BadRecord));
+        faults.extend(topology.saves_in().filter(|_| route[0] == NodeId::SOURCE).map(|_| Fault::SourceCrash));
+        for &node in route {
             match node {
                 NodeId::Relay => faults.push(Fault::RelayCrash),
-                NodeId::Worker(index) => {
-                    let commits_later = topology.workers[index].group.commit != Commit::BeforeWork;
-                    faults.push(Fault::CrashBeforeWork(index));
-                    faults.extend(commits_later.then_some(Fault::CrashBeforeCommit(index)));
+                NodeId::Worker(worker) => {
+                    let calls = topology.flaky_service(node, &system.context).is_some_and(|it| route.contains(&it));
+                    let commits_later = topology.workers[worker].group.commit != Commit::BeforeWork;
+                    faults.extend(calls.then_some(Fault::ServiceFailure { worker, by: None }));
+                    faults.push(Fault::CrashBeforeWork(worker));
+                    faults.extend(commits_later.then_some(Fault::CrashBeforeCommit(worker)));
                 }
                 _ => {}
             }
         }
         faults.push(Fault::LostReply);
-        faults.extend(self.launched.and_then(|launched| system.new_reader(launched, end)).map(Fault::NewGroup));
-        let task = |fault| Task::Trial(Box::new(TrialTask { trial: Trial { end, fault }, breaks, explanation: None }));
-        faults.into_iter().map(task).collect()
+        faults.extend(self.launched.and_then(|launched| system.new_reader(launched, route)).map(Fault::NewGroup));
+        self.joins(route, breaks).into_iter().chain(faults.into_iter().map(|it| trial(route, it, breaks))).collect()
     }
 
-    fn delivery(&self, end: NodeId, breaks: &'static [Harm]) -> Vec<Task> {
+    fn delivery(&self, routes: &[Vec<NodeId>], breaks: &'static [Harm]) -> Vec<Task> {
         let (topology, is_exact) = (&self.system.topology, breaks.contains(&Harm::Duplicated));
-        let (mut tasks, route) = (self.trials(end, breaks), topology.route(end));
-        let is_on_route = |node| {
-            route.contains(&node)
-                || topology.holds_dead_letters(node) && topology.input(node).is_some_and(|it| route.contains(&it))
-        };
-        for (topic, hop) in self.system.hops().filter(|(topic, _)| is_on_route(NodeId::Topic(*topic))) {
-            if hop.design.topic.cleanup.compacts() || aging::expires(hop, 1) {
-                tasks.extend(self.hop(topic, None, Check::Replay { hours: 1 }));
-            }
-            if is_exact && hop.design.producer.acks == Acks::None {
-                tasks.extend(self.hop(topic, None, Check::Durable { failures: 1 }));
-            }
+        let mut tasks: Vec<_> = routes.iter().flat_map(|route| self.trials(route, breaks)).collect();
+        let good = || routes.iter().filter(|it| is_exact && topology.gives_up_at(it).is_none());
+        for route in good() {
+            let first = good().find(|it| it[0] == route[0]).filter(|first| *first != route);
+            tasks.extend(first.map(|first| trial(first, Fault::SecondRoute(route.clone()), breaks)));
         }
-        let writes_to_kafka =
-            |node| self.system.kind(node) == NodeKind::Processor || self.system.kind(end) == NodeKind::OutputTopic;
-        let is_atomic =
-            |node: &NodeId| topology.worker(*node).is_some_and(|it| it.is_transactional()) && writes_to_kafka(*node);
-        tasks.extend((is_exact && route.iter().any(is_atomic)).then_some(Task::Transactions));
+        let is_passed = |node| routes.iter().flatten().any(|it| *it == node);
+        for (topic, hop) in self.system.hops() {
+            let node = NodeId::Topic(topic);
+            let mut writers = topology.inputs(node).filter(|it| is_passed(*it)).peekable();
+            let Some(&writer) = writers.peek().filter(|_| is_passed(node) || topology.holds_failures(node)) else {
+                continue;
+            };
+            if hop.design.topic.cleanup.compacts() || aging::expires(hop, 1) {
+                tasks.extend(self.hop((topic, writer), None, Check::Replay { hours: 1 }));
+            }
+            let careless = writers.filter(|it| is_exact && topology.writer(*it).acks == Acks::None);
+            tasks.extend(careless.filter_map(|it| self.hop((topic, it), None, Check::Durable { failures: 1 })));
+        }
+        let is_atomic = |node: &NodeId| {
+            let writes_to_kafka = |it| it != NodeKind::Database && it != NodeKind::Service && it != NodeKind::Region;
+            topology.worker(*node).is_some_and(|it| it.is_transactional())
+                && topology.output(*node).is_some_and(|it| writes_to_kafka(self.system.kind(it)))
+        };
+        tasks.extend((is_exact && routes.iter().flatten().any(is_atomic)).then_some(Task::Transactions));
         tasks
     }
 
     fn rekeyed_tombstones(&self) -> Option<Task> {
         let topology = &self.system.topology;
         let changes_key = |it: &NodeId| {
-            topology.worker(*it).is_some_and(|it| it.producer.key.is_some() && it.producer.key != topology.producer.key)
+            topology.worker(*it).is_some_and(|it| {
+                it.producer.key.is_some() && it.producer.key != topology.producer_of(NodeId::SOURCE).key
+            })
         };
         let node = topology.node_ids().find(changes_key)?;
         let says = format!("A tombstone has no value, so {} can't work out its new key.", self.system.name(node));
@@ -177,34 +250,14 @@ impl Plan<'_> {
         )
     }
 
-    /// Every group that falls behind, the busiest first, or else only the busiest.
-    fn keeps_up(&self) -> Vec<Task> {
-        let (system, topology) = (self.system, &self.system.topology);
-        let mut workers: Vec<_> = (0..topology.workers.len()).collect();
-        workers.sort_by_key(|worker| std::cmp::Reverse(system.demand(*worker).map(Demand::utilisation)));
-        let findings = workers.into_iter().filter_map(|worker| {
-            let (node, topic) = (NodeId::Worker(worker), topology.input(NodeId::Worker(worker))?.topic()?);
-            let sizing = self.narrowed(topic, Some(worker))?;
-            let found = match topology.is_share_group(node) {
-                true => capacity::share_group_keeps_up(&sizing, &topology.features(topic)),
-                false => capacity::keeps_up(&sizing),
-            };
-            let mut found = found.in_box(&topology.role(node));
-            found.verdict.steps.clear();
-            let finding =
-                Finding { run: Some(Counterexample::Overload(worker)), ..system.found_in(topic, Some(worker), found) };
-            Some(finding.pinned(node, format!("{} can't keep up", system.name(node))))
-        });
-        let idle = Finding::new(capacity::calculated("No group reads this topic."));
-        let shown = findings.chain([idle]).enumerate().filter(|(index, it)| *index == 0 || !it.verdict.is_kept());
-        shown.map(|(_, finding)| finding.into()).collect()
-    }
-
-    fn latency(&self, ms: u32) -> Option<Task> {
+    fn latency(&self, route: &[NodeId], ms: u32) -> Option<Task> {
         let (system, check) = (self.system, Check::Latency { ms });
-        let (first, gauge) = (system.topology.first_topic()?, system.gauge(&check)?);
-        let own_ms = |hop: &Sizing| hop.latency_ms(hop.design.topic.replication_factor);
-        if gauge.total() == own_ms(system.hop(first)?) {
+        let writes: Vec<_> = route.windows(2).filter_map(|pair| Some((pair[1].topic()?, pair[0]))).collect();
+        let own_ms = |(topic, writer): &(usize, NodeId)| {
+            system.written_by(*topic, *writer).map(|hop| hop.latency_ms(hop.design.topic.replication_factor))
+        };
+        let (first, gauge) = (*writes.first()?, system.latency_along(route, ms));
+        if Some(gauge.total()) == own_ms(&first) {
             return self.hop(first, None, check);
         }
         let parts = gauge.parts.iter().map(|(name, ms)| format!("{name} {}", time(*ms))).collect::<Vec<_>>().join(", ");
@@ -212,11 +265,11 @@ impl Plan<'_> {
         if gauge.total() <= ms.into() {
             return Some(Finding::new(capacity::calculated(&says)).into());
         }
-        let (slowest, _) = system.hops().max_by_key(|(_, hop)| own_ms(hop))?;
+        let slowest = writes.into_iter().max_by_key(own_ms)?;
         let found = hop::Finding::broken(Failure::OverLimit, Part::Producer, Knob::Linger, says)
-            .in_box(&system.topology.role(NodeId::Topic(first)));
+            .in_box(&system.topology.role(NodeId::Topic(first.0)));
         let finding = system.found_in(slowest, None, found.measured("the write latency", gauge.total(), time));
-        Some(finding.pinned(NodeId::Topic(slowest), format!("the writes take {}", time(gauge.total()))).into())
+        Some(finding.pinned(NodeId::Topic(slowest.0), format!("the writes take {}", time(gauge.total()))).into())
     }
 
     /// The suspects are the largest topic and the largest group.
@@ -224,28 +277,46 @@ impl Plan<'_> {
         let (system, workers) = (self.system, &self.system.topology.workers);
         let topic = system.hops().find(|(_, hop)| Some(*hop) == system.load().largest()).map_or(0, |(topic, _)| topic);
         let reader = (0..workers.len()).max_by_key(|index| workers[*index].group.consumers);
-        system.found_in(topic, reader, found).pinned(NodeId::Cluster, harm).into()
+        system.found_in((topic, NodeId::SOURCE), reader, found).pinned(NodeId::Cluster, harm).into()
     }
 }
 
+fn trial(route: &[NodeId], fault: Fault, breaks: &'static [Harm]) -> Task {
+    Task::Trial(Box::new(TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks, explanation: None }))
+}
+
 impl HopTask {
+    fn run(&self, system: &System, verdict: Verdict) -> Run {
+        let reader = self.reader.or_else(|| system.topology.readers(self.topic).next());
+        Run::Hop(Box::new(HopRun {
+            topic: self.topic,
+            writer: self.writer,
+            reader,
+            check: self.check.clone(),
+            verdict,
+        }))
+    }
+
+    /// A search that finds nothing has no run of its own, so one is made when it is needed.
+    pub(super) fn survived(&self, system: &System, found: &hop::Finding) -> Option<Run> {
+        let searched = matches!(self.check, Check::Durable { .. }) && found.verdict.is_kept();
+        let verdict = found.survived.as_deref().or(searched.then_some(&found.verdict))?;
+        Some(self.run(system, verdict.clone()))
+    }
+
     pub(super) fn attack(&self, system: &System) -> hop::Attack {
         hop::Attack::with_features(&self.sizing, &system.topology.features(self.topic), &self.check)
     }
 
     pub(super) fn finding(&self, system: &System, found: hop::Finding) -> Finding {
         let (topology, topic, figure) = (&system.topology, NodeId::Topic(self.topic), found.figure());
-        let mut finding = system.found_in(self.topic, self.reader, found.in_box(&topology.role(topic)));
+        let mut finding = system.found_in((self.topic, self.writer), self.reader, found.in_box(&topology.role(topic)));
         let Outcome::Broken(..) = finding.verdict.outcome else { return finding };
         if system.sizings.len() > 1 {
             finding.verdict.says = format!("In {}: {}", system.name(topic), finding.verdict.says);
         }
         let reader = self.reader.or_else(|| topology.readers(self.topic).next());
-        finding.run = finding.verdict.script.as_ref().map(|_| Counterexample::Hop {
-            topic: self.topic,
-            reader,
-            check: self.check.clone(),
-        });
+        finding.run = finding.verdict.script.as_ref().map(|_| self.run(system, finding.verdict.clone()));
         let reader = reader.map_or(topic, NodeId::Worker);
         match self.check {
             Check::Durable { .. } => {
@@ -256,7 +327,7 @@ impl HopTask {
             Check::Available { .. } => finding.pinned(topic, "nothing gets through"),
             Check::StoredOnce => finding.pinned(topic, "a record is stored twice"),
             Check::Ordered { .. } => finding.pinned(topic, "records are out of order"),
-            Check::Latency { .. } => finding.pinned(NodeId::Source, format!("a write takes {}", time(figure))),
+            Check::Latency { .. } => finding.pinned(self.writer, format!("a write takes {}", time(figure))),
             Check::Deletes { .. } => finding.pinned(reader, "a delete is missed"),
             Check::Deploys { .. } => finding.pinned(reader, "partitions go unread"),
             Check::SlowRecords { .. } => finding.pinned(reader, "the work starts over"),
@@ -270,9 +341,7 @@ impl TrialTask {
     pub(super) fn finding(&self, system: &System, result: &TrialResult) -> Option<Finding> {
         let &(harm, number) = result.harms.iter().find(|(harm, _)| self.breaks.contains(harm))?;
         let finding = self.explanation.clone().unwrap_or_else(|| self.trial.explain(system));
-        Some(
-            Finding { run: Some(Counterexample::Trial { trial: self.trial.clone(), harm, number }), ..finding }
-                .pinned(self.trial.end, harm.describe("a record")),
-        )
+        let (at, says) = self.trial.describe(harm, "a record");
+        Some(Finding { run: Some(Run::Trial(self.trial.clone(), Some((harm, number)))), ..finding }.pinned(at, says))
     }
 }

@@ -1,16 +1,23 @@
-//! The run behind a broken promise, paced for watching on the drawing. It ends on the harm.
+//! The runs behind a verdict, paced for watching on the drawing. Each ends on its harm, or on having survived.
 
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use super::Finding;
-use super::finding::Counterexample;
-use crate::design::units::{percent, time};
-use crate::design::{Check, Verdict};
-use crate::ids::{ConsumerIndex, ProducerIndex, TopicName};
+use super::fault::Fault;
+use super::finding::{HopRun, Run};
+use super::overload::Overload;
+use super::trial::Trial;
+use crate::command::Command;
+use crate::design::attack::searches::survived_power_cut;
+use crate::design::units::time;
+use crate::design::{Check, Knob, Verdict};
+use crate::ids::{BrokerId, ConsumerIndex, ProducerIndex, TopicName};
 use crate::scenario::Scenario;
 use crate::timeline::Walk;
-use crate::topology::miniature::{Beat, Cast, INTERVAL_MS, Miniature, OVERLOAD_MIN, SHOW, Subject, Trace};
-use crate::topology::{BrokerFlow, Chip, Flow, Mark, NodeId, System, Transfer};
+use crate::topology::miniature::{Beat, Cast, INTERVAL_MS, Miniature, SHOW, Subject, Trace};
+use crate::topology::{BrokerFlow, Chip, Flow, Mark, NodeId, NodeKind, Setting, System, Transfer};
+use crate::words::count;
 
 const RECORD_MS: u32 = 1_100;
 /// Anything but a moving record has to be read.
@@ -39,40 +46,121 @@ impl Replay {
     #[must_use]
     pub fn new(system: &Arc<System>, finding: &Finding) -> Option<Replay> {
         let mut callout = finding.harm.clone();
-        let (mut replay, caption) = match finding.run.as_ref()? {
-            Counterexample::Trial { trial, harm, number } => {
-                callout = harm.describe(&format!("#{number}"));
-                let run = trial.play(system)?;
-                let is_about_order = run.trace.cast.ordered_by.is_some();
-                let extra = if is_about_order { Subject::Records } else { Subject::Commits };
-                let scale = "Scaled down: one route, on one broker, with a few records.";
-                let (mut replay, trace) =
-                    Replay::record(run.scenario(), run.trace.cast, &[Subject::Records, extra], scale)?;
-                replay.show_missing(&trace, finding.at);
-                let rows =
-                    replay.keyframes.last_mut()?.flow.node_mut(finding.at)?.lanes.iter().flat_map(|it| &it.records);
-                let rows: Vec<_> =
-                    rows.filter(|it| it.mark != Mark::Missing).map(|it| format!("#{}", it.number)).collect();
-                let sent: Vec<_> = (1..=trace.sent.len()).map(|number| format!("#{number}")).collect();
-                let end = system.name(finding.at);
-                (replay, format!("The source had {}, but {end} ends up with {}.", sent.join(", "), rows.join(", ")))
+        let (replay, caption) = match finding.run.as_ref()? {
+            Run::Trial(trial, harm) => {
+                let (harm, number) = (*harm)?;
+                callout = trial.describe(harm, &format!("#{number}")).1;
+                Replay::of_trial(system, trial, true)?
             }
-            Counterexample::Overload(worker) => (
-                Replay::overload(system, *worker)?,
-                "The backlog keeps growing for as long as the peak lasts.".to_owned(),
+            Run::Overload(overload) => (
+                Replay::overload(system, *overload)?,
+                match overload.is_held_up {
+                    true => "Good records wait behind each one that fails, so the backlog keeps growing.".to_owned(),
+                    false => "The backlog keeps growing for as long as the peak lasts.".to_owned(),
+                },
             ),
-            Counterexample::Hop { topic, reader, check } => {
+            Run::Hop(run) => {
                 let lost = "The writer counts #1 as delivered, but the partition no longer has it.";
-                (
-                    Replay::of_hop(system, finding, *topic, *reader, check)?,
-                    finding.verdict.steps.last().map_or(lost, String::as_str).to_owned(),
-                )
+                let caption = finding.verdict.steps.last().map_or(lost, String::as_str).to_owned();
+                (Replay::of_hop(system, run, Some(finding.at))?, caption)
             }
         };
-        let last = replay.keyframes.last_mut()?;
-        (last.flow.caption, last.flow.harm) = (caption, Some((finding.at, callout)));
-        (last.moves, last.duration_ms) = (Vec::new(), 0);
-        Some(replay)
+        replay.ending(caption, |flow| flow.harm = Some((finding.at, callout)))
+    }
+
+    /// A run that failed to break the promise: the one that broke it `earlier`, or else a crash. `None` if there is
+    /// no such run.
+    #[must_use]
+    pub fn survived(system: &Arc<System>, finding: &Finding, earlier: Option<&Finding>) -> Option<Replay> {
+        let before = earlier.and_then(|it| it.run.as_ref());
+        let (replay, at, caption) = match (before, finding.survived_like(before)) {
+            (Some(Run::Overload(overload)), _)
+                if finding.verdict.is_kept() && system.topology.worker(NodeId::Worker(overload.worker)).is_some() =>
+            {
+                let (mut replay, node) = (Replay::overload(system, *overload)?, NodeId::Worker(overload.worker));
+                // The run's failures are far more frequent than the design's, so it can lag where that doesn't.
+                replay
+                    .keyframes
+                    .last_mut()?
+                    .flow
+                    .node_mut(node)
+                    .filter(|it| it.lanes.iter().all(|lane| lane.total <= 2))?;
+                (replay, node, "The same peak, and no backlog builds up.".to_owned())
+            }
+            (_, Some(Run::Trial(trial, _))) => {
+                let (replay, caption) = Replay::of_trial(system, trial, false)?;
+                (replay, trial.end(), caption)
+            }
+            (_, Some(Run::Hop(run))) => {
+                let mut run = run.clone();
+                if run.verdict.script.is_none() {
+                    let suspect = earlier.and_then(|it| it.suspect?.1);
+                    let design = system.written_by(run.topic, run.writer)?.design;
+                    run.verdict.script = survived_power_cut(&design, suspect == Some(Setting::Knob(Knob::MinInSync)));
+                }
+                (Replay::of_hop(system, &run, None)?, NodeId::Topic(run.topic), "This failure does no harm.".to_owned())
+            }
+            _ => return None,
+        };
+        replay.ending(caption, |flow| flow.survived = Some(at))
+    }
+
+    /// The source region is lost while records are on their way to this standby. `None` for any other box.
+    #[must_use]
+    pub fn disaster(system: &Arc<System>, region: NodeId) -> Option<Replay> {
+        const RECORDS: usize = 5;
+        let route =
+            system.topology.routes(region)?.into_iter().next().filter(|_| system.kind(region) == NodeKind::Region)?;
+        let topology = system.topology.along(&[&route]).scaled_down(1, 1, 1);
+        let mut run = system.slow_motion(topology, system.pace(|_| INTERVAL_MS.into()));
+        run.wait(Miniature::JOIN_MS);
+        run.mark(SHOW);
+        for number in 1..=RECORDS {
+            let record = run.next_record();
+            run.send(&record);
+            run.wait(if number < RECORDS { INTERVAL_MS } else { 0 });
+        }
+        let topic = run.topology.entry(route[0])?.to;
+        run.step_until(|run| run.lanes(topic).iter().any(|lane| lane.total == run.records));
+        run.mark("The whole source region is lost: its brokers, and the copier with them.");
+        let consumers = run.world.consumers.keys().map(|id| (*id).into()).collect::<Vec<_>>();
+        consumers.into_iter().chain([BrokerId(1).into()]).for_each(|at| run.execute(Command::Crash { at, keep: None }));
+        let scale = "Scaled down: one partition, and a copier that is about as busy as the design's.";
+        let (mut replay, trace) = Replay::record(run.scenario(), run.trace.cast, &[Subject::Records], scale)?;
+        let missing = replay.show_missing(&Vec::from_iter(trace.sent.iter().map(|it| &it.1)), region);
+        let caption = "Copying is asynchronous, so whatever the copier hadn't finished is missing from the standby.";
+        replay.ending(caption.to_owned(), |flow| {
+            flow.harm = Some((region, format!("{} missing", count(missing, "record"))))
+        })
+    }
+
+    fn ending(mut self, caption: String, conclude: impl FnOnce(&mut Flow)) -> Option<Replay> {
+        let last = self.keyframes.last_mut()?;
+        (last.flow.caption, last.moves, last.duration_ms) = (caption, Vec::new(), 0);
+        conclude(&mut last.flow);
+        Some(self)
+    }
+
+    /// With a sentence on what has arrived.
+    fn of_trial(system: &System, trial: &Trial, is_harmful: bool) -> Option<(Replay, String)> {
+        let (run, end) = (trial.play(system)?, trial.end());
+        let (scenario, topology, mut cast) = (run.scenario(), run.topology, run.trace.cast);
+        cast.shows_commits = cast.ordered_by.is_none() && !matches!(trial.fault, Fault::Join(..));
+        let extra = if cast.shows_commits { Subject::Commits } else { Subject::Records };
+        let scale = "Scaled down: one route, on one broker, with a few records.";
+        let (mut replay, trace) = Replay::record(scenario, cast, &[Subject::Records, extra], scale)?;
+        let sent = trial.expected(&topology, &trace.sent);
+        let rows = replay.keyframes.last_mut()?.flow.node_mut(end)?.lanes.iter().flat_map(|it| &it.records);
+        let listed =
+            |chips: Vec<&Chip>| chips.iter().map(|it| format!("#{}", it.number)).reduce(|all, it| all + ", " + &it);
+        let rows = listed(rows.collect()).unwrap_or("nothing".to_owned());
+        let link = if is_harmful { "but" } else { "and" };
+        let caption =
+            format!("The source had {}, {link} {} ends up with {rows}.", listed(sent.clone())?, system.name(end));
+        if is_harmful {
+            replay.show_missing(&sent, end);
+        }
+        Some((replay, caption))
     }
 
     /// A keyframe for each fault and each beat about these subjects, and one for the end.
@@ -110,12 +198,13 @@ impl Replay {
         Some((Replay { scenario, keyframes, scale: scale.to_owned() }, trace))
     }
 
-    /// At the end, adds a ghost for each record that this box lacks.
-    fn show_missing(&mut self, trace: &Trace, node: NodeId) {
+    /// At the end, adds a ghost for each of these records that a box lacks. Returns how many that is.
+    fn show_missing(&mut self, sent: &[&Chip], node: NodeId) -> usize {
         let Some(lane) = self.keyframes.last_mut().and_then(|it| it.flow.node_mut(node)?.lanes.first_mut()) else {
-            return;
+            return 0;
         };
-        for (_, chip) in &trace.sent {
+        let before = lane.total;
+        for &chip in sent {
             if lane.records.iter().all(|it| it.number != chip.number) {
                 lane.records.insert(
                     lane.records.partition_point(|it| it.number < chip.number),
@@ -124,39 +213,30 @@ impl Replay {
                 lane.total += 1;
             }
         }
+        lane.total - before
     }
 
-    fn overload(system: &System, worker: usize) -> Option<Replay> {
-        let mut options = system.pace(|_| INTERVAL_MS.into());
-        options.work_ms.retain(|other, _| *other == worker);
-        let (name, work) = (system.name(NodeId::Worker(worker)), time((*options.work_ms.get(&worker)?).into()));
-        let caption =
-            format!("In slow motion: a record arrives every {INTERVAL_MS} ms, and each takes {work} in {name}.");
-        let (mut run, mut keyframes) = (system.small_model(options), Vec::new());
-        run.wait(Miniature::JOIN_MS);
-        for _ in 0..OVERLOAD_RECORDS {
-            run.send(&run.next_record());
-            run.wait(INTERVAL_MS);
-            let moves = run.beats.drain(..).flat_map(|beat| beat.moves).collect();
-            let clock = Some(time(run.trace.sent.len() as u64 * u64::from(INTERVAL_MS)));
-            let flow = Flow { caption: caption.clone(), clock, ..run.trace.flow(&run.world) };
+    fn overload(system: &System, overload: Overload) -> Option<Replay> {
+        let (mut motion, mut keyframes) = (overload.start(system)?, Vec::new());
+        for number in 1..=OVERLOAD_RECORDS as u64 {
+            motion.advance();
+            let beats = std::mem::take(&mut motion.run.beats);
+            if let Some(fault) = beats.iter().rfind(|beat| beat.subject == Subject::Faults && overload.is_held_up) {
+                motion.caption.clone_from(&fault.caption);
+            }
+            let (caption, clock) = (motion.caption.clone(), Some(time(number * u64::from(motion.interval_ms))));
+            let flow = Flow { caption, clock, ..motion.run.trace.flow(&motion.run.world) };
+            let moves = beats.into_iter().flat_map(|beat| beat.moves).collect();
             keyframes.push(Keyframe { flow, moves, duration_ms: INTERVAL_MS / 2 });
         }
-        let least = percent(OVERLOAD_MIN);
-        let scale =
-            format!("Scaled down: one consumer stands for the busiest one, at a load between {least} and 400%.");
-        Some(Replay { scenario: run.scenario(), keyframes, scale })
+        Some(Replay { scenario: motion.run.scenario(), keyframes, scale: motion.scale })
     }
 
-    fn of_hop(
-        system: &System,
-        finding: &Finding,
-        topic: usize,
-        reader: Option<usize>,
-        check: &Check,
-    ) -> Option<Replay> {
-        let (Verdict { script, down, .. }, hop, node) = (&finding.verdict, system.hop(topic)?, NodeId::Topic(topic));
-        let (mut cast, writer) = (Cast::new(&system.topology, &system.context), system.topology.input(node)?);
+    /// `harmed` is the box that ends up without a record.
+    fn of_hop(system: &System, run: &HopRun, harmed: Option<NodeId>) -> Option<Replay> {
+        let HopRun { topic, writer, reader, ref check, verdict: Verdict { ref script, ref down, .. } } = *run;
+        let (hop, node) = (system.hop(topic)?, NodeId::Topic(topic));
+        let mut cast = Cast::new(&system.topology, &system.context);
         cast.topics.insert(TopicName::FIRST, node);
         cast.producers.extend((1..10).map(|id| (ProducerIndex(id), writer)));
         cast.consumers.extend((1..10).filter_map(|id| Some((ConsumerIndex(id), NodeId::Worker(reader?)))));
@@ -182,7 +262,10 @@ impl Replay {
                 // Its records only keep the consumers busy.
                 replay.keyframes.iter_mut().flat_map(|it| &mut it.flow.nodes).for_each(|node| node.lanes.clear());
             }
-            _ => replay.show_missing(&trace, finding.at),
+            _ if let Some(node) = harmed => {
+                replay.show_missing(&Vec::from_iter(trace.sent.iter().map(|it| &it.1)), node);
+            }
+            _ => {}
         }
         if matches!(check, Check::Durable { .. }) {
             // The search orders its steps, but doesn't time them.
@@ -242,5 +325,29 @@ impl Replay {
     #[must_use]
     pub fn scale(&self) -> String {
         self.scale.clone()
+    }
+}
+
+impl Finding {
+    /// The run most like this one among those that did no harm. Without one to go by, a crash comes first.
+    fn survived_like(&self, wanted: Option<&Run>) -> Option<&Run> {
+        let likeness = |run: &Run| match (run, wanted) {
+            (Run::Trial(trial, _), Some(Run::Trial(old, _))) => {
+                let is_same_kind = match (&trial.fault, &old.fault) {
+                    (Fault::Join(_, one), Fault::Join(_, other)) => discriminant(one) == discriminant(other),
+                    (Fault::Scatter(one), Fault::Scatter(other)) => one.topic == other.topic,
+                    (one, other) => discriminant(one) == discriminant(other),
+                };
+                is_same_kind.then_some(u8::from(trial.route == old.route) + 2 * u8::from(trial.fault == old.fault))
+            }
+            (Run::Hop(run), Some(Run::Hop(old))) => {
+                (run.check == old.check).then_some(u8::from(run.topic == old.topic))
+            }
+            (_, Some(_)) => None,
+            (Run::Trial(trial, _), None) => Some(u8::from(matches!(trial.fault, Fault::CrashBeforeCommit(_)))),
+            (_, None) => Some(0),
+        };
+        let alike = self.survived.iter().rev().filter_map(|run| Some((likeness(run)?, run)));
+        alike.max_by_key(|(likeness, _)| *likeness).map(|(_, run)| run)
     }
 }

@@ -6,9 +6,10 @@ use crate::design::configuration::{
     JAVA_PRODUCERS, cluster_files, consumer, create_topic, java_producer, librdkafka_producer, sending,
     transactional_producer,
 };
+use crate::design::units::time;
 use crate::design::{ConfigFile, Knob, Part};
 use crate::settings::Scope;
-use crate::topology::{NodeId, NodeKind, Setting, System};
+use crate::topology::{NodeId, Setting, System};
 use crate::words::count;
 
 impl System {
@@ -26,22 +27,37 @@ impl System {
             .flat_map(|it| [self.share_group_script(it), self.consumer_file(it), self.producer_file(it)]);
         let mut cluster = cluster_files(&self.topology.project(NodeId::Cluster));
         cluster.iter_mut().filter(|file| file.name.starts_with("broker")).for_each(|file| self.enable_features(file));
-        topics.chain(cluster).chain(self.source_files()).chain(workers.flatten()).collect()
+        let sources = self.topology.source_ids().filter_map(|it| self.source_files(it));
+        topics.chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
     }
 
-    fn source_files(&self) -> Vec<ConfigFile> {
-        let Some(hop) = self.first_hop() else { return Vec::new() };
-        if self.topology.output(NodeId::Relay).is_some() {
-            let mut file = java_producer(&hop.design, "producer", "for the relay, of which only one may run");
+    fn source_files(&self, source: NodeId) -> Option<Vec<ConfigFile>> {
+        let (topology, entry) = (&self.topology, self.topology.entry(source)?);
+        let mut design = self.written_by(entry.to.topic()?, entry.from)?.design;
+        design.producer.key = topology.producer_of(source).key;
+        let own = if topology.is_unnamed_source(source) {
+            String::new()
+        } else {
+            format!("-{}", topology.identifier(source))
+        };
+        let librdkafka = || {
+            let file = librdkafka_producer(&design);
+            ConfigFile { name: file.name.replacen('.', &format!("{own}."), 1), ..file }
+        };
+        if topology.is_librdkafka(source, &self.context) {
+            return Some(vec![librdkafka()]);
+        } else if entry.from == NodeId::Relay {
+            let mut file = java_producer(&design, "producer", "for the relay, of which only one may run");
             file.in_code("have the source save each row and its outbox row in one database transaction");
             file.in_code("send the outbox's rows in order, and delete them only after they are acknowledged");
-            return vec![file];
+            return Some(vec![file]);
         }
-        let mut file = java_producer(&hop.design, "producer", JAVA_PRODUCERS);
-        if self.topology.saves_in().is_some() {
+        let mut file = java_producer(&design, &format!("producer{own}"), JAVA_PRODUCERS);
+        if source == NodeId::SOURCE && topology.saves_in().is_some() {
             file.in_code("save the row before the send. A crash in between loses the record");
         }
-        [file].into_iter().chain(hop.workload.librdkafka.then(|| librdkafka_producer(&hop.design))).collect()
+        let has_gateway = source == NodeId::SOURCE && topology.has_gateway(&self.context);
+        Some([file].into_iter().chain(has_gateway.then(librdkafka)).collect())
     }
 
     fn consumer_file(&self, index: usize) -> Option<ConfigFile> {
@@ -57,21 +73,38 @@ impl System {
             file.set(Scope::Consumer, Setting::Isolation.name(), "read_committed", Setting::Isolation.says());
         }
         if self.sizings.len() > 1 {
-            file.in_code(&format!("subscribe to {}", hop.design.topic.name));
+            let topics: Vec<_> = topology.inputs(node).map(|it| topology.identifier(it)).collect();
+            file.in_code(&format!("subscribe to {}", topics.join(" and ")));
         }
-        let is_database = topology.output(node).is_some_and(|it| self.kind(it) == NodeKind::Database);
-        if is_database && topology.destination_of(index)?.write == WriteMode::WithOffset {
+        if topology.is_join(node) {
+            file.in_code("keep each key's latest record from both topics, and send a result when both have one");
+            file.in_code("in onPartitionsAssigned(), rebuild those tables by reading up to the committed offsets");
+        }
+        if topology.write_mode(index, &self.context) == WriteMode::WithOffset {
             file.in_code(
                 "save each row and its next offset in one database transaction, unless a later offset is there",
             );
             file.in_code("in onPartitionsAssigned(), seek() to the offsets in the database");
         }
-        if topology.meets_bad_records(node, &self.context) {
+        if let Some((topic, (delay_ms, attempts))) =
+            topology.retry_topic(node).zip(topology.retry_policy(node, &self.context))
+        {
+            let (topic, failures) = (topology.identifier(topic), count(worker.retries + 1, "failure"));
+            file.in_code(&format!(
+                "after {failures} of the same record, send it to {topic}, up to {}",
+                count(attempts, "time")
+            ));
+            file.in_code(&format!(
+                "read {topic} with another group.id, and wait until each record is {} old",
+                time(delay_ms)
+            ));
+        }
+        if topology.meets_failures(node, &self.context) {
             let action = match topology.dead_letters(node) {
                 Some(topic) => format!("send it to {}", topology.identifier(topic)),
                 None => if worker.skips { "skip it" } else { "exit" }.to_owned(),
             };
-            file.in_code(&format!("after {} of the same record, {action}", count(worker.retries + 1, "failure")));
+            file.in_code(&format!("after {} of the same record, {action}", count(self.tries(node), "failure")));
         }
         Some(file)
     }
@@ -79,8 +112,8 @@ impl System {
     /// One producer writes both a worker's output and its dead letters.
     fn producer_file(&self, index: usize) -> Option<ConfigFile> {
         let (topology, node, (input, group)) = (&self.topology, NodeId::Worker(index), self.reading(index)?);
-        let output =
-            [topology.output(node), topology.dead_letters(node)].into_iter().find_map(|it| self.hop(it?.topic()?));
+        let mut outputs = [topology.output(node), topology.dead_letters(node), topology.retry_topic(node)].into_iter();
+        let output = outputs.find_map(|it| self.written_by(it?.topic()?, node));
         if !topology.workers[index].is_transactional() {
             let purpose = format!("for the producer inside each consumer of {}", group.name);
             let mut file = java_producer(&output?.design, &format!("producer-in-{}", group.name), &purpose);

@@ -54,7 +54,7 @@ impl DecisionRecord<'_> {
             let instances = node.instances.map(|count| format!(" \u{d7} {count}")).unwrap_or_default();
             let label = mermaid_text(&format!("{}{instances}: {}", node.name, node.facts.join(", ")));
             match node.kind {
-                NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters => {
+                NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::RetryTopic => {
                     topics.push(format!("  {}[\"{label}\"]", node.id))
                 }
                 NodeKind::Database => lines.push(format!("{}[(\"{label}\")]", node.id)),
@@ -64,7 +64,7 @@ impl DecisionRecord<'_> {
         lines.push(format!("subgraph cluster[\"{brokers} in {zones}\"]"));
         lines.extend(topics.into_iter().chain(["end".to_owned()]));
         for edge in system.edges() {
-            let arrow = if edge.is_dead_letter { "-.->" } else { "-->" };
+            let arrow = if edge.carries_failures() { "-.->" } else { "-->" };
             let label = system.edge_label(edge).map(|label| format!("|{label}|")).unwrap_or_default();
             lines.push(format!("{} {arrow}{label} {}", edge.from, edge.to));
         }

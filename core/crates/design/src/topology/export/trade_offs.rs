@@ -10,7 +10,7 @@ impl System {
     /// The three choices that hurt most, each with a model answer.
     #[must_use]
     pub fn trade_offs(&self, verdicts: &[(Promise, Verdict)]) -> Vec<(TradeOff, String)> {
-        let hops = || self.hops().filter(|(topic, _)| !self.topology.holds_dead_letters(NodeId::Topic(*topic)));
+        let hops = || self.hops().filter(|(topic, _)| !self.topology.holds_failures(NodeId::Topic(*topic)));
         let structural =
             self.boxes().filter_map(|node| self.structural_trade_off(node).or_else(|| self.feature_trade_off(node)));
         answered_trade_offs(
@@ -63,6 +63,20 @@ impl System {
                 "Alert on every new dead letter, and give the topic an owner who repairs and resends it before it \
                  expires. By then, later records with the same key have overtaken it.",
             ),
+            (NodeKind::RetryTopic, _) => (
+                Knob::Key,
+                format!("While a record waits in {name}, later ones with its key go ahead. Why is that safe?"),
+                "It is only safe if no record depends on an earlier one, or if the receiver can tell which is newer. \
+                 Otherwise, retry in place, and add consumers to make up for the waiting.",
+            ),
+            (NodeKind::Join, _) => (
+                Knob::Partitions,
+                format!(
+                    "Both inputs of {name} must keep the same partitions and hash. Who could break that, and who would notice?"
+                ),
+                "Any team that adds partitions or changes its client library. Records then go unmatched without an \
+                 error, so alert on how long they wait for a partner.",
+            ),
             (NodeKind::Relay, _) => (
                 Knob::Idempotence,
                 "The outbox adds a table, a relay and a delay, and it can send a record twice. Why is that worth it?"
@@ -76,7 +90,7 @@ impl System {
                 "A source that sends valid records, with the key that the readers need. Until then, a short \
                  retention on one of the two topics keeps the extra copy small.",
             ),
-            (NodeKind::Database, _) if self.context.source_database() == Some(node) && input != NodeId::Source => (
+            (NodeKind::Database, _) if self.context.source_database() == Some(node) && input != NodeId::SOURCE => (
                 Knob::Idempotence,
                 format!("The source writes to Kafka first, so {name} is always a little behind. Who could notice?"),
                 "Anyone who reads straight after writing. The database also can't reject a record any more, because \

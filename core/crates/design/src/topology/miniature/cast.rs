@@ -1,6 +1,6 @@
 //! Which box each of a run's topics and clients stands for.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex, TopicName};
 use crate::topology::{Context, NodeId, Topology};
@@ -11,10 +11,19 @@ pub(in crate::topology) struct Cast {
     pub topics: BTreeMap<TopicName, NodeId>,
     pub producers: BTreeMap<ProducerIndex, NodeId>,
     pub consumers: BTreeMap<ConsumerIndex, NodeId>,
+    /// Those of the consumers that read a retry topic.
+    pub retriers: BTreeSet<ConsumerIndex>,
+    /// The worker whose consumers each get a lane.
+    pub shows_members: Option<NodeId>,
+    pub shows_commits: bool,
+    /// Captions say how each record got to its partition.
+    pub shows_hashes: bool,
     /// The index in the design of brokers 1, 2 and so on. Empty unless the run is about brokers.
     pub brokers: Vec<usize>,
     /// In a run about order: the field of a value that all its records share.
     pub ordered_by: Option<usize>,
+    /// The boxes that hash keys with CRC-32.
+    pub(super) uses_crc: BTreeSet<NodeId>,
     names: BTreeMap<NodeId, String>,
 }
 
@@ -26,7 +35,14 @@ pub(super) fn playing<Id: Copy>(roles: &BTreeMap<Id, NodeId>, node: NodeId) -> i
 impl Cast {
     pub(in crate::topology) fn new(topology: &Topology, context: &Context) -> Cast {
         let names = topology.node_ids().chain([NodeId::Gateway]).map(|node| (node, topology.name(node, context)));
-        Cast { topology: topology.clone(), names: names.collect(), ..Cast::default() }
+        let uses_crc =
+            topology.source_ids().chain([NodeId::Gateway]).filter(|it| topology.uses_crc(*it, context)).collect();
+        Cast { topology: topology.clone(), names: names.collect(), uses_crc, ..Cast::default() }
+    }
+
+    /// A box's consumers, without those for its retry topic.
+    pub(super) fn members(&self, node: NodeId) -> impl Iterator<Item = ConsumerIndex> {
+        playing(&self.consumers, node).filter(|id| !self.retriers.contains(id))
     }
 
     pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> {
@@ -40,10 +56,12 @@ impl Cast {
     /// A box as the subject of a sentence. Its name alone could be a plural.
     pub(super) fn actor(&self, node: NodeId) -> String {
         match node {
-            NodeId::Source => "The source".to_owned(),
+            NodeId::Source(_) if self.topology.sources.len() == 1 => "The source".to_owned(),
+            NodeId::Source(_) => format!("Source {}", self.name(node)),
             NodeId::Gateway => "A librdkafka producer".to_owned(),
             NodeId::Relay => "The relay".to_owned(),
-            NodeId::Worker(_) if self.name(node) == "processor" => "The processor".to_owned(),
+            NodeId::Worker(_) if matches!(self.name(node), "processor" | "join") => format!("The {}", self.name(node)),
+            NodeId::Worker(_) if self.topology.is_join(node) => format!("The {} join", self.name(node)),
             NodeId::Worker(_) => format!("The {} group", self.name(node)),
             _ => format!("The {}", self.name(node)),
         }

@@ -2,9 +2,9 @@
 
 use super::Trace;
 use super::cast::playing;
-use crate::ids::{BrokerId, Offset, PartitionId};
+use crate::ids::{BrokerId, ConsumerIndex, Offset, PartitionId};
 use crate::summary::lineage::{Arrival, Arrivals, Sink};
-use crate::topology::NodeId;
+use crate::topology::{EdgeKind, NodeId};
 use crate::world::{PartitionView, Process, Replica, World};
 
 const CHIPS_MAX: usize = 8;
@@ -20,13 +20,18 @@ pub struct Flow {
     pub clock: Option<String>,
     /// At a replay's end: where the harm is, and a few words on it.
     pub harm: Option<(NodeId, String)>,
+    /// At the end of a replay that did no harm: where it could have.
+    pub survived: Option<NodeId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFlow {
     pub node: NodeId,
     /// A topic's partitions, a worker's backlog, a destination's rows, the relay's outbox, or what the source sent.
+    /// A replay of a group's load has a backlog for each of its consumers.
     pub lanes: Vec<Lane>,
+    /// For each input of a join: the records that have no partner, labelled with the last one's partition.
+    pub unmatched: Vec<Lane>,
     pub is_down: bool,
     pub note: Option<String>,
 }
@@ -38,6 +43,8 @@ pub struct Lane {
     /// The latest ones, oldest first.
     pub records: Vec<Chip>,
     pub total: usize,
+    /// In a replay about commits: how many of a partition's records lie beyond its reader's committed offset.
+    pub uncommitted: Option<usize>,
 }
 
 /// A record. It keeps its number from the source to the destination.
@@ -55,6 +62,8 @@ pub struct Chip {
 pub enum Mark {
     Plain,
     Bad,
+    /// A service has failed for it.
+    Failed,
     Tombstone,
     Aborted,
     Duplicate,
@@ -70,6 +79,7 @@ impl Mark {
         match self {
             Mark::Plain => "plain",
             Mark::Bad => "bad",
+            Mark::Failed => "failed",
             Mark::Tombstone => "tombstone",
             Mark::Aborted => "aborted",
             Mark::Duplicate => "duplicate",
@@ -108,6 +118,7 @@ impl Flow {
             if let Some(index) = lane.records.iter().rposition(|chip| chip.number == number) {
                 lane.records.remove(index);
                 lane.total -= 1;
+                lane.uncommitted = lane.uncommitted.map(|records| records.saturating_sub(1));
                 return;
             }
         }
@@ -124,21 +135,28 @@ impl Flow {
     }
 }
 
+fn plain_lane(label: String, records: Vec<Chip>) -> Lane {
+    Lane { label, total: records.len(), records, uncommitted: None }
+}
+
 impl Trace {
     /// With every record of every box.
     pub(in crate::topology) fn flow(&self, world: &World) -> Flow {
         let node = |node| {
             let is_offline = self.partitions(world, node).any(|partition| partition.leader().is_none());
             let note = is_offline.then(|| "no leader".to_owned());
-            NodeFlow { node, lanes: self.lanes(world, node), is_down: is_offline || self.is_down(world, node), note }
+            let (lanes, unmatched) = (self.lanes(world, node), self.unmatched(world, node));
+            NodeFlow { node, lanes, unmatched, is_down: is_offline || self.is_down(world, node), note }
         };
         let brokers = (1..).zip(&self.cast.brokers).map(|(id, index)| self.broker(world, BrokerId(id), *index));
         Flow { nodes: self.cast.nodes().map(node).collect(), brokers: brokers.collect(), ..Flow::default() }
     }
 
     pub(in crate::topology) fn is_down(&self, world: &World, node: NodeId) -> bool {
-        let consumers = playing(&self.cast.consumers, node).filter_map(|id| world.consumers.get(&id));
-        let producers = playing(&self.cast.producers, node).filter_map(|id| world.producers.get(&id));
+        let consumers = self.cast.members(node).filter_map(|id| world.consumers.get(&id));
+        let producers = playing(&self.cast.producers, node)
+            .filter(|_| node.worker().is_none())
+            .filter_map(|id| world.producers.get(&id));
         let states = consumers.map(|it| it.process() != Process::Up).chain(producers.map(|it| it.ended));
         states.reduce(|one, other| one && other).unwrap_or(false)
     }
@@ -150,22 +168,54 @@ impl Trace {
 
     pub(super) fn lanes(&self, world: &World, node: NodeId) -> Vec<Lane> {
         let records = match node {
-            NodeId::Topic(_) => {
-                let lane =
-                    |it: PartitionView<'_>| self.lane(it.id.index.to_string(), self.log(world, it.id, Offset::ZERO));
-                return self.partitions(world, node).map(lane).collect();
+            NodeId::Topic(_) => return self.partitions(world, node).map(|it| self.partition_lane(it, node)).collect(),
+            NodeId::Worker(_) if self.cast.shows_members == Some(node) => {
+                let lane = |(id, number): (_, u8)| plain_lane(number.to_string(), self.backlog(world, node, Some(id)));
+                return self.cast.members(node).zip(1..).map(lane).collect();
             }
             NodeId::Relay => {
                 let outboxes = world.databases().values().flat_map(|database| database.outbox.values());
                 self.chips_of(outboxes.map(|it| it.row.origin))
             }
-            NodeId::Worker(_) => self.backlog(world, node),
+            NodeId::Worker(_) => self.backlog(world, node, None),
             _ => Vec::new(),
         };
         let sent = self.sent.iter().filter(|(from, _)| *from == node).map(|(_, chip)| chip);
         let effects = self.lineage.effects.iter().filter(|(sink, _)| self.node_of(*sink) == Some(node));
         let received = self.chips_of(effects.map(|(_, record)| *record));
         vec![self.lane(String::new(), sent.cloned().chain(received).chain(records).collect())]
+    }
+
+    fn partition_lane(&self, partition: PartitionView<'_>, topic: NodeId) -> Lane {
+        let (label, world) = (partition.id.index.to_string(), partition.world);
+        let records = self.log(world, partition.id, Offset::ZERO);
+        // A record is meant to be in a retry topic more than once.
+        let is_for_retries = self.cast.topology.holds(topic) == EdgeKind::Retries;
+        let reader = self
+            .cast
+            .topology
+            .output(topic)
+            .filter(|it| self.cast.shows_commits && !self.cast.topology.is_share_group(*it));
+        let committed =
+            reader.and_then(|it| self.cast.members(it).last()).map(|id| partition.committed(id).unwrap_or_default());
+        let uncommitted = committed.map(|from| self.log(world, partition.id, from).len());
+        Lane { uncommitted, ..if is_for_retries { plain_lane(label, records) } else { self.lane(label, records) } }
+    }
+
+    fn unmatched(&self, world: &World, node: NodeId) -> Vec<Lane> {
+        let inputs = self.cast.topology.inputs(node).filter_map(|it| playing(&self.cast.topics, it).next());
+        let Ok(topics) = <[_; 2]>::try_from(Vec::from_iter(inputs.filter(|_| self.cast.topology.is_join(node)))) else {
+            return Vec::new();
+        };
+        let handlers = self.cast.members(node).filter_map(|id| world.consumers.get(&id)?.handler());
+        let mut waiting: Vec<_> = handlers.flat_map(|it| it.tables.unmatched(topics)).collect();
+        waiting.sort_by_key(|(.., record)| self.lineage.number(*record));
+        let lane = |topic| {
+            let own = waiting.iter().filter(|(partition, ..)| partition.topic == topic);
+            let label = own.clone().next_back().map(|(partition, ..)| partition.index.to_string());
+            plain_lane(label.unwrap_or_default(), self.chips_of(own.map(|(.., record)| *record)))
+        };
+        topics.map(lane).into()
     }
 
     fn node_of(&self, sink: Sink) -> Option<NodeId> {
@@ -185,7 +235,7 @@ impl Trace {
                 _ => {}
             }
         }
-        Lane { label, total: records.len(), records }
+        plain_lane(label, records)
     }
 
     /// The leader's records.
@@ -208,13 +258,21 @@ impl Trace {
         chips
     }
 
-    /// What a worker has polled but not handled and, while it is busy or down, what it has yet to poll.
-    fn backlog(&self, world: &World, node: NodeId) -> Vec<Chip> {
-        let handlers: Vec<_> =
-            playing(&self.cast.consumers, node).filter_map(|id| world.consumers.get(&id)?.handler()).collect();
+    /// What a worker, or one `member` of it, has polled but not handled and, while it is busy or down, what it
+    /// has yet to poll.
+    fn backlog(&self, world: &World, node: NodeId, member: Option<ConsumerIndex>) -> Vec<Chip> {
+        let members = self.cast.members(node).filter(|id| member.is_none_or(|it| it == *id));
+        let handlers: Vec<_> = members.filter_map(|id| world.consumers.get(&id)?.handler()).collect();
+        // A share group's consumers have one queue, which is shown with the first.
+        let reads = |partition: PartitionId| match member {
+            Some(id) if self.cast.topology.is_share_group(node) => self.cast.members(node).next() == Some(id),
+            Some(id) => self.owned.contains(&(partition, id)),
+            None => self.cast.topics.get(&partition.topic).copied() != self.cast.topology.retry_topic(node),
+        };
         let mut chips = self.chips_of(handlers.iter().flat_map(|handler| handler.tasks.iter().map(|task| task.record)));
         if !chips.is_empty() || (!handlers.is_empty() && self.is_down(world, node)) {
-            let positions = self.positions.iter().filter(|((reader, _), _)| *reader == node);
+            let positions =
+                self.positions.iter().filter(|((reader, partition), _)| *reader == node && reads(*partition));
             let mut unread: Vec<_> =
                 positions.flat_map(|((_, partition), from)| self.log(world, *partition, *from)).collect();
             unread.sort_by_key(|chip| chip.number);

@@ -2,28 +2,33 @@
 //!
 //! A consumer in the model is about as busy as its group's busiest one is calculated to be at the peak.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::setup::GENERATED_KEYS;
 use super::{BAD, Chip, Flow, Miniature, Options, Record, Transfer};
+use crate::application::HandlerSettings;
 use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
 use crate::design::Key;
 use crate::design::units::{MILLION, scaled};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
-use crate::topology::{NodeId, System};
+use crate::topology::{NodeId, Parameter, System, Topology};
 use crate::words::count;
 
 /// Between two records.
 pub(in crate::topology) const INTERVAL_MS: u32 = 900;
 /// A smaller overload wouldn't show in so few records.
-pub(in crate::topology) const OVERLOAD_MIN: u64 = MILLION * 5 / 4;
+const OVERLOAD_MIN: u64 = MILLION * 5 / 4;
 /// How long a record is shown moving between two boxes.
 const TRANSFER_MS: u32 = 420;
 /// The model then starts again, which bounds its memory and keeps the numbers short.
 const RECORDS_MAX: usize = 99;
 /// Far more often than in the workload, so that it can be seen.
-const BAD_EVERY: usize = 16;
+const BAD_EVERY: u64 = 16;
+const FAIL_ONE_IN: u32 = 8;
+/// The delay of a retry topic in the model.
+const RETRY_DELAY_MS: u32 = 2_500;
 /// A key has this many values in the model, so that each has its own colour.
 const VALUES: u64 = 5;
 /// From this share on, a key's busiest value gets most of the model's records.
@@ -35,32 +40,58 @@ impl System {
         let work_ms = (0..self.topology.workers.len()).filter_map(|worker| {
             let demand = self.demand(worker)?;
             // Commits and retries take time too.
-            let retries = self.topology.meets_bad_records(NodeId::Worker(worker), &self.context);
+            let retries = self.topology.meets_failures(NodeId::Worker(worker), &self.context);
             let most = if retries { MILLION * 7 / 10 } else { MILLION * 9 / 10 };
             let busy = match demand.lag_growth() {
                 0 => demand.utilisation().min(most),
                 _ => demand.utilisation().clamp(OVERLOAD_MIN, 4 * MILLION),
             };
-            Some((worker, u32::try_from(scaled(interval_ms(worker), busy, MILLION)).ok()?))
+            // Every source sends at once.
+            let sources =
+                self.topology.inputs(NodeId::Worker(worker)).map(|it| self.sources_per_record(it)).sum::<u64>();
+            Some((worker, u32::try_from(scaled(interval_ms(worker), busy, MILLION * sources.max(1))).ok()?))
         });
         Options { work_ms: work_ms.collect(), ..Options::default() }
     }
 
-    /// One broker, and one consumer for each group, which polls a record at a time.
+    /// How many records reach a topic when every source sends one.
+    fn sources_per_record(&self, topic: NodeId) -> u64 {
+        let routes = self.topology.routes(topic).unwrap_or_default().into_iter();
+        let is_partner =
+            |pair: &[NodeId]| self.topology.is_join(pair[1]) && self.topology.input(pair[1]) != Some(pair[0]);
+        routes.filter(|route| self.topology.gives_up_at(route).is_none() && !route.windows(2).any(is_partner)).count()
+            as u64
+    }
+
+    /// One broker, and one consumer for each group.
     pub(in crate::topology) fn small_model(&self, options: Options) -> Miniature {
-        let mut topology = self.topology.scaled_down(1, 3, 1);
-        for worker in &mut topology.workers {
+        self.slow_motion(self.topology.scaled_down(1, 3, 1), options)
+    }
+
+    /// Its consumers poll a record at a time. A failure lasts seconds, but ends the way that it does in the design.
+    pub(in crate::topology) fn slow_motion(&self, mut topology: Topology, options: Options) -> Miniature {
+        let mut failure_ms = BTreeMap::new();
+        for (index, worker) in topology.workers.iter_mut().enumerate() {
             (worker.group.max_poll_records, worker.group.is_static, worker.retries) = (1, true, worker.retries.min(2));
             worker.group.rebalance = crate::design::Rebalance::Eager;
+            let Some(mode) = self.topology.failure_modes(NodeId::Worker(index), &self.context).pop() else { continue };
+            let retrying_ms = worker.retries * HandlerSettings::default().retry_backoff_ms;
+            let attempt_ms = options.work_ms.get(&index).copied().unwrap_or(0) + 100;
+            let fail_ms = match mode.deferrals as u32 {
+                0 if !mode.is_given_up => retrying_ms.saturating_sub(500).max(1),
+                _ if !mode.is_given_up => retrying_ms + 2 * attempt_ms + 500,
+                deferrals => retrying_ms + deferrals * (RETRY_DELAY_MS + attempt_ms) + 4_000,
+            };
+            failure_ms.insert(index, (fail_ms, RETRY_DELAY_MS));
         }
-        Miniature::new(&topology, &self.context, Options { repartitions: true, ..options })
+        Miniature::new(&topology, &self.context, Options { repartitions: true, failure_ms, ..options })
     }
 
     /// The design with up to 12 brokers and light traffic, once it is running. `None` if no topic is connected.
     #[must_use]
     pub fn sandbox(&self) -> Option<Scenario> {
         const PER_SECOND: u32 = 3;
-        let (first, mut topology) = (self.first_hop()?, self.topology.scaled_down(MAX_BROKERS, 3, 3));
+        let mut topology = self.first_hop().map(|_| self.topology.scaled_down(MAX_BROKERS, 3, 3))?;
         topology.workers.iter_mut().for_each(|it| it.group.max_poll_records = it.group.max_poll_records.min(10));
         // Few keys spread unevenly, so only a group that is meant to fall behind counts on all its consumers.
         let sharing = |worker| {
@@ -68,29 +99,24 @@ impl System {
             lagging.map_or(1, |_| topology.workers[worker].group.consumers)
         };
         let pace = self.pace(|worker| u64::from(sharing(worker)) * u64::from(1_000 / PER_SECOND));
-        let mut run = Miniature::new(&topology, &self.context, Options { is_generated: true, ..pace });
-        let hot_percent = first
-            .key()
-            .and_then(|key| key.hot.iter().copied().max())
-            .filter(|it| u32::from(*it) * GENERATED_KEYS > 100);
-        let keys = first.key().map_or(Keys::Fixed(None), |_| Keys::Random {
-            count: GENERATED_KEYS,
-            hot_percent: hot_percent.unwrap_or(0),
-        });
-        let mut senders =
-            vec![(run.producer(NodeId::Source)?, PER_SECOND * 1_000, Values::Numbered { size_bytes: None })];
-        if self.context.has_bad_records() {
-            let producer = run.add_producer(NodeId::Source, "bad-records", first.design.producer.settings());
-            senders.push((producer, 50, Values::Fixed(Some(BAD.to_owned()))));
-        }
-        let topic = run.topic(NodeId::Topic(topology.first_topic()?))?;
-        for (producer, thousandths, values) in senders {
-            let traffic = Command::Traffic {
-                producer,
-                rate: Rate { thousandths },
-                records: RecordTemplate { keys: keys.clone(), values },
-            };
-            run.execute(Command::OnTopic { topic, command: Box::new(traffic) });
+        let options = Options { is_generated: true, fail_one_in: Some(50), ..pace };
+        let mut run = Miniature::new(&topology, &self.context, options);
+        for source in run.sources() {
+            let key = topology.key_of(source, &self.context);
+            let hot = key.as_ref().and_then(|key| key.hot.iter().copied().max());
+            let hot_percent = hot.filter(|it| u32::from(*it) * GENERATED_KEYS > 100).unwrap_or(0);
+            let keys = key.map_or(Keys::Fixed(None), |_| Keys::Random { count: GENERATED_KEYS, hot_percent });
+            let (entry, values) = (topology.entry(source)?, Values::Numbered { size_bytes: None });
+            let mut senders = vec![(run.producer(source)?, PER_SECOND * 1_000, values)];
+            if topology.parameter(source, Parameter::BadOneIn, &self.context) > 0 {
+                let producer = run.add_producer(source, "bad-records", topology.writer(entry.from).settings());
+                senders.push((producer, 50, Values::Fixed(Some(BAD.to_owned()))));
+            }
+            for (producer, thousandths, values) in senders {
+                let records = RecordTemplate { keys: keys.clone(), values };
+                let command = Box::new(Command::Traffic { producer, rate: Rate { thousandths }, records });
+                run.execute(Command::OnTopic { topic: run.topic(entry.to)?, command });
+            }
         }
         run.wait(2 * Miniature::JOIN_MS);
         (!run.is_refused).then(|| run.scenario())
@@ -99,8 +125,9 @@ impl System {
 
 impl Miniature {
     /// The next record of ordinary traffic.
-    pub(in crate::topology) fn next_record(&self) -> Record {
-        let number = self.trace.sent.len() as u64 + 1;
+    pub(in crate::topology) fn next_record(&mut self) -> Record {
+        self.rounds += 1;
+        let number = self.rounds;
         // All of a record's keys follow from this, so a finer key's value always belongs to the same coarser one.
         let entity = number * 2 % VALUES;
         let value = |key: &Key| {
@@ -112,12 +139,12 @@ impl Miniature {
             };
             // So few random values would often leave a partition empty.
             let partition = |value| partition_for_key(key.value(value).as_bytes(), 3).map_or(0, u64::from);
-            (0..values)
+            (0..values.min(100))
                 .filter(|it| partition(*it) == (partition(0) + index) % 3)
                 .nth(usize::from(index >= 3))
                 .unwrap_or(index % values)
         };
-        let values = self.context.workload.keys.iter().map(value).collect();
+        let values = self.keys.iter().map(value).collect();
         Record {
             values,
             is_bad: false,
@@ -155,7 +182,8 @@ impl LiveModel {
 
     fn step(&mut self, ms: u32) {
         let Some(run) = &mut self.run else {
-            let run = self.run.insert(self.system.small_model(self.system.pace(|_| INTERVAL_MS.into())));
+            let options = Options { fail_one_in: Some(FAIL_ONE_IN), ..self.system.pace(|_| INTERVAL_MS.into()) };
+            let run = self.run.insert(self.system.small_model(options));
             return self.flow = run.trace.flow(&run.world);
         };
         let Some(now_ms) = &mut self.now_ms else {
@@ -163,17 +191,13 @@ impl LiveModel {
             return self.now_ms = Some(0);
         };
         if now_ms.is_multiple_of(INTERVAL_MS) {
-            let sent = run.trace.sent.len();
-            if sent == RECORDS_MAX {
+            if run.records + run.sources().len() > RECORDS_MAX {
                 return *self = LiveModel::new(Arc::clone(&self.system));
             }
-            run.send(&Record { is_bad: run.context.has_bad_records() && sent % BAD_EVERY == 3, ..run.next_record() });
-            // A supervisor restarts whatever has crashed.
-            let consumers = run.trace.cast.consumers.clone().into_iter().filter(|_| sent.is_multiple_of(4));
-            for (consumer, node) in consumers {
-                if run.trace.is_down(&run.world, node) {
-                    run.execute(Command::Start { at: consumer.into() });
-                }
+            let record = Record { is_bad: run.rounds % BAD_EVERY == 3, ..run.next_record() };
+            run.send(&record);
+            if run.rounds % 4 == 1 {
+                run.restart_consumers();
             }
         }
         run.wait(ms);
@@ -191,7 +215,7 @@ impl LiveModel {
     #[must_use]
     pub fn frame(&self) -> Flow {
         let (mut flow, now_ms) = (self.flow.clone(), self.now_ms.unwrap_or(0));
-        flow.nodes.retain(|it| !matches!(it.node, NodeId::Source | NodeId::Gateway));
+        flow.nodes.retain(|it| !matches!(it.node, NodeId::Source(_) | NodeId::Gateway));
         for (start, from, to, chip) in self.moves.iter().cloned() {
             flow.withhold(to, chip.number);
             self.system.topology.outputs(to).for_each(|edge| flow.withhold(edge.to, chip.number));
@@ -209,10 +233,13 @@ impl LiveModel {
         match (self.system.gap(), worst) {
             (Some(gap), _) => gap.says,
             (_, Some((true, _, node))) => {
-                format!("A bad record keeps crashing {}.", self.system.name(node))
+                format!("A record that fails keeps crashing {}.", self.system.name(node))
             }
             (_, Some((_, behind @ 3.., node))) => {
                 format!("The {} group is {} behind.", self.system.name(node), count(behind, "record"))
+            }
+            _ if let Some(join) = self.flow.nodes.iter().find(|it| it.unmatched.iter().any(|lane| lane.total > 2)) => {
+                format!("Records are waiting for their partners in {}.", self.system.name(join.node))
             }
             _ => "The records are flowing.".to_owned(),
         }

@@ -9,20 +9,20 @@ mod trace;
 
 pub(super) use cast::Cast;
 pub use flow::{BrokerFlow, Chip, Flow, Lane, Mark, NodeFlow, Transfer};
+pub(super) use live::INTERVAL_MS;
 pub use live::LiveModel;
-pub(super) use live::{INTERVAL_MS, OVERLOAD_MIN};
 pub(super) use trace::{Beat, Subject, Trace};
 
 use std::collections::BTreeMap;
 
-use super::{Context, NodeId, Topology};
+use super::{Context, NodeId, Parameter, Topology};
 use crate::command::{Command, Membership};
-use crate::design::{Cluster, Topic};
+use crate::design::{Cluster, Key, Topic};
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::scenario::{Scenario, Statement};
-use crate::world::{Recording, World};
+use crate::world::{Process, Recording, World};
 
 /// A bad record's value ends with this. No name can contain it.
 const BAD: &str = "bad!";
@@ -43,7 +43,13 @@ pub(super) struct Miniature {
     pub is_refused: bool,
     /// The latest group of each worker.
     pub memberships: BTreeMap<usize, Membership>,
-    options: Options,
+    /// Each is a field of every record's value.
+    pub keys: Vec<Key>,
+    pub options: Options,
+    /// How many records the sources have been given.
+    pub records: usize,
+    /// How many of those were made by [`Miniature::next_record`].
+    rounds: u64,
     statements: Vec<Statement>,
 }
 
@@ -57,15 +63,20 @@ pub(super) struct Options {
     pub repartitions: bool,
     /// The records come from `traffic`, so their values have no fields to take a key from.
     pub is_generated: bool,
+    /// How often a flaky service fails. Without it, none does.
+    pub fail_one_in: Option<u32>,
+    /// How long a service fails and how long a retry topic waits, by worker, where that isn't as designed.
+    pub failure_ms: BTreeMap<usize, (u32, u32)>,
 }
 
-/// A record for the source to send.
+/// A record for a source to send.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Record {
     /// The number of its value for each of the workload's keys; 0 if left out.
     pub values: Vec<u64>,
+    /// Only a source that has bad records heeds this.
     pub is_bad: bool,
-    /// It comes from librdkafka.
+    /// It comes from the first source's librdkafka producers.
     pub from_gateway: bool,
 }
 
@@ -86,6 +97,16 @@ impl Topology {
             };
         }
         small.workers.iter_mut().for_each(|worker| worker.group.consumers = worker.group.consumers.min(consumers));
+        // A join's inputs stay unalike.
+        for join in self.node_ids().filter(|it| self.is_join(*it)) {
+            let mut inputs: Vec<_> = self.inputs(join).filter_map(NodeId::topic).collect();
+            inputs.sort_by_key(|topic| self.topics[*topic].partitions);
+            if let [fewer, more] = inputs[..]
+                && self.topics[fewer].partitions < self.topics[more].partitions
+            {
+                small.topics[fewer].partitions = small.topics[fewer].partitions.min(partitions - 1).max(1);
+            }
+        }
         small
     }
 }
@@ -141,30 +162,50 @@ impl Miniature {
         self.is_refused = true;
     }
 
-    /// Its value is its number, then a field for each key.
+    /// The sources that are connected.
+    pub(super) fn sources(&self) -> Vec<NodeId> {
+        self.topology.source_ids().filter(|it| self.producer(*it).is_some()).collect()
+    }
+
+    /// Every source sends a record with these values, so that they are partners in a join.
     pub(super) fn send(&mut self, record: &Record) {
-        let (keys, topology) = (&self.context.workload.keys, &self.topology);
+        self.sources().into_iter().for_each(|source| self.send_from(source, record));
+    }
+
+    /// Its value is its number, then a field for each key.
+    pub(super) fn send_from(&mut self, source: NodeId, record: &Record) {
+        let (keys, topology, context) = (&self.keys, &self.topology, &self.context);
         let fields: Vec<_> =
             (0..).zip(keys).map(|(at, key)| key.value(record.values.get(at).copied().unwrap_or(0))).collect();
-        let key =
-            keys.iter().position(|it| Some(&it.name) == topology.producer.key.as_ref()).map(|at| fields[at].clone());
-        let number = format!("#{}", self.trace.sent.len() + 1);
-        let value = [vec![number], fields, Vec::from_iter(record.is_bad.then(|| BAD.to_owned()))].concat().join(",");
-        let sender = self.producer(NodeId::Gateway).filter(|_| record.from_gateway).or(self.producer(NodeId::Source));
-        let Some((producer, first)) = sender.zip(topology.first_topic()) else { return };
+        let name = topology.producer_of(source).key;
+        let key = keys.iter().position(|it| Some(&it.name) == name.as_ref()).map(|at| fields[at].clone());
+        let is_bad = record.is_bad && topology.parameter(source, Parameter::BadOneIn, context) > 0;
+        let number = format!("#{}", self.records + 1);
+        let value = [vec![number], fields, Vec::from_iter(is_bad.then(|| BAD.to_owned()))].concat().join(",");
+        let is_gateway = record.from_gateway && source == NodeId::SOURCE && self.producer(NodeId::Gateway).is_some();
+        let sender = if is_gateway { NodeId::Gateway } else { source };
+        let Some((producer, first)) = self.producer(sender).zip(topology.first_topic(source)) else { return };
         let Some(topic) = self.topic(NodeId::Topic(first)) else { return };
-        let uses_crc = record.from_gateway && topology.producer.partitioner == crate::design::Partitioner::Crc32;
         let hash = |key: &String| {
             librdkafka_partition(key.as_bytes(), topology.topics[first].partitions.into())?.try_into().ok()
         };
         let (index, command) = (
-            key.as_ref().filter(|_| uses_crc).and_then(hash),
+            key.as_ref().filter(|_| topology.uses_crc(sender, context)).and_then(hash),
             Box::new(Command::Send { producer, key, value: Some(value) }),
         );
+        self.records += 1;
         self.execute(match index {
             Some(index) => Command::On { partition: PartitionId { topic, index }, command },
             None => Command::OnTopic { topic, command },
         });
+    }
+
+    /// Starts every consumer that has crashed, as a supervisor would.
+    pub(super) fn restart_consumers(&mut self) {
+        let crashed = self.world.consumers.values().filter(|it| matches!(it.process(), Process::Down { .. }));
+        for at in crashed.map(|it| it.id.into()).collect::<Vec<_>>() {
+            self.execute(Command::Start { at });
+        }
     }
 
     /// Starts the source or the relay again after a crash.

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{BAD, Cast, Miniature, Options, Trace};
-use crate::application::{CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, SaveMode};
+use crate::application::{
+    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
+};
 use crate::command::{
     ClusterSettings, Command, ConsumerSettings, LogChange, LogSettings, MAX_BROKERS, Membership, OffsetReset,
     ProducerSettings, TopicChange,
@@ -13,7 +15,7 @@ use crate::design::{Commit, Topic};
 use crate::ids::names::NAMED;
 use crate::ids::{ConsumerIndex, GroupIndex, NameId, NameKind, PartitionId, ProducerIndex, TopicName, TransactionalId};
 use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
-use crate::topology::{Context, NodeId, NodeKind, Topology};
+use crate::topology::{Context, NodeId, NodeKind, Parameter, Topology};
 use crate::world::World;
 
 const WORK_MS: u32 = 20;
@@ -45,7 +47,10 @@ impl Miniature {
             events: 0,
             is_refused: false,
             memberships: BTreeMap::new(),
+            keys: topology.keys(context),
             options,
+            records: 0,
+            rounds: 0,
             statements: Vec::new(),
         };
         run.start_cluster();
@@ -60,7 +65,7 @@ impl Miniature {
             );
         }
         run.wait(50);
-        run.start_source();
+        topology.source_ids().for_each(|source| run.start_source(source));
         for worker in reached().filter(|node| topology.output(*node).is_some()).filter_map(NodeId::worker) {
             if run.options.late != Some(worker) {
                 run.start_group(worker);
@@ -153,21 +158,20 @@ impl Miniature {
         id
     }
 
-    fn start_source(&mut self) {
-        let Some(first) = self.topology.first_topic().filter(|it| self.topology.is_reached(NodeId::Topic(*it))) else {
-            return;
-        };
-        let (settings, has_relay) =
-            (self.topology.hop(first).producer.settings(), self.topology.output(NodeId::Relay).is_some());
-        let second =
-            if has_relay { Some(NodeId::Relay) } else { self.context.workload.librdkafka.then_some(NodeId::Gateway) };
-        for node in [NodeId::Source].into_iter().chain(second) {
+    fn start_source(&mut self, source: NodeId) {
+        let Some(entry) = self.topology.entry(source).filter(|it| self.topology.is_reached(it.from)) else { return };
+        let (settings, has_relay) = (self.topology.writer(entry.from).settings(), entry.from == NodeId::Relay);
+        let has_gateway = source == NodeId::SOURCE && self.topology.has_gateway(&self.context);
+        let second = if has_relay { Some(NodeId::Relay) } else { has_gateway.then_some(NodeId::Gateway) };
+        for node in [source].into_iter().chain(second) {
             let producer = self.add_producer(node, &self.topology.name(node, &self.context), settings);
             let role = match node {
                 NodeId::Relay => DatabaseRole::Relays(Relay::new(Relay::INTERVAL_MS)),
                 _ => DatabaseRole::Saves(if has_relay { SaveMode::Outbox } else { SaveMode::DualWrite }),
             };
-            if let Some(database) = self.topology.saves_in().and_then(|it| self.database(it)) {
+            if let Some(database) =
+                self.topology.saves_in().filter(|_| source == NodeId::SOURCE).and_then(|it| self.database(it))
+            {
                 self.execute(Statement::UseDatabase { producer, database, role });
             }
         }
@@ -189,7 +193,10 @@ impl Miniature {
             Some(index) => Command::On { partition: PartitionId { topic, index }, command },
             None => Command::OnTopic { topic, command },
         };
-        let statement = match settings.member.filter(|_| self.topology.is_share_group(node)) {
+        let statement = match settings
+            .member
+            .filter(|_| self.topology.is_share_group(node) && self.topology.retry_topic(node) != Some(input))
+        {
             Some(member) => Self::share_consumer(id, member.group, topic, settings),
             None => self.with_rack(command, number),
         };
@@ -207,6 +214,11 @@ impl Miniature {
             self.configure_share_group(worker, member.group);
         }
         (0..design.consumers).for_each(|_| self.start_consumer(worker, Some(member), None));
+        if let Some(topic) = self.topology.retry_topic(NodeId::Worker(worker)) {
+            let group = GroupIndex(self.declare(NameKind::Group, &format!("{}-retry", design.name)));
+            (0..design.consumers)
+                .for_each(|_| self.start_reader(worker, topic, Some(Membership { group, ..member }), None));
+        }
     }
 
     pub(in crate::topology) fn start_consumer(
@@ -215,6 +227,11 @@ impl Miniature {
         member: Option<Membership>,
         partition: Option<u16>,
     ) {
+        let input = self.topology.inputs(NodeId::Worker(index)).find(|it| self.topic(*it).is_some());
+        input.into_iter().for_each(|input| self.start_reader(index, input, member, partition));
+    }
+
+    fn start_reader(&mut self, index: usize, input: NodeId, member: Option<Membership>, partition: Option<u16>) {
         let (node, worker) = (NodeId::Worker(index), self.topology.workers[index].clone());
         let settings = ConsumerSettings {
             member,
@@ -223,10 +240,8 @@ impl Miniature {
             reads_committed: worker.reads_committed || worker.is_transactional(),
             ..ConsumerSettings::default()
         };
-        let input = self.topology.input(node);
-        let Some(consumer) = input.and_then(|input| self.add_consumer(node, input, partition, settings)) else {
-            return;
-        };
+        let Some(consumer) = self.add_consumer(node, input, partition, settings) else { return };
+        self.trace.cast.retriers.extend((self.topology.retry_topic(node) == Some(input)).then_some(consumer));
         let writes = worker.is_transactional() || self.topology.outputs(node).any(|edge| self.topic(edge.to).is_some());
         let producer =
             writes.then(|| self.add_producer(node, &format!("{}-out", worker.group.name), worker.producer.settings()));
@@ -239,29 +254,54 @@ impl Miniature {
         consumer: ConsumerIndex,
         producer: Option<ProducerIndex>,
     ) {
-        let (topology, node) = (&self.topology, NodeId::Worker(index));
+        let (topology, context, node) = (&self.topology, &self.context, NodeId::Worker(index));
         let (worker, output) = (&topology.workers[index], topology.output(node));
-        let field = (2..=u8::MAX)
-            .zip(&self.context.workload.keys)
-            .find(|(_, key)| Some(&key.name) == worker.producer.key.as_ref());
-        let database = output
-            .filter(|it| topology.kind(*it, &self.context) == NodeKind::Database)
-            .and_then(|it| self.database(it));
-        let mut settings = HandlerSettings {
+        let field = (2..=u8::MAX).zip(&self.keys).find(|(_, key)| Some(&key.name) == worker.producer.key.as_ref());
+        let database =
+            output.filter(|it| topology.kind(*it, context) == NodeKind::Database).and_then(|it| self.database(it));
+        let is_retrier = self.trace.cast.retriers.contains(&consumer);
+        let other_topics: Vec<_> =
+            topology.inputs(node).filter_map(|it| self.topic(it)).skip(1).filter(|_| !is_retrier).collect();
+        // A join that lacks an input has no results.
+        let is_incomplete = topology.is_join(node) && other_topics.is_empty();
+        let settings = HandlerSettings {
             producer,
-            output: output.and_then(|it| self.topic(it)),
-            rekey: field.map(|(field, _)| {
+            output: output.and_then(|it| self.topic(it)).filter(|_| !is_incomplete),
+            rekey: field.filter(|_| !is_incomplete).map(|(field, _)| {
                 if self.options.is_generated { Rekey::Hashed(GENERATED_KEYS) } else { Rekey::Field(field) }
             }),
-            database: database.zip(topology.destination_of(index).map(|it| it.write)),
+            database: database.map(|name| (name, topology.write_mode(index, context))),
             commit: if worker.group.commit == Commit::BeforeWork { CommitMode::Before } else { CommitMode::After },
-            ..HandlerSettings::default()
+            joins: topology.is_join(node) && !is_incomplete,
+            other_topics,
+            ..self.failure_handling(index, is_retrier)
         };
-        if self.context.has_bad_records() {
-            let dead_letters = topology.dead_letters(node).and_then(|it| self.topic(it)).map(OnError::DeadLetter);
-            settings.on_error = dead_letters.unwrap_or(if worker.skips { OnError::Skip } else { OnError::Crash });
-            (settings.fail_on, settings.retries) = (Some(BAD.to_owned()), worker.retries);
-        }
         self.execute(Statement::Process { consumer, settings: Arc::new(settings) });
+    }
+
+    /// Which records fail in a worker, and what its handler then does.
+    fn failure_handling(&self, index: usize, is_retrier: bool) -> HandlerSettings {
+        let (topology, context, node) = (&self.topology, &self.context, NodeId::Worker(index));
+        if !topology.meets_failures(node, context) {
+            return HandlerSettings::default();
+        }
+        let (worker, scaled) = (&topology.workers[index], self.options.failure_ms.get(&index));
+        let service = topology.flaky_service(node, context).and_then(|service| {
+            let fail_ms =
+                scaled.map_or(topology.parameter(service, Parameter::FailDuration, context) as u32, |it| it.0);
+            Some(Service { name: self.database(service)?, fail_one_in: self.options.fail_one_in, fail_ms })
+        });
+        let (delay_ms, attempts) = topology.retry_policy(node, context).unwrap_or_default();
+        let retry_topic = topology.retry_topic(node).and_then(|it| self.topic(it));
+        let dead_letters = topology.dead_letters(node).and_then(|it| self.topic(it)).map(OnError::DeadLetter);
+        HandlerSettings {
+            fail_on: topology.meets_bad_records(node, context).then(|| BAD.to_owned()),
+            service,
+            retries: if is_retrier { 0 } else { worker.retries },
+            retry_topic: retry_topic.map(|topic| RetryTopic { topic, attempts: attempts as u32 }),
+            delay_ms: if is_retrier { scaled.map_or(delay_ms as u32, |it| it.1) } else { 0 },
+            on_error: dead_letters.unwrap_or(if worker.skips { OnError::Skip } else { OnError::Crash }),
+            ..HandlerSettings::default()
+        }
     }
 }

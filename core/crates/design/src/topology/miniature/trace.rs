@@ -24,6 +24,8 @@ pub(in crate::topology) struct Trace {
     pub(super) positions: BTreeMap<(NodeId, PartitionId), Offset>,
     /// The partitions that a group member is reading.
     pub owned: BTreeSet<(PartitionId, ConsumerIndex)>,
+    /// How many calls to services have failed.
+    pub failed_calls: usize,
     /// The values seen so far of each key, such as `shop`.
     values: BTreeMap<String, Vec<String>>,
 }
@@ -105,7 +107,9 @@ impl Trace {
         });
         let chip = Chip { number, key: key.clone(), colour, label, mark };
         self.chips.insert(record, chip.clone());
-        (number as usize > self.sent.len()).then(|| self.sent.push((node, chip.clone()))).map(|()| chip)
+        let index = self.sent.binary_search_by_key(&number, |(_, it)| it.number).err()?;
+        self.sent.insert(index, (node, chip.clone()));
+        Some(chip)
     }
 
     fn writing(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
@@ -137,20 +141,20 @@ impl Trace {
                     chip.number,
                     self.cast.name(database)
                 );
-                moving(NodeId::Source, database, vec![chip], caption)
+                moving(NodeId::SOURCE, database, vec![chip], caption)
             }
             EventKind::BatchAppended { batch, .. } => {
                 let topic = *self.cast.topics.get(&partition.topic).filter(|node| node.topic().is_some())?;
                 let (chips, from) =
                     (self.chips_of(batch.names.clone()), *self.cast.producers.get(&batch.names.first()?.producer)?);
                 let (records, name, index) = (listed(&chips), self.cast.name(topic), partition.index);
-                let hash = if from == NodeId::Gateway { "CRC-32" } else { "murmur2" };
-                let caption = match (self.cast.ordered_by, &chips.first()?.key) {
-                    (Some(_), Some(key)) => {
+                let hash = if self.cast.uses_crc.contains(&from) { "CRC-32" } else { "murmur2" };
+                let caption = match (self.cast.shows_hashes || self.cast.ordered_by.is_some(), &chips.first()?.key) {
+                    (true, Some(key)) => {
                         format!("{records}: key {key} \u{2192} {hash} \u{2192} partition {index} of {name}.")
                     }
-                    (Some(_), None) => format!("With no key, {records} goes to partition {index} of {name}."),
-                    (None, _) => format!("Topic {name} stores {records}."),
+                    (true, None) => format!("With no key, {records} goes to partition {index} of {name}."),
+                    (false, _) => format!("Topic {name} stores {records}."),
                 };
                 moving(from, topic, chips, caption)
             }
@@ -173,7 +177,10 @@ impl Trace {
                 self.positions.insert((node, partition), *position);
                 let verb = if node.worker().is_some() { "polls" } else { "gets" };
                 let caption = format!("{} {verb} {}.", self.cast.actor(node), listed(&chips));
-                moving(self.cast.topology.input(node)?, node, chips, caption)
+                // Another team's topic is drawn as one box with its reader.
+                let topic = self.cast.topics.get(&partition.topic).filter(|it| **it != node);
+                let from = topic.or_else(|| self.cast.producers.get(&records.first()?.1.producer))?;
+                moving(*from, node, chips, caption)
             }
             EventKind::PartitionAssigned { consumer, position, .. } => {
                 self.positions.insert((*self.cast.consumers.get(consumer)?, partition), *position);
@@ -234,7 +241,20 @@ impl Trace {
         Subject::Faults.says(format!("Topic {} {what}.", self.cast.name(*self.cast.topics.get(&partition.topic)?)))
     }
 
-    fn handling(&self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {
+    /// A record looks failed from its first failed call until its first successful one.
+    fn mark_call(&mut self, partition: PartitionId, event: &HandlerEvent) -> Option<()> {
+        let (offset, from, to) = match *event {
+            HandlerEvent::CallFailed { offset, .. } => (offset, Mark::Plain, Mark::Failed),
+            HandlerEvent::Processed { offset, .. } => (offset, Mark::Failed, Mark::Plain),
+            _ => return None,
+        };
+        self.failed_calls += usize::from(to == Mark::Failed);
+        self.chips.get_mut(&self.lineage.record_at(partition, offset)?).filter(|it| it.mark == from)?.mark = to;
+        Some(())
+    }
+
+    fn handling(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {
+        self.mark_call(partition, event);
         let chip = |offset| self.chips.get(&self.lineage.record_at(partition, offset)?).cloned();
         let name = self.cast.actor(node);
         let fails = |offset, then: &str| {
@@ -250,6 +270,19 @@ impl Trace {
                 moving(node, to, vec![chip], caption + ".")
             }
             HandlerEvent::WillRetry { offset, .. } => fails(offset, "tries again"),
+            HandlerEvent::Deferred { offset, .. } => fails(offset, "puts it off until later"),
+            HandlerEvent::Unmatched { offset } => Subject::Faults.says(format!(
+                "{name} finds no partner for #{} in partition {}.",
+                chip(offset)?.number,
+                partition.index
+            )),
+            HandlerEvent::Joined { offset, .. } => {
+                Subject::Records.says(format!("{name} finds the partner of #{}.", chip(offset)?.number))
+            }
+            HandlerEvent::TableRestored { ref rows } if !rows.is_empty() => {
+                let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
+                Subject::Faults.says(format!("{name} rebuilds its table from {topic}."))
+            }
             HandlerEvent::Skipped { offset } => fails(offset, "drops it"),
             HandlerEvent::DeadLettered { offset, .. } => fails(offset, "sets it aside"),
             HandlerEvent::Threw(Exception::BadRecord(offset)) => fails(offset, "gives up"),
@@ -303,7 +336,11 @@ impl Trace {
             }
             EventKind::IsrCommitted { isr, .. } => {
                 let ids = isr.iter().map(|id| Some(broker(id)?.to_string())).collect::<Option<Vec<_>>>()?;
-                format!("The brokers in sync are now: {}.", ids.join(", "))
+                match ids.split_last() {
+                    Some((only, [])) => format!("Only broker {only} is in sync now."),
+                    Some((last, others)) => format!("Brokers {} and {last} are in sync now.", others.join(", ")),
+                    None => "No broker is in sync now.".to_owned(),
+                }
             }
             _ => return None,
         })

@@ -1,0 +1,87 @@
+//! Reads amounts as people type them: `300,000`, `300k`, `2 KB`, `30 s`.
+
+use super::units::{HOUR_MS, MILLION};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unit {
+    Count,
+    Bytes,
+    Milliseconds,
+    /// A number without a unit is still in milliseconds.
+    Microseconds,
+}
+
+impl Unit {
+    pub(crate) fn noun(self) -> &'static str {
+        match self {
+            Unit::Count => "a number",
+            Unit::Bytes => "a size",
+            Unit::Milliseconds | Unit::Microseconds => "a time",
+        }
+    }
+
+    /// `None` unless it comes to a whole number of this unit.
+    pub(crate) fn parse(self, text: &str) -> Option<u64> {
+        let text = text.trim().to_lowercase();
+        let (number, suffix) =
+            text.split_at(text.find(|it: char| it.is_alphabetic() || "/%".contains(it)).unwrap_or(text.len()));
+        let suffix = if self == Unit::Count { suffix.trim_end_matches("/s").trim_end_matches('%') } else { suffix };
+        let (whole, fraction) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
+        // In much of the world, 300.000 is 300,000.
+        let is_ambiguous = suffix.is_empty() && self != Unit::Microseconds && number.contains('.');
+        let mut groups = whole.split([',', '_', ' ', '\u{a0}', '\u{202f}']);
+        let is_grouped = groups.clone().skip(1).all(|group| group.len() == 3) && groups.clone().next() != Some("");
+        let digits = groups.by_ref().chain([fraction]).collect::<String>();
+        if is_ambiguous || !is_grouped && !whole.is_empty() || !digits.bytes().all(|it| it.is_ascii_digit()) {
+            return None;
+        }
+        let amount = digits.parse::<u64>().ok()?.checked_mul(self.factor(suffix.trim())?)?;
+        let divisor = 10_u64.checked_pow(fraction.len().try_into().ok()?)?;
+        amount.is_multiple_of(divisor).then_some(amount / divisor)
+    }
+
+    fn factor(self, suffix: &str) -> Option<u64> {
+        Some(match (self, suffix) {
+            (Unit::Microseconds, "us" | "\u{b5}s" | "\u{3bc}s") => 1,
+            (Unit::Microseconds, _) => Unit::Milliseconds.factor(suffix)? * 1_000,
+            (_, "") | (Unit::Bytes, "b" | "bytes") | (Unit::Milliseconds, "ms") => 1,
+            (_, "k") | (Unit::Bytes, "kb") | (Unit::Milliseconds, "s") => 1_000,
+            (Unit::Count | Unit::Bytes, "m") | (Unit::Bytes, "mb") => MILLION,
+            (Unit::Bytes, "kib") => 1_024,
+            (Unit::Milliseconds, "m" | "min") => 60_000,
+            (Unit::Milliseconds, "h") => HOUR_MS,
+            (Unit::Milliseconds, "d" | "day" | "days") => 24 * HOUR_MS,
+            _ => return None,
+        })
+    }
+}
+
+/// Exactly, without a unit: "0.25".
+pub(crate) fn milliseconds(us: u64) -> String {
+    format!("{}.{:03}", us / 1_000, us % 1_000).trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_is_read_however_it_is_typed() {
+        for text in ["300000", "300,000", "300_000", "300 000", "300k", "300 K", "0.3m", "300k/s", "300,000 /s"] {
+            assert_eq!(Unit::Count.parse(text), Some(300_000), "{text}");
+        }
+        assert_eq!(["2kb", "2 KB", "2000"].map(|it| Unit::Bytes.parse(it)), [Some(2_000); 3]);
+        assert_eq!(["90s", "1.5 min", "90,000"].map(|it| Unit::Milliseconds.parse(it)), [Some(90_000); 3]);
+        assert_eq!(["0.25", ".25 ms", "250us"].map(|it| Unit::Microseconds.parse(it)), [Some(250); 3]);
+        assert_eq!([250, 10_000, 1].map(milliseconds), ["0.25", "10", "0.001"]);
+    }
+
+    #[test]
+    fn an_unclear_amount_is_refused() {
+        for text in
+            ["", "k", "300.000", "1,5k", "3,00", "1.2345k", "-1", "+1", "1e3", "5 s", ",300", "99999999999999999m"]
+        {
+            assert_eq!(Unit::Count.parse(text), None, "{text}");
+        }
+    }
+}

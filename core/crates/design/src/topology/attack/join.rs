@@ -1,0 +1,194 @@
+//! Tries to keep two partners from meeting in a join.
+
+use super::Finding;
+use super::fault::Fault;
+use super::plan::{Plan, Task, TrialTask};
+use super::routing::{PARTITIONS_MAX, Routing};
+use super::trial::{Harm, QUIET_MS, Trial};
+use crate::command::Command;
+use crate::design::attack::Failure;
+use crate::design::attack::order::VALUES_TRIED;
+use crate::design::{Key, Knob};
+use crate::topology::miniature::{Miniature, Options, Record, SHOW};
+use crate::topology::setting::key_setting;
+use crate::topology::{Context, NodeId, Setting, Topology};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum JoinFault {
+    /// Nothing fails, but the inputs have these numbers of partitions, and the keys have their worst value.
+    Pair {
+        partitions: [u16; 2],
+        value: u64,
+        from_gateway: bool,
+    },
+    /// Two records with one key arrive before their partners.
+    Overwritten,
+    CrashBeforePartner,
+    /// The second of two records with the same value of this key meets its partner first.
+    LatePartner {
+        by: usize,
+    },
+}
+
+/// One input of a join, on one route.
+struct Side {
+    topic: usize,
+    /// The boxes that choose its key and its partition.
+    owner: NodeId,
+    writer: NodeId,
+    routing: Routing,
+}
+
+fn record_with(keys: &[Key], value: u64, from_gateway: bool) -> Record {
+    Record {
+        values: keys.iter().map(|key| value % key.values.unwrap_or(u64::MAX)).collect(),
+        is_bad: false,
+        from_gateway,
+    }
+}
+
+impl Plan<'_> {
+    /// The trials for the joins on this route.
+    pub(super) fn joins(&self, route: &[NodeId], breaks: &'static [Harm]) -> Vec<Task> {
+        let (system, pruned) = (self.system, self.system.topology.along(&[route]));
+        let (keys, mut tasks) = (pruned.keys(&system.context), Vec::new());
+        for &join in route.iter().filter(|it| pruned.is_join(**it)) {
+            let sides: Vec<_> = pruned.inputs(join).filter_map(|it| self.side(&pruned, it)).collect();
+            let [left, right] = &sides[..] else { continue };
+            let mut task = |fault, explanation| {
+                let trial = Trial { route: route.to_vec(), fault: Fault::Join(join, fault) };
+                tasks.push(Task::Trial(Box::new(TrialTask { trial, breaks, explanation })));
+            };
+            let [one, other] = [left, right].map(|side| {
+                // Counts that differ stay different.
+                let is_smaller = [left, right].iter().any(|it| it.routing.partitions > side.routing.partitions);
+                Routing {
+                    partitions: side.routing.partitions.min(PARTITIONS_MAX - u16::from(is_smaller)),
+                    ..side.routing.clone()
+                }
+            });
+            let from_gateway = [left, right].iter().any(|it| it.writer == NodeId::Gateway);
+            let homes = |value| [&one, &other].map(|it| it.partition(&record_with(&keys, value, false), &keys));
+            let value =
+                (1..VALUES_TRIED).find(|value| matches!(homes(*value), [one, other] if one != other)).unwrap_or(1);
+            let pair = JoinFault::Pair { partitions: [one.partitions, other.partitions], value, from_gateway };
+            task(pair, self.mismatch(left, right));
+            if let Some(key) = keys.iter().find(|it| it.values.is_some() && Some(&it.name) == left.routing.key.as_ref())
+            {
+                let says = format!(
+                    "A join only keeps the latest record of each key, and many records have the same {}. One is \
+                     replaced before its partner arrives, and the next is joined twice.",
+                    key.name
+                );
+                let (owner, setting) = key_setting(left.owner);
+                task(JoinFault::Overwritten, Some(system.broken(Failure::Removed, (owner, Some(setting)), says)));
+            }
+            task(JoinFault::CrashBeforePartner, None);
+        }
+        tasks
+    }
+
+    fn side(&self, pruned: &Topology, input: NodeId) -> Option<Side> {
+        let (topic, context, writer) = (input.topic()?, &self.system.context, pruned.input(input)?);
+        let is_mixed =
+            writer == NodeId::SOURCE && pruned.has_gateway(context) && pruned.uses_crc(NodeId::Gateway, context);
+        let (owner, writer) = (*pruned.key_owners(topic).first()?, if is_mixed { NodeId::Gateway } else { writer });
+        let (key, partitions) = (pruned.producer_of(owner).key, pruned.topics[topic].partitions);
+        Some(Side {
+            topic,
+            owner,
+            writer,
+            routing: Routing { key, partitions, uses_crc: pruned.uses_crc(writer, context) },
+        })
+    }
+
+    /// The first reason why partners may be in partitions with different numbers.
+    fn mismatch(&self, left: &Side, right: &Side) -> Option<Finding> {
+        let (system, sides) = (self.system, [left, right]);
+        let [one, other] = sides.map(|it| system.name(NodeId::Topic(it.topic)));
+        let by_key = |side: &Side| (Failure::WrongKey, key_setting(side.owner));
+        let ((failure, (node, setting)), says) = match sides.map(|it| &it.routing.key) {
+            [None, _] => {
+                (by_key(left), format!("The records in {one} have no key, so nothing can be matched with them."))
+            }
+            [_, None] => {
+                (by_key(right), format!("The records in {other} have no key, so nothing can be matched with them."))
+            }
+            [Some(first), Some(second)] if first != second => (
+                by_key(right),
+                format!("The key in {one} is {first}, but in {other} it is {second}. A join compares keys."),
+            ),
+            _ if left.routing.partitions != right.routing.partitions => (
+                (
+                    Failure::Scattered,
+                    (
+                        NodeId::Topic(sides.iter().min_by_key(|it| it.routing.partitions)?.topic),
+                        Setting::Knob(Knob::Partitions),
+                    ),
+                ),
+                format!(
+                    "With {} partitions in {one} and {} in {other}, a key lands in partitions with different numbers. \
+                     Kafka Streams refuses to start such a join.",
+                    left.routing.partitions, right.routing.partitions
+                ),
+            ),
+            _ if left.routing.uses_crc == right.routing.uses_crc => return None,
+            _ => (
+                (
+                    Failure::Scattered,
+                    (sides.iter().find(|it| it.routing.uses_crc)?.writer, Setting::Knob(Knob::Partitioner)),
+                ),
+                format!(
+                    "Java hashes a key with murmur2 and librdkafka with CRC-32, so partners land in different \
+                     partitions of {one} and {other}. Nothing reports an error."
+                ),
+            ),
+        };
+        Some(system.broken(failure, (node, Some(setting)), says))
+    }
+}
+
+impl JoinFault {
+    pub(super) fn play(&self, join: NodeId, mut topology: Topology, context: &Context) -> Option<Miniature> {
+        if let JoinFault::Pair { partitions, .. } = self {
+            for (topic, partitions) in Vec::from_iter(topology.inputs(join)).into_iter().zip(*partitions) {
+                topology.topics[topic.topic()?].partitions = partitions;
+            }
+        }
+        let mut run = Miniature::new(&topology, context, Options::default());
+        let behind_left = topology.ancestors(topology.input(join)?);
+        let (left, others): (Vec<_>, Vec<_>) = run.sources().into_iter().partition(|it| behind_left.contains(it));
+        let send = |run: &mut Miniature, sources: &[NodeId], record: &Record| {
+            for source in sources {
+                run.send_from(*source, record);
+                run.wait(QUIET_MS);
+            }
+        };
+        run.wait(Miniature::JOIN_MS);
+        run.mark(SHOW);
+        let mut records = vec![record_with(&run.keys, 1, false)];
+        match *self {
+            JoinFault::Pair { value, from_gateway, .. } => {
+                run.trace.cast.shows_hashes = true;
+                records[0] = record_with(&run.keys, value, from_gateway);
+            }
+            JoinFault::Overwritten => records.push(records[0].clone()),
+            JoinFault::CrashBeforePartner => {}
+            JoinFault::LatePartner { by } => {
+                run.trace.cast.ordered_by = Some(by + 1);
+                let value = |key: &Key| if key.keeps_together(&run.keys[by].name) { 1 } else { 0 };
+                records.push(Record { values: run.keys.iter().map(value).collect(), ..Record::default() });
+            }
+        }
+        records.iter().for_each(|record| send(&mut run, &left, record));
+        if *self == JoinFault::CrashBeforePartner {
+            run.execute(Command::Crash { at: run.consumer(join)?.into(), keep: None });
+            run.wait(300);
+            run.restart_consumers();
+            run.wait(QUIET_MS);
+        }
+        records.iter().rev().for_each(|record| send(&mut run, &others, record));
+        run.settle(QUIET_MS);
+        Some(run)
+    }
+}

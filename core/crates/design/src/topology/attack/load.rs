@@ -1,0 +1,144 @@
+//! Whether every group keeps up: with its traffic, with the records that fail, and with its poll interval.
+
+use super::Finding;
+use super::finding::Run;
+use super::overload::Overload;
+use super::plan::{Plan, Task};
+use crate::design::attack::{self as hop, Failure, capacity};
+use crate::design::sizing::Demand;
+use crate::design::units::{MILLION, percent, scaled, time};
+use crate::design::{Knob, Part};
+use crate::topology::{NodeId, Setting};
+use crate::words::{count, counted};
+
+impl Plan<'_> {
+    /// Every group that doesn't keep up, the busiest first, or else only the busiest.
+    pub(super) fn keeps_up(&self) -> Vec<Task> {
+        let mut workers: Vec<_> = (0..self.system.topology.workers.len()).collect();
+        workers.sort_by_key(|worker| std::cmp::Reverse(self.system.demand(*worker).map(Demand::utilisation)));
+        let of_worker = |it| [self.crash_loop(it), self.traffic(it), self.retry_traffic(it), self.poll_interval(it)];
+        let idle = Finding::new(capacity::calculated("No group reads this topic."));
+        let findings = workers.into_iter().flat_map(of_worker).flatten().chain([idle]);
+        let shown = findings.enumerate().filter(|(index, it)| *index == 0 || !it.verdict.is_kept());
+        shown.map(|(_, finding)| finding.into()).collect()
+    }
+
+    fn overloaded(&self, finding: Finding, overload: Overload) -> Finding {
+        let node = NodeId::Worker(overload.worker);
+        let run = (!finding.verdict.is_kept()).then_some(Run::Overload(overload));
+        Finding { run, ..finding }.pinned(node, format!("{} can't keep up", self.system.name(node)))
+    }
+
+    fn crash_loop(&self, worker: usize) -> Option<Finding> {
+        let (system, node) = (self.system, NodeId::Worker(worker));
+        let mode =
+            system.topology.failure_modes(node, &system.context).into_iter().find(|it| it.blocked_ms() == u64::MAX)?;
+        let behind = if mode.deferrals > 0 { "in its retry topic" } else { "behind it" };
+        let says = format!(
+            "A bad record crashes {} after every restart, so the records {behind} wait for ever.",
+            system.name(node)
+        );
+        let finding = system.broken(Failure::BadRecord, (node, None), says);
+        Some(match mode.deferrals {
+            0 => self.overloaded(finding, Overload { worker, is_held_up: true }),
+            _ => finding.pinned(node, "its retries are blocked"),
+        })
+    }
+
+    fn traffic(&self, worker: usize) -> Option<Finding> {
+        let (system, topology, node) = (self.system, &self.system.topology, NodeId::Worker(worker));
+        let (demand, unhindered, name) =
+            (system.demand(worker)?, system.demand_without_failures(worker)?, system.name(node));
+        let [load, speed, most] = [demand.load, demand.speed, unhindered.speed].map(counted);
+        let is_held_up = demand.lag_growth() > 0 && unhindered.lag_growth() == 0;
+        let (topic, inputs) = (topology.input(node)?.topic()?, topology.inputs(node).count());
+        let lagging = |knob, says| {
+            hop::Finding::broken(Failure::Lagging(0), Part::Group(0), knob, says).measured(
+                capacity::BUSIEST_LOAD,
+                demand.utilisation(),
+                percent,
+            )
+        };
+        let found = match self.narrowed((topic, topology.input(NodeId::Topic(topic))?), Some(worker))? {
+            _ if is_held_up => lagging(
+                Knob::Consumers,
+                format!(
+                    "A consumer in the {name} group could process {most} records a second, but its queue waits for each one \
+                 that fails. That leaves {speed}, and at the peak it gets {load}."
+                ),
+            ),
+            sizing if topology.is_share_group(node) => {
+                capacity::share_group_keeps_up(&sizing, &topology.features(topic))
+            }
+            sizing if inputs == 1 => capacity::keeps_up(&sizing),
+            _ => {
+                let says = format!(
+                    "At the peak, a consumer in the {name} group gets {load} records a second from {}, and can process {speed}.",
+                    count(inputs, "topic")
+                );
+                if demand.lag_growth() == 0 { capacity::calculated(&says) } else { lagging(Knob::Consumers, says) }
+            }
+        };
+        let mut found = found.in_box(&topology.role(node));
+        found.verdict.steps.clear();
+        let mut finding = system.found_in((topic, node), Some(worker), found);
+        if is_held_up {
+            let is_retrying = topology.workers[worker].retries > 0;
+            finding.suspect = Some((node, is_retrying.then_some(Setting::Retries)));
+        }
+        Some(self.overloaded(finding, Overload { worker, is_held_up }))
+    }
+
+    fn retry_traffic(&self, worker: usize) -> Option<Finding> {
+        let (system, node) = (self.system, NodeId::Worker(worker));
+        let demand = system.retry_load(worker).map(|it| it.busiest()).filter(|it| it.lag_growth() > 0)?;
+        let topic = system.topology.retry_topic(node)?;
+        let is_blocked = system.topology.failure_modes(node, &system.context).iter().any(|it| it.blocks);
+        let [load, speed] = [demand.load, demand.speed].map(counted);
+        let why = if is_blocked { " It crashes on each record that has used up its attempts." } else { "" };
+        let says = format!(
+            "A consumer of {} gets {load} records a second, but can only process {speed}.{why}",
+            system.name(topic)
+        );
+        let suspect = if is_blocked { (topic, None) } else { (topic, Some(Setting::Knob(Knob::Partitions))) };
+        let mut finding = system.broken(Failure::Lagging(0), suspect, says);
+        finding.detail = finding.detail.measured(capacity::BUSIEST_LOAD, demand.utilisation(), percent);
+        Some(finding.pinned(topic, "retries pile up"))
+    }
+
+    /// After any pause there is a backlog, so every group meets a full poll.
+    fn poll_interval(&self, index: usize) -> Option<Finding> {
+        let (system, node) = (self.system, NodeId::Worker(index));
+        let (worker, modes) = (&system.topology.workers[index], system.topology.failure_modes(node, &system.context));
+        let records = u64::from(worker.group.max_poll_records);
+        // The failures that a full poll can be expected to have, rounded up.
+        let retrying_ms: u64 = modes.iter().map(|it| records.div_ceil(it.one_in) * it.retrying_ms).sum();
+        let delay_ms =
+            modes.iter().filter(|it| it.deferrals > 0).map(|it| it.deferred_ms / it.deferrals).max().unwrap_or(0);
+        let (limit_ms, consequence) = match worker.sharing.is_enabled {
+            true => (worker.sharing.lock_ms, "its locks expire"),
+            false if worker.is_transactional() => (worker.group.transaction_timeout_ms(), "its transaction times out"),
+            false => (worker.group.max_poll_interval_ms, "it loses its partitions"),
+        };
+        let waiting_ms = if worker.sharing.is_enabled { retrying_ms } else { retrying_ms.max(delay_ms) };
+        let poll_ms = scaled(records, 1_000, system.demand_without_failures(index)?.speed) + waiting_ms;
+        let waiting =
+            if waiting_ms > 0 { format!(", with {} of waiting to retry", time(waiting_ms)) } else { String::new() };
+        let says = format!(
+            "A full poll of {} takes a consumer in {} {}{waiting}. After {}, {consequence} and the work starts over.",
+            count(records, "record"),
+            system.name(node),
+            time(poll_ms),
+            time(limit_ms.into())
+        );
+        let knob = if worker.sharing.is_enabled || waiting_ms < limit_ms.into() && limit_ms >= 60_000 {
+            Knob::MaxPollRecords
+        } else {
+            Knob::MaxPollInterval
+        };
+        let mut finding = system.broken(Failure::OverLimit, (node, Some(Setting::Knob(knob))), says);
+        let share = scaled(poll_ms, MILLION, limit_ms.into());
+        finding.detail = finding.detail.measured("a poll's share of its time limit", share, percent);
+        (poll_ms > limit_ms.into()).then(|| finding.pinned(node, "a poll takes too long"))
+    }
+}

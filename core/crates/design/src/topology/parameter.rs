@@ -1,0 +1,309 @@
+//! The numbers that describe a box: its traffic, its speed, its failures and how it retries them.
+//!
+//! Most are facts about the world. A brief gives them for its own boxes, and only an open brief lets a design change
+//! those.
+
+use super::graph::Program;
+use super::{Context, EdgeKind, NodeId, NodeKind, Topology};
+use crate::application::{RetryTopic, Service};
+use crate::design::quantity::{Unit, milliseconds};
+use crate::design::text::{NAME, is_name};
+use crate::design::units::{MILLION, bytes, scaled, time};
+use crate::design::{Check, Key, Partitioner, SinkKind};
+use crate::words::counted;
+
+pub(super) const KEYS_MAX: usize = 8;
+const SINKS: [SinkKind; 3] = [SinkKind::Database, SinkKind::Topic, SinkKind::Service];
+const RATE_MAX: u64 = 100_000_000;
+const WAIT_MS_MAX: u64 = 600_000;
+const RETRY_DELAY_MS: u64 = 30_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Parameter {
+    Peak,
+    Rate,
+    RecordBytes,
+    Client,
+    BadOneIn,
+    /// Of the key that the box sends with, like the next.
+    KeyValues,
+    HotPercent,
+    Work,
+    Sink,
+    FailOneIn,
+    FailDuration,
+    RetryDelay,
+    RetryAttempts,
+}
+
+impl Parameter {
+    /// Its name, what it is, and the values that the canvas offers.
+    pub(super) fn row(self) -> (&'static str, &'static str, &'static [&'static str]) {
+        const RATES: &[&str] = &["100", "1000", "10000", "100000"];
+        const SHARES: &[&str] = &["0", "100", "1000", "100000"];
+        match self {
+            Parameter::Peak => {
+                ("peak", "Records a second at the busiest time. Consumers and networks must cope.", RATES)
+            }
+            Parameter::Rate => ("rate", "Records a second on average, which is what fills the disks.", RATES),
+            Parameter::RecordBytes => {
+                ("record-bytes", "A record's size before compression.", &["100", "1000", "10000", "100000"])
+            }
+            Parameter::Client => (
+                "client",
+                "Python, .NET and many other clients are built on librdkafka. By default, it hashes keys differently \
+                 from Java.",
+                &["java", "librdkafka"],
+            ),
+            Parameter::BadOneIn => {
+                ("bad-one-in", "One record in this many can't be parsed, and fails on every attempt.", SHARES)
+            }
+            Parameter::KeyValues => (
+                "key-values",
+                "How many different values this key has. With 0, every record has its own, like an order's id.",
+                &["0", "10", "1000", "100000"],
+            ),
+            Parameter::HotPercent => {
+                ("hot-percent", "The share of all records that this key's busiest value has.", &["0", "10", "25", "50"])
+            }
+            Parameter::Work => {
+                ("work.ms", "How long one consumer needs for one record.", &["0.1", "0.2", "1", "5", "20", "100"])
+            }
+            Parameter::Sink => (
+                "kind",
+                "A database can upsert. Another team's topic can be written in a transaction. A call to a service \
+                 can't be undone, and can fail for a while.",
+                &["database", "topic", "service"],
+            ),
+            Parameter::FailOneIn => {
+                ("fail-one-in", "The service fails for one record in this many, until it recovers.", SHARES)
+            }
+            Parameter::FailDuration => {
+                ("fail.ms", "How long the service keeps failing for such a record.", &["2000", "20000", "120000"])
+            }
+            Parameter::RetryDelay => (
+                "retry-delay.ms",
+                "How long a record waits here before each attempt. Later records go on without it.",
+                &["5000", "30000", "120000"],
+            ),
+            Parameter::RetryAttempts => {
+                ("retry-attempts", "How often a record is tried from here before it is given up.", &["1", "3", "10"])
+            }
+        }
+    }
+
+    /// `None` if its values are words.
+    pub(super) fn unit(self) -> Option<Unit> {
+        Some(match self {
+            Parameter::Client | Parameter::Sink => return None,
+            Parameter::RecordBytes => Unit::Bytes,
+            Parameter::Work => Unit::Microseconds,
+            Parameter::FailDuration | Parameter::RetryDelay => Unit::Milliseconds,
+            _ => Unit::Count,
+        })
+    }
+
+    /// Whether it describes the problem instead of a solution, so that no hint may change it.
+    pub(super) fn is_fact(self) -> bool {
+        !matches!(self, Parameter::RetryDelay | Parameter::RetryAttempts)
+    }
+
+    /// The error is what was expected instead.
+    pub(super) fn parse(self, text: &str) -> Result<u64, String> {
+        let Some(unit) = self.unit() else {
+            let words = self.row().2;
+            let index = words.iter().position(|word| word.eq_ignore_ascii_case(text));
+            return index.map(|it| it as u64).ok_or_else(|| format!("one of {}", words.join(", ")));
+        };
+        let (min, max, allows_zero) = match self {
+            Parameter::Peak | Parameter::Rate => (1, RATE_MAX, false),
+            Parameter::RecordBytes | Parameter::Work => (1, MILLION, false),
+            Parameter::BadOneIn | Parameter::FailOneIn => (10, 1_000 * MILLION, true),
+            Parameter::KeyValues => (2, 1_000 * MILLION, true),
+            Parameter::HotPercent => (0, 100, false),
+            Parameter::FailDuration | Parameter::RetryDelay => (1_000, WAIT_MS_MAX, false),
+            Parameter::RetryAttempts | Parameter::Client | Parameter::Sink => (1, 10, false),
+        };
+        let number = unit.parse(text).filter(|it| (min..=max).contains(it) || allows_zero && *it == 0);
+        let zero = if allows_zero { "0, or " } else { "" };
+        number.ok_or_else(|| format!("{zero}{} from {} to {}", unit.noun(), self.amount(min), self.amount(max)))
+    }
+
+    /// As the text has it.
+    pub(super) fn print(self, value: u64) -> String {
+        match self.unit() {
+            None => self.row().2.get(value as usize).copied().unwrap_or_default().to_owned(),
+            Some(Unit::Microseconds) => milliseconds(value),
+            Some(_) => value.to_string(),
+        }
+    }
+
+    fn amount(self, value: u64) -> String {
+        match self.unit() {
+            None => self.print(value),
+            Some(Unit::Count) => counted(value),
+            Some(Unit::Bytes) => bytes(value),
+            Some(Unit::Milliseconds) => time(value),
+            Some(Unit::Microseconds) => format!("{} ms", milliseconds(value)),
+        }
+    }
+
+    pub(super) fn label(self, text: &str) -> String {
+        let Some(value) = self.unit().and_then(|unit| unit.parse(text)) else { return text.to_owned() };
+        match (self, value) {
+            (Parameter::Peak | Parameter::Rate, _) => format!("{}/s", counted(value)),
+            (Parameter::BadOneIn | Parameter::FailOneIn, 0) => "none".to_owned(),
+            (Parameter::BadOneIn | Parameter::FailOneIn, _) => format!("1 in {}", counted(value)),
+            (Parameter::KeyValues, 0) => "one per record".to_owned(),
+            (Parameter::HotPercent, _) => format!("{value}%"),
+            _ => self.amount(value),
+        }
+    }
+}
+
+impl Topology {
+    /// Whether the brief decides this, whatever the design says.
+    pub(super) fn is_locked(&self, node: NodeId, parameter: Parameter, context: &Context) -> bool {
+        let is_the_briefs = match parameter {
+            Parameter::KeyValues | Parameter::HotPercent => true,
+            Parameter::Work => !matches!(self.output(node), Some(to @ NodeId::Destination(_)) if !self.is_given(to)),
+            _ => self.is_given(node),
+        };
+        is_the_briefs && !context.is_open()
+    }
+
+    fn chosen(&self, node: NodeId, parameter: Parameter, context: &Context) -> Option<u64> {
+        self.parameters.get(&(node, parameter)).copied().filter(|_| !self.is_locked(node, parameter, context))
+    }
+
+    /// A word's value is its index.
+    pub(super) fn parameter(&self, node: NodeId, parameter: Parameter, context: &Context) -> u64 {
+        let Context { workload, structure } = context;
+        let (name, is_first) = (self.identifier(node), self.is_unnamed_source(node));
+        let given = structure.sources.iter().find(|it| it.name == name && node.source().is_some());
+        let (rate, peak) = given.map_or((workload.rate, workload.peak), |it| (it.rate, it.peak));
+        let default_peak = u64::from(peak.unwrap_or(rate));
+        let flaky = structure.flaky.as_ref().filter(|it| it.service == name);
+        let value = self.chosen(node, parameter, context).unwrap_or_else(|| match parameter {
+            Parameter::Peak => default_peak,
+            Parameter::Rate => scaled(self.parameter(node, Parameter::Peak, context), rate.into(), default_peak).max(1),
+            Parameter::RecordBytes => given.map_or(workload.record_bytes, |it| it.record_bytes).into(),
+            Parameter::Client => given.is_some_and(|it| it.librdkafka).into(),
+            Parameter::BadOneIn => structure.bad_one_in.filter(|_| is_first).unwrap_or(0).into(),
+            Parameter::KeyValues => self.key_of(node, context).and_then(|it| it.values).unwrap_or(0),
+            Parameter::HotPercent => {
+                self.key_of(node, context).and_then(|it| it.hot.into_iter().max()).unwrap_or(0).into()
+            }
+            Parameter::Work => (MILLION / u64::from(self.speed(node, context))).max(1),
+            Parameter::Sink => SINKS.iter().take_while(|it| **it != workload.reader(name).sink).count() as u64,
+            Parameter::FailOneIn => flaky.map_or(0, |it| it.one_in).into(),
+            Parameter::FailDuration => flaky.map_or(Service::FAIL_MS, |it| it.ms).into(),
+            Parameter::RetryDelay => RETRY_DELAY_MS,
+            Parameter::RetryAttempts => RetryTopic::ATTEMPTS.into(),
+        });
+        if parameter == Parameter::Rate { value.min(self.parameter(node, Parameter::Peak, context)) } else { value }
+    }
+
+    pub(super) fn set_parameter(&mut self, node: NodeId, parameter: Parameter, value: u64, context: &Context) {
+        let Some(mut key) = self.key_of(node, context).filter(|_| parameter.is_of_key()) else {
+            return self.parameters.extend((!parameter.is_of_key()).then_some(((node, parameter), value)));
+        };
+        parameter.set_in(&mut key, value);
+        self.define_key(key);
+    }
+
+    /// Records a second for one of a worker's consumers, while nothing fails.
+    pub(super) fn speed(&self, worker: NodeId, context: &Context) -> u32 {
+        let chosen = self.chosen(worker, Parameter::Work, context).and_then(|us| u32::try_from(MILLION / us).ok());
+        chosen.unwrap_or_else(|| match self.worker(worker).map(|it| it.program) {
+            Some(Program::Processor | Program::Join) => context.structure.processor_rate,
+            _ => context.workload.reader(self.output(worker).map_or("", |it| self.identifier(it))).rate,
+        })
+    }
+
+    pub(super) fn sink(&self, destination: NodeId, context: &Context) -> SinkKind {
+        SINKS[self.parameter(destination, Parameter::Sink, context) as usize]
+    }
+
+    /// Whether all of a source's producers use librdkafka.
+    pub(super) fn is_librdkafka(&self, node: NodeId, context: &Context) -> bool {
+        node.source().is_some() && self.parameter(node, Parameter::Client, context) == 1
+    }
+
+    /// Whether this box hashes keys with CRC-32 instead of Java's murmur2.
+    pub(super) fn uses_crc(&self, node: NodeId, context: &Context) -> bool {
+        (node == NodeId::Gateway || self.is_librdkafka(node, context))
+            && self.producer_of(node).partitioner == Partitioner::Crc32
+    }
+
+    /// The parameters that mean something for this box now.
+    pub(super) fn is_in_use(&self, node: NodeId, parameter: Parameter, context: &Context) -> bool {
+        let is_service = || self.kind(node, context) == NodeKind::Service;
+        !self.is_locked(node, parameter, context)
+            && match parameter {
+                Parameter::KeyValues | Parameter::HotPercent => self.key_of(node, context).is_some(),
+                Parameter::FailOneIn => is_service(),
+                Parameter::FailDuration => is_service() && self.parameter(node, Parameter::FailOneIn, context) > 0,
+                Parameter::RetryDelay | Parameter::RetryAttempts => self.holds(node) == EdgeKind::Retries,
+                _ => true,
+            }
+    }
+
+    /// What could be a record's key. Each is a field of every record.
+    pub(super) fn keys(&self, context: &Context) -> Vec<Key> {
+        let given = &context.workload.keys;
+        let replaced = given.iter().map(|it| self.keys.iter().find(|own| own.name == it.name).unwrap_or(it));
+        replaced.chain(self.keys.iter().filter(|own| context.workload.key(&own.name).is_none())).cloned().collect()
+    }
+
+    /// The key that a source or a processor sets.
+    pub(super) fn key_of(&self, node: NodeId, context: &Context) -> Option<Key> {
+        let name = self.producer_of(node).key?;
+        self.keys(context).into_iter().find(|it| it.name == name)
+    }
+
+    pub(super) fn define_key(&mut self, key: Key) {
+        match self.keys.iter_mut().find(|it| it.name == key.name) {
+            Some(old) => *old = key,
+            None => self.keys.push(key),
+        }
+    }
+
+    /// Each record gets its own value of a new key. The error is what was expected instead.
+    pub(super) fn add_key(&mut self, name: &str, context: &Context) -> Result<(), String> {
+        if !context.is_open() {
+            return Err("one of the brief's keys".to_owned());
+        } else if !is_name(name) || name.eq_ignore_ascii_case(crate::design::knob::NO_KEY) {
+            return Err(NAME.to_owned());
+        } else if self.keys.len() >= KEYS_MAX {
+            return Err(format!("one of the keys in use, because a design can have up to {KEYS_MAX}"));
+        }
+        self.define_key(Key { name: name.to_owned(), values: None, hot: Vec::new(), contains: Vec::new() });
+        Ok(())
+    }
+
+    /// Forgets the design's own keys that no box and no promise names.
+    pub(super) fn drop_unused_keys(&mut self) {
+        let ordered = |check: &Check| if let Check::Ordered { by } = check { Some(by.clone()) } else { None };
+        let sent = self.node_ids().filter_map(|node| self.producer_of(node).key);
+        let used: Vec<_> = sent.chain(self.promises.iter().flatten().filter_map(ordered)).collect();
+        self.keys.retain(|key| used.contains(&key.name));
+    }
+}
+
+impl Parameter {
+    pub(super) fn is_of_key(self) -> bool {
+        matches!(self, Parameter::KeyValues | Parameter::HotPercent)
+    }
+
+    /// A key whose values never repeat has no busiest one, so each of the two can change the other.
+    pub(super) fn set_in(self, key: &mut Key, value: u64) {
+        const VALUES: u64 = 1_000;
+        match (self, value) {
+            (Parameter::KeyValues, 0) => (key.values, key.hot) = (None, Vec::new()),
+            (Parameter::KeyValues, _) => key.values = Some(value),
+            (_, 0) => key.hot.clear(),
+            _ => (key.values, key.hot) = (key.values.or(Some(VALUES)), Vec::from_iter(u8::try_from(value))),
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! How many records flow along each connection. A box passes on no more than it can handle.
+
+use super::failure::slowed;
+use super::{Edge, EdgeKind, NodeId, Parameter, System};
+use crate::design::sizing::{Demand, Features};
+use crate::design::units::{MILLION, scaled};
+use crate::design::{Reader, SinkKind, Sizing, Workload};
+
+/// Records with one key and one size.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Stream {
+    pub key: Option<String>,
+    /// Records a second, on average and at the busiest time.
+    pub rate: u64,
+    pub peak: u64,
+    pub record_bytes: u64,
+}
+
+/// Each of a group's consumers at the peak, in records a second.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct GroupLoad {
+    /// The busiest first. There is at least one.
+    pub members: Vec<u64>,
+    pub speed: u64,
+}
+
+impl GroupLoad {
+    pub(super) fn busiest(&self) -> Demand {
+        Demand { load: self.members[0], speed: self.speed }
+    }
+
+    /// Of the whole group.
+    pub(super) fn lag_growth(&self) -> u64 {
+        self.members.iter().map(|load| load.saturating_sub(self.speed)).sum()
+    }
+
+    /// The part of its input that it handles, in millionths, at this share of the peak.
+    fn handled(&self, (times, per): (u64, u64)) -> u64 {
+        let loads = || self.members.iter().map(|load| scaled(*load, times, per));
+        scaled(loads().map(|load| load.min(self.speed)).sum(), MILLION, loads().sum()).min(MILLION)
+    }
+}
+
+impl Stream {
+    fn share(self, times: u64, per: u64) -> Stream {
+        let [rate, peak] = [self.rate, self.peak].map(|it| it.saturating_mul(times).div_ceil(per));
+        Stream { rate, peak, ..self }
+    }
+
+    /// The sum, without a key.
+    fn total(streams: &[Stream]) -> Stream {
+        let sum = |part: fn(&Stream) -> u64| streams.iter().map(part).fold(0, u64::saturating_add);
+        let (rate, peak) = (sum(|it| it.rate), sum(|it| it.peak));
+        let record_bytes = sum(|it| it.peak.saturating_mul(it.record_bytes)).div_ceil(peak.max(1));
+        Stream { key: None, rate, peak, record_bytes }
+    }
+}
+
+impl System {
+    /// One for each key. Every topic before this one must have been sized.
+    pub(super) fn streams_into(&self, topic: usize) -> Vec<Stream> {
+        let mut all: Vec<_> =
+            self.topology.edges_to(NodeId::Topic(topic)).flat_map(|it| self.streams_along(it)).collect();
+        all.sort_by(|one, other| one.key.cmp(&other.key));
+        let alike = all.chunk_by(|one, other| one.key == other.key);
+        alike.map(|streams| Stream { key: streams[0].key.clone(), ..Stream::total(streams) }).collect()
+    }
+
+    fn streams_along(&self, edge: Edge) -> Vec<Stream> {
+        let System { topology, context, .. } = self;
+        let Some(index) = edge.from.worker() else {
+            let source = NodeId::Source(edge.from.source().unwrap_or(0));
+            let [rate, peak, record_bytes] = [Parameter::Rate, Parameter::Peak, Parameter::RecordBytes]
+                .map(|it| topology.parameter(source, it, context));
+            return vec![Stream { key: topology.producer_of(source).key, rate, peak, record_bytes }];
+        };
+        let inputs: Vec<_> = topology.inputs(edge.from).filter_map(|it| self.streams.get(&it.topic()?)).collect();
+        let read: Vec<_> = inputs.iter().copied().flatten().cloned().collect();
+        if edge.carries_failures() {
+            let failed = topology.failure_modes(edge.from, context).into_iter().flat_map(|mode| {
+                let times = if edge.kind == EdgeKind::Retries { mode.deferrals } else { mode.is_given_up.into() };
+                read.iter().map(move |stream| stream.clone().share(times, mode.one_in))
+            });
+            return failed.collect();
+        }
+        let (total, load) = (Stream::total(&read), self.group_load(index));
+        let handled = |part| load.as_ref().map_or(MILLION, |load| load.handled((part, total.peak)));
+        let results = if topology.is_join(edge.from) { Vec::from_iter(self.joined(&inputs)) } else { read };
+        let pass_on = |stream: Stream| Stream {
+            key: topology.workers[index].producer.key.clone().or(stream.key),
+            rate: scaled(stream.rate, handled(total.rate), MILLION),
+            peak: scaled(stream.peak, handled(total.peak), MILLION),
+            ..stream
+        };
+        results.into_iter().map(pass_on).collect()
+    }
+
+    /// A key that never repeats gives one result for each pair. Any other gives one for each record on either side.
+    fn joined(&self, inputs: &[&Vec<Stream>]) -> Option<Stream> {
+        let [left, right] = [inputs.first()?, inputs.get(1)?].map(|it| Stream::total(it));
+        let key = inputs[0].first()?.key.clone();
+        let repeats =
+            self.topology.keys(&self.context).iter().any(|it| Some(&it.name) == key.as_ref() && it.values.is_some());
+        let combine = if repeats { u64::saturating_add } else { u64::min };
+        let (rate, peak) = (combine(left.rate, right.rate), combine(left.peak, right.peak));
+        Some(Stream { key, rate, peak, record_bytes: left.record_bytes + right.record_bytes })
+    }
+
+    /// `known` are earlier results, whose slow parts may be reused.
+    pub(super) fn size(&self, topic: usize, streams: &[Stream], known: &[&Sizing]) -> Sizing {
+        let (System { topology, context, .. }, node) = (self, NodeId::Topic(topic));
+        let (total, given) = (Stream::total(streams), &context.workload);
+        let producers = topology.inputs(node).map(|writer| match topology.worker(writer) {
+            Some(worker) => worker.group.consumers.into(),
+            None if writer == NodeId::Relay => 1,
+            None => given.producers,
+        });
+        let clamp = |amount: u64| u32::try_from(amount.max(1)).unwrap_or(u32::MAX);
+        let workload = Workload {
+            producers: producers.sum(),
+            rate: clamp(total.rate),
+            peak: (total.peak != total.rate || given.peak.is_some()).then(|| clamp(total.peak)),
+            record_bytes: clamp(total.record_bytes),
+            librdkafka: given.librdkafka && topology.inputs(node).any(|it| it == NodeId::SOURCE),
+            other_groups: if topology.first_topic(NodeId::SOURCE) == Some(topic) { given.other_groups } else { 0 },
+            keys: topology.keys(context),
+            groups: topology.readers(topic).map(|it| self.reader(it, topology.holds(node))).collect(),
+            source: given.source.clone(),
+        };
+        let mut sizing = Sizing::reusing(topology.hop(topic), workload, known);
+        if streams.len() > 1 {
+            let mut shares = vec![0; sizing.shares.len()];
+            for stream in streams {
+                let mut design = sizing.design.clone();
+                design.producer.key.clone_from(&stream.key);
+                let own = Sizing::reusing(design, sizing.workload.clone(), known).shares;
+                shares.iter_mut().zip(own).for_each(|(sum, it)| *sum += scaled(it, stream.peak, total.peak.max(1)));
+            }
+            sizing.shares = shares;
+        }
+        sizing
+    }
+
+    /// A worker's speed on this kind of input, less the time for which failures hold it up.
+    fn reader(&self, index: usize, input: EdgeKind) -> Reader {
+        let (System { topology, context, .. }, node) = (self, NodeId::Worker(index));
+        let modes = topology.failure_modes(node, context).into_iter();
+        let speed = modes.fold(topology.speed(node, context).into(), |speed, mode| {
+            // A crash loop that never ends is a failure of its own.
+            let blocked_ms = if mode.duration_ms.is_some() { mode.blocked_ms() } else { 0 };
+            match input {
+                EdgeKind::Retries => slowed(speed, blocked_ms, mode.deferrals.max(1)),
+                _ if mode.deferrals > 0 => slowed(speed, mode.retrying_ms, mode.one_in),
+                _ => slowed(speed, mode.retrying_ms + blocked_ms, mode.one_in),
+            }
+        });
+        let sink = match topology.output(node) {
+            _ if topology.workers[index].is_processor() => SinkKind::Topic,
+            Some(destination) => topology.sink(destination, context),
+            None => SinkKind::Database,
+        };
+        Reader { name: topology.identifier(node).to_owned(), rate: speed.try_into().unwrap_or(u32::MAX), sink }
+    }
+
+    /// `None` until records reach the worker. In the worst assignment, one consumer is the busiest in every input.
+    pub(super) fn group_load(&self, worker: usize) -> Option<GroupLoad> {
+        let inputs = self.topology.inputs(NodeId::Worker(worker)).filter_map(NodeId::topic);
+        inputs.filter_map(|topic| self.load_from(topic, worker, &self.topology.features(topic))).reduce(
+            |mut sum, it| {
+                sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum += load);
+                sum
+            },
+        )
+    }
+
+    /// Of the second consumer that each of the worker's instances has for its retry topic.
+    pub(super) fn retry_load(&self, worker: usize) -> Option<GroupLoad> {
+        self.load_from(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?, worker, Features::NONE)
+    }
+
+    fn load_from(&self, topic: usize, worker: usize, features: &Features) -> Option<GroupLoad> {
+        let hop = self.hop(topic)?;
+        let group = &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?];
+        Some(GroupLoad { members: hop.member_loads(group, features), speed: hop.consumer_speed(group) })
+    }
+
+    /// How busy its busiest consumer would be if nothing failed.
+    pub(super) fn demand_without_failures(&self, worker: usize) -> Option<Demand> {
+        let ((hop, group), demand) = (self.reading(worker)?, self.demand(worker)?);
+        let speed = self.topology.speed(NodeId::Worker(worker), &self.context);
+        Some(Demand { speed: hop.speed_from(group, speed), ..demand })
+    }
+}
